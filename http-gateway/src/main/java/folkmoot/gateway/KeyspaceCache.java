@@ -139,4 +139,9 @@ public final class KeyspaceCache {
   public Optional<Keyspace> find(String name) {
     return catalog.flatMap(known -> known.find(name));
   }
+
+  /** Returns the catalog as this node knows it. */
+  public Optional<Catalog> catalog() {
+    return catalog;
+  }
 }

@@ -67,13 +67,17 @@ final class ClusterActors {
                         actors.board::below,
                         CatalogRule.strict(),
                         dependencies.settings().membership().presenceTimeout(),
-                        dependencies.random())),
+                        dependencies.random(),
+                        catalog -> {})),
                 "catalog",
                 Props.empty()));
     String region = dependencies.settings().region();
     String datacenter = dependencies.settings().datacenter();
     actors.board.stands(dependencies.self().nodeId(), region, datacenter);
-    tellKeyspaces(new Keyspaces.Seen(new NodeLocation(dependencies.self(), region, datacenter)));
+    tellKeyspaces(
+        new Keyspaces.Seen(
+            new NodeLocation(dependencies.self(), region, datacenter),
+            dependencies.settings().where().address()));
     tellKeyspaces(
         new Keyspaces.Heard(dependencies.self(), false, Optional.of(dependencies.publicKey())));
   }

@@ -63,7 +63,7 @@ final class Node {
 
   private record Counted(Transport.ErrorCount count) implements Command {}
 
-  record GroupClosed(Engine.GroupClosed closed) implements Command {}
+  record FromEngine(Engine.Notice notice) implements Command {}
 
   /** One engine is ready to stop. */
   record EngineReady(ActorRef<Engine.ReadyToStop> replyTo) implements Command {}
@@ -141,7 +141,7 @@ final class Node {
         .onMessage(Look.class, look -> onLook())
         .onMessage(Disconnected.class, peers::onDisconnected)
         .onMessage(Counted.class, counted -> onCounted(counted.count()))
-        .onMessage(GroupClosed.class, this::onGroupClosed)
+        .onMessage(FromEngine.class, this::onFromEngine)
         .onMessage(PrepareStop.class, shutdown::prepare)
         .onMessage(EngineReady.class, shutdown::onEngineReady)
         .onMessage(Stop.class, stop -> close(new ExitReason.Stopped()))
@@ -226,8 +226,8 @@ final class Node {
     return Behaviors.same();
   }
 
-  private Behavior<Command> onGroupClosed(GroupClosed told) {
-    cluster.tellKeyspaces(new Keyspaces.Closed(told.closed().group()));
+  private Behavior<Command> onFromEngine(FromEngine told) {
+    cluster.tellKeyspaces(new Keyspaces.FromEngine(told.notice()));
     return Behaviors.same();
   }
 

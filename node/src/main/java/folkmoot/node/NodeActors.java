@@ -278,7 +278,7 @@ final class NodeActors {
             transport,
             journal,
             watches,
-            context.messageAdapter(Engine.GroupClosed.class, Node.GroupClosed::new),
+            context.messageAdapter(Engine.Notice.class, Node.FromEngine::new),
             parts.clock(),
             parts.random(),
             parts.signatures(),

@@ -41,8 +41,7 @@ final class PeerListener {
     actors.connections.tell(new ProcessMonitor.Watch(peer.nodeId(), hello.address()));
     actors.board.heard(peer, hello.incarnation(), hello.mergingSince());
     actors.board.stands(peer.nodeId(), hello.region(), hello.datacenter());
-    cluster.tellKeyspaces(
-        new Keyspaces.Seen(new NodeLocation(peer, hello.region(), hello.datacenter())));
+
     tellDisk(hello);
     actors.faults.ifPresent(
         faults -> faults.tell(new FaultInjector.Located(peer.nodeId(), hello.address())));
@@ -58,6 +57,9 @@ final class PeerListener {
   }
 
   private void tellDisk(Hello hello) {
+    cluster.tellKeyspaces(
+        new Keyspaces.Seen(
+            new NodeLocation(hello.self(), hello.region(), hello.datacenter()), hello.address()));
     cluster.tellKeyspaces(
         new Keyspaces.Heard(
             hello.self(), hello.founding().isEmpty(), actors.board.publicKey(hello.self())));

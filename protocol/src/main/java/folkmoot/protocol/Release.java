@@ -19,9 +19,10 @@ public record Release(String name, int level) {
   /**
    * The level of this version. Level 2 reads messages with unknown fields, {@code JoinBlocked}, and
    * catalogs with strategies that it does not know; it has the strategy {@code pbft}. Level 3 has
-   * the strategies {@code quorum} and {@code multi_master}. Level 4 reads {@code NodeReport}.
+   * the strategies {@code quorum} and {@code multi_master}. Level 4 reads {@code NodeReport}. Level
+   * 5 changes the membership.
    */
-  public static final int LEVEL = 4;
+  public static final int LEVEL = 5;
 
   /** This version. Classes that are in no jar have no name of a build. */
   public static final Release CURRENT =

@@ -3,6 +3,7 @@ package folkmoot.node.catalog;
 import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.SessionTokenSigner;
+import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineRouter;
 import folkmoot.node.engine.GroupStorage;
 import folkmoot.node.store.StateStore.Versioned;
@@ -23,6 +24,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -59,11 +61,11 @@ public final class Keyspaces {
   /** The catalog as it was at this index survives a crash. */
   public record Flushed(long index) implements Command {}
 
-  /** An engine of this node has closed a group that the catalog no longer names. */
-  public record Closed(String group) implements Command {}
+  /** An engine of this node has closed or moved a group. */
+  public record FromEngine(Engine.Notice notice) implements Command {}
 
-  /** A node of this cluster is there. */
-  public record Seen(NodeLocation site) implements Command {}
+  /** A node has said where it is; its address is {@code host:remotePort}. */
+  public record Seen(NodeLocation site, String address) implements Command {}
 
   /**
    * A node has said on which disk it is, this one's own word included; what it says may be refused.
@@ -112,6 +114,7 @@ public final class Keyspaces {
    * @param rule by which the catalog changes, and what is forgotten
    * @param presence who has said nothing for so long may be on another disk by now
    * @param secrets a source of chance that nobody can guess
+   * @param listener gets each catalog that this node applies, on the thread of this actor
    */
   public record Dependencies(
       Voter self,
@@ -124,7 +127,8 @@ public final class Keyspaces {
       Levels levels,
       CatalogRule rule,
       Duration presence,
-      RandomGenerator secrets) {}
+      RandomGenerator secrets,
+      Consumer<Catalog> listener) {}
 
   private record Waiting(long version, ActorRef<Known> replyTo) {}
 
@@ -163,7 +167,7 @@ public final class Keyspaces {
         .onMessage(Announced.class, this::onAnnounced)
         .onMessage(CaughtUp.class, caughtUp -> onCaughtUp())
         .onMessage(Flushed.class, flushed -> onFlushed(flushed.index()))
-        .onMessage(Closed.class, closed -> onClosed(closed.group()))
+        .onMessage(FromEngine.class, told -> onNotice(told.notice()))
         .onMessage(LeaderIs.class, this::onLeader)
         .onMessage(Seen.class, this::onSeen)
         .onMessage(Heard.class, this::onHeard)
@@ -187,6 +191,7 @@ public final class Keyspaces {
         .info("keyspaces as of {}: {}", version, String.join(", ", catalog.keyspaces().keySet()));
     groups.apply(catalog, version);
     dependencies.keyspaces().become(catalog);
+    dependencies.listener().accept(catalog);
     tellWhatIsGone(before);
     for (Waiting each : List.copyOf(waiting)) {
       if (each.version() <= version) each.replyTo().tell(new Known(catalog));
@@ -205,8 +210,8 @@ public final class Keyspaces {
     return Behaviors.same();
   }
 
-  private Behavior<Command> onClosed(String group) {
-    groups.onClosed(group);
+  private Behavior<Command> onNotice(Engine.Notice notice) {
+    if (notice instanceof Engine.GroupClosed closed) groups.onClosed(closed.group());
     return Behaviors.same();
   }
 

@@ -84,7 +84,7 @@ public final class CrdtStore {
       Consumer<DiskAssignments> assigned,
       BucketRules rules,
       UpdateContext.Replicas replicas,
-      org.apache.pekko.actor.typed.ActorRef<Engine.GroupClosed> node,
+      org.apache.pekko.actor.typed.ActorRef<Engine.Notice> node,
       Clock clock,
       Meters meters) {}
 

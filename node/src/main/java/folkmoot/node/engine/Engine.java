@@ -58,6 +58,9 @@ public interface Engine {
    * catalog places on this node. The engine reports {@link GroupClosed} for each former group once
    * it no longer touches the group's data.
    *
+   * <p>The engine stores a group under {@link Keyspace.Group#storageOn}. That name does not change
+   * until the engine has closed the group.
+   *
    * @param groups by id
    * @param settings of the keyspace of each group, by the id of the group; none of the catalog
    * @param disks on which disk each node is, as far as that was decided
@@ -74,8 +77,9 @@ public interface Engine {
   }
 
   /**
-   * Free the disk of all groups of which this is true: they were dropped and are closed. Logs in
-   * the journal and states of the state machine are removed by the node itself.
+   * Free the disk of all groups of whose storage name this is true: they were dropped or have moved
+   * away, and are closed. Logs in the journal and states of the state machine are removed by the
+   * node itself.
    */
   record DeleteGroups(Predicate<String> isDeleted) implements Command {}
 
@@ -104,6 +108,18 @@ public interface Engine {
   /** Close all groups, flush, and stop. */
   record Stop() implements Command {}
 
-  /** An engine tells its node that it has closed a group. */
-  record GroupClosed(String group) {}
+  /** A message from an engine to its node. */
+  sealed interface Notice {}
+
+  /** The engine has closed a group. */
+  record GroupClosed(String group) implements Notice {}
+
+  /**
+   * A moving group has done what this revision asks for. The node writes the next revision to the
+   * catalog, unless there is one already. This may fail, so the engine repeats it until it gets
+   * another revision.
+   *
+   * @param isLast true ends the move; false begins its next step
+   */
+  record StepDone(String group, long revision, boolean isLast) implements Notice {}
 }

@@ -20,7 +20,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  * @param transport carries messages to and from other nodes
  * @param journal keeps the logs of all engines that have one
  * @param watches is told where the changes of groups can be watched
- * @param node is told which groups are closed
+ * @param node is told which groups are closed or have moved
  * @param signatures signs as this node, and verifies what others have signed
  */
 public record EngineContext(
@@ -30,7 +30,7 @@ public record EngineContext(
     ActorRef<Transport.Command> transport,
     ActorRef<Journal.Command> journal,
     ActorRef<Watches.Command> watches,
-    ActorRef<Engine.GroupClosed> node,
+    ActorRef<Engine.Notice> node,
     Clock clock,
     RandomGenerator random,
     Signatures signatures,

@@ -69,8 +69,8 @@ final class ReportBuilder {
       conflicts.put(conflict.keyspace(), conflict);
     } else if (report instanceof EngineReport.Commits timed) {
       commits.add(timed.latencies());
-    } else {
-      disk = Optional.of(((EngineReport.DiskSpace) report).room());
+    } else if (report instanceof EngineReport.DiskSpace space) {
+      disk = Optional.of(space.room());
     }
   }
 

@@ -50,7 +50,7 @@ final class SimulatedGroups {
     ActorRef<RaftReplica.Notice> notices();
 
     /** Where the node is told which groups are closed. */
-    ActorRef<Engine.GroupClosed> closed();
+    ActorRef<Engine.Notice> engineNotices();
 
     RaftReplica.Dependencies of(RaftSettings settings, ActorRef<RaftReplica.Notice> notices);
   }
@@ -93,7 +93,7 @@ final class SimulatedGroups {
         transport,
         handles.journal,
         handles.watches,
-        actors.closed(),
+        actors.engineNotices(),
         parts.clock(),
         new Random(parts.randomSeed()),
         new SimulatedSignatures(self().nodeId()),
@@ -175,7 +175,8 @@ final class SimulatedGroups {
                     (level, nodes) -> new TreeSet<>(),
                     hosting.rule(),
                     PRESENCE,
-                    new Random(parts.randomSeed() + 2))),
+                    new Random(parts.randomSeed() + 2),
+                    catalog -> {})),
             "catalog");
   }
 
@@ -208,9 +209,9 @@ final class SimulatedGroups {
     }
   }
 
-  /** The engine has closed a group. */
-  void closed(String group) {
-    handles.keyspaces.tell(new Keyspaces.Closed(group));
+  /** The engine has closed or moved a group. */
+  void told(Engine.Notice notice) {
+    handles.keyspaces.tell(new Keyspaces.FromEngine(notice));
   }
 
   /** A replica has told its node something. */

@@ -59,7 +59,7 @@ final class SimulatedNode {
 
   private record Told(RaftReplica.Notice notice) implements Command {}
 
-  private record Closed(Engine.GroupClosed closed) implements Command {}
+  private record FromEngine(Engine.Notice notice) implements Command {}
 
   /**
    * What one life is made of.
@@ -199,8 +199,8 @@ final class SimulatedNode {
                   }
 
                   @Override
-                  public ActorRef<Engine.GroupClosed> closed() {
-                    return context.messageAdapter(Engine.GroupClosed.class, Closed::new);
+                  public ActorRef<Engine.Notice> engineNotices() {
+                    return context.messageAdapter(Engine.Notice.class, FromEngine::new);
                   }
 
                   @Override
@@ -410,9 +410,9 @@ final class SimulatedNode {
     return Behaviors.receive(Command.class)
         .onMessage(Told.class, this::onTold)
         .onMessage(
-            Closed.class,
+            FromEngine.class,
             told -> {
-              hosted.ifPresent(groups -> groups.closed(told.closed().group()));
+              hosted.ifPresent(groups -> groups.told(told.notice()));
               return Behaviors.same();
             })
         .onSignal(ChildFailed.class, this::onChildFailed)

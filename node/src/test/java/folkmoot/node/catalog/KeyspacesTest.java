@@ -67,7 +67,8 @@ class KeyspacesTest {
                 (level, nodeIds) -> new TreeSet<>(),
                 CatalogRule.strict(),
                 Duration.ofMinutes(1),
-                new Random(1))));
+                new Random(1),
+                catalog -> {})));
   }
 
   private static Catalog with(Catalog catalog, String name, String strategy) {

@@ -46,7 +46,7 @@ class RaftGroupsTest {
   private final TestProbe<Journal.Command> journal = kit.createTestProbe();
   private final TestProbe<ClientRequest> elsewhere = kit.createTestProbe();
   private final TestProbe<String> lost = kit.createTestProbe();
-  private final TestProbe<Engine.GroupClosed> closed = kit.createTestProbe();
+  private final TestProbe<Engine.Notice> closed = kit.createTestProbe();
   private final ActorRef<Engine.Command> groups =
       kit.spawn(RaftGroups.create(context(), dependencies()));
 

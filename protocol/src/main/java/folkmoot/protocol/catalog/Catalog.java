@@ -24,6 +24,7 @@ import java.util.TreeMap;
  * @param keys the public keys of nodes by node id; only of clusters in which a keyspace has needed
  *     them
  * @param keyspaces by name
+ * @param topology the nodes; empty until the first change of membership
  */
 public record Catalog(
     long created,
@@ -31,7 +32,8 @@ public record Catalog(
     DiskAssignments disks,
     int level,
     SortedMap<String, NodeKey> keys,
-    SortedMap<String, Keyspace> keyspaces) {
+    SortedMap<String, Keyspace> keyspaces,
+    Optional<Topology> topology) {
   /** The key of the catalog in the group {@code system}. */
   public static final String KEY = "catalog";
 
@@ -53,19 +55,49 @@ public record Catalog(
     keyspaces = Collections.unmodifiableSortedMap(new TreeMap<>(keyspaces));
   }
 
+  /** Creates the catalog of a cluster whose nodes are its founders. */
+  public Catalog(
+      long created,
+      Optional<String> seal,
+      DiskAssignments disks,
+      int level,
+      SortedMap<String, NodeKey> keys,
+      SortedMap<String, Keyspace> keyspaces) {
+    this(created, seal, disks, level, keys, keyspaces, Optional.empty());
+  }
+
+  /** With these nodes. */
+  public Catalog with(Topology next) {
+    return new Catalog(
+        created, seal, disks, Math.max(level, Topology.LEVEL), keys, keyspaces, Optional.of(next));
+  }
+
+  /** With another revision of a group, which may be {@code system}. */
+  public Catalog with(Keyspace.Group changed) {
+    if (changed.id().equals(Keyspace.SYSTEM)) {
+      Topology now = topology.orElseThrow();
+      return with(new Topology(now.revision(), now.nodes(), changed));
+    }
+    SortedMap<String, Keyspace> next = new TreeMap<>(keyspaces);
+    next.computeIfPresent(
+        Keyspace.nameOf(changed.id()), (name, keyspace) -> keyspace.with(changed));
+    return new Catalog(created, seal, disks, level, keys, next, topology);
+  }
+
   /** With this seal, unless it has one. */
   public Catalog sealed(String drawn) {
-    return new Catalog(created, seal.or(() -> Optional.of(drawn)), disks, level, keys, keyspaces);
+    return new Catalog(
+        created, seal.or(() -> Optional.of(drawn)), disks, level, keys, keyspaces, topology);
   }
 
   /** With the word that this node is on this disk, and all others that it had are gone. */
   public Catalog onDisk(Voter node) {
-    return new Catalog(created, seal, disks.with(node), level, keys, keyspaces);
+    return new Catalog(created, seal, disks.with(node), level, keys, keyspaces, topology);
   }
 
   /** With a keyspace that needs this level. */
   public Catalog atLevel(int needed) {
-    return new Catalog(created, seal, disks, Math.max(level, needed), keys, keyspaces);
+    return new Catalog(created, seal, disks, Math.max(level, needed), keys, keyspaces, topology);
   }
 
   /**
@@ -84,7 +116,7 @@ public record Catalog(
     if (!isNew) return this;
     SortedMap<String, NodeKey> next = new TreeMap<>(keys);
     next.put(node.nodeId(), new NodeKey(node.diskId(), publicKey));
-    return new Catalog(created, seal, disks, level, next, keyspaces);
+    return new Catalog(created, seal, disks, level, next, keyspaces, topology);
   }
 
   public Optional<Keyspace> find(String name) {
@@ -133,13 +165,13 @@ public record Catalog(
     Invariants.check(!keyspaces.containsKey(name), "keyspace %s is new", name);
     SortedMap<String, Keyspace> next = new TreeMap<>(keyspaces);
     next.put(name, Keyspace.of(name, created + 1, settings, placement));
-    return new Catalog(created + 1, seal, disks, level, keys, next);
+    return new Catalog(created + 1, seal, disks, level, keys, next, topology);
   }
 
   /** Without a keyspace. */
   public Catalog without(String name) {
     SortedMap<String, Keyspace> next = new TreeMap<>(keyspaces);
     next.remove(name);
-    return new Catalog(created, seal, disks, level, keys, next);
+    return new Catalog(created, seal, disks, level, keys, next, topology);
   }
 }

@@ -33,27 +33,116 @@ public record Keyspace(String name, long number, KeyspaceSettings settings, List
   }
 
   /**
-   * A group of it, as which its engine keeps one partition.
+   * A group keeps one partition. Its copies are named by their {@linkplain Voter#since replica
+   * ids}.
+   *
+   * <p>The catalog says only where the copies should be. The engine moves them, and reports when it
+   * is done.
    *
    * @param id never that of another group, before or after
-   * @param members the disks that keep it; in a Raft group the voters of its empty log
+   * @param founders the copies at its creation; in a Raft group the voters of its empty log
+   * @param revision 0 at its creation; rises with each change of this record
+   * @param members the copies that it should have
+   * @param move the change to these members, until the engine has finished it
    */
-  public record Group(String id, SortedSet<Voter> members) {
+  public record Group(
+      String id,
+      SortedSet<Voter> founders,
+      long revision,
+      SortedSet<Voter> members,
+      Optional<Move> move) {
     public Group {
+      founders = Collections.unmodifiableSortedSet(new TreeSet<>(founders));
       members = Collections.unmodifiableSortedSet(new TreeSet<>(members));
     }
 
-    /** The nodes that keep a copy. */
+    /** Creates a group that has never changed. */
+    public Group(String id, SortedSet<Voter> founders) {
+      this(id, founders, 0, founders, Optional.empty());
+    }
+
+    /** Returns the members as of the last finished move. */
+    public SortedSet<Voter> settled() {
+      return move.map(Move::from).orElse(members);
+    }
+
+    /** Returns all copies that must run: the members, and those that are leaving. */
+    public SortedSet<Voter> copies() {
+      if (move.isEmpty()) return members;
+      SortedSet<Voter> all = new TreeSet<>(members);
+      all.addAll(move.get().leaving());
+      return all;
+    }
+
+    /** Returns the nodes of all {@link #copies}. */
     public SortedSet<String> nodes() {
       SortedSet<String> nodes = new TreeSet<>();
-      members.forEach(member -> nodes.add(member.nodeId()));
+      copies().forEach(copy -> nodes.add(copy.nodeId()));
       return nodes;
     }
 
     /** True if this node keeps a copy, or has kept one on a disk that is gone. */
     public boolean isAt(String nodeId) {
-      return members.stream().anyMatch(voter -> voter.nodeId().equals(nodeId));
+      return copies().stream().anyMatch(voter -> voter.nodeId().equals(nodeId));
     }
+
+    /**
+     * Returns the replica id of the copy on this disk. A new disk inherits the revision of the lost
+     * one, so it keeps what it has fetched before it was made a member.
+     */
+    public Voter replicaOn(Voter disk) {
+      for (Voter copy : copies())
+        if (copy.nodeId().equals(disk.nodeId())) return disk.since(copy.addedIn());
+      return disk;
+    }
+
+    /** Returns the name under which this disk stores its copy: {@code id} or {@code id@7}. */
+    public String storageOn(Voter disk) {
+      long revision = replicaOn(disk).addedIn();
+      return revision == 0 ? id : id + "@" + revision;
+    }
+
+    /** Begins a move to these members, or redirects the present one. */
+    public Group movingTo(SortedSet<Voter> wanted) {
+      SortedSet<Voter> leaving = new TreeSet<>(copies());
+      leaving.removeAll(wanted);
+      Move next = new Move(settled(), leaving, move.map(Move::lost).orElseGet(TreeSet::new), 0);
+      return new Group(id, founders, revision + 1, wanted, Optional.of(next));
+    }
+
+    /** Declares that the present move must not wait for these nodes. */
+    public Group withLost(SortedSet<String> nodeIds) {
+      return new Group(
+          id,
+          founders,
+          revision + 1,
+          members,
+          move.map(now -> new Move(now.from(), now.leaving(), nodeIds, now.step())));
+    }
+
+    /** Begins the next step of the present move. */
+    public Group nextStep() {
+      return new Group(
+          id,
+          founders,
+          revision + 1,
+          members,
+          move.map(now -> new Move(now.from(), now.leaving(), now.lost(), now.step() + 1)));
+    }
+
+    /** Ends the present move. The copies that were leaving are closed and deleted. */
+    public Group moved() {
+      return new Group(id, founders, revision + 1, members, Optional.empty());
+    }
+  }
+
+  /** Returns this keyspace with another revision of one of its groups. */
+  public Keyspace with(Group changed) {
+    return new Keyspace(
+        name,
+        number,
+        settings,
+        groups.stream().map(group -> group.id().equals(changed.id()) ? changed : group).toList());
   }
 
   /**

@@ -1,6 +1,8 @@
 package folkmoot.protocol.client;
 
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.PlannedMove;
+import folkmoot.protocol.catalog.Topology;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -58,4 +60,24 @@ public sealed interface CatalogReply {
 
   /** The catalog has the public keys of all nodes that were heard, and this node knows of it. */
   record KeysRecorded() implements CatalogReply {}
+
+  /**
+   * The nodes, and all moves that are still to be made. It also answers a node's addition or
+   * removal.
+   */
+  record Nodes(Topology topology, List<PlannedMove> moves) implements CatalogReply {}
+
+  /** A node cannot be added or removed; {@code message} says why, and what to do. */
+  record NodeRefused(Cause cause, String message) implements CatalogReply {
+    /** In lower case, these are the error codes of the HTTP API. */
+    public enum Cause {
+      NODE_NOT_HEARD,
+      ANOTHER_DISK,
+      NODE_LEAVING,
+      NOT_ALL_UPDATED,
+      LAST_NODE,
+      TOO_FEW_NODES,
+      WOULD_LOSE_MAJORITY
+    }
+  }
 }

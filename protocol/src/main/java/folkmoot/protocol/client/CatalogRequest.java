@@ -42,4 +42,15 @@ public sealed interface CatalogRequest {
    * the group {@code system} asks for it, no client does.
    */
   record RecordKeys(Duration timeLeft, ActorRef<CatalogReply> replyTo) implements CatalogRequest {}
+
+  /** Show the nodes and the moves, with all changes that were made before this was asked. */
+  record ShowNodes(Duration timeLeft, ActorRef<CatalogReply> replyTo) implements CatalogRequest {}
+
+  /** Make a running node a member. */
+  record AddNode(String nodeId, Duration timeLeft, ActorRef<CatalogReply> replyTo)
+      implements CatalogRequest {}
+
+  /** Move all copies away from a node, and then remove it. */
+  record RemoveNode(String nodeId, Duration timeLeft, ActorRef<CatalogReply> replyTo)
+      implements CatalogRequest {}
 }

@@ -2,6 +2,7 @@ package folkmoot.protocol.engine;
 
 import folkmoot.protocol.Release;
 import folkmoot.protocol.catalog.InvalidSetting;
+import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.catalog.NodeLocation;
 import folkmoot.protocol.client.Operation;
@@ -141,5 +142,27 @@ public interface EngineType {
   default Quorums quorums(KeyspaceSettings settings, QuorumSize byDefault) {
     int needed = settings.replicas() - guarantees(settings, byDefault).canLoseNodes();
     return Quorums.of(needed, needed);
+  }
+
+  /** Returns how its copies follow a change of the nodes. */
+  default Mobility mobility() {
+    return Mobility.FIXED;
+  }
+
+  /** Returns the fewest copies with which a group can serve. No node is removed below that. */
+  default int minReplicas(KeyspaceSettings settings) {
+    return 1;
+  }
+
+  /** Tells whether a moving group can be given other members before its move has ended. */
+  default boolean canRedirect(Keyspace.Group group) {
+    return true;
+  }
+
+  /**
+   * Tells whether a group can move and keep its guarantees if only so many of its copies answer.
+   */
+  default boolean canMove(KeyspaceSettings settings, int copies, int answering) {
+    return answering > copies / 2;
   }
 }

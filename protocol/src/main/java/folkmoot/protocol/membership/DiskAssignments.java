@@ -29,6 +29,14 @@ public record DiskAssignments(long decisions, SortedMap<String, String> byNode) 
     return new DiskAssignments(decisions + 1, more);
   }
 
+  /** The disk id of a node that was removed from the cluster: none of its disks is heard. */
+  public static final String REMOVED = "";
+
+  /** True if this node was removed, and not added again. */
+  public boolean isRemoved(String nodeId) {
+    return REMOVED.equals(byNode.get(nodeId));
+  }
+
   /** True if these were decided after those. */
   public boolean areNewerThan(DiskAssignments others) {
     return decisions > others.decisions;

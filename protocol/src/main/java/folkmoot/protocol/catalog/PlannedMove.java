@@ -1,0 +1,14 @@
+package folkmoot.protocol.catalog;
+
+import java.util.SortedSet;
+
+/**
+ * A group whose copies are not yet where they belong. A node that is both added and removed has a
+ * new disk.
+ *
+ * @param add node ids
+ * @param remove node ids
+ * @param isStarted false while it waits for other moves
+ */
+public record PlannedMove(
+    String group, SortedSet<String> add, SortedSet<String> remove, boolean isStarted) {}
