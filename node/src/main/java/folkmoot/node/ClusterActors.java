@@ -6,9 +6,11 @@ import folkmoot.node.membership.MembershipSettings;
 import folkmoot.node.membership.PekkoCluster;
 import folkmoot.protocol.catalog.CatalogRule;
 import folkmoot.protocol.catalog.NodeLocation;
+import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.membership.DowningRule;
 import folkmoot.protocol.membership.FormationRule;
 import folkmoot.protocol.membership.InitialMembers;
+import folkmoot.protocol.placement.RemovalRule;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Props;
@@ -66,6 +68,8 @@ final class ClusterActors {
                         actors.keyspaces,
                         actors.board::below,
                         CatalogRule.strict(),
+                        RemovalRule.STRICT,
+                        PlacementSettings.DEFAULT,
                         dependencies.settings().membership().presenceTimeout(),
                         dependencies.random(),
                         catalog -> {})),

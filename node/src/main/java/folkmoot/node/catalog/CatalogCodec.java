@@ -35,9 +35,13 @@ import java.util.TreeSet;
  * keyspace a {@code name}, {@code number}, {@code strategy}, {@code replicas}, {@code members} and
  * {@code placement}. The first release reads only its own strategy and drops unknown fields; the
  * {@linkplain Release level} of a strategy keeps such keyspaces away from it.
+ *
+ * <p>The first change of the membership writes format 2, see {@link TopologyCodec}. Earlier
+ * releases refuse it: they would take the founders for the members.
  */
 public final class CatalogCodec {
   private static final int FORMAT = 1;
+  private static final int FORMAT_WITH_TOPOLOGY = 2;
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final byte[] EMPTY = "{}".getBytes(StandardCharsets.UTF_8);
 
@@ -58,7 +62,10 @@ public final class CatalogCodec {
       ObjectNode root = (ObjectNode) JSON.readTree(before);
       SortedMap<Long, JsonNode> known = new TreeMap<>();
       root.path("keyspaces").forEach(each -> known.put(each.required("number").asLong(), each));
-      root.put("format", FORMAT);
+      root.put("format", catalog.topology().isPresent() ? FORMAT_WITH_TOPOLOGY : FORMAT);
+      catalog
+          .topology()
+          .ifPresent(nodes -> TopologyCodec.write(nodes, root.withObject("/topology")));
       root.put("created", catalog.created());
       catalog.seal().ifPresent(seal -> root.put("seal", seal));
       write(catalog.disks(), root.withObject("/disks"));
@@ -67,7 +74,7 @@ public final class CatalogCodec {
       ArrayNode keyspaces = root.putArray("keyspaces");
       for (Keyspace keyspace : catalog.keyspaces().values()) {
         JsonNode entry = known.get(keyspace.number());
-        keyspaces.add(entry == null ? entry(keyspace) : entry);
+        keyspaces.add(withChanges(keyspace, entry == null ? entry(keyspace) : (ObjectNode) entry));
       }
       return JSON.writeValueAsBytes(root);
     } catch (IOException impossible) {
@@ -105,11 +112,17 @@ public final class CatalogCodec {
     ArrayNode members = json.putArray("members");
     settings.members().forEach(members::add);
     ArrayNode placement = json.putArray("placement");
-    for (Keyspace.Group group : keyspace.groups()) {
-      ArrayNode partition = placement.addArray();
-      for (Voter voter : group.members())
-        partition.addArray().add(voter.nodeId()).add(voter.diskId());
-    }
+    for (Keyspace.Group group : keyspace.groups())
+      TopologyCodec.write(group.founders(), placement.addArray());
+    return json;
+  }
+
+  private static ObjectNode withChanges(Keyspace keyspace, ObjectNode json) {
+    json.put("replicas", keyspace.settings().replicas());
+    for (Keyspace.Group group : keyspace.groups())
+      if (group.revision() > 0)
+        TopologyCodec.write(
+            group, json.withObjectProperty("groups").withObjectProperty(group.id()));
     return json;
   }
 
@@ -118,7 +131,10 @@ public final class CatalogCodec {
     try {
       JsonNode root = JSON.readTree(bytes);
       int format = root.required("format").asInt();
-      Invariants.check(format == FORMAT, "the catalog is in format %s, not %s", format, FORMAT);
+      Invariants.check(
+          format == FORMAT || format == FORMAT_WITH_TOPOLOGY,
+          "the catalog is in format %s, not 1 or 2",
+          format);
       SortedMap<String, Keyspace> keyspaces = new TreeMap<>();
       for (JsonNode each : root.required("keyspaces")) {
         Keyspace keyspace = keyspace(each);
@@ -130,7 +146,8 @@ public final class CatalogCodec {
           disks(root.path("disks")),
           root.path("level").asInt(Release.FIRST_LEVEL),
           keys(root.path("keys")),
-          keyspaces);
+          keyspaces,
+          Optional.ofNullable(root.get("topology")).map(TopologyCodec::topology));
     } catch (IOException impossible) {
       throw new UncheckedIOException("the catalog is no JSON", impossible);
     }
@@ -163,13 +180,8 @@ public final class CatalogCodec {
     SortedSet<String> members = new TreeSet<>();
     for (JsonNode member : from.required("members")) members.add(member.asText());
     List<SortedSet<Voter>> placement = new ArrayList<>();
-    for (JsonNode partition : from.required("placement")) {
-      SortedSet<Voter> voters = new TreeSet<>();
-      for (JsonNode voter : partition) {
-        voters.add(new Voter(voter.required(0).asText(), voter.required(1).asText()));
-      }
-      placement.add(voters);
-    }
+    for (JsonNode partition : from.required("placement"))
+      placement.add(TopologyCodec.voters(partition));
     KeyspaceSettings settings =
         new KeyspaceSettings(
             from.required("strategy").asText().toLowerCase(Locale.ROOT),
@@ -178,7 +190,15 @@ public final class CatalogCodec {
             members,
             Optional.ofNullable(from.get("w")).map(JsonNode::asText),
             texts(from.path("options")));
-    return Keyspace.of(
-        from.required("name").asText(), from.required("number").asLong(), settings, placement);
+    Keyspace created =
+        Keyspace.of(
+            from.required("name").asText(), from.required("number").asLong(), settings, placement);
+    return new Keyspace(
+        created.name(),
+        created.number(),
+        settings,
+        created.groups().stream()
+            .map(group -> TopologyCodec.changed(group, from.path("groups").path(group.id())))
+            .toList());
   }
 }

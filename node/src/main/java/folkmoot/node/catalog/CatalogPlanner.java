@@ -1,7 +1,6 @@
 package folkmoot.node.catalog;
 
 import folkmoot.protocol.catalog.Catalog;
-import folkmoot.protocol.catalog.CatalogRule;
 import folkmoot.protocol.catalog.InvalidSetting;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceRule;
@@ -15,7 +14,6 @@ import folkmoot.protocol.raft.Voter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -24,20 +22,11 @@ import java.util.function.Supplier;
  * Decides what a request changes in the catalog, and changes nothing itself: an {@link
  * CatalogRequestHandler} does, and has it decided anew if the catalog has changed meanwhile.
  *
- * @param sites where data may be kept
- * @param heard by node id, on which disk each node was heard last, and its public key
- * @param types the strategies that this release knows
- * @param levels which nodes can read what is written
- * @param rule by which the catalog changes
+ * @param membership decides about nodes, and knows which were heard
+ * @param hasListened whether this node has run long enough to hear all nodes that are alive
  * @param seals draws a key of session tokens, for a cluster that has none
  */
-record CatalogPlanner(
-    SortedSet<NodeLocation> sites,
-    SortedMap<String, Keyspaces.Heard> heard,
-    EngineTypes types,
-    Keyspaces.Levels levels,
-    CatalogRule rule,
-    Supplier<String> seals) {
+record CatalogPlanner(NodePlanner membership, boolean hasListened, Supplier<String> seals) {
 
   /** What is to be done for a request. */
   sealed interface Plan {}
@@ -64,7 +53,14 @@ record CatalogPlanner(
    */
   Plan plan(CatalogRequest request, Catalog catalog) {
     if (request instanceof CatalogRequest.Drop drop) return drop(drop.name(), catalog);
-    if (request instanceof CatalogRequest.Replace replace) return replace(replace, catalog);
+    if (request instanceof CatalogRequest.Replace replace)
+      return membership.replace(replace, catalog);
+    if (request instanceof CatalogRequest.AddNode add) return membership.add(add.nodeId(), catalog);
+    if (request instanceof CatalogRequest.RemoveNode remove)
+      return membership.remove(remove.nodeId(), catalog, hasListened);
+    if (request instanceof CatalogRequest.Advance advance)
+      return membership.advance(advance.steps(), catalog);
+    if (request instanceof CatalogRequest.ShowNodes) return new Unchanged();
     if (request instanceof CatalogRequest.RecordKeys) return recordKeys(catalog);
     return create((CatalogRequest.Create) request, catalog);
   }
@@ -79,7 +75,8 @@ record CatalogPlanner(
   private Plan create(CatalogRequest.Create asked, Catalog catalog) {
     String name = asked.name();
     if (catalog.find(name).isPresent()) return new Refuse(new CatalogReply.Exists(name));
-    EngineType type = types.find(asked.settings().strategy()).orElseThrow();
+    SortedSet<NodeLocation> sites = membership.nodes().sites(catalog);
+    EngineType type = types().find(asked.settings().strategy()).orElseThrow();
     KeyspaceSettings settings = type.complete(asked.settings(), sites);
     Optional<InvalidSetting> invalid =
         KeyspaceRule.checkName(name)
@@ -88,7 +85,12 @@ record CatalogPlanner(
     if (invalid.isPresent())
       return new Refuse(new CatalogReply.Refused(invalid.get().field(), invalid.get().reason()));
     if (type.level() > catalog.level()) {
-      SortedSet<String> behind = levels.below(type.level(), nodeIds());
+      SortedSet<String> behind =
+          membership
+              .levels()
+              .below(
+                  type.level(),
+                  new TreeSet<>(membership.nodes().topology(catalog).nodes().keySet()));
       if (!behind.isEmpty())
         return new AwaitNews(new CatalogReply.NotAllUpdated(type.strategy(), behind));
     }
@@ -99,7 +101,7 @@ record CatalogPlanner(
       SortedSet<String> unknown = withoutKey(placement, before);
       if (!unknown.isEmpty()) return new AwaitNews(keysUnknown(unknown));
     }
-    Catalog next = rule.with(before, name, settings, placement);
+    Catalog next = membership.placement().rule().with(before, name, settings, placement);
     return new Write(next.atLevel(type.level()).sealed(seals.get()));
   }
 
@@ -122,7 +124,7 @@ record CatalogPlanner(
   /** With the public keys of all nodes that were heard. */
   private Catalog withKeys(Catalog catalog) {
     Catalog next = catalog;
-    for (Keyspaces.Heard each : heard.values()) {
+    for (Keyspaces.Heard each : membership.nodes().heard().values()) {
       if (each.publicKey().isPresent()) next = next.withKey(each.node(), each.publicKey().get());
     }
     return next;
@@ -136,37 +138,12 @@ record CatalogPlanner(
   private Plan recordKeys(Catalog catalog) {
     boolean areNeeded =
         catalog.keyspaces().values().stream()
-            .anyMatch(keyspace -> types.of(keyspace).filter(EngineType::needsKeys).isPresent());
+            .anyMatch(keyspace -> types().of(keyspace).filter(EngineType::needsKeys).isPresent());
     Catalog next = areNeeded ? withKeys(catalog) : catalog;
     return next.equals(catalog) ? new Unchanged() : new Write(next);
   }
 
-  private SortedSet<String> nodeIds() {
-    SortedSet<String> nodeIds = new TreeSet<>();
-    sites.forEach(location -> nodeIds.add(location.voter().nodeId()));
-    return nodeIds;
-  }
-
-  private Plan replace(CatalogRequest.Replace asked, Catalog catalog) {
-    String nodeId = asked.nodeId();
-    Optional<Keyspaces.Heard> last = Optional.ofNullable(heard.get(nodeId));
-    Optional<String> disk = last.map(said -> said.node().diskId());
-    boolean isKnown =
-        last.isPresent()
-            || sites.stream().anyMatch(location -> location.voter().nodeId().equals(nodeId));
-    if (!isKnown) return new Refuse(new CatalogReply.NoNode(nodeId));
-    if (disk.isEmpty() || !asked.diskId().orElse(disk.get()).equals(disk.get()))
-      return new Refuse(new CatalogReply.OnAnotherDisk(nodeId, disk));
-    Voter node = last.get().node();
-    if (catalog.disks().say(node)) return new Unchanged();
-    if (catalog.disks().of(nodeId).isPresent() && !last.get().isNew())
-      return new Refuse(
-          new CatalogReply.Refused(
-              "diskId",
-              String.format(
-                  Locale.ROOT,
-                  "is that of a disk that was said to be gone: start %s with an empty one",
-                  nodeId)));
-    return new Write(catalog.onDisk(node));
+  EngineTypes types() {
+    return membership.placement().types();
   }
 }

@@ -221,7 +221,9 @@ final class CatalogRequestHandler {
       return end(new CatalogReply.Replaced(replace.nodeId(), disk));
     }
     if (request instanceof CatalogRequest.RecordKeys) return end(new CatalogReply.KeysRecorded());
-    CatalogRequest.Create create = (CatalogRequest.Create) request;
+    if (request instanceof CatalogRequest.Advance) return end(new CatalogReply.Advanced());
+    if (!(request instanceof CatalogRequest.Create create))
+      return end(planner.membership().show(known.catalog()));
     return known
         .catalog()
         .find(create.name())
@@ -271,7 +273,9 @@ final class CatalogRequestHandler {
         || reply(answer) instanceof ClientReply.Absent;
   }
 
-  private static CatalogReply late() {
+  private CatalogReply late() {
+    if (!(request instanceof CatalogRequest.Create))
+      return new CatalogReply.Unknown("This node has not learned of the latest catalog in time");
     return new CatalogReply.Unknown("The keyspace was created, but does not serve yet");
   }
 

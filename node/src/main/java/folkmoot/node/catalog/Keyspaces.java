@@ -12,8 +12,11 @@ import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.CatalogRule;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.NodeLocation;
+import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
+import folkmoot.protocol.placement.PlacementRule;
+import folkmoot.protocol.placement.RemovalRule;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +26,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -87,11 +89,12 @@ public final class Keyspaces {
   /** Answered by a planner that knows what this node has heard of the others until now. */
   record PlannerNow(ActorRef<CatalogPlanner> replyTo) implements Command {}
 
-  private record Silent(String nodeId) implements Command {}
+  /** A node has not answered for some time, or its process has ended. */
+  public record Silent(String nodeId) implements Command {}
 
   private record Look() implements Command {}
 
-  /** The catalog has answered one of the {@link LeaderRequests}. */
+  /** The catalog has answered one of the {@link BackgroundRequests}. */
   record Replied(CatalogReply reply) implements Command {}
 
   /** Which nodes have said the level of their release; asked from any thread. */
@@ -126,6 +129,8 @@ public final class Keyspaces {
       KeyspaceCache keyspaces,
       Levels levels,
       CatalogRule rule,
+      RemovalRule removal,
+      PlacementSettings placement,
       Duration presence,
       RandomGenerator secrets,
       Consumer<Catalog> listener) {}
@@ -135,13 +140,14 @@ public final class Keyspaces {
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
   private final Dependencies dependencies;
-  private final SortedMap<Voter, NodeLocation> sites = new TreeMap<>();
+  private final SortedMap<Voter, Seen> seen = new TreeMap<>();
   private final SortedMap<String, Heard> heard = new TreeMap<>();
   private final LocalGroups groups;
-  private final LeaderRequests leaderRequests;
+  private final BackgroundRequests background;
   private final List<Waiting> waiting = new ArrayList<>();
   private Catalog catalog = Catalog.EMPTY;
   private long version;
+  private Duration listened = Duration.ZERO;
 
   private Keyspaces(
       ActorContext<Command> context, TimerScheduler<Command> timers, Dependencies dependencies) {
@@ -149,9 +155,7 @@ public final class Keyspaces {
     this.timers = timers;
     this.dependencies = dependencies;
     this.groups = new LocalGroups(dependencies);
-    this.leaderRequests = new LeaderRequests(context, this::inquire);
-    for (Voter founder : dependencies.founders())
-      sites.put(founder, new NodeLocation(founder, "", ""));
+    this.background = new BackgroundRequests(context, this::inquire);
   }
 
   public static Behavior<Command> create(Dependencies dependencies) {
@@ -197,7 +201,7 @@ public final class Keyspaces {
       if (each.version() <= version) each.replyTo().tell(new Known(catalog));
     }
     waiting.removeIf(each -> each.version() <= version);
-    return Behaviors.same();
+    return catalog.topology().isPresent() ? askForNext() : Behaviors.same();
   }
 
   private Behavior<Command> onCaughtUp() {
@@ -211,8 +215,12 @@ public final class Keyspaces {
   }
 
   private Behavior<Command> onNotice(Engine.Notice notice) {
-    if (notice instanceof Engine.GroupClosed closed) groups.onClosed(closed.group());
-    return Behaviors.same();
+    if (notice instanceof Engine.GroupClosed closed) {
+      groups.onClosed(closed.group());
+      return Behaviors.same();
+    }
+    background.onStep((Engine.StepDone) notice);
+    return askForNext();
   }
 
   private void tellWhatIsGone(Catalog before) {
@@ -231,8 +239,8 @@ public final class Keyspaces {
     return Behaviors.same();
   }
 
-  private Behavior<Command> onSeen(Seen seen) {
-    if (sites.containsKey(seen.site().voter())) sites.put(seen.site().voter(), seen.site());
+  private Behavior<Command> onSeen(Seen now) {
+    seen.put(now.site().voter(), now);
     return Behaviors.same();
   }
 
@@ -268,12 +276,16 @@ public final class Keyspaces {
   }
 
   private CatalogPlanner planner() {
+    KnownNodes nodes =
+        new KnownNodes(dependencies.founders(), new TreeMap<>(seen), new TreeMap<>(heard));
+    PlacementRule placement =
+        new PlacementRule(
+            dependencies.keyspaces().types(),
+            dependencies.rule(),
+            dependencies.placement().moves());
     return new CatalogPlanner(
-        new TreeSet<>(sites.values()),
-        new TreeMap<>(heard),
-        dependencies.keyspaces().types(),
-        dependencies.levels(),
-        dependencies.rule(),
+        new NodePlanner(nodes, dependencies.levels(), placement, dependencies.removal()),
+        listened.compareTo(dependencies.presence()) >= 0,
         this::drawSeal);
   }
 
@@ -287,17 +299,22 @@ public final class Keyspaces {
   // ---- what the leader asks for
 
   private Behavior<Command> onLeader(LeaderIs leader) {
-    leaderRequests.setLeader(leader.self());
-    return onLook();
+    background.setLeader(leader.self());
+    return askForNext();
   }
 
   private Behavior<Command> onLook() {
-    leaderRequests.askForNext(catalog, planner());
+    listened = listened.plus(LOOK);
+    return askForNext();
+  }
+
+  private Behavior<Command> askForNext() {
+    background.askForNext(catalog, planner());
     return Behaviors.same();
   }
 
   private Behavior<Command> onReplied(Replied replied) {
-    leaderRequests.onReply(replied.reply());
-    return Behaviors.same();
+    background.onReply(replied.reply());
+    return replied.reply() instanceof CatalogReply.Advanced ? askForNext() : Behaviors.same();
   }
 }

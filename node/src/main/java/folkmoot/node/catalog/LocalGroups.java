@@ -7,6 +7,7 @@ import folkmoot.node.engine.OpenGroups;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
+import folkmoot.protocol.engine.Mobility;
 import folkmoot.protocol.engine.raft.RaftStrategy;
 import java.util.List;
 import java.util.SortedMap;
@@ -16,8 +17,8 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * The groups that the catalog places on this node. The engines open them; the data of a dropped
- * group are deleted once the disk itself knows that the group was dropped.
+ * The groups that the catalog places on this node. The engines open them; the data of a group that
+ * was dropped or has moved away are deleted once the disk itself knows of it.
  */
 final class LocalGroups {
   private final Keyspaces.Dependencies dependencies;
@@ -58,16 +59,18 @@ final class LocalGroups {
   /** An engine has closed a group that the catalog no longer names. */
   void onClosed(String group) {
     open.closed(group);
+    if (catalog.group(group).filter(this::isHere).isPresent()) setGroups();
     deleteDropped();
   }
 
   /** Tells each engine which groups of its strategies are placed on this node. */
   void setGroups() {
-    SortedSet<String> all = new TreeSet<>();
+    SortedMap<String, String> all = new TreeMap<>();
     for (EngineRouter.Started each : dependencies.engines().all()) {
       SortedMap<String, Keyspace.Group> groups = new TreeMap<>();
       each.engine().types().forEach(type -> groups.putAll(groupsHere(type.strategy())));
-      all.addAll(groups.keySet());
+      groups.values().removeIf(group -> !open.mayOpen(group.id(), storage(group)));
+      groups.forEach((id, group) -> all.put(id, storage(group)));
       each.actor().tell(new Engine.SetGroups(groups, settings(groups), catalog.disks()));
     }
     open.set(all);
@@ -84,11 +87,15 @@ final class LocalGroups {
   private SortedMap<String, Keyspace.Group> groupsHere(String strategy) {
     SortedMap<String, Keyspace.Group> groups = new TreeMap<>();
     if (strategy.equals(RaftStrategy.RAFT.strategy()))
-      groups.put(Keyspace.SYSTEM, new Keyspace.Group(Keyspace.SYSTEM, dependencies.founders()));
+      groups.put(
+          Keyspace.SYSTEM,
+          catalog
+              .anyGroup(Keyspace.SYSTEM)
+              .orElse(new Keyspace.Group(Keyspace.SYSTEM, dependencies.founders())));
     for (Keyspace keyspace : catalog.keyspaces().values()) {
       if (!keyspace.settings().strategy().equals(strategy)) continue;
       for (Keyspace.Group group : keyspace.groups()) {
-        if (group.isAt(dependencies.self().nodeId())) groups.put(group.id(), group);
+        if (isHere(group)) groups.put(group.id(), group);
       }
     }
     return groups;
@@ -100,7 +107,7 @@ final class LocalGroups {
     SortedSet<String> groups = new TreeSet<>(List.of(Keyspace.SYSTEM));
     for (Keyspace keyspace : catalog.keyspaces().values()) {
       for (Keyspace.Group group : keyspace.groups()) {
-        if (group.isAt(dependencies.self().nodeId())) groups.add(group.id());
+        if (isHere(group)) groups.add(storage(group));
       }
     }
     dependencies.storage().tell(new GroupStorage.CatalogRecovered(groups));
@@ -114,8 +121,36 @@ final class LocalGroups {
     if (!dependencies.rule().mayForget(caughtUp, version, flushed)) return;
     Catalog known = catalog;
     Predicate<String> deleted =
-        open.deletable(group -> dependencies.rule().isDropped(known, group));
+        open.deletable(
+            storage ->
+                dependencies.rule().isDropped(known, Keyspace.groupOfStorage(storage))
+                    || hasMovedAway(known, storage));
     dependencies.storage().tell(new GroupStorage.Delete(deleted));
     dependencies.engines().tellAll(new Engine.DeleteGroups(deleted));
+  }
+
+  /** Other threads call this, so it reads only the catalog that it is given. */
+  private boolean hasMovedAway(Catalog known, String storage) {
+    String id = Keyspace.groupOfStorage(storage);
+    boolean isEverywhere =
+        known
+            .find(Keyspace.nameOf(id))
+            .flatMap(dependencies.keyspaces().types()::of)
+            .filter(type -> type.mobility() == Mobility.EVERY_DISK)
+            .isPresent();
+    return !isEverywhere
+        && known
+            .group(id)
+            .filter(group -> group.revision() > 0 && group.knows(storage))
+            .filter(group -> !isHere(group) || !storage(group).equals(storage))
+            .isPresent();
+  }
+
+  private boolean isHere(Keyspace.Group group) {
+    return dependencies.rule().keeps(group, dependencies.self().nodeId());
+  }
+
+  private String storage(Keyspace.Group group) {
+    return group.storageOn(dependencies.self());
   }
 }

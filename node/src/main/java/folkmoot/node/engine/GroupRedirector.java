@@ -70,9 +70,13 @@ public final class GroupRedirector {
   }
 
   private String member(Keyspace.Group group) {
-    List<Voter> there = new ArrayList<>(group.members());
-    there.retainAll(heard.get());
-    if (there.isEmpty()) there.addAll(group.members());
+    // A new member may still be empty.
+    List<Voter> all = new ArrayList<>(group.settled());
+    if (all.size() > 1) all.removeIf(copy -> copy.nodeId().equals(self.nodeId()));
+    List<String> answering = heard.get().stream().map(Voter::nodeId).toList();
+    List<Voter> there = new ArrayList<>(all);
+    there.removeIf(copy -> !answering.contains(copy.nodeId()));
+    if (there.isEmpty()) there = all;
     turn = (turn + 1) & Integer.MAX_VALUE;
     return there.get(turn % there.size()).nodeId();
   }

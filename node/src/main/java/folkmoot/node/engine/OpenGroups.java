@@ -1,7 +1,8 @@
 package folkmoot.node.engine;
 
-import java.util.Collection;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
@@ -11,13 +12,22 @@ import java.util.function.Predicate;
  */
 public final class OpenGroups {
   private final SortedSet<String> wanted = new TreeSet<>();
-  private final SortedSet<String> open = new TreeSet<>();
 
-  /** From now on engines serve these groups and no others. */
-  public void set(Collection<String> groups) {
+  /** Storage names by group id. */
+  private final SortedMap<String, String> open = new TreeMap<>();
+
+  /**
+   * Returns false while an earlier copy of this group is open: both would use the same channels.
+   */
+  public boolean mayOpen(String group, String storage) {
+    return open.getOrDefault(group, storage).equals(storage);
+  }
+
+  /** From now on engines serve these groups, under these storage names, and no others. */
+  public void set(SortedMap<String, String> groups) {
     wanted.clear();
-    wanted.addAll(groups);
-    open.addAll(groups);
+    wanted.addAll(groups.keySet());
+    open.putAll(groups);
   }
 
   /** An engine has closed a group. */
@@ -27,7 +37,7 @@ public final class OpenGroups {
 
   /** True of dropped groups that no engine touches any more. */
   public Predicate<String> deletable(Predicate<String> isDropped) {
-    SortedSet<String> now = new TreeSet<>(open);
+    SortedSet<String> now = new TreeSet<>(open.values());
     return group -> !now.contains(group) && isDropped.test(group);
   }
 }

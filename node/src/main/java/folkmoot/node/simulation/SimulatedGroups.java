@@ -14,11 +14,13 @@ import folkmoot.node.raft.RaftSettings;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.catalog.CatalogRule;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.metrics.Meters;
+import folkmoot.protocol.placement.RemovalRule;
 import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
@@ -174,6 +176,8 @@ final class SimulatedGroups {
                     handles.directory,
                     (level, nodes) -> new TreeSet<>(),
                     hosting.rule(),
+                    RemovalRule.STRICT,
+                    PlacementSettings.DEFAULT,
                     PRESENCE,
                     new Random(parts.randomSeed() + 2),
                     catalog -> {})),

@@ -148,9 +148,9 @@ class CatalogCodecTest {
 
   @Test
   void aLaterFormatIsNotGuessedAt() {
-    byte[] later = "{\"format\":2,\"created\":0,\"keyspaces\":[]}".getBytes(StandardCharsets.UTF_8);
+    byte[] later = "{\"format\":3,\"created\":0,\"keyspaces\":[]}".getBytes(StandardCharsets.UTF_8);
     assertThatThrownBy(() -> CatalogCodec.decode(later))
         .isInstanceOf(InvariantBroken.class)
-        .hasMessageContaining("format 2");
+        .hasMessageContaining("format 3");
   }
 }

@@ -7,10 +7,11 @@ import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.CatalogRule;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.catalog.NodeKey;
-import folkmoot.protocol.catalog.NodeLocation;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.engine.EngineTypes;
+import folkmoot.protocol.placement.PlacementRule;
+import folkmoot.protocol.placement.RemovalRule;
 import folkmoot.protocol.raft.Voter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,12 +39,15 @@ class CatalogPlannerTest {
   private static CatalogPlanner planner(Keyspaces.Heard... heard) {
     SortedMap<String, Keyspaces.Heard> byNode = new TreeMap<>();
     for (Keyspaces.Heard each : heard) byNode.put(each.node().nodeId(), each);
+    KnownNodes nodes = new KnownNodes(new TreeSet<>(List.of(OLD)), new TreeMap<>(), byNode);
+
     return new CatalogPlanner(
-        new TreeSet<>(List.of(new NodeLocation(OLD, "eu", "a"))),
-        byNode,
-        TYPES,
-        (level, nodeIds) -> new TreeSet<>(),
-        CatalogRule.strict(),
+        new NodePlanner(
+            nodes,
+            (level, nodeIds) -> new TreeSet<>(),
+            new PlacementRule(TYPES, CatalogRule.strict(), 2),
+            RemovalRule.STRICT),
+        true,
         () -> "");
   }
 
@@ -76,9 +80,8 @@ class CatalogPlannerTest {
 
   @Test
   void theDiskOnWhichTheNodeWasHeardLastIsWrittenDown() {
-    assertThat(replace(EMPTY, true, Catalog.EMPTY))
-        .isEqualTo(new CatalogPlanner.Write(Catalog.EMPTY.onDisk(EMPTY)));
-    Catalog written = Catalog.EMPTY.onDisk(EMPTY);
+    Catalog written = written(replace(EMPTY, true, Catalog.EMPTY));
+    assertThat(written.disks().say(EMPTY)).isTrue();
     assertThat(replace(EMPTY, false, written)).isEqualTo(new CatalogPlanner.Unchanged());
   }
 

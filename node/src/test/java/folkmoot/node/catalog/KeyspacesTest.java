@@ -14,6 +14,7 @@ import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.CatalogRule;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.catalog.NodeKey;
+import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.ClientReply;
@@ -22,6 +23,7 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.data.Precondition;
 import folkmoot.protocol.engine.EngineTypes;
+import folkmoot.protocol.placement.RemovalRule;
 import folkmoot.protocol.raft.Voter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -66,6 +68,8 @@ class KeyspacesTest {
                 cache,
                 (level, nodeIds) -> new TreeSet<>(),
                 CatalogRule.strict(),
+                RemovalRule.STRICT,
+                PlacementSettings.DEFAULT,
                 Duration.ofMinutes(1),
                 new Random(1),
                 catalog -> {})));

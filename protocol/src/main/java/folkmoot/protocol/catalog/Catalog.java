@@ -4,6 +4,7 @@ import folkmoot.protocol.Invariants;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.raft.Voter;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -78,9 +79,13 @@ public record Catalog(
       Topology now = topology.orElseThrow();
       return with(new Topology(now.revision(), now.nodes(), changed));
     }
+    return with(keyspaces.get(Keyspace.nameOf(changed.id())).with(changed));
+  }
+
+  /** With another version of one of its keyspaces. */
+  public Catalog with(Keyspace changed) {
     SortedMap<String, Keyspace> next = new TreeMap<>(keyspaces);
-    next.computeIfPresent(
-        Keyspace.nameOf(changed.id()), (name, keyspace) -> keyspace.with(changed));
+    next.put(changed.name(), changed);
     return new Catalog(created, seal, disks, level, keys, next, topology);
   }
 
@@ -103,7 +108,8 @@ public record Catalog(
   /**
    * With the public key of a node on this disk. The first key of a disk stays for good. The key of
    * another disk replaces it only if it was decided that the node is on that disk; a disk that is
-   * gone gets none.
+   * gone gets none. A replaced key stays under {@code node/disk}, because proofs bear its
+   * signatures.
    *
    * @param publicKey in hexadecimal
    */
@@ -115,6 +121,7 @@ public record Catalog(
             : !known.diskId().equals(node.diskId()) && disks.say(node);
     if (!isNew) return this;
     SortedMap<String, NodeKey> next = new TreeMap<>(keys);
+    if (known != null) next.put(node.nodeId() + "/" + known.diskId(), known);
     next.put(node.nodeId(), new NodeKey(node.diskId(), publicKey));
     return new Catalog(created, seal, disks, level, next, keyspaces, topology);
   }
@@ -128,6 +135,19 @@ public record Catalog(
     int dot = id.indexOf('.');
     if (dot < 0) return Optional.empty();
     return find(id.substring(0, dot)).flatMap(keyspace -> keyspace.group(id));
+  }
+
+  /** As {@link #group}, and finds {@code system} once there is a topology. */
+  public Optional<Keyspace.Group> anyGroup(String id) {
+    return id.equals(Keyspace.SYSTEM) ? topology.map(Topology::system) : group(id);
+  }
+
+  /** Returns all groups; {@code system} is the first once there is a topology. */
+  public List<Keyspace.Group> groups() {
+    List<Keyspace.Group> groups = new ArrayList<>();
+    topology.ifPresent(nodes -> groups.add(nodes.system()));
+    keyspaces.values().forEach(keyspace -> groups.addAll(keyspace.groups()));
+    return groups;
   }
 
   /**

@@ -39,6 +39,19 @@ public interface CatalogRule {
   /** Whether nothing of this group will ever be needed again, by this catalog. */
   boolean isDropped(Catalog known, String group);
 
+  /**
+   * Returns the replica id of a new copy. An earlier copy on this disk was deleted with its votes,
+   * so the new one must be another voter.
+   */
+  default Voter newReplica(Voter disk, long revision) {
+    return disk.since(revision);
+  }
+
+  /** Tells whether a node keeps its copy. It does so until the group has committed without it. */
+  default boolean keeps(Keyspace.Group group, String nodeId) {
+    return group.isAt(nodeId);
+  }
+
   /** As it must be. */
   static CatalogRule strict() {
     return new StrictCatalogRule();

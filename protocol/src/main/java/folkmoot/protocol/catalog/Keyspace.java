@@ -102,6 +102,11 @@ public record Keyspace(String name, long number, KeyspaceSettings settings, List
       return revision == 0 ? id : id + "@" + revision;
     }
 
+    /** Tells whether the copy of this storage name was added in this revision or before. */
+    public boolean knows(String storage) {
+      return storage.equals(id) || Long.parseLong(storage.substring(id.length() + 1)) <= revision;
+    }
+
     /** Begins a move to these members, or redirects the present one. */
     public Group movingTo(SortedSet<Voter> wanted) {
       SortedSet<Voter> leaving = new TreeSet<>(copies());
@@ -163,6 +168,12 @@ public record Keyspace(String name, long number, KeyspaceSettings settings, List
   public static String nameOf(String group) {
     int dot = group.indexOf('.');
     return dot < 0 ? group : group.substring(0, dot);
+  }
+
+  /** Returns the id of the group whose copy has this {@linkplain Group#storageOn storage name}. */
+  public static String groupOfStorage(String storage) {
+    int suffix = storage.indexOf('@');
+    return suffix < 0 ? storage : storage.substring(0, suffix);
   }
 
   /** The group that keeps this key. */

@@ -9,6 +9,11 @@ import java.util.SortedSet;
  * @param add node ids
  * @param remove node ids
  * @param isStarted false while it waits for other moves
+ * @param isLost true if it cannot end: too many copies are lost, or too few nodes are left
  */
 public record PlannedMove(
-    String group, SortedSet<String> add, SortedSet<String> remove, boolean isStarted) {}
+    String group,
+    SortedSet<String> add,
+    SortedSet<String> remove,
+    boolean isStarted,
+    boolean isLost) {}

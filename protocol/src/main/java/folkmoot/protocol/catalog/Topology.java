@@ -1,6 +1,8 @@
 package folkmoot.protocol.catalog;
 
+import folkmoot.protocol.raft.Voter;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -43,5 +45,13 @@ public record Topology(long revision, SortedMap<String, NodeEntry> nodes, Keyspa
     SortedMap<String, NodeEntry> next = new TreeMap<>(nodes);
     next.remove(nodeId);
     return new Topology(revision + 1, next, system);
+  }
+
+  /** Returns the disks of the nodes that are in one of these states. */
+  public SortedSet<Voter> disksIn(NodeEntry.State... states) {
+    SortedSet<Voter> disks = new TreeSet<>();
+    for (NodeEntry node : nodes.values())
+      if (List.of(states).contains(node.state())) disks.add(node.disk());
+    return disks;
   }
 }

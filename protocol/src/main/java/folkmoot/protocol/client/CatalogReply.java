@@ -80,4 +80,7 @@ public sealed interface CatalogReply {
       WOULD_LOSE_MAJORITY
     }
   }
+
+  /** The catalog has the finished steps or the next moves, and this node knows of it. */
+  record Advanced() implements CatalogReply {}
 }

@@ -2,6 +2,7 @@ package folkmoot.protocol.client;
 
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -53,4 +54,14 @@ public sealed interface CatalogRequest {
   /** Move all copies away from a node, and then remove it. */
   record RemoveNode(String nodeId, Duration timeLeft, ActorRef<CatalogReply> replyTo)
       implements CatalogRequest {}
+
+  /**
+   * Record the steps that the engines of this node have finished; without steps, begin the next
+   * moves. No client asks for it.
+   */
+  record Advance(List<Step> steps, Duration timeLeft, ActorRef<CatalogReply> replyTo)
+      implements CatalogRequest {}
+
+  /** A moving group has done what this revision asks for. The last step ends the move. */
+  record Step(String group, long revision, boolean isLast) {}
 }

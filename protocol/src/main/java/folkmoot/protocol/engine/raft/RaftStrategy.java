@@ -11,6 +11,7 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.engine.Feature;
 import folkmoot.protocol.engine.Guarantees;
+import folkmoot.protocol.engine.Mobility;
 import folkmoot.protocol.engine.Quorums;
 import folkmoot.protocol.raft.Voter;
 import java.util.Collections;
@@ -121,5 +122,15 @@ public enum RaftStrategy implements EngineType {
     int awaited =
         settings.concern().map(QuorumSize::parse).orElse(byDefault).among(settings.replicas());
     return Quorums.of(Math.max(majority, Math.min(awaited, settings.replicas())), majority);
+  }
+
+  @Override
+  public Mobility mobility() {
+    return Mobility.BY_DISK;
+  }
+
+  @Override
+  public int minReplicas(KeyspaceSettings settings) {
+    return settings.concern().filter(w -> isMoreThan(1, w)).map(Integer::parseInt).orElse(1);
   }
 }

@@ -1,0 +1,193 @@
+package folkmoot.node.catalog;
+
+import folkmoot.node.catalog.CatalogPlanner.AwaitNews;
+import folkmoot.node.catalog.CatalogPlanner.Plan;
+import folkmoot.node.catalog.CatalogPlanner.Refuse;
+import folkmoot.node.catalog.CatalogPlanner.Unchanged;
+import folkmoot.node.catalog.CatalogPlanner.Write;
+import folkmoot.protocol.catalog.Catalog;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.NodeEntry;
+import folkmoot.protocol.catalog.Topology;
+import folkmoot.protocol.client.CatalogReply;
+import folkmoot.protocol.client.CatalogReply.NodeRefused.Cause;
+import folkmoot.protocol.client.CatalogRequest;
+import folkmoot.protocol.placement.PlacementRule;
+import folkmoot.protocol.placement.RemovalRule;
+import folkmoot.protocol.raft.Voter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Decides how a request to add, remove or replace a node changes the catalog. Each request can be
+ * repeated. It changes only the nodes; the {@link PlacementRule} then moves the copies.
+ */
+record NodePlanner(
+    KnownNodes nodes, Keyspaces.Levels levels, PlacementRule placement, RemovalRule removal) {
+  private static final int MAX_NAMES = 10;
+
+  Plan add(String nodeId, Catalog catalog) {
+    Topology topology = nodes.topology(catalog);
+    NodeEntry member = topology.nodes().get(nodeId);
+    Keyspaces.Heard heard = nodes.heard().get(nodeId);
+    if (member != null) {
+      if (member.state() != NodeEntry.State.MEMBER)
+        return new Refuse(
+            refusal(
+                Cause.NODE_LEAVING,
+                "%s is being removed: wait until it is gone, then start it with an empty data folder",
+                nodeId));
+      if (heard == null || heard.node().equals(member.disk())) return new Unchanged();
+      return new Refuse(
+          refusal(
+              Cause.ANOTHER_DISK,
+              "%1$s is a member on another disk: if that one is lost, use \"moot node replace %1$s\"",
+              nodeId));
+    }
+    if (heard == null || catalog.disks().isRemoved(nodeId) && !heard.isNew())
+      return new AwaitNews(
+          refusal(
+              Cause.NODE_NOT_HEARD,
+              "%1$s does not answer: start it with NODE_ID=%1$s, an empty DATA_DIR, and JOIN=host:port of any member",
+              nodeId));
+    Topology next = topology.with(nodes.entry(heard.node()));
+    SortedSet<String> behind = behind(catalog);
+    behind.addAll(
+        levels.below(Math.max(Topology.LEVEL, catalog.level()), new TreeSet<>(List.of(nodeId))));
+    return behind.isEmpty()
+        ? new Write(catalog.with(next).onDisk(heard.node()))
+        : notAllUpdated(behind);
+  }
+
+  /**
+   * @param hasListened whether this node has run long enough to hear all nodes that are alive
+   */
+  Plan remove(String nodeId, Catalog catalog, boolean hasListened) {
+    Topology topology = nodes.topology(catalog);
+    NodeEntry member = topology.nodes().get(nodeId);
+    if (member == null)
+      return catalog.disks().isRemoved(nodeId)
+          ? new Unchanged()
+          : new Refuse(new CatalogReply.NoNode(nodeId));
+    boolean answers = nodes.live().contains(member.disk());
+    NodeEntry.State state = answers ? NodeEntry.State.LEAVING : NodeEntry.State.LOST;
+    if (member.state() == state || member.state() == NodeEntry.State.LOST) return new Unchanged();
+    if (!answers && !hasListened)
+      return new AwaitNews(
+          new CatalogReply.Unavailable(
+              "This node has just started, and does not know yet which nodes answer"));
+    Topology without = topology.with(member.in(state));
+    if (without.sites().isEmpty())
+      return new Refuse(
+          refusal(Cause.LAST_NODE, "%s is the last node: add another one first", nodeId));
+    SortedSet<String> behind = behind(catalog);
+    if (!answers) behind.remove(nodeId);
+    if (!behind.isEmpty()) return notAllUpdated(behind);
+    Catalog next = catalog.with(without);
+    SortedSet<String> keyspaces = removal.tooFewNodes(next, nodeId, placement.types());
+    if (!keyspaces.isEmpty())
+      return new Refuse(
+          refusal(
+              Cause.TOO_FEW_NODES,
+              "No other node can take the copies that %s has of %s: add a node first, or drop these keyspaces",
+              nodeId,
+              names(keyspaces)));
+    SortedSet<String> groups =
+        removal.withoutMajority(next, nodeId, placement.types(), nodes.live());
+    if (groups.isEmpty()) return new Write(next);
+    CatalogReply refused =
+        refusal(
+            Cause.WOULD_LOSE_MAJORITY,
+            "Without %s, too few copies of %s answer: first start, replace or remove the nodes that are down",
+            nodeId,
+            names(groups));
+    return hasListened ? new Refuse(refused) : new AwaitNews(refused);
+  }
+
+  /** While a node runs an earlier release, this records the new disk and moves nothing. */
+  Plan replace(CatalogRequest.Replace asked, Catalog catalog) {
+    String nodeId = asked.nodeId();
+    Topology topology = nodes.topology(catalog);
+    NodeEntry member = topology.nodes().get(nodeId);
+    Optional<Keyspaces.Heard> last = Optional.ofNullable(nodes.heard().get(nodeId));
+    Optional<String> disk = last.map(said -> said.node().diskId());
+    if (last.isEmpty() && member == null || catalog.disks().isRemoved(nodeId))
+      return new Refuse(new CatalogReply.NoNode(nodeId));
+    if (disk.isEmpty() || !asked.diskId().orElse(disk.get()).equals(disk.get()))
+      return new Refuse(new CatalogReply.OnAnotherDisk(nodeId, disk));
+    Voter node = last.get().node();
+    if (catalog.disks().objectionTo(node).isPresent() && !last.get().isNew())
+      return new Refuse(
+          new CatalogReply.Refused(
+              "diskId",
+              String.format(
+                  Locale.ROOT,
+                  "is that of a disk that was said to be gone: start %s with an empty one",
+                  nodeId)));
+    Catalog next = catalog.disks().say(node) ? catalog : catalog.onDisk(node);
+    if (member != null && !nodes.founders().contains(node) && behind(catalog).isEmpty())
+      next = next.with(topology.with(nodes.entry(node).in(member.state())));
+    return planOf(next, catalog);
+  }
+
+  /** Records the steps that engines have finished, and begins the next moves. */
+  Plan advance(List<CatalogRequest.Step> steps, Catalog catalog) {
+    if (steps.isEmpty()) return planOf(schedule(catalog), catalog);
+    Catalog next = catalog;
+    for (CatalogRequest.Step step : steps) {
+      Optional<Keyspace.Group> group =
+          next.anyGroup(step.group())
+              .filter(now -> now.revision() == step.revision() && now.move().isPresent());
+      if (group.isPresent())
+        next = next.with(step.isLast() ? group.get().moved() : group.get().nextStep());
+    }
+    return planOf(next, catalog);
+  }
+
+  /** Returns the catalog with the present addresses of its nodes, and with the next moves. */
+  Catalog schedule(Catalog catalog) {
+    if (catalog.topology().isEmpty()) return catalog;
+    Topology topology = catalog.topology().get();
+    SortedSet<Voter> live = nodes.live();
+    for (NodeEntry node : topology.nodes().values())
+      if (live.contains(node.disk()))
+        topology = topology.with(nodes.entry(node.disk()).in(node.state()));
+    return placement.next(catalog.with(topology), live);
+  }
+
+  CatalogReply show(Catalog catalog) {
+    return new CatalogReply.Nodes(
+        nodes.topology(catalog), PlacementRule.pending(catalog, placement.types()));
+  }
+
+  private static Plan planOf(Catalog next, Catalog catalog) {
+    return next.equals(catalog) ? new Unchanged() : new Write(next);
+  }
+
+  /** Returns the founders that may not be able to read a catalog with a topology. */
+  private SortedSet<String> behind(Catalog catalog) {
+    if (catalog.topology().isPresent()) return new TreeSet<>();
+    return new TreeSet<>(
+        levels.below(Topology.LEVEL, new TreeSet<>(nodes.topology(catalog).nodes().keySet())));
+  }
+
+  private static Plan notAllUpdated(SortedSet<String> behind) {
+    return new AwaitNews(
+        refusal(
+            Cause.NOT_ALL_UPDATED,
+            "The membership can change once all nodes run a release that supports it: upgrade or start %s",
+            names(behind)));
+  }
+
+  static String names(SortedSet<String> all) {
+    String first = String.join(", ", all.stream().limit(MAX_NAMES).toList());
+    return all.size() <= MAX_NAMES ? first : first + " and " + (all.size() - MAX_NAMES) + " more";
+  }
+
+  private static CatalogReply refusal(Cause cause, String format, Object... arguments) {
+    return new CatalogReply.NodeRefused(cause, String.format(Locale.ROOT, format, arguments));
+  }
+}

@@ -1,0 +1,203 @@
+package folkmoot.protocol.placement;
+
+import folkmoot.protocol.catalog.Catalog;
+import folkmoot.protocol.catalog.CatalogRule;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.KeyspaceSettings;
+import folkmoot.protocol.catalog.NodeEntry;
+import folkmoot.protocol.catalog.NodeKey;
+import folkmoot.protocol.catalog.PlannedMove;
+import folkmoot.protocol.catalog.Topology;
+import folkmoot.protocol.engine.EngineTypes;
+import folkmoot.protocol.engine.Mobility;
+import folkmoot.protocol.membership.DiskAssignments;
+import folkmoot.protocol.raft.Voter;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Moves the groups of a catalog towards their places on the hash ring, a few at a time.
+ *
+ * @param moves how many groups move at a time
+ */
+public record PlacementRule(EngineTypes types, CatalogRule rule, int moves) {
+  /**
+   * Returns all moves that are under way or still to be made. It builds a ring for each keyspace.
+   */
+  public static List<PlannedMove> pending(Catalog catalog, EngineTypes types) {
+    if (catalog.topology().isEmpty()) return List.of();
+    SortedSet<Voter> existing =
+        catalog.topology().get().disksIn(NodeEntry.State.MEMBER, NodeEntry.State.LEAVING);
+    List<PlannedMove> pending = new ArrayList<>();
+    for (Target target : Target.all(catalog, types)) {
+      if (target.isReached()) continue;
+      Keyspace.Group group = target.group();
+      pending.add(
+          new PlannedMove(
+              group.id(),
+              Target.nodeIds(target.toAdd()),
+              Target.nodeIds(target.minus(group.copies(), target.disks())),
+              group.move().isPresent(),
+              !target.hasEnoughDisks() || isLost(target, existing)));
+    }
+    return pending;
+  }
+
+  /** A group with a leader needs a quorum of its copies to move. Others move with what is left. */
+  private static boolean isLost(Target target, SortedSet<Voter> existing) {
+    SortedSet<Voter> settled = target.group().settled();
+    return target.type().hasLeaders()
+        ? !target.canMove(settled, existing)
+        : target.countOn(settled, existing) == 0;
+  }
+
+  /**
+   * Returns the catalog with all moves that can begin now, and without the leaving nodes that keep
+   * nothing any more.
+   *
+   * @param heard the disks that answer. They decide when a group moves, but never where to.
+   */
+  public Catalog next(Catalog catalog, SortedSet<Voter> heard) {
+    if (catalog.topology().isEmpty()) return catalog;
+    Topology topology = catalog.topology().get();
+    SortedSet<Voter> staying = topology.disksIn(NodeEntry.State.MEMBER);
+    SortedSet<String> lost = Target.nodeIds(topology.disksIn(NodeEntry.State.LOST));
+    List<Target> targets = new ArrayList<>(Target.all(catalog, types));
+    targets.removeIf(Target::isReached);
+    targets.sort(urgency(staying));
+    long free =
+        moves - targets.stream().filter(target -> isWorking(target, target.group(), heard)).count();
+    Catalog next = catalog;
+    for (Target target : targets) {
+      Keyspace.Group group = target.group();
+      boolean isEverywhere = target.type().mobility() == Mobility.EVERY_DISK;
+      boolean isMoving = group.move().isPresent();
+      if (isEverywhere || (isMoving ? needsRedirect(target, staying) : free > 0)) {
+        Keyspace.Group moving = group.movingTo(wanted(target, staying));
+        boolean begins =
+            target.hasEnoughDisks()
+                && !moving.members().equals(group.members())
+                && hasKeys(target, moving, catalog)
+                && (isEverywhere || isMoving || areNewCopiesHeard(target, moving, heard));
+        if (begins) group = moving;
+        if (begins && !isMoving && isWorking(target, group, heard)) free--;
+      }
+      group = withLost(group, lost);
+      if (!group.equals(target.group())) next = next.with(group);
+    }
+    return withoutEmptyNodes(withReplicas(next));
+  }
+
+  /** {@code system} is first. Groups that lose a copy follow, those with the fewest left first. */
+  private static Comparator<Target> urgency(SortedSet<Voter> staying) {
+    return Comparator.comparingInt(
+        target -> {
+          if (target.isSystem()) return -1;
+          int left = target.countOn(target.group().settled(), staying);
+          return left < target.group().settled().size() ? left : Integer.MAX_VALUE;
+        });
+  }
+
+  /** A move that waits for a node causes no work, and must not hold up the others. */
+  private static boolean isWorking(Target target, Keyspace.Group group, SortedSet<Voter> heard) {
+    if (group.move().isEmpty() || target.type().mobility() == Mobility.EVERY_DISK) return false;
+    // Without a leader, a leaving copy may have writes that no other has.
+    boolean awaitsLeaving =
+        !target.type().hasLeaders()
+            && !group
+                .move()
+                .get()
+                .lost()
+                .containsAll(Target.nodeIds(target.minus(group.move().get().leaving(), heard)));
+    return !awaitsLeaving
+        && areNewCopiesHeard(target, group, heard)
+        && target.canMove(group.settled(), heard)
+        && target.canMove(group.members(), heard);
+  }
+
+  private static boolean areNewCopiesHeard(
+      Target target, Keyspace.Group group, SortedSet<Voter> heard) {
+    return target.minus(target.minus(group.members(), group.settled()), heard).isEmpty();
+  }
+
+  private static boolean hasKeys(Target target, Keyspace.Group group, Catalog catalog) {
+    if (!target.type().needsKeys()) return true;
+    for (Voter copy : target.minus(group.members(), target.group().copies())) {
+      NodeKey key = catalog.keys().get(copy.nodeId());
+      if (key == null || !key.diskId().equals(copy.disk().diskId())) return false;
+    }
+    return true;
+  }
+
+  private static boolean needsRedirect(Target target, SortedSet<Voter> staying) {
+    Keyspace.Group group = target.group();
+    Collection<Voter> awaited =
+        target.type().mobility() == Mobility.BY_NODE
+            ? target.minus(group.members(), group.settled())
+            : group.members();
+    return !target.minus(awaited, staying).isEmpty() && target.type().canRedirect(group);
+  }
+
+  /** Returns the members after the next move. */
+  private SortedSet<Voter> wanted(Target target, SortedSet<Voter> staying) {
+    SortedSet<Voter> wanted = new TreeSet<>();
+    if (target.type().mobility() != Mobility.BY_NODE) {
+      target.disks().forEach(disk -> wanted.add(replicaOn(disk, target)));
+      return wanted;
+    }
+    wanted.addAll(target.group().settled());
+    target.toAdd().stream().findFirst().ifPresent(disk -> wanted.add(replicaOn(disk, target)));
+    target.toRemove().stream()
+        .min(Comparator.comparing(copy -> target.find(copy, staying).isPresent()))
+        .ifPresent(wanted::remove);
+    return wanted;
+  }
+
+  /** A copy that has not been deleted keeps its replica id. */
+  private Voter replicaOn(Voter disk, Target target) {
+    Keyspace.Group group = target.group();
+    if (group.isAt(disk.nodeId()))
+      return target.find(disk, group.copies()).orElse(group.replicaOn(disk));
+    boolean isNeverDeleted = target.isSystem() || target.type().mobility() == Mobility.EVERY_DISK;
+    return isNeverDeleted ? disk : rule.newReplica(disk, group.revision() + 1);
+  }
+
+  private static Keyspace.Group withLost(Keyspace.Group group, SortedSet<String> lost) {
+    SortedSet<String> lostHere = group.nodes();
+    lostHere.retainAll(lost);
+    return group.move().filter(move -> !move.lost().containsAll(lostHere)).isPresent()
+        ? group.withLost(lostHere)
+        : group;
+  }
+
+  /** A keyspace that is on every node has as many replicas as there are nodes. */
+  private Catalog withReplicas(Catalog catalog) {
+    Catalog next = catalog;
+    for (Keyspace keyspace : catalog.keyspaces().values()) {
+      if (types.of(keyspace).filter(type -> Target.isOnEveryNode(keyspace, type)).isEmpty())
+        continue;
+      KeyspaceSettings settings =
+          keyspace.settings().withReplicas(keyspace.groups().get(0).settled().size());
+      next =
+          next.with(new Keyspace(keyspace.name(), keyspace.number(), settings, keyspace.groups()));
+    }
+    return next;
+  }
+
+  private static Catalog withoutEmptyNodes(Catalog catalog) {
+    Catalog next = catalog;
+    for (Voter node :
+        catalog.topology().orElseThrow().disksIn(NodeEntry.State.LEAVING, NodeEntry.State.LOST)) {
+      String nodeId = node.nodeId();
+      if (catalog.groups().stream().anyMatch(group -> group.isAt(nodeId))) continue;
+      next =
+          next.with(next.topology().orElseThrow().without(nodeId))
+              .onDisk(new Voter(nodeId, DiskAssignments.REMOVED));
+    }
+    return next;
+  }
+}
