@@ -6,6 +6,7 @@ import folkmoot.crdt.bucket.BucketRules;
 import folkmoot.crdt.update.Outcome;
 import folkmoot.crdt.update.ReplicatedType;
 import folkmoot.crdt.update.UpdateContext;
+import folkmoot.protocol.crdt.Copies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -71,7 +72,7 @@ final class Batch {
     return after.deltaData().isPresent();
   }
 
-  int copies() {
+  Copies copies() {
     return writes.get(0).copies();
   }
 

@@ -2,11 +2,14 @@ package folkmoot.node.crdt;
 
 import folkmoot.crdt.bucket.Bucket;
 import folkmoot.crdt.bucket.BucketName;
+import folkmoot.protocol.crdt.Copies;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.pekko.cluster.ddata.Key;
 
 /** One bucket as the store knows it, and the updates that wait for it. */
@@ -22,7 +25,7 @@ final class BucketState {
 
   private boolean known;
   private boolean busy;
-  private int splitAt = 1;
+  private final Set<Copies> splitAt = new HashSet<>();
 
   BucketState(BucketName name) {
     this.name = name;
@@ -89,13 +92,13 @@ final class BucketState {
     return then;
   }
 
-  /** On how many nodes it is known to be split. */
-  int splitAt() {
-    return splitAt;
+  /** Tells whether these copies are known to have its split. */
+  boolean isSplitAt(Copies copies) {
+    return splitAt.contains(copies);
   }
 
-  void splitAt(int nodes) {
-    splitAt = Math.max(splitAt, nodes);
+  void splitAt(Copies copies) {
+    splitAt.add(copies);
   }
 
   void add(BucketWrite write) {
@@ -115,7 +118,7 @@ final class BucketState {
   }
 
   /** How many nodes are to have what is first. */
-  int copiesOfNext() {
+  Copies copiesOfNext() {
     return waiting.element().copies();
   }
 
@@ -123,7 +126,7 @@ final class BucketState {
   List<BucketWrite> next(int most) {
     List<BucketWrite> batch = new ArrayList<>();
     while (!waiting.isEmpty() && batch.size() < most) {
-      boolean same = batch.isEmpty() || waiting.peek().copies() == batch.get(0).copies();
+      boolean same = batch.isEmpty() || waiting.peek().copies().equals(batch.get(0).copies());
       if (!same) break;
       batch.add(waiting.remove());
     }

@@ -1,5 +1,6 @@
 package folkmoot.node.crdt;
 
+import folkmoot.protocol.crdt.Copies;
 import folkmoot.protocol.merge.Update;
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +19,7 @@ record BucketWrite(
     String key,
     String type,
     Update update,
-    int copies,
+    Copies copies,
     Duration timeLeft,
     Then then) {
 

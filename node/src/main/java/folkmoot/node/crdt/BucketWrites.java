@@ -3,6 +3,7 @@ package folkmoot.node.crdt;
 import folkmoot.crdt.bucket.Bucket;
 import folkmoot.crdt.bucket.BucketRules;
 import folkmoot.crdt.update.UpdateContext;
+import folkmoot.protocol.crdt.Copies;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -39,6 +40,7 @@ final class BucketWrites {
   private static final Logger LOG = LoggerFactory.getLogger(BucketWrites.class);
 
   private final ReplicatorClient replicator;
+  private final QuorumRequests quorums;
   private final WriteAhead writeAhead;
   private final Buckets buckets;
   private final BucketRules rules;
@@ -49,12 +51,14 @@ final class BucketWrites {
 
   BucketWrites(
       ReplicatorClient replicator,
+      QuorumRequests quorums,
       WriteAhead writeAhead,
       Buckets buckets,
       BucketRules rules,
       Supplier<UpdateContext> now,
       CrdtMeters meters) {
     this.replicator = replicator;
+    this.quorums = quorums;
     this.writeAhead = writeAhead;
     this.buckets = buckets;
     this.rules = rules;
@@ -75,7 +79,7 @@ final class BucketWrites {
 
   private void begin(BucketState bucket) {
     if (!bucket.isIdle() || !bucket.isAwaited()) return;
-    if (bucket.copiesOfNext() > 1) {
+    if (!bucket.copiesOfNext().isLocal()) {
       List<BucketWrite> writes = next(bucket);
       replicator.count(known -> begin(bucket, writes, known));
     } else {
@@ -143,8 +147,8 @@ final class BucketWrites {
 
   /** With fewer nodes than are to have it, the replicator would take those that there are. */
   private void begin(BucketState bucket, List<BucketWrite> writes, int known) {
-    int copies = writes.get(0).copies();
-    if (known >= copies) tellSplits(bucket, writes, copies);
+    Copies copies = writes.get(0).copies();
+    if (known >= copies.nodes()) tellSplits(bucket, writes, copies);
     else undo(bucket, writes, Buckets.tooFew(copies, known));
   }
 
@@ -152,10 +156,10 @@ final class BucketWrites {
    * Whoever reads from as many nodes must find the way to this bucket: those above it were split by
    * what may be known here alone.
    */
-  private void tellSplits(BucketState bucket, List<BucketWrite> writes, int copies) {
+  private void tellSplits(BucketState bucket, List<BucketWrite> writes, Copies copies) {
     List<BucketState> above = new ArrayList<>();
     for (BucketState parent : buckets.above(bucket)) {
-      if (parent.splitAt() < copies) above.add(parent);
+      if (!parent.isSplitAt(copies)) above.add(parent);
     }
     if (above.isEmpty()) {
       send(bucket, writes);
@@ -169,9 +173,10 @@ final class BucketWrites {
                 trouble.ifPresentOrElse(
                     why -> undo(bucket, writes, why), () -> send(bucket, writes)));
     for (BucketState parent : above) {
-      replicator.update(
+      quorums.update(
           parent.key(),
           Bucket.empty(parent.name().held()),
+          parent.latest().resetDelta(),
           0,
           copies,
           patience,
@@ -227,8 +232,7 @@ final class BucketWrites {
    * @param then is told what came of it; nothing if it has been answered already
    */
   private void make(BucketState bucket, List<BucketWrite> writes, Consumer<Optional<Batch>> then) {
-    replicator.get(
-        bucket.key(), 1, Duration.ZERO, response -> then.accept(made(bucket, writes, response)));
+    replicator.get(bucket.key(), response -> then.accept(made(bucket, writes, response)));
   }
 
   private Optional<Batch> made(
@@ -258,9 +262,10 @@ final class BucketWrites {
     BucketState bucket = batch.bucket();
     if (batch.splits()) meters.split();
     buckets.update(bucket, batch.after());
-    replicator.update(
+    quorums.update(
         bucket.key(),
         Bucket.empty(bucket.name().held()),
+        batch.after(),
         batch.after().deltaData().map(Bucket::bytes).orElse(0),
         batch.copies(),
         BucketWrite.leastTimeLeft(batch.writes()),

@@ -6,6 +6,7 @@ import folkmoot.crdt.bucket.BucketRules;
 import folkmoot.crdt.text.TextDocument;
 import folkmoot.crdt.update.ReplicatedType;
 import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.crdt.Copies;
 import folkmoot.protocol.merge.Shown;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ final class Buckets {
   static final String GONE = "The keyspace was dropped";
 
   private final ReplicatorClient replicator;
+  private final QuorumRequests quorums;
   private final BucketRules rules;
   private final CrdtMeters meters;
   private final Heard heard;
@@ -56,8 +58,14 @@ final class Buckets {
     int unknown;
   }
 
-  Buckets(ReplicatorClient replicator, BucketRules rules, CrdtMeters meters, Heard heard) {
+  Buckets(
+      ReplicatorClient replicator,
+      QuorumRequests quorums,
+      BucketRules rules,
+      CrdtMeters meters,
+      Heard heard) {
     this.replicator = replicator;
+    this.quorums = quorums;
     this.rules = rules;
     this.meters = meters;
     this.heard = heard;
@@ -78,7 +86,7 @@ final class Buckets {
     byId.put(name.id(), bucket);
     kept.computeIfAbsent(name.group(), group -> new Kept()).unknown++;
     replicator.subscribe(bucket.key());
-    replicator.get(bucket.key(), 1, Duration.ZERO, response -> got(bucket, response));
+    replicator.get(bucket.key(), response -> got(bucket, response));
     return bucket;
   }
 
@@ -264,14 +272,14 @@ final class Buckets {
    * @param then is told when it is known here, or why it cannot be
    */
   void read(
-      String group, String key, int copies, Duration patience, Consumer<Optional<String>> then) {
+      String group, String key, Copies copies, Duration patience, Consumer<Optional<String>> then) {
     readMore(group, key, copies, patience, new TreeMap<>(), then);
   }
 
   private void readMore(
       String group,
       String key,
-      int copies,
+      Copies copies,
       Duration patience,
       SortedMap<BucketName, BucketState> asked,
       Consumer<Optional<String>> then) {
@@ -293,7 +301,7 @@ final class Buckets {
               else readMore(group, key, copies, patience, asked, then);
             });
     for (BucketState bucket : more) {
-      replicator.get(
+      quorums.get(
           bucket.key(),
           copies,
           patience,
@@ -309,11 +317,11 @@ final class Buckets {
     return "Too few nodes answered before the deadline";
   }
 
-  static String tooFew(int copies, int known) {
+  static String tooFew(Copies copies, int known) {
     return String.format(
         Locale.ROOT,
         "%d nodes are asked for, and this one knows %d that are in the cluster",
-        copies,
+        copies.nodes(),
         known);
   }
 

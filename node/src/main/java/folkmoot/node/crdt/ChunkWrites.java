@@ -4,6 +4,7 @@ import folkmoot.crdt.GCounter;
 import folkmoot.crdt.ReplicaId;
 import folkmoot.crdt.text.TextDocument;
 import folkmoot.crdt.update.ReplicatedType;
+import folkmoot.protocol.crdt.Copies;
 import folkmoot.protocol.merge.Update;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -25,19 +26,19 @@ final class ChunkWrites {
   /** The most that a chunk takes. */
   private static final int CHUNK_BYTES = 32 << 10;
 
-  private final ReplicatorClient replicator;
+  private final QuorumRequests quorums;
   private final WriteAhead writeAhead;
   private final Buckets buckets;
   private final BucketWrites bucketWrites;
   private final CrdtMeters meters;
 
   ChunkWrites(
-      ReplicatorClient replicator,
+      QuorumRequests quorums,
       WriteAhead writeAhead,
       Buckets buckets,
       BucketWrites bucketWrites,
       CrdtMeters meters) {
-    this.replicator = replicator;
+    this.quorums = quorums;
     this.writeAhead = writeAhead;
     this.buckets = buckets;
     this.bucketWrites = bucketWrites;
@@ -100,11 +101,11 @@ final class ChunkWrites {
     count(
         written,
         more,
-        1,
+        Copies.LOCAL,
         new BucketWrite.Then() {
           @Override
           public void done(UpdateResult updateResult) {
-            keep(written, written.like().copies() > 1, then);
+            keep(written, !written.like().copies().isLocal(), then);
           }
 
           @Override
@@ -119,7 +120,7 @@ final class ChunkWrites {
         });
   }
 
-  private void count(Written written, int more, int copies, BucketWrite.Then then) {
+  private void count(Written written, int more, Copies copies, BucketWrite.Then then) {
     Document document = written.document();
     bucketWrites.write(
         new BucketWrite(
@@ -153,9 +154,10 @@ final class ChunkWrites {
     PendingAcks pendingAcks = new PendingAcks(changed + (tellsCount ? 1 : 0), then);
     for (int i = written.first(); i < written.all().size(); i++) {
       TextDocument chunk = written.all().get(i);
-      replicator.update(
+      quorums.update(
           new ReplicatorClient.Named<TextDocument>(written.name(i).id()),
           TextDocument.EMPTY,
+          chunk,
           Math.min(written.change(), CHUNK_BYTES),
           written.like().copies(),
           written.like().timeLeft(),

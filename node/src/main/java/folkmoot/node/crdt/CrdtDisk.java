@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -38,11 +39,14 @@ public final class CrdtDisk implements AutoCloseable {
    */
   private static final byte[] DISKS = {1};
 
+  private static final byte[] FENCES = {3};
+
   private final Path folder;
   private final SyncedRocks database;
   private final SortedSet<String> names = new TreeSet<>();
   private ReplicaId replica;
   private DiskAssignments disks = DiskAssignments.NONE;
+  private volatile SortedMap<String, Fence> fences = new TreeMap<>();
   private volatile String trouble = "";
 
   private CrdtDisk(Path folder) throws RocksDBException {
@@ -64,6 +68,7 @@ public final class CrdtDisk implements AutoCloseable {
       CrdtDisk disk = new CrdtDisk(absolute);
       disk.openReplica(replica(owner, incarnation));
       disk.openDisks();
+      disk.openFences();
       return disk;
     } catch (RocksDBException failed) {
       throw new IOException(
@@ -129,6 +134,34 @@ public final class CrdtDisk implements AutoCloseable {
     } catch (MalformedValueException other) {
       throw otherVersion(other);
     }
+  }
+
+  private void openFences() throws RocksDBException, IOException {
+    byte[] known = database.get(FENCES);
+    if (known == null) return;
+    try {
+      ValueReader from = new ValueReader(known);
+      while (from.hasMore()) fences.put(from.text(), new Fence(from.number(), from.number() == 1));
+    } catch (MalformedValueException other) {
+      throw otherVersion(other);
+    }
+  }
+
+  /** Returns the durable fence of a group, without waiting for a write. */
+  Fence fence(String group) {
+    return fences.getOrDefault(group, Fence.NONE);
+  }
+
+  /** Writes a fence, unless a later one is there; durable when this returns. */
+  synchronized void raise(String group, Fence fence) throws RocksDBException {
+    if (fence.revision() <= fence(group).revision()) return;
+    SortedMap<String, Fence> next = new TreeMap<>(fences);
+    next.put(group, fence);
+    ValueWriter bytes = new ValueWriter();
+    next.forEach(
+        (id, each) -> bytes.text(id).number(each.revision()).number(each.isLeaving() ? 1 : 0));
+    write(FENCES, bytes.bytes());
+    fences = next;
   }
 
   /** Under which name this node writes what is here. */

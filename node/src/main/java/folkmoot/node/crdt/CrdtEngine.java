@@ -4,7 +4,9 @@ import folkmoot.crdt.bucket.BucketRules;
 import folkmoot.crdt.update.UpdateContext;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineContext;
+import folkmoot.node.transport.Transport;
 import folkmoot.node.watch.Watches;
+import folkmoot.protocol.crdt.CrdtMessage;
 import folkmoot.protocol.engine.crdt.CrdtStrategy;
 import folkmoot.protocol.membership.DiskAssignments;
 import java.util.List;
@@ -54,18 +56,25 @@ public final class CrdtEngine implements Engine {
           context
               .watches()
               .tell(new Watches.ServesMerging(request -> self.tell(new CrdtStore.Watch(request))));
+          var inbox =
+              store.messageAdapter(
+                  Transport.Received.class, received -> new CrdtStore.Received(received.message()));
+          context.transport().tell(new Transport.Register(CrdtMessage.CHANNEL, inbox));
           return CrdtStore.create(surroundings(context), dependencies.settings());
         });
   }
 
   private CrdtStore.Dependencies surroundings(EngineContext context) {
     return new CrdtStore.Dependencies(
-        context.self().nodeId(),
+        context.self(),
         dependencies.disk(),
         dependencies.assigned(),
         BucketRules.of(dependencies.settings().bucketBytes()),
         dependencies.replicas(),
         context.node(),
+        (node, message) -> context.transport().tell(new Transport.Send(node, message)),
+        context.directory()::catalog,
+        context.random(),
         context.clock(),
         context.meters());
   }

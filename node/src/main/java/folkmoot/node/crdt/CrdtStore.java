@@ -8,24 +8,32 @@ import folkmoot.crdt.update.UpdateContext;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.time.Clock;
 import folkmoot.node.watch.CrdtFeed;
+import folkmoot.protocol.catalog.Catalog;
+import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientReply.Served;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.Role;
+import folkmoot.protocol.crdt.Copies;
+import folkmoot.protocol.crdt.CopyRule;
+import folkmoot.protocol.crdt.CrdtMessage;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.merge.Breadth;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.monitor.ReplicaReport;
+import folkmoot.protocol.raft.Voter;
+import folkmoot.protocol.wire.WireMessage;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
@@ -34,12 +42,14 @@ import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.cluster.ddata.Replicator.Changed;
 import org.apache.pekko.cluster.ddata.Replicator.GetResponse;
 import org.apache.pekko.cluster.ddata.Replicator.ReplicaCount;
 import org.apache.pekko.cluster.ddata.Replicator.SubscribeResponse;
 import org.apache.pekko.cluster.ddata.Replicator.UpdateResponse;
 import org.apache.pekko.cluster.typed.Cluster;
+import org.apache.pekko.japi.function.Function;
 
 /**
  * Serves the CRDT keyspaces of one node. Its child, the replicator of Pekko Distributed Data,
@@ -52,6 +62,11 @@ import org.apache.pekko.cluster.typed.Cluster;
 public final class CrdtStore {
   /** A watch asks what is there, and what has changed. */
   public record Watch(CrdtFeed.Request request) implements Engine.Command {}
+
+  /** Another node asks or answers. */
+  record Received(WireMessage message) implements Engine.Command {}
+
+  private record Tick() implements Engine.Command {}
 
   private record Updated(UpdateResponse<?> response) implements Engine.Command {}
 
@@ -76,15 +91,20 @@ public final class CrdtStore {
    *     on another thread
    * @param rules by which buckets split; their size is that of the settings
    * @param replicas the names of other nodes, to grant rights to
-   * @param node is told which groups are closed
+   * @param node is told which groups are closed or have moved
+   * @param network sends to a node
+   * @param catalog as this node knows it
    */
   public record Dependencies(
-      String nodeId,
+      Voter self,
       CrdtDisk disk,
       Consumer<DiskAssignments> assigned,
       BucketRules rules,
       UpdateContext.Replicas replicas,
       org.apache.pekko.actor.typed.ActorRef<Engine.Notice> node,
+      BiConsumer<String, CrdtMessage> network,
+      Supplier<Optional<Catalog>> catalog,
+      RandomGenerator random,
       Clock clock,
       Meters meters) {}
 
@@ -92,6 +112,8 @@ public final class CrdtStore {
   private static final String DISK_THREAD = "folkmoot.crdt-dispatcher";
   private static final String DISK_THREADS = "folkmoot.state-machine-dispatcher";
   private static final String NOT_KNOWN = "This node does not know the keyspace yet";
+  private static final String NO_COPY = "This node has no copy of the keyspace: ask another one";
+  private static final String LEAVING = "This node is leaving the cluster: ask another one";
   private static final String REMOVED =
       "This node was removed from the Pekko Cluster, and joins it again";
 
@@ -109,25 +131,47 @@ public final class CrdtStore {
   private final WatchRegistry watches;
   private final org.apache.pekko.actor.typed.ActorRef<DiskAssignments> assignments;
   private final Set<Pending> pending = new LinkedHashSet<>();
-  private SortedMap<String, Integer> groups = new TreeMap<>();
+  private final CrdtGroups groups;
+  private final QuorumRequests quorums;
+  private final GroupMoves moves;
   private Optional<String> damage = Optional.empty();
 
   private CrdtStore(
-      ActorContext<Engine.Command> context, Dependencies dependencies, CrdtSettings settings) {
+      ActorContext<Engine.Command> context,
+      TimerScheduler<Engine.Command> timers,
+      Dependencies dependencies,
+      CrdtSettings settings) {
     this.context = context;
     this.dependencies = dependencies;
     this.settings = settings;
     this.meters = new CrdtMeters(dependencies.meters());
-    this.served = new Served(dependencies.nodeId(), Role.PEER, Optional.empty());
+    this.served = new Served(dependencies.self().nodeId(), Role.PEER, Optional.empty());
     ActorRef answers = answers();
-    this.distributed = new ReplicatorClient(startReplicator(), answers);
+    this.distributed =
+        new ReplicatorClient(
+            startReplicator(), answers, Adapter.toClassic(context.getSystem().ignoreRef()));
     this.writeAhead = new WriteAhead(answers);
-    this.buckets = new Buckets(distributed, dependencies.rules(), meters, this::onBucketHeard);
+    this.groups = new CrdtGroups(dependencies.self(), dependencies.disk(), dependencies.network());
+    LocalEntries entries = new LocalEntries(distributed, writeAhead, dependencies.disk());
+    this.quorums =
+        new QuorumRequests(
+            distributed,
+            entries,
+            groups,
+            this::hasTopology,
+            timers,
+            dependencies.random().nextLong());
+    var fences = spawnWriter(FenceWriter.create(dependencies.disk()), "fences");
+    this.moves = new GroupMoves(groups, entries, fences, dependencies.node());
+    this.buckets =
+        new Buckets(distributed, quorums, dependencies.rules(), meters, this::onBucketHeard);
     BucketWrites writes =
-        new BucketWrites(distributed, writeAhead, buckets, dependencies.rules(), this::now, meters);
+        new BucketWrites(
+            distributed, quorums, writeAhead, buckets, dependencies.rules(), this::now, meters);
     this.documents =
         new Documents(
             distributed,
+            quorums,
             writeAhead,
             buckets,
             writes,
@@ -146,15 +190,24 @@ public final class CrdtStore {
             valueReader,
             () -> context.getSelf().tell(new ServeWatches()));
     this.assignments =
-        context.spawn(
+        spawnWriter(
             DiskAssignmentWriter.create(dependencies.disk(), dependencies.assigned()),
-            "disk-assignments",
-            DispatcherSelector.fromConfig(DISK_THREADS));
-    context.watch(assignments);
+            "disk-assignments");
+    timers.startTimerWithFixedDelay(new Tick(), settings.gossip().dividedBy(3));
+  }
+
+  private <T> org.apache.pekko.actor.typed.ActorRef<T> spawnWriter(
+      Behavior<T> writer, String name) {
+    var child = context.spawn(writer, name, DispatcherSelector.fromConfig(DISK_THREADS));
+    context.watch(child);
+    return child;
   }
 
   public static Behavior<Engine.Command> create(Dependencies dependencies, CrdtSettings settings) {
-    return Behaviors.setup(context -> new CrdtStore(context, dependencies, settings).serving());
+    return Behaviors.setup(
+        context ->
+            Behaviors.withTimers(
+                timers -> new CrdtStore(context, timers, dependencies, settings).serving()));
   }
 
   private ActorRef startReplicator() {
@@ -212,12 +265,15 @@ public final class CrdtStore {
   private Behavior<Engine.Command> serving() {
     return Behaviors.receive(Engine.Command.class)
         .onMessage(Engine.Execute.class, execute -> onExecute(execute.request()))
-        .onMessage(Updated.class, updated -> onUpdated(updated.response()))
-        .onMessage(Got.class, got -> onGot(got.response()))
+        .onMessage(Updated.class, same(updated -> distributed.onUpdated(updated.response())))
+        .onMessage(Got.class, same(got -> distributed.onGot(got.response())))
         .onMessage(Heard.class, heard -> onHeard(heard.response()))
-        .onMessage(Counted.class, counted -> onCounted(counted.count()))
+        .onMessage(Counted.class, same(counted -> distributed.onCounted(counted.count())))
         .onMessage(Watch.class, watch -> onWatch(watch.request()))
-        .onMessage(ServeWatches.class, serve -> onServeWatches())
+        .onMessage(ServeWatches.class, same(serve -> watches.serve()))
+        .onMessage(Received.class, same(this::onReceived))
+        .onMessage(Tick.class, same(tick -> onTick()))
+        .onMessage(QuorumRequests.Expired.class, same(quorums::onExpired))
         .onMessage(Engine.SetGroups.class, this::onSetGroups)
         .onMessage(Engine.Report.class, this::onReport)
         .onMessage(Engine.DeleteGroups.class, this::onDeleteGroups)
@@ -226,12 +282,19 @@ public final class CrdtStore {
         .onMessage(Engine.PeerDown.class, down -> Behaviors.same())
         .onMessage(Engine.PrepareStop.class, CrdtStore::onPrepareStop)
         .onMessage(Engine.Stop.class, stop -> Behaviors.stopped())
-        .onMessage(Appended.class, appended -> onAppended(appended.appended()))
-        .onMessage(Opened.class, this::onOpened)
+        .onMessage(Appended.class, same(appended -> writeAhead.onAppended(appended.appended())))
+        .onMessage(Opened.class, same(opened -> writeAhead.opened(opened.disk())))
         .onMessage(Damaged.class, this::onDamaged)
         .onSignal(ChildFailed.class, failed -> onFailed(failed.cause()))
         .onSignal(Terminated.class, stopped -> onReplicatorStopped())
         .build();
+  }
+
+  private static <M> Function<M, Behavior<Engine.Command>> same(Consumer<M> handler) {
+    return message -> {
+      handler.accept(message);
+      return Behaviors.same();
+    };
   }
 
   /** A replicator cannot begin where the node was removed from the cluster just before. */
@@ -272,16 +335,6 @@ public final class CrdtStore {
     return removed();
   }
 
-  private Behavior<Engine.Command> onOpened(Opened opened) {
-    writeAhead.opened(opened.disk());
-    return Behaviors.same();
-  }
-
-  private Behavior<Engine.Command> onAppended(RocksDurableStore.Appended appended) {
-    writeAhead.onAppended(appended);
-    return Behaviors.same();
-  }
-
   private Behavior<Engine.Command> onDamaged(Damaged damaged) {
     damage = Optional.of(damaged.line());
     throw new CrdtFailedException(damaged.line());
@@ -290,24 +343,55 @@ public final class CrdtStore {
   // ---- which groups
 
   private Behavior<Engine.Command> onSetGroups(Engine.SetGroups wanted) {
-    SortedMap<String, Integer> before = groups;
-    groups = new TreeMap<>();
-    wanted.groups().forEach((id, group) -> groups.put(id, group.members().size()));
-    for (String group : before.keySet()) if (!groups.containsKey(group)) drop(group);
-    for (String group : groups.keySet()) if (!before.containsKey(group)) buckets.open(group);
+    Set<String> before = groups.ids();
+    groups.set(wanted);
+    for (String group : before) if (!groups.has(group)) drop(group);
+    for (String group : groups.ids()) if (!before.contains(group)) buckets.open(group);
+    quorums.onGroupsChanged();
+    moves.onGroupsChanged(pending);
     assignments.tell(wanted.disks());
     return Behaviors.same();
   }
 
+  private void onReceived(Received received) {
+    if (!(received.message() instanceof CrdtMessage message) || !groups.has(message.group()))
+      return;
+    quorums.onMessage(message);
+    moves.onMessage(message);
+  }
+
+  private void onTick() {
+    quorums.onTick();
+    moves.onTick();
+  }
+
+  private boolean hasTopology() {
+    return dependencies.catalog().get().flatMap(Catalog::topology).isPresent();
+  }
+
+  /** Tells whether the catalog has this group, at whichever nodes. */
+  private boolean exists(String group) {
+    return dependencies
+        .catalog()
+        .get()
+        .map(catalog -> catalog.keyspaces().get(Keyspace.nameOf(group)))
+        .filter(keyspace -> keyspace.groups().stream().anyMatch(each -> each.id().equals(group)))
+        .isPresent();
+  }
+
   private Behavior<Engine.Command> onReport(Engine.Report report) {
-    for (String group : groups.keySet())
+    moves.report(report.replyTo());
+    for (String group : groups.ids())
       report.replyTo().tell(ReplicaReport.leaderless(group, true, List.of()));
     return Behaviors.same();
   }
 
   private void drop(String group) {
     for (Pending each : List.copyOf(pending)) {
-      if (each.group().equals(group)) each.unavailable(Buckets.GONE);
+      if (!each.group().equals(group)) continue;
+      if (!exists(group)) each.unavailable(Buckets.GONE);
+      else if (each.request().operation().changes()) each.unknown(LEAVING);
+      else each.unavailable(LEAVING);
     }
     watches.drop(group);
     documents.drop(group);
@@ -323,27 +407,13 @@ public final class CrdtStore {
     return Behaviors.same();
   }
 
+  /** A deletion spreads to all nodes, so a group that has only moved away keeps its entries. */
   private boolean isOf(Predicate<String> dropped, String id) {
-    String[] parts = id.split("/", 3);
-    return parts.length == 3 && !groups.containsKey(parts[1]) && dropped.test(parts[1]);
+    String group = Entries.groupOf(id);
+    return !group.isEmpty() && !groups.has(group) && dropped.test(group) && !exists(group);
   }
 
   // ---- what the replicator says
-
-  private Behavior<Engine.Command> onUpdated(UpdateResponse<?> response) {
-    distributed.onUpdated(response);
-    return Behaviors.same();
-  }
-
-  private Behavior<Engine.Command> onGot(GetResponse<?> response) {
-    distributed.onGot(response);
-    return Behaviors.same();
-  }
-
-  private Behavior<Engine.Command> onCounted(ReplicaCount count) {
-    distributed.onCounted(count);
-    return Behaviors.same();
-  }
 
   private Behavior<Engine.Command> onHeard(SubscribeResponse<?> response) {
     if (!(response instanceof Changed<?> changed)) return Behaviors.same();
@@ -367,7 +437,7 @@ public final class CrdtStore {
 
   private Behavior<Engine.Command> onWatch(CrdtFeed.Request request) {
     if (request instanceof CrdtFeed.Begin begin) {
-      if (groups.containsKey(begin.group())) watches.begin(begin);
+      if (groups.has(begin.group())) watches.begin(begin);
       else begin.replyTo().tell(new CrdtFeed.Unknown(NOT_KNOWN));
     } else if (request instanceof CrdtFeed.Pull pull) {
       watches.pull(pull);
@@ -379,31 +449,25 @@ public final class CrdtStore {
     return Behaviors.same();
   }
 
-  private Behavior<Engine.Command> onServeWatches() {
-    watches.serve();
-    return Behaviors.same();
-  }
-
   // ---- what clients ask
 
   private Behavior<Engine.Command> onExecute(ClientRequest request) {
-    Integer members = groups.get(request.group());
-    if (members == null) {
-      unavailable(request, NOT_KNOWN);
+    if (!groups.has(request.group())) {
+      unavailable(request, exists(request.group()) ? NO_COPY : NOT_KNOWN);
+    } else if (request.operation().changes() && groups.isLeaving(request.group())) {
+      unavailable(request, LEAVING);
     } else if (pending.size() >= settings.waiting()) {
       request
           .replyTo()
           .tell(new ClientReply.Overloaded(request.requestId(), "crdt_requests", 1000));
     } else if (request.operation() instanceof Operation.Merge merge) {
-      pending(request, merge.breadth(), members).ifPresent(each -> updates.make(each, merge));
+      pending(request, merge.breadth()).ifPresent(each -> updates.make(each, merge));
     } else if (request.operation() instanceof Operation.ReadMerged read) {
-      pending(request, read.breadth(), members).ifPresent(each -> reads.read(each, read.key()));
+      pending(request, read.breadth()).ifPresent(each -> reads.read(each, read.key()));
     } else if (request.operation() instanceof Operation.ScanMerged scan) {
-      pending(request, new Breadth.Local(), members)
-          .ifPresent(each -> reads.scan(each, scan.range()));
+      pending(request, new Breadth.Local()).ifPresent(each -> reads.scan(each, scan.range()));
     } else if (request.operation() instanceof Operation.Inspect inspect) {
-      pending(request, new Breadth.Local(), members)
-          .ifPresent(each -> reads.inspect(each, inspect.key()));
+      pending(request, new Breadth.Local()).ifPresent(each -> reads.inspect(each, inspect.key()));
     } else {
       request
           .replyTo()
@@ -420,9 +484,11 @@ public final class CrdtStore {
     request.replyTo().tell(new ClientReply.Unavailable(request.requestId(), why, served));
   }
 
-  private Optional<Pending> pending(ClientRequest request, Breadth breadth, int members) {
-    int copies = breadth.among(members);
-    if (copies <= members)
+  private Optional<Pending> pending(ClientRequest request, Breadth breadth) {
+    CopyRule rule = groups.rule(request.group());
+    int members = rule.group().members().size();
+    Copies copies = rule.copies(breadth);
+    if (copies.nodes() <= members)
       return Optional.of(
           new Pending(request, copies, dependencies.clock(), served, pending, meters));
     request
@@ -432,7 +498,10 @@ public final class CrdtStore {
                 request.requestId(),
                 "too_many_nodes",
                 String.format(
-                    Locale.ROOT, "%d nodes are more than the %d that keep it", copies, members)));
+                    Locale.ROOT,
+                    "%d nodes are more than the %d that keep it",
+                    copies.nodes(),
+                    members)));
     return Optional.empty();
   }
 }

@@ -2,6 +2,7 @@ package folkmoot.node.crdt;
 
 import folkmoot.crdt.ReplicaId;
 import folkmoot.crdt.text.TextDocument;
+import folkmoot.protocol.crdt.Copies;
 import folkmoot.protocol.merge.Update;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -15,7 +16,7 @@ import org.apache.pekko.cluster.ddata.Key;
 /** A text that is in use: the union of its chunks, and the edits that wait for it. */
 final class Document {
   /** An edit that waits for its turn. */
-  record Edit(Update update, int copies, Duration timeLeft, BucketWrite.Then then) {}
+  record Edit(Update update, Copies copies, Duration timeLeft, BucketWrite.Then then) {}
 
   private final String group;
   private final String name;
@@ -108,7 +109,7 @@ final class Document {
   List<Edit> next(int most) {
     List<Edit> batch = new ArrayList<>();
     while (!waiting.isEmpty() && batch.size() < most) {
-      boolean same = batch.isEmpty() || waiting.peek().copies() == batch.get(0).copies();
+      boolean same = batch.isEmpty() || waiting.peek().copies().equals(batch.get(0).copies());
       if (!same) break;
       batch.add(waiting.remove());
     }

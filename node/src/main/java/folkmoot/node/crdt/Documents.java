@@ -5,6 +5,7 @@ import folkmoot.crdt.text.TextDocument;
 import folkmoot.crdt.update.Outcome;
 import folkmoot.crdt.update.ReplicatedType;
 import folkmoot.crdt.update.UpdateContext;
+import folkmoot.protocol.crdt.Copies;
 import folkmoot.protocol.merge.Shown;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ final class Documents {
   private record Id(String group, String name) {}
 
   private final ReplicatorClient replicator;
+  private final QuorumRequests quorums;
   private final Buckets buckets;
   private final ChunkWrites writes;
   private final Supplier<UpdateContext> now;
@@ -49,6 +51,7 @@ final class Documents {
    */
   Documents(
       ReplicatorClient replicator,
+      QuorumRequests quorums,
       WriteAhead writeAhead,
       Buckets buckets,
       BucketWrites bucketWrites,
@@ -57,8 +60,9 @@ final class Documents {
       int most,
       BiConsumer<String, TextDocument> read) {
     this.replicator = replicator;
+    this.quorums = quorums;
     this.buckets = buckets;
-    this.writes = new ChunkWrites(replicator, writeAhead, buckets, bucketWrites, meters);
+    this.writes = new ChunkWrites(quorums, writeAhead, buckets, bucketWrites, meters);
     this.now = now;
     this.most = most;
     this.read = read;
@@ -84,7 +88,7 @@ final class Documents {
       byChunk.put(chunk.id(), document);
       document.await();
       replicator.subscribe(key);
-      replicator.get(key, 1, Duration.ZERO, response -> got(document, response));
+      replicator.get(key, response -> got(document, response));
     }
   }
 
@@ -165,7 +169,7 @@ final class Documents {
    *
    * @param then is told when it is known here, or why it cannot be
    */
-  void read(Document document, int copies, Duration patience, Consumer<Optional<String>> then) {
+  void read(Document document, Copies copies, Duration patience, Consumer<Optional<String>> then) {
     listen(document);
     List<Key<TextDocument>> chunks = List.copyOf(document.chunks().values());
     if (chunks.isEmpty()) {
@@ -174,7 +178,7 @@ final class Documents {
     }
     PendingAcks pendingAcks = new PendingAcks(chunks.size(), then);
     for (Key<TextDocument> chunk : chunks) {
-      replicator.get(
+      quorums.get(
           chunk,
           copies,
           patience,
@@ -199,14 +203,14 @@ final class Documents {
     List<Document.Edit> edits = document.isIdle() ? document.next(MOST_AT_ONCE) : List.of();
     if (edits.isEmpty()) return;
     document.busy(true);
-    int copies = edits.get(0).copies();
-    if (copies == 1) {
+    Copies copies = edits.get(0).copies();
+    if (copies.isLocal()) {
       make(document, edits);
       return;
     }
     replicator.count(
         known -> {
-          if (known >= copies) {
+          if (known >= copies.nodes()) {
             make(document, edits);
             return;
           }

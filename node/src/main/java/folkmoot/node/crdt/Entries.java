@@ -27,4 +27,10 @@ final class Entries {
   static ReplicatedData change(ReplicatedData updated) {
     return updated instanceof Bucket bucket ? bucket.deltaData().orElse(bucket) : updated;
   }
+
+  /** Returns the group in the name of an entry; empty if it names none. */
+  static String groupOf(String name) {
+    String[] parts = name.split("/", 3);
+    return parts.length == 3 ? parts[1] : "";
+  }
 }

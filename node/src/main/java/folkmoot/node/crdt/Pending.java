@@ -5,6 +5,7 @@ import folkmoot.node.time.Clock;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientReply.Served;
 import folkmoot.protocol.client.ClientRequest;
+import folkmoot.protocol.crdt.Copies;
 import java.time.Duration;
 import java.util.Collection;
 
@@ -16,7 +17,7 @@ final class Pending {
   private static final double SHARE = 0.9;
 
   private final ClientRequest request;
-  private final int copies;
+  private final Copies copies;
   private final Clock clock;
   private final long begun;
   private final Served served;
@@ -29,7 +30,7 @@ final class Pending {
    */
   Pending(
       ClientRequest request,
-      int copies,
+      Copies copies,
       Clock clock,
       Served served,
       Collection<Pending> all,
@@ -56,7 +57,7 @@ final class Pending {
     return request.requestId();
   }
 
-  int copies() {
+  Copies copies() {
     return copies;
   }
 
@@ -92,5 +93,9 @@ final class Pending {
 
   void unknown(String why) {
     answer(new ClientReply.Unknown(id(), why, served));
+  }
+
+  boolean isAnswered() {
+    return !all.contains(this);
   }
 }

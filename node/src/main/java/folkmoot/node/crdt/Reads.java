@@ -21,13 +21,14 @@ final class Reads {
 
   /** What a key is, by as many nodes as are asked for. */
   void read(Pending asked, String key) {
-    if (asked.copies() == 1) {
+    if (asked.copies().isLocal()) {
       replicator.whenTold(() -> buckets.whenKnown(asked.group(), key, () -> show(asked, key)));
       return;
     }
     replicator.count(
         known -> {
-          if (known < asked.copies()) asked.unavailable(Buckets.tooFew(asked.copies(), known));
+          if (known < asked.copies().nodes())
+            asked.unavailable(Buckets.tooFew(asked.copies(), known));
           else readWidely(asked, key);
         });
   }
@@ -78,7 +79,7 @@ final class Reads {
                   first.value(),
                   all.subList(1, all.size()),
                   true,
-                  asked.copies(),
+                  asked.copies().nodes(),
                   asked.served()));
         });
   }

@@ -12,10 +12,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.cluster.ddata.DurableStore.DurableDataEnvelope;
 import org.apache.pekko.cluster.ddata.Key;
 import org.apache.pekko.cluster.ddata.ReplicatedData;
 import org.apache.pekko.cluster.ddata.Replicator;
 import org.apache.pekko.cluster.ddata.Replicator$Internal$DeltaPropagationTick$;
+import org.apache.pekko.cluster.ddata.Replicator$Internal$ReadRepair;
 import org.apache.pekko.cluster.ddata.Replicator.GetResponse;
 import org.apache.pekko.cluster.ddata.Replicator.UpdateResponse;
 
@@ -26,6 +28,7 @@ import org.apache.pekko.cluster.ddata.Replicator.UpdateResponse;
 final class ReplicatorClient {
   private final ActorRef replicator;
   private final ActorRef self;
+  private final ActorRef nobody;
   private final DeltaRounds rounds =
       new DeltaRounds(() -> tell(Replicator$Internal$DeltaPropagationTick$.MODULE$));
   private final Deque<IntConsumer> counting = new ArrayDeque<>();
@@ -35,10 +38,12 @@ final class ReplicatorClient {
 
   /**
    * @param self where all answers go
+   * @param nobody ignores what it gets
    */
-  ReplicatorClient(ActorRef replicator, ActorRef self) {
+  ReplicatorClient(ActorRef replicator, ActorRef self, ActorRef nobody) {
     this.replicator = replicator;
     this.self = self;
+    this.nobody = nobody;
   }
 
   /** A key; two are the same if their names are. */
@@ -79,6 +84,23 @@ final class ReplicatorClient {
     Replicator.ReadConsistency consistency =
         copies == 1 ? Replicator.readLocal() : new Replicator.ReadFrom(copies, patience);
     tell(new Replicator.Get<>(key, consistency, Optional.<Object>of(then)));
+  }
+
+  /** Reads what this node has. */
+  <V extends ReplicatedData> void get(Key<V> key, Consumer<GetResponse<?>> then) {
+    get(key, 1, Duration.ZERO, then);
+  }
+
+  /** Merges and stores what another node has. An update would send it to all nodes once more. */
+  void merge(String name, ReplicatedData value) {
+    replicator.tell(
+        new Replicator$Internal$ReadRepair(name, new DurableDataEnvelope(value).dataEnvelope()),
+        nobody);
+  }
+
+  /** Runs this when the replicator has handled all that it was told before. */
+  void afterwards(Runnable then) {
+    count(known -> then.run());
   }
 
   /** Asks how many nodes the replicator knows, this one among them. */

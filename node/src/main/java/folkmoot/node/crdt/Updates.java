@@ -105,7 +105,7 @@ final class Updates {
                     made.value(),
                     all,
                     true,
-                    asked.copies(),
+                    asked.copies().nodes(),
                     asked.served())));
   }
 }

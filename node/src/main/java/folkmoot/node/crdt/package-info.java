@@ -28,6 +28,10 @@
  * <p><b>Lost disks.</b> A node with a new disk writes under a new replica id. Updates of the lost
  * disk stay in the values under the old id, as far as other nodes have them.
  *
+ * <p><b>Membership.</b> When nodes come or go, members fetch the entries of other nodes ({@code
+ * GroupMove}), and requests count disks instead of nodes ({@code QuorumRequests}). Both use the
+ * transport, so a move does not wait for the Pekko Cluster.
+ *
  * <p><b>Storage.</b> {@code RocksDurableStore} replaces Pekko's store on LMDB. LMDB would need
  * {@code --add-opens} for two packages of the JDK, another native library and a maximum size that
  * is chosen in advance, and it syncs once for each entry. {@code RocksDurableStore} syncs once for
@@ -58,6 +62,13 @@
  *     <td>write a change of this node before another node can get it</td></tr>
  * <tr><td>LoadAll → LoadData; Store</td><td>Replicator</td><td>RocksDurableStore</td>
  *     <td>load all entries at the start; write an entry</td></tr>
+ * <tr><td>CrdtMessage: Read, Write → Reply</td><td>CrdtStore</td><td>CrdtStore of another node</td>
+ *     <td>read or write an entry at several nodes, once the membership has changed</td></tr>
+ * <tr><td>CrdtMessage: Fetch → Fetched; Filled</td><td>CrdtStore</td>
+ *     <td>CrdtStore of another node</td><td>fill the members of a moving group</td></tr>
+ * <tr><td>FenceWriter.Write</td><td>CrdtStore</td><td>FenceWriter</td>
+ *     <td>write down that a move has begun</td></tr>
+ * <tr><td>Engine.StepDone</td><td>CrdtStore</td><td>the node</td><td>a move can end</td></tr>
  * <tr><td>(messages of Pekko)</td><td>Replicator</td><td>Replicator of another node</td>
  *     <td>deltas, writes, reads and comparison of digests, by remoting</td></tr>
  * </table>

@@ -8,10 +8,13 @@ import folkmoot.crdt.update.UpdateContext;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.faults.BlockedPeers;
 import folkmoot.node.time.Clock;
+import folkmoot.node.transport.WireCodec;
+import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.crdt.CrdtMessage;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.merge.Breadth;
 import folkmoot.protocol.merge.Shown;
@@ -22,18 +25,22 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -69,7 +76,14 @@ final class Peers implements AutoCloseable {
   private final TreeMap<String, Long> incarnations = new TreeMap<>();
   private final TreeMap<String, Integer> ports = new TreeMap<>();
   private final TreeMap<String, Integer> replaced = new TreeMap<>();
-  private final List<Peer> running = new ArrayList<>();
+  private final List<Peer> running = new CopyOnWriteArrayList<>();
+  private final WireCodec codec = new WireCodec();
+
+  /** Says which messages of the stores do not reach a node. */
+  volatile BiPredicate<String, CrdtMessage> isLost = (node, message) -> false;
+
+  final List<Engine.Notice> notices = new CopyOnWriteArrayList<>();
+  volatile Optional<Catalog> catalog = Optional.empty();
 
   /**
    * @param members that the keyspace has, whether they are there or not
@@ -117,6 +131,13 @@ final class Peers implements AutoCloseable {
   @Override
   public void close() {
     for (Peer peer : List.copyOf(running)) peer.kill();
+  }
+
+  private void send(String node, CrdtMessage message) {
+    if (isLost.test(node, message)) return;
+    for (Peer peer : running)
+      if (peer.name.equals(node))
+        peer.system.tell(new CrdtStore.Received(codec.decode(codec.encode(message))));
   }
 
   static Shown number(long number) {
@@ -167,12 +188,20 @@ final class Peers implements AutoCloseable {
                   .shutdown();
             CrdtStore.Dependencies dependencies =
                 new CrdtStore.Dependencies(
-                    name,
+                    self,
                     disk,
                     disks -> said = disks,
                     BucketRules.of(settings.bucketBytes()),
                     UpdateContext.Replicas.NONE,
-                    context.getSystem().ignoreRef(),
+                    context.spawnAnonymous(
+                        Behaviors.<Engine.Notice>receiveMessage(
+                            notice -> {
+                              notices.add(notice);
+                              return Behaviors.same();
+                            })),
+                    Peers.this::send,
+                    () -> catalog,
+                    new Random(),
                     Clock.system(),
                     Meters.NONE);
             ActorRef<Engine.Command> store =
@@ -200,6 +229,11 @@ final class Peers implements AutoCloseable {
       for (int member = 0; member < members; member++) all.add(new Voter("m" + member, "disk"));
       for (String group : groups) kept.put(group, new Keyspace.Group(group, all));
       system.tell(new Engine.SetGroups(kept, new TreeMap<>(), DiskAssignments.NONE));
+    }
+
+    void keep(Keyspace.Group group) {
+      kept = new TreeMap<>(Map.of(group.id(), group));
+      decide(DiskAssignments.NONE);
     }
 
     /** The catalog says so. */

@@ -12,6 +12,7 @@ import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.client.WriteConcern;
+import folkmoot.protocol.crdt.CrdtMessage;
 import folkmoot.protocol.data.Comparison;
 import folkmoot.protocol.data.Comparison.Relation;
 import folkmoot.protocol.data.Precondition;
@@ -111,6 +112,11 @@ final class WireSamples {
   /** Their codec does not look into what is signed. */
   private static List<WireMessage> pbft() {
     return List.of(
+        new CrdtMessage(
+            "größe",
+            N1,
+            7,
+            new CrdtMessage.Fetched("", List.of(new CrdtMessage.Entry("ß", bytes(90))), "ß", 3)),
         new SignedMessage("größe", false, "node-1", bytes(90), bytes(64), bytes(1000)),
         new SignedMessage("größe", true, "node-ß", bytes(0), bytes(0), SignedMessage.NOTHING),
         new ReplicaMessage("größe", new Writer("node-ß", Long.MIN_VALUE), 7, bytes(90)));

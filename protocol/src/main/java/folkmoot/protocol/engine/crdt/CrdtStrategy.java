@@ -11,6 +11,7 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.engine.Feature;
 import folkmoot.protocol.engine.Guarantees;
+import folkmoot.protocol.engine.Mobility;
 import folkmoot.protocol.merge.Breadth;
 import folkmoot.protocol.raft.Voter;
 import java.util.Collections;
@@ -106,5 +107,16 @@ public enum CrdtStrategy implements EngineType {
             + " that was answered at local is lost with its node until it has spread",
         settings.replicas() - 1,
         0);
+  }
+
+  @Override
+  public Mobility mobility() {
+    return Mobility.EVERY_DISK;
+  }
+
+  /** Half of the copies overlap with every majority. */
+  @Override
+  public boolean canMove(KeyspaceSettings settings, int copies, int answering) {
+    return 2 * answering >= copies;
   }
 }

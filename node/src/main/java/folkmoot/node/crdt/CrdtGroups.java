@@ -1,0 +1,72 @@
+package folkmoot.node.crdt;
+
+import folkmoot.node.engine.Engine;
+import folkmoot.protocol.crdt.CopyRule;
+import folkmoot.protocol.crdt.CrdtMessage;
+import folkmoot.protocol.raft.Voter;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+
+/** Knows the revision of each group that this node serves, and sends messages in its name. */
+final class CrdtGroups {
+  private final Voter self;
+  private final CrdtDisk disk;
+  private final BiConsumer<String, CrdtMessage> network;
+  private final SortedMap<String, CopyRule> rules = new TreeMap<>();
+
+  CrdtGroups(Voter self, CrdtDisk disk, BiConsumer<String, CrdtMessage> network) {
+    this.self = self;
+    this.disk = disk;
+    this.network = network;
+  }
+
+  void set(Engine.SetGroups wanted) {
+    rules.clear();
+    wanted.groups().forEach((id, group) -> rules.put(id, new CopyRule(group, wanted.disks())));
+  }
+
+  Voter self() {
+    return self;
+  }
+
+  SortedSet<String> ids() {
+    return new TreeSet<>(rules.keySet());
+  }
+
+  boolean has(String group) {
+    return rules.containsKey(group);
+  }
+
+  CopyRule rule(String group) {
+    return rules.get(group);
+  }
+
+  /** Returns the revision by the catalog of this node. */
+  long revision(String group) {
+    return rule(group).group().revision();
+  }
+
+  /** Tells whether this node knew a later revision before it started. */
+  boolean isBehind(String group) {
+    return disk.fence(group).revision() > revision(group);
+  }
+
+  /** Tells whether the disk has the {@link Fence} of the present revision. */
+  boolean isFenced(String group) {
+    return disk.fence(group).revision() == revision(group);
+  }
+
+  boolean isLeaving(String group) {
+    return isBehind(group) ? disk.fence(group).isLeaving() : rule(group).isLeaving(self.nodeId());
+  }
+
+  /** Sends to another node, unless the group was closed meanwhile. */
+  void send(String group, String nodeId, CrdtMessage.Body body) {
+    if (!has(group) || nodeId.equals(self.nodeId())) return;
+    long revision = Math.max(revision(group), disk.fence(group).revision());
+    network.accept(nodeId, new CrdtMessage(group, self, revision, body));
+  }
+}

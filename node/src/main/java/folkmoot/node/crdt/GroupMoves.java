@@ -1,0 +1,62 @@
+package folkmoot.node.crdt;
+
+import folkmoot.node.engine.Engine;
+import folkmoot.protocol.crdt.CrdtMessage;
+import folkmoot.protocol.monitor.EngineReport;
+import java.util.Collection;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** Keeps a {@link GroupMove} for each moving group, and tells the node of those that are done. */
+final class GroupMoves {
+  private final CrdtGroups groups;
+  private final LocalEntries entries;
+  private final ActorRef<FenceWriter.Write> fences;
+  private final ActorRef<Engine.Notice> node;
+  private final SortedMap<String, GroupMove> moves = new TreeMap<>();
+
+  GroupMoves(
+      CrdtGroups groups,
+      LocalEntries entries,
+      ActorRef<FenceWriter.Write> fences,
+      ActorRef<Engine.Notice> node) {
+    this.groups = groups;
+    this.entries = entries;
+    this.fences = fences;
+    this.node = node;
+  }
+
+  void onGroupsChanged(Collection<Pending> pending) {
+    moves.values().removeIf(move -> !move.isCurrent());
+    for (String group : groups.ids()) {
+      if (groups.rule(group).group().move().isEmpty() || groups.isBehind(group)) continue;
+      moves.computeIfAbsent(group, id -> new GroupMove(id, groups, entries, pending));
+      fence(group);
+    }
+  }
+
+  void onTick() {
+    moves.forEach(
+        (group, move) -> {
+          fence(group);
+          move.onTick();
+          if (move.isDone()) node.tell(new Engine.StepDone(group, groups.revision(group), true));
+        });
+  }
+
+  private void fence(String group) {
+    if (!groups.isFenced(group))
+      fences.tell(
+          new FenceWriter.Write(group, new Fence(groups.revision(group), groups.isLeaving(group))));
+  }
+
+  void onMessage(CrdtMessage message) {
+    GroupMove move = moves.get(message.group());
+    if (move != null) move.onMessage(message);
+  }
+
+  void report(ActorRef<EngineReport> monitor) {
+    moves.values().forEach(move -> monitor.tell(move.report()));
+  }
+}
