@@ -889,6 +889,59 @@ paths:
         "400": { $ref: "#/components/responses/Refused" }
         "403": { $ref: "#/components/responses/OtherPage" }
         "413": { $ref: "#/components/responses/TooLarge" }
+  /v1/cluster/nodes:
+    parameters:
+      - $ref: "#/components/parameters/timeout"
+    get:
+      summary: Show the members and the moves that are still to be made.
+      description: The answer contains all changes that were made before the request. It needs a leader of the group `system`.
+      operationId: listNodes
+      responses:
+        "200": { $ref: "#/components/responses/Members" }
+        "400": { $ref: "#/components/responses/Refused" }
+        "403": { $ref: "#/components/responses/OtherPage" }
+        "503": { $ref: "#/components/responses/CatalogAway" }
+    post:
+      summary: Add a node that was started with JOIN.
+      description: The node is a member when the answer comes. Its copies follow. The request can be repeated.
+      operationId: addNode
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [nodeId]
+              properties:
+                nodeId: { type: string, minLength: 1 }
+      responses:
+        "202": { $ref: "#/components/responses/Members" }
+        "400": { $ref: "#/components/responses/Refused" }
+        "403": { $ref: "#/components/responses/OtherPage" }
+        "404": { $ref: "#/components/responses/NodeRefused" }
+        "408": { $ref: "#/components/responses/TooSlow" }
+        "409": { $ref: "#/components/responses/NodeRefused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/OtherForm" }
+        "503": { $ref: "#/components/responses/CatalogAway" }
+        "504": { $ref: "#/components/responses/CatalogUnknown" }
+  /v1/cluster/nodes/{id}:
+    parameters:
+      - { name: id, in: path, required: true, schema: { type: string, minLength: 1 } }
+      - $ref: "#/components/parameters/timeout"
+    delete:
+      summary: Remove a node, whether it runs or not.
+      description: Its copies move to other nodes. Then it leaves the list of members and stops. The request can be repeated.
+      operationId: removeNode
+      responses:
+        "202": { $ref: "#/components/responses/Members" }
+        "400": { $ref: "#/components/responses/Refused" }
+        "403": { $ref: "#/components/responses/OtherPage" }
+        "404": { $ref: "#/components/responses/NoNode" }
+        "409": { $ref: "#/components/responses/NodeRefused" }
+        "503": { $ref: "#/components/responses/CatalogAway" }
+        "504": { $ref: "#/components/responses/CatalogUnknown" }
   /v1/cluster/nodes/{id}/disk:
     parameters:
       - name: id
@@ -1317,6 +1370,48 @@ components:
               error: { const: Node not found }
               code: { const: node_not_found }
               nodeId: { type: string }
+              outcome: { const: not_applied }
+    Members:
+      description: The members, and the moves that are still to be made.
+      content:
+        application/json:
+          schema:
+            type: object
+            required: [revision, nodes, moves]
+            properties:
+              revision: { type: integer, description: Rises with each change of the members. }
+              nodes:
+                type: array
+                items:
+                  type: object
+                  required: [id, disk, state, address, region, datacenter]
+                  properties:
+                    id: { type: string }
+                    disk: { type: string }
+                    state: { enum: [member, leaving, lost], description: A lost node is leaving and did not answer. }
+                    address: { type: string, description: "`host:remotePort`; empty if the node was not heard yet." }
+                    region: { type: string }
+                    datacenter: { type: string }
+              moves:
+                type: array
+                items:
+                  type: object
+                  required: [group, add, remove, phase]
+                  properties:
+                    group: { type: string }
+                    add: { type: array, items: { type: string } }
+                    remove: { type: array, items: { type: string }, description: A node in both lists has a new disk. }
+                    phase: { enum: [waiting, moving, lost], description: A lost move lacks the copies or nodes to end. }
+    NodeRefused:
+      description: The node cannot be added or removed; `error` says what to do. Only `node_not_heard` is a 404.
+      content:
+        application/json:
+          schema:
+            type: object
+            required: [error, code, outcome]
+            properties:
+              error: { type: string }
+              code: { enum: [node_not_heard, another_disk, node_leaving, not_all_updated, last_node, too_few_nodes, would_lose_majority] }
               outcome: { const: not_applied }
     OnAnotherDisk:
       description: >-

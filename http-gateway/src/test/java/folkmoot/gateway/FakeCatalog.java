@@ -5,7 +5,10 @@ import folkmoot.protocol.catalog.InvalidSetting;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceRule;
 import folkmoot.protocol.catalog.KeyspaceSettings;
+import folkmoot.protocol.catalog.NodeEntry;
 import folkmoot.protocol.catalog.NodeLocation;
+import folkmoot.protocol.catalog.PlannedMove;
+import folkmoot.protocol.catalog.Topology;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.engine.EngineType;
@@ -18,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -87,6 +91,9 @@ public final class FakeCatalog {
     if (request instanceof CatalogRequest.Create create) return create(create);
     if (request instanceof CatalogRequest.Drop drop) return drop(drop.name());
     if (request instanceof CatalogRequest.Replace replace) return replace(replace);
+    if (request instanceof CatalogRequest.ShowNodes) return nodes(List.of());
+    if (request instanceof CatalogRequest.AddNode add) return change(add.nodeId(), true);
+    if (request instanceof CatalogRequest.RemoveNode remove) return change(remove.nodeId(), false);
     Optional<String> name = ((CatalogRequest.Show) request).name();
     if (name.isEmpty())
       return new CatalogReply.Shown(new ArrayList<>(catalog.keyspaces().values()));
@@ -142,5 +149,29 @@ public final class FakeCatalog {
     return replace.diskId().orElse(heard).equals(heard)
         ? new CatalogReply.Replaced(id, heard)
         : new CatalogReply.OnAnotherDisk(id, Optional.of(heard));
+  }
+
+  /** The name of a cause as node id brings about that refusal. */
+  private static CatalogReply change(String nodeId, boolean adds) {
+    for (CatalogReply.NodeRefused.Cause cause : CatalogReply.NodeRefused.Cause.values())
+      if (cause.name().equals(nodeId)) return new CatalogReply.NodeRefused(cause, "Why not");
+    if (nodeId.equals("node-9")) return new CatalogReply.NoNode(nodeId);
+    SortedSet<String> node = new TreeSet<>(List.of(nodeId));
+    SortedSet<String> none = new TreeSet<>();
+    return trouble(nodeId)
+        .orElse(
+            nodes(
+                List.of(
+                    new PlannedMove(
+                        "system", adds ? node : none, adds ? none : node, adds, false))));
+  }
+
+  private static CatalogReply nodes(List<PlannedMove> moves) {
+    NodeEntry first =
+        new NodeEntry(
+            new NodeLocation(SITES.first().voter(), "eu", "a"), "h:1", NodeEntry.State.MEMBER);
+    Keyspace.Group system =
+        new Keyspace.Group(Keyspace.SYSTEM, new TreeSet<>(List.of(first.disk())));
+    return new CatalogReply.Nodes(new Topology(6, new TreeMap<>(), system).with(first), moves);
   }
 }

@@ -30,7 +30,7 @@ final class ActorSystemConfig {
                 .withValue("folkmoot.gateway.interface", value(httpInterface))
                 .withValue("folkmoot.gateway.node-hosts", value(String.join(",", where.hosts())))
                 .withValue("folkmoot.gateway.write-quorum", value(settings.writeQuorum()))
-                .withValue("folkmoot.gateway.read-quorum", value("" + settings.readQuorum())))
+                .withValue("folkmoot.gateway.read-quorum", value(settings.readQuorum())))
         .resolve();
   }
 

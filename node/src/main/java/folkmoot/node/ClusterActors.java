@@ -1,17 +1,24 @@
 package folkmoot.node;
 
 import folkmoot.node.catalog.Keyspaces;
+import folkmoot.node.membership.Bootstrap;
 import folkmoot.node.membership.Membership;
 import folkmoot.node.membership.MembershipSettings;
 import folkmoot.node.membership.PekkoCluster;
+import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.CatalogRule;
 import folkmoot.protocol.catalog.NodeLocation;
-import folkmoot.protocol.catalog.PlacementSettings;
+import folkmoot.protocol.catalog.Topology;
 import folkmoot.protocol.membership.DowningRule;
 import folkmoot.protocol.membership.FormationRule;
 import folkmoot.protocol.membership.InitialMembers;
+import folkmoot.protocol.membership.NodeRoster;
+import folkmoot.protocol.membership.Successions;
 import folkmoot.protocol.placement.RemovalRule;
+import folkmoot.protocol.raft.Voter;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -69,10 +76,10 @@ final class ClusterActors {
                         actors.board::below,
                         CatalogRule.strict(),
                         RemovalRule.STRICT,
-                        PlacementSettings.DEFAULT,
+                        dependencies.settings().placement(),
                         dependencies.settings().membership().presenceTimeout(),
                         dependencies.random(),
-                        catalog -> {})),
+                        this::onCatalog)),
                 "catalog",
                 Props.empty()));
     String region = dependencies.settings().region();
@@ -84,6 +91,20 @@ final class ClusterActors {
             dependencies.settings().where().address()));
     tellKeyspaces(
         new Keyspaces.Heard(dependencies.self(), false, Optional.of(dependencies.publicKey())));
+  }
+
+  /** The catalog calls this on its own thread. */
+  private void onCatalog(Catalog catalog) {
+    actors.bootstrap.tell(new Bootstrap.Knows(Successions.of(catalog.disks())));
+    catalog
+        .topology()
+        .ifPresent(topology -> actors.bootstrap.tell(new Bootstrap.Members(roster(topology))));
+  }
+
+  private static NodeRoster roster(Topology topology) {
+    SortedMap<Voter, String> members = new TreeMap<>();
+    topology.nodes().values().forEach(node -> members.put(node.disk(), node.address()));
+    return new NodeRoster(topology.revision(), members);
   }
 
   private void startMembership(InitialMembers founding) {

@@ -22,7 +22,7 @@ sealed interface ExitReason {
   /** The node must start again without its state, which is damaged. */
   record StateDamaged(String reason) implements ExitReason {}
 
-  /** The cluster has assigned this node to another disk. */
+  /** The cluster has removed this node, or assigned it to another disk. */
   record WrongDisk(String reason) implements ExitReason {}
 
   /** A part of the node failed; a part that merely stopped has no cause. */

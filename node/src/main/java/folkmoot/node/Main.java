@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs one node until it is told to stop. Exit codes: 0 after SIGTERM; 1 if a part of the node
  * failed or a library is missing; 2 if a setting is wrong, the port is taken, or the data folder
- * cannot be used or belongs to another node.
+ * cannot be used or belongs to another node or to a removed one.
  */
 public final class Main {
   private static final Logger LOG = LoggerFactory.getLogger(Main.class);

@@ -10,7 +10,6 @@ import folkmoot.node.membership.Membership;
 import folkmoot.node.monitor.Monitor;
 import folkmoot.node.raft.RaftGroups;
 import folkmoot.node.raft.RaftReplica;
-import folkmoot.node.settings.Peer;
 import folkmoot.node.transport.ProcessMonitor;
 import folkmoot.node.transport.Transport;
 import folkmoot.node.watch.Watches;
@@ -20,6 +19,7 @@ import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.FaultRequest;
 import folkmoot.protocol.client.WatchRequest;
 import folkmoot.protocol.membership.InitialMembers;
+import folkmoot.protocol.membership.NodeRoster;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -88,7 +88,7 @@ final class Node {
     this.starting = new UnavailableEngine(dependencies.self(), "the node is starting");
     this.actors = new NodeActors(context, dependencies, () -> starting);
     this.cluster = new ClusterActors(context, dependencies, actors);
-    this.peers = new PeerListener(context, actors, cluster);
+    this.peers = new PeerListener(context, dependencies.settings().where(), actors, cluster);
     this.replicas = new RaftListener(actors, cluster);
     this.shutdown = new NodeShutdown(context, actors.engines, handles.ending());
     handles.gateway().complete(backends());
@@ -125,7 +125,8 @@ final class Node {
         actors.faults.map(
             faults -> context.messageAdapter(FaultRequest.class, AskedFaultInjector::new)),
         actors.monitor.map(monitor -> request -> monitor.tell(new Monitor.Asked(request))),
-        dependencies.settings().where().peers().stream().map(Peer::url).toList(),
+        peers::urls,
+        peers::notMember,
         dependencies.meters());
   }
 
@@ -178,6 +179,10 @@ final class Node {
       peers.onPeerSeen(seen.hello());
     } else if (outcome instanceof Bootstrap.PeerRefused refused) {
       peers.onPeerRefused(refused.hello());
+    } else if (outcome instanceof Bootstrap.PeerGone gone) {
+      peers.onPeerGone(gone.nodeId());
+    } else if (outcome instanceof Bootstrap.MembersChanged changed) {
+      peers.onMembers(changed.roster());
     } else if (outcome instanceof Bootstrap.NotTheDisk not) {
       return shutdown.end(new ExitReason.WrongDisk(not.reason()));
     }
@@ -192,6 +197,7 @@ final class Node {
             : UnavailableEngine.ofObserver(dependencies.self());
     cluster.start(founding);
     actors.tellMonitor(new Monitor.Joined(founding.clusterId()));
+    peers.onMembers(NodeRoster.ofFounders(founding.voters()));
     peers.tellPeers();
   }
 

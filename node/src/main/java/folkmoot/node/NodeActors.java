@@ -21,7 +21,6 @@ import folkmoot.node.monitor.Monitor;
 import folkmoot.node.pbft.Adversary;
 import folkmoot.node.pbft.FaultyMember;
 import folkmoot.node.raft.RaftReplica;
-import folkmoot.node.settings.NodeAddresses;
 import folkmoot.node.time.PreciseTimer;
 import folkmoot.node.transport.ProcessMonitor;
 import folkmoot.node.transport.RemotingFrameSender;
@@ -161,15 +160,10 @@ final class NodeActors {
   }
 
   private ActorRef<FaultInjector.Command> startFaultInjector() {
-    TreeMap<String, String> peers = new TreeMap<>();
-    NodeAddresses where = parts.settings().where();
-    for (String address : where.addresses()) {
-      if (address.equals(where.address())) continue;
-      peers.put(address, where.expectedIds().getOrDefault(address, ""));
-    }
+
     return start(
         FaultInjector.create(
-            new FaultInjectorSettings(parts.self().nodeId(), peers),
+            new FaultInjectorSettings(parts.self().nodeId(), new TreeMap<>()),
             new FaultInjector.Dependencies(
                 transport,
                 BlockedPeers.of(context.getSystem())::to,
@@ -194,7 +188,9 @@ final class NodeActors {
                 parts.settings().datacenter(),
                 parts.crdt().replica().incarnation(),
                 parts.crdt().disks(),
-                Optional.of(parts.publicKey())),
+                Optional.of(parts.publicKey()),
+                Optional.of(parts.settings().where().httpPort()),
+                parts.settings().where().joins()),
             parts.identity(),
             transport,
             BootstrapRule.STRICT,

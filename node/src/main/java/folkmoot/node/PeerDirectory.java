@@ -81,8 +81,18 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations {
   private int levelOf(String nodeId) {
     if (nodeId.equals(self)) return Release.LEVEL;
     Speaks speaks = spoken.get(nodeId);
-    boolean isCurrent = speaks != null && speaks.incarnation() == incarnation(nodeId);
-    return isCurrent ? speaks.level() : Release.FIRST_LEVEL;
+    return speaks == null ? Release.FIRST_LEVEL : speaks.level();
+  }
+
+  /** A node has not said its level in its present incarnation. */
+  void speaksNot(String nodeId) {
+    spoken.remove(nodeId);
+  }
+
+  /** The node no longer counts as heard. */
+  void forget(String nodeId) {
+    heardNanos.keySet().removeIf(voter -> voter.nodeId().equals(nodeId));
+    lives.remove(nodeId);
   }
 
   /** The public key of a node on this disk, in hexadecimal, once it has said it. */

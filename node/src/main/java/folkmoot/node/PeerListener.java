@@ -5,16 +5,22 @@ import folkmoot.node.catalog.Keyspaces;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.faults.FaultInjector;
 import folkmoot.node.heartbeat.HeartbeatSender;
+import folkmoot.node.membership.Admission;
 import folkmoot.node.membership.Membership;
+import folkmoot.node.membership.PeerEntry;
 import folkmoot.node.monitor.Monitor;
+import folkmoot.node.settings.NodeAddresses;
 import folkmoot.node.transport.ProcessMonitor;
 import folkmoot.protocol.catalog.NodeLocation;
 import folkmoot.protocol.membership.Hello;
+import folkmoot.protocol.membership.KnownPeers;
+import folkmoot.protocol.membership.NodeRoster;
 import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.raft.Voter;
+import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -27,12 +33,60 @@ final class PeerListener {
   private final ActorContext<Node.Command> context;
   private final NodeActors actors;
   private final ClusterActors cluster;
-  private final SortedMap<String, Voter> peers = new TreeMap<>();
+  private final String self;
+  private final PeerTable peers;
 
-  PeerListener(ActorContext<Node.Command> context, NodeActors actors, ClusterActors cluster) {
+  /**
+   * By address. It counts only with the Hello that follows it, because a node of any cluster may
+   * send it.
+   */
+  private final SortedMap<String, Speaks> spoken = new TreeMap<>();
+
+  private volatile List<String> urls = List.of();
+  private volatile Optional<String> notMember = Optional.empty();
+
+  PeerListener(
+      ActorContext<Node.Command> context,
+      NodeAddresses where,
+      NodeActors actors,
+      ClusterActors cluster) {
+    this.self = where.nodeId();
+    this.peers = new PeerTable(where);
     this.context = context;
     this.actors = actors;
     this.cluster = cluster;
+    tellEntries();
+  }
+
+  /** Returns the HTTP addresses of the other nodes; any thread may ask. */
+  List<String> urls() {
+    return urls;
+  }
+
+  /** Says how to add this node if it is no member of its cluster; any thread may ask. */
+  Optional<String> notMember() {
+    return notMember;
+  }
+
+  void onMembers(NodeRoster roster) {
+    notMember =
+        roster.has(self)
+            ? Optional.empty()
+            : Optional.of(self + " is no member yet; " + Admission.howToAdd(self));
+
+    peers.setRoster(roster);
+    cluster.tellMembership(new Membership.MembersChanged(roster));
+    tellEntries();
+  }
+
+  void onPeerGone(String nodeId) {
+    context.getLog().info("forgets {}", nodeId);
+    peers.forget(nodeId);
+    actors.board.forget(nodeId);
+    actors.connections.tell(new ProcessMonitor.Forget(nodeId));
+    actors.gateway.tell(new Gateway.PeerDown(nodeId));
+    cluster.tellMembership(new Membership.PeerGone(nodeId));
+    tellPeers();
   }
 
   /** Another node, which this one accepts, has said Hello. */
@@ -43,12 +97,16 @@ final class PeerListener {
     actors.board.stands(peer.nodeId(), hello.region(), hello.datacenter());
 
     tellDisk(hello);
-    actors.faults.ifPresent(
-        faults -> faults.tell(new FaultInjector.Located(peer.nodeId(), hello.address())));
     cluster.tellMembership(new Membership.PeerSeen(hello));
-    actors.tellMonitor(new Monitor.PeerSeen(hello));
-    Voter before = peers.put(peer.nodeId(), peer);
-    if (!peer.equals(before)) tellPeers();
+    if (peers.heard(hello, speaks(hello).flatMap(Speaks::httpPort))) tellPeers();
+  }
+
+  private Optional<Speaks> speaks(Hello hello) {
+    return Optional.ofNullable(spoken.get(hello.address()))
+        .filter(
+            speaks ->
+                speaks.diskId().equals(hello.self().diskId())
+                    && speaks.incarnation() == hello.incarnation());
   }
 
   /** A node has said Hello from another disk than the cluster has assigned to it. */
@@ -57,6 +115,10 @@ final class PeerListener {
   }
 
   private void tellDisk(Hello hello) {
+    String nodeId = hello.self().nodeId();
+    speaks(hello)
+        .ifPresentOrElse(
+            speaks -> actors.board.speaks(nodeId, speaks), () -> actors.board.speaksNot(nodeId));
     cluster.tellKeyspaces(
         new Keyspaces.Seen(
             new NodeLocation(hello.self(), hello.region(), hello.datacenter()), hello.address()));
@@ -65,15 +127,27 @@ final class PeerListener {
             hello.self(), hello.founding().isEmpty(), actors.board.publicKey(hello.self())));
   }
 
-  /** Tells the engines and the heartbeats which other nodes there are. */
+  /** Tells the parts of this node which other nodes there are. */
   void tellPeers() {
-    actors.engines.tellAll(new Engine.PeersChanged(new TreeSet<>(peers.values())));
-    actors.heartbeats.tell(new HeartbeatSender.Others(new TreeSet<>(peers.values())));
+    actors.engines.tellAll(new Engine.PeersChanged(peers.voters()));
+    actors.heartbeats.tell(new HeartbeatSender.Others(peers.voters()));
+    tellEntries();
+  }
+
+  private void tellEntries() {
+    List<PeerEntry> all = peers.all();
+    urls = all.stream().map(PeerEntry::url).toList();
+    actors.tellMonitor(new Monitor.Peers(all));
+    SortedMap<String, String> idsByAddress = new TreeMap<>();
+    all.forEach(peer -> idsByAddress.put(peer.address(), peer.id()));
+    idsByAddress.remove("");
+    actors.faults.ifPresent(faults -> faults.tell(new FaultInjector.Peers(idsByAddress)));
   }
 
   Behavior<Node.Command> onLevel(Node.HeardLevel heard) {
+    if (spoken.size() > KnownPeers.MOST_ADDRESSES) spoken.clear();
     if (heard.received().message() instanceof Speaks speaks)
-      actors.board.speaks(heard.received().fromNode(), speaks);
+      spoken.put(heard.received().fromAddress(), speaks);
     return Behaviors.same();
   }
 
@@ -81,6 +155,7 @@ final class PeerListener {
     String nodeId = disconnected.down().nodeId();
     context.getLog().info("the process of {} has ended", nodeId);
     actors.engines.tellAll(new Engine.PeerDown(nodeId));
+    cluster.tellKeyspaces(new Keyspaces.Silent(nodeId));
     actors.gateway.tell(new Gateway.PeerDown(nodeId));
     return Behaviors.same();
   }

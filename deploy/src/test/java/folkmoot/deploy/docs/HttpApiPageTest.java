@@ -2,10 +2,12 @@ package folkmoot.deploy.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.protocol.client.CatalogReply;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -46,6 +48,8 @@ class HttpApiPageTest {
     codes.addAll(found(REPLY, ROOT.resolve("node/src/main/java")));
     codes.addAll(
         found(CRDT_REFUSAL, ROOT.resolve("crdt/src/main/java/folkmoot/crdt/update/Refusal.java")));
+    for (CatalogReply.NodeRefused.Cause cause : CatalogReply.NodeRefused.Cause.values())
+      codes.add(cause.name().toLowerCase(Locale.ROOT));
     codes.removeAll(OTHER_NAMES);
     codes.removeIf(name -> name.startsWith("folkmoot_"));
     assertThat(codes)

@@ -10,6 +10,7 @@ import folkmoot.protocol.client.WatchRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -21,6 +22,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  * @param faults the fault injector of the node, if it has one
  * @param monitor of the node, unless it is turned off
  * @param peerUrls the HTTP addresses of the other nodes, to which the dashboard may connect
+ * @param notMember says how to add this node while it is no member of its cluster
  * @param meters where the parts of the node report
  */
 public record Backends(
@@ -30,5 +32,6 @@ public record Backends(
     ActorRef<WatchRequest> watches,
     Optional<ActorRef<FaultRequest>> faults,
     Optional<Consumer<MonitorRequest>> monitor,
-    List<String> peerUrls,
+    Supplier<List<String>> peerUrls,
+    Supplier<Optional<String>> notMember,
     PrometheusMeters meters) {}

@@ -2,15 +2,18 @@ package folkmoot.gateway.routes;
 
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.json.JsonWriter;
+import folkmoot.protocol.catalog.NodeEntry;
+import folkmoot.protocol.catalog.PlannedMove;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
-/** What an operator says of the nodes of the cluster. */
+/** Shows, adds and removes the nodes of the cluster, and replaces their disks. */
 final class ClusterRoute {
   private static final int MOST_BYTES = 1024;
 
@@ -22,6 +25,32 @@ final class ClusterRoute {
     this.settings = settings;
     this.catalog = catalog;
     this.responses = responses;
+  }
+
+  /** Shows the nodes and the moves (GET), or adds a node (POST). */
+  CompletionStage<HttpResponse> nodes(RequestInfo request, Body body) throws BadRequest {
+    if (!List.of("GET", "HEAD", "POST").contains(request.method()))
+      throw BadRequest.method(Route.NODES.methods());
+    Duration timeout = catalog.timeout(request, "a node");
+    if (!request.writes())
+      return catalog
+          .ask(timeout, to -> new CatalogRequest.ShowNodes(timeout, to))
+          .thenApply(reply -> answer(request, reply));
+    String nodeId =
+        NodeBody.parse(body.bytes(MOST_BYTES, "Node"), settings.limits().maxJsonDepth());
+    return catalog
+        .ask(timeout, to -> new CatalogRequest.AddNode(nodeId, timeout, to))
+        .thenApply(reply -> answer(request, reply));
+  }
+
+  /** Removes a node: DELETE. Its id is still percent-encoded. */
+  CompletionStage<HttpResponse> remove(RequestInfo request, String rawId) throws BadRequest {
+    if (!request.method().equals("DELETE")) throw BadRequest.method(Route.NODE.methods());
+    String nodeId = PercentDecoding.decode(rawId);
+    Duration timeout = catalog.timeout(request, "a node");
+    return catalog
+        .ask(timeout, to -> new CatalogRequest.RemoveNode(nodeId, timeout, to))
+        .thenApply(reply -> answer(request, reply));
   }
 
   /**
@@ -42,6 +71,15 @@ final class ClusterRoute {
   }
 
   private HttpResponse answer(RequestInfo request, CatalogReply reply) {
+    if (reply instanceof CatalogReply.Nodes nodes)
+      return responses.json(request, request.writes() ? 202 : 200, shown(nodes));
+    if (reply instanceof CatalogReply.NodeRefused refused) {
+      int status = refused.cause() == CatalogReply.NodeRefused.Cause.NODE_NOT_HEARD ? 404 : 409;
+      return notApplied(
+          request,
+          status,
+          Responses.error(refused.message(), refused.cause().name().toLowerCase(Locale.ROOT)));
+    }
     if (reply instanceof CatalogReply.Replaced replaced) {
       JsonWriter body =
           new JsonWriter(100).field("nodeId", replaced.nodeId()).field("diskId", replaced.diskId());
@@ -78,5 +116,31 @@ final class ClusterRoute {
 
   private HttpResponse notApplied(RequestInfo request, int status, JsonWriter body) {
     return responses.json(request, status, body.field("outcome", Responses.NOT_APPLIED));
+  }
+
+  private static JsonWriter shown(CatalogReply.Nodes nodes) {
+    return new JsonWriter(1024)
+        .field("revision", nodes.topology().revision())
+        .objects(
+            "nodes", nodes.topology().nodes().values().stream().map(ClusterRoute::shown).toList())
+        .objects("moves", nodes.moves().stream().map(ClusterRoute::shown).toList());
+  }
+
+  private static JsonWriter shown(NodeEntry node) {
+    return new JsonWriter(200)
+        .field("id", node.disk().nodeId())
+        .field("disk", node.disk().diskId())
+        .field("state", node.state().label())
+        .field("address", node.address())
+        .field("region", node.location().region())
+        .field("datacenter", node.location().datacenter());
+  }
+
+  private static JsonWriter shown(PlannedMove move) {
+    return new JsonWriter(120)
+        .field("group", move.group())
+        .list("add", List.copyOf(move.add()))
+        .list("remove", List.copyOf(move.remove()))
+        .field("phase", move.phase());
   }
 }

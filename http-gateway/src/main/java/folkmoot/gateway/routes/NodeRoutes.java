@@ -8,6 +8,7 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.DiskRoom;
 import folkmoot.protocol.client.NodeStatus;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -20,20 +21,23 @@ final class NodeRoutes {
   private final GatewayClient gateway;
   private final Responses responses;
   private final DataAnswers answers;
-  private final Supplier<Optional<String>> leaving;
+  private final Supplier<Optional<String>> obstacle;
 
-  /** {@code leaving} says why this node takes no more requests, if it does not. */
+  /**
+   * {@code obstacle} says why this node is not ready whatever its engines say: it stops, or is no
+   * member.
+   */
   NodeRoutes(
       GatewaySettings settings,
       GatewayClient gateway,
       Responses responses,
       DataAnswers answers,
-      Supplier<Optional<String>> leaving) {
+      Supplier<Optional<String>> obstacle) {
     this.settings = settings;
     this.gateway = gateway;
     this.responses = responses;
     this.answers = answers;
-    this.leaving = leaving;
+    this.obstacle = obstacle;
   }
 
   CompletionStage<HttpResponse> status(RequestInfo request) {
@@ -52,6 +56,8 @@ final class NodeRoutes {
   }
 
   CompletionStage<HttpResponse> ready(RequestInfo request) {
+    Optional<String> against = obstacle.get();
+    if (against.isPresent()) return CompletableFuture.completedFuture(ready(request, against));
     return gateway
         .describe(request, group(request), false, 0, settings.waits().readyTimeout())
         .thenApply(answer -> ready(request, reasonAgainst(answer)));
@@ -74,7 +80,7 @@ final class NodeRoutes {
   }
 
   private Optional<String> reasonAgainst(Answer answer) {
-    if (leaving.get().isPresent()) return leaving.get();
+    if (obstacle.get().isPresent()) return obstacle.get();
     return status(answer)
         .map(status -> status.ready() ? Optional.<String>empty() : reason(status))
         .orElse(Optional.of("the engine of this node does not answer"));

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,36 +21,40 @@ final class PageRoute {
   static final String INDEX = "index.html";
 
   private static final Pattern FILE = Pattern.compile("[a-z-]+\\.(html|css|js|svg)");
+  private static final Pattern SOURCE = Pattern.compile("http://[\\w.-]+:\\d+");
   private static final String LIBRARY = "lit-html.js";
 
   private final Responses responses;
-  private final List<HttpHeader> headers;
+  private final Supplier<List<String>> peerUrls;
   private final Map<String, byte[]> files = new ConcurrentHashMap<>();
 
-  PageRoute(List<String> peerUrls, Responses responses) {
+  PageRoute(Supplier<List<String>> peerUrls, Responses responses) {
     this.responses = responses;
+    this.peerUrls = peerUrls;
+  }
+
+  private List<HttpHeader> headers() {
     // A policy cannot name an IPv6 address. The page gets the reports of such nodes from this one.
     String peers =
-        peerUrls.stream()
-            .filter(url -> !url.contains("["))
+        peerUrls.get().stream()
+            .filter(SOURCE.asMatchPredicate())
             .map(url -> " " + url)
             .collect(Collectors.joining());
-    this.headers =
-        List.of(
-            Responses.header("X-Served-By", responses.self()),
-            Responses.header("X-Content-Type-Options", "nosniff"),
-            Responses.header(
-                "Content-Security-Policy",
-                "default-src 'self'; connect-src 'self'"
-                    + peers
-                    + "; frame-ancestors 'none'; base-uri 'none'; form-action 'none'"));
+    return List.of(
+        Responses.header("X-Served-By", responses.self()),
+        Responses.header("X-Content-Type-Options", "nosniff"),
+        Responses.header(
+            "Content-Security-Policy",
+            "default-src 'self'; connect-src 'self'"
+                + peers
+                + "; frame-ancestors 'none'; base-uri 'none'; form-action 'none'"));
   }
 
   HttpResponse serve(RequestInfo request, String name) throws BadRequest {
     Matcher file = FILE.matcher(name);
     byte[] content = file.matches() ? files.computeIfAbsent(name, PageRoute::read) : null;
     if (content == null) throw BadRequest.notFound();
-    return responses.bytes(request, 200, type(file.group(1)), content, headers);
+    return responses.bytes(request, 200, type(file.group(1)), content, headers());
   }
 
   private static ContentType type(String extension) {

@@ -28,6 +28,8 @@ enum Route {
   ADVISE("/v1/advise", "GET, HEAD, POST, OPTIONS"),
   PAGE("/", "GET, HEAD, OPTIONS"),
   PAGE_FILE("/ui/{file}", "GET, HEAD, OPTIONS"),
+  NODES("/v1/cluster/nodes", "GET, HEAD, POST, OPTIONS"),
+  NODE("/v1/cluster/nodes/{id}", "DELETE, OPTIONS"),
   DISK("/v1/cluster/nodes/{id}/disk", "PUT, OPTIONS"),
   FAULTS("/v1/faults", "GET, HEAD, POST, DELETE, OPTIONS"),
   FAULT("/v1/faults/{id}", "GET, HEAD, DELETE, OPTIONS"),
@@ -74,7 +76,7 @@ enum Route {
   /** True of what operates the cluster, which not every web page may do. */
   boolean operatesCluster() {
     return switch (this) {
-      case DISK, FAULTS, FAULT, RUNBOOK -> true;
+      case NODES, NODE, DISK, FAULTS, FAULT, RUNBOOK -> true;
       case STATUS,
           KEY,
           KEYSPACE_KEY,
@@ -121,6 +123,7 @@ enum Route {
     return switch (path) {
       case "/" -> PAGE;
       case "/v1/cluster" -> CLUSTER;
+      case "/v1/cluster/nodes" -> NODES;
       case "/v1/events" -> EVENTS;
       case "/v1/alerts" -> ALERTS;
       case "/v1/checks" -> CHECKS;
@@ -178,6 +181,7 @@ enum Route {
 
   private static Route ofNode(String rest) {
     int afterId = rest.indexOf('/');
+    if (afterId < 0 && !rest.isEmpty()) return NODE;
     return afterId > 0 && rest.substring(afterId).equals("/disk") ? DISK : OTHER;
   }
 }

@@ -49,7 +49,13 @@ final class Routes {
     this.conflicts =
         new ConflictsRoute(settings, backends.keyspaces(), gateway, assessments, responses);
     this.cluster = new ClusterRoute(settings, catalog, responses);
-    this.node = new NodeRoutes(settings, gateway, responses, shared.answers(), leaving);
+    this.node =
+        new NodeRoutes(
+            settings,
+            gateway,
+            responses,
+            shared.answers(),
+            () -> leaving.get().or(backends.notMember()));
     this.faults = new FaultRoute(shared.system(), settings, backends.faults(), responses);
     this.contract = new OpenApiRoute(responses);
     this.metrics = new MetricsRoute(backends.meters(), responses);
@@ -79,6 +85,8 @@ final class Routes {
       case ADVISE -> advice.serve(request, text);
       case PAGE -> done(page.serve(request.reading(), PageRoute.INDEX));
       case PAGE_FILE -> done(page.serve(request.reading(), Route.after(Route.PAGE_PREFIX, path)));
+      case NODES -> cluster.nodes(request, text);
+      case NODE -> cluster.remove(request, Route.after(Route.NODES_PREFIX, path));
       case DISK ->
           cluster.disk(request, text, Route.firstSegment(Route.after(Route.NODES_PREFIX, path)));
       case FAULTS -> faults.serve(request, text, Optional.empty());

@@ -33,6 +33,8 @@ class ContractTest {
   private static final String TXN = "/v1/keyspaces/{keyspace}/txn";
   private static final String WATCH = "/v1/keyspaces/{keyspace}/watch";
   private static final String RUNBOOK = "/v1/runbooks/{name}";
+  private static final String NODES = "/v1/cluster/nodes";
+  private static final String NODE = "/v1/cluster/nodes/{id}";
   private static final String DISK = "/v1/cluster/nodes/{id}/disk";
   private static final String BATCH = "/v1/keyspaces/{keyspace}/batch";
 
@@ -52,6 +54,8 @@ class ContractTest {
               "POST " + FAULTS + " 408",
               "POST " + KEYSPACES + " 408",
               "PUT " + DISK + " 408",
+              "POST " + NODES + " 408",
+              "GET " + NODES + " 503",
               "GET " + KEYSPACES + " 503",
               "GET " + REPLICAS + " 429",
               "GET " + REPLICAS + " 504",
@@ -114,6 +118,7 @@ class ContractTest {
     transaction();
     merging();
     keyspaces();
+    nodes();
     disk();
     watch();
     noKeyspace();
@@ -274,6 +279,18 @@ class ContractTest {
     probe(door, "DELETE", KEYSPACE, made, "");
     probe(door, "DELETE", KEYSPACE, made, "");
     probe(door, "GET", KEYSPACE, made, "");
+  }
+
+  private void nodes() {
+    probe(door, "GET", NODES, NODES, "");
+    probe(door, "GET", NODES, NODES + "?w=1", "");
+    for (String node :
+        new String[] {
+          "node-4", "", "NODE_NOT_HEARD", "ANOTHER_DISK", "unavailable", "unknown", "x".repeat(2000)
+        }) probe(door, "POST", NODES, NODES, "{\"nodeId\":\"" + node + "\"}");
+    for (String node :
+        new String[] {"node-2", "node-2?w=1", "node-9", "LAST_NODE", "unavailable", "unknown"})
+      probe(door, "DELETE", NODE, NODE.replace("{id}", node), "");
   }
 
   private void disk() {

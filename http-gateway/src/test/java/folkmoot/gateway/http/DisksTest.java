@@ -102,7 +102,6 @@ class DisksTest {
   @ValueSource(
       strings = {
         "/v1/cluster/nodes/",
-        "/v1/cluster/nodes/node-2",
         "/v1/cluster/nodes//disk",
         "/v1/cluster/nodes/node-2/disk/",
         "/v1/cluster/nodes/node-2/x/disk"

@@ -117,7 +117,8 @@ final class GatewayServerFixture implements AutoCloseable {
                     kit.spawn(watches.create()),
                     faults,
                     ready ? Optional.of(monitor) : Optional.empty(),
-                    List.of("http://node-2:4000", "http://[::1]:4003"),
+                    () -> List.of("http://node-2:4000", "http://[::1]:4003"),
+                    Optional::empty,
                     meters))
             .toCompletableFuture()
             .join();

@@ -170,7 +170,8 @@ class NodeTest {
                               door.kit.<WatchRequest>createTestProbe().getRef(),
                               Optional.empty(),
                               Optional.empty(),
-                              List.of(),
+                              List::of,
+                              Optional::empty,
                               door.meters))
                       .toCompletableFuture()
                       .join())

@@ -13,6 +13,7 @@ import folkmoot.protocol.faults.OrderRule;
 import folkmoot.protocol.metrics.Meters;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -59,8 +60,12 @@ public final class FaultInjector {
   /** Somebody asks something of this node. */
   public record Execute(FaultRequest request) implements Command {}
 
-  /** This node is found at this address ({@code host:remotePort}). */
-  public record Located(String nodeId, String address) implements Command {}
+  /** These are the other nodes now, as in {@link FaultInjectorSettings#peers}. */
+  public record Peers(SortedMap<String, String> idsByAddress) implements Command {
+    public Peers {
+      idsByAddress = Collections.unmodifiableSortedMap(new TreeMap<>(idsByAddress));
+    }
+  }
 
   private record Received(Transport.Received received) implements Command {}
 
@@ -104,8 +109,7 @@ public final class FaultInjector {
   private final String self;
   private final Dependencies dependencies;
   private final FaultMeters meters;
-  private final SortedSet<String> configured;
-  private final TreeMap<String, String> nodes;
+  private SortedMap<String, String> nodes;
   private final TreeMap<String, Fault> staged = new TreeMap<>();
   private final TreeMap<String, Running> running = new TreeMap<>();
   private final TreeMap<Long, Open> rounds = new TreeMap<>();
@@ -120,7 +124,7 @@ public final class FaultInjector {
     this.self = settings.nodeId();
     this.dependencies = dependencies;
     this.meters = new FaultMeters(dependencies.meters());
-    this.configured = new TreeSet<>(settings.peers().keySet());
+
     this.nodes = new TreeMap<>(settings.peers());
   }
 
@@ -143,7 +147,7 @@ public final class FaultInjector {
                 context.messageAdapter(Transport.Received.class, Received::new)));
     return Behaviors.receive(Command.class)
         .onMessage(Execute.class, execute -> then(() -> onAsked(execute.request())))
-        .onMessage(Located.class, located -> then(() -> onLocated(located)))
+        .onMessage(Peers.class, peers -> then(() -> onPeers(peers.idsByAddress())))
         .onMessage(Received.class, received -> then(() -> onReceived(received.received())))
         .onMessage(RoundEnded.class, over -> then(() -> onRoundEnded(over.ended())))
         .onMessage(Begin.class, begin -> then(() -> begin(begin.id())))
@@ -182,7 +186,7 @@ public final class FaultInjector {
     stage(fault);
     round(
         number -> new FaultMessage.Stage(number, fault),
-        configured,
+        new TreeSet<>(nodes.keySet()),
         STAGING,
         false,
         ready -> apply(fault, ready, inject.replyTo()));
@@ -225,7 +229,7 @@ public final class FaultInjector {
     SortedSet<String> healed = heal(heal.id());
     round(
         number -> new FaultMessage.Heal(number, heal.id()),
-        configured,
+        new TreeSet<>(nodes.keySet()),
         HEALING,
         false,
         told -> heal.replyTo().tell(new FaultReply.Healed(healed, withSelf(told), missing(told))));
@@ -310,9 +314,10 @@ public final class FaultInjector {
     impair();
   }
 
-  private void onLocated(Located located) {
-    String before = nodes.put(located.address(), located.nodeId());
-    if (!located.nodeId().equals(before) && !running.isEmpty()) impair();
+  private void onPeers(SortedMap<String, String> next) {
+    if (next.equals(nodes)) return;
+    nodes = next;
+    if (!running.isEmpty()) impair();
   }
 
   private List<Fault> inForce() {
@@ -370,7 +375,7 @@ public final class FaultInjector {
   }
 
   private SortedSet<String> missing(SortedSet<String> told) {
-    TreeSet<String> others = new TreeSet<>(configured);
+    TreeSet<String> others = new TreeSet<>(nodes.keySet());
     others.removeAll(told);
     return names(others);
   }

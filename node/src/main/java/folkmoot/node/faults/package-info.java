@@ -11,7 +11,7 @@
  * <tr><th>message</th><th>sender</th><th>receiver</th><th>purpose</th></tr>
  * <tr><td>FaultInjector.Asked</td><td>HTTP routes, through the node</td><td>FaultInjector</td>
  *     <td>inject, show or end faults</td></tr>
- * <tr><td>FaultInjector.Located</td><td>node, after a Hello</td><td>FaultInjector</td>
+ * <tr><td>FaultInjector.Peers</td><td>node, when its peers change</td><td>FaultInjector</td>
  *     <td>which node has an address</td></tr>
  * <tr><td>FaultMessage</td><td>FaultInjector</td><td>FaultInjector of another node</td>
  *     <td>prepare, begin or end a fault; acknowledge that</td></tr>

@@ -6,12 +6,15 @@ import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.membership.InitialMembers;
 import folkmoot.protocol.membership.KnownPeers;
+import folkmoot.protocol.membership.NodeRoster;
 import folkmoot.protocol.membership.Successions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -38,6 +41,9 @@ public final class Bootstrap {
    * them is not heard.
    */
   public record Knows(Successions successions) implements Command {}
+
+  /** The catalog names these members. */
+  public record Members(NodeRoster roster) implements Command {}
 
   private record Heard(Transport.Received received) implements Command {}
 
@@ -68,11 +74,20 @@ public final class Bootstrap {
    */
   public record PeerSeen(Hello hello, boolean news) implements Outcome {}
 
+  /**
+   * A node that was seen is forgotten: its disk is gone, or it is no member and has fallen silent.
+   */
+  public record PeerGone(String nodeId) implements Outcome {}
+
+  /** These are the members now; never before {@link Founded} or {@link Joined}. */
+  public record MembersChanged(NodeRoster roster) implements Outcome {}
+
   /** A node said Hello that is on another disk than it was said to be on: it is not heard. */
   public record PeerRefused(Hello hello) implements Outcome {}
 
   /**
-   * This node belongs to a cluster, where it was said to be on another disk: it may not go on.
+   * This node belongs to a cluster, which has removed it or assigned it another disk: it may not go
+   * on.
    *
    * @param reason one sentence for a human
    */
@@ -89,8 +104,10 @@ public final class Bootstrap {
   private final ActorRef<? super Outcome> parent;
   private KnownPeers knownPeers = KnownPeers.NONE;
 
-  /** On which disks nodes are, as was said last, here or by others. */
-  private DiskAssignments disks;
+  private final AddressBook book;
+
+  /** The nodes of which the parent was told, by node id. */
+  private final SortedMap<String, Hello> seen = new TreeMap<>();
 
   private String reason = "";
 
@@ -105,11 +122,11 @@ public final class Bootstrap {
     this.context = context;
     this.timers = timers;
     this.settings = settings;
-    this.disks = settings.disks();
+    this.book = new AddressBook(settings, identity);
     this.identity = identity;
     this.transport = transport;
-    this.hellos = new HelloSender(settings, identity, transport);
-    this.filter = new HelloFilter(context, settings, identity);
+    this.hellos = new HelloSender(settings, identity, book, transport);
+    this.filter = new HelloFilter(context, book, identity);
     this.rule = rule;
     this.parent = parent;
   }
@@ -136,6 +153,7 @@ public final class Bootstrap {
         new Transport.Register(
             Hello.CHANNEL, context.messageAdapter(Transport.Received.class, Heard::new)));
     repeatHello(settings.helloWhileAlone());
+    if (book.disks().decisions() > 0) transport.tell(new Transport.Admit(book.disks()));
     if (identity.founding().isPresent()) stopOnAnotherDisk();
     Behavior<Command> first = decide(alone());
     hellos.sendToAll(knownPeers, false);
@@ -154,6 +172,7 @@ public final class Bootstrap {
   private Behavior<Command> settled(InitialMembers founding) {
     return Behaviors.receive(Command.class)
         .onMessage(Heard.class, heard -> hearSettled(heard, founding))
+        .onMessage(Members.class, this::onMembers)
         .onMessage(SayHello.class, this::sayHello)
         .onMessage(InFormation.class, this::enterFormation)
         .onMessage(Knows.class, this::know)
@@ -165,10 +184,12 @@ public final class Bootstrap {
     if (counts.isEmpty()) return Behaviors.same();
     Hello hello = counts.get();
     boolean news = remember(hello);
+    // A disk that waits to be admitted has ignored the answers of the other members.
+    boolean hasWaited = book.disks().say(identity.voter());
     Behavior<Command> next = decide(Behaviors.same());
-    if (BootstrapRule.objection(settings.newcomer(identity), knownPeers, hello).isEmpty())
-      see(hello, news);
-    if (news || next != Behaviors.<Command>same()) hellos.sendToAll(knownPeers, true);
+    if (BootstrapRule.objection(book.localNode(), knownPeers, hello).isEmpty()) see(hello, news);
+    hellos.sendToNew(knownPeers);
+    if (news || next != Behaviors.<Command>same()) hellos.sendToAll(knownPeers, !hasWaited);
     hellos.answer(hello, knownPeers);
     return next;
   }
@@ -178,6 +199,7 @@ public final class Bootstrap {
     if (counts.isEmpty()) return Behaviors.same();
     Hello hello = counts.get();
     if (filter.belongsHere(hello, founding, knownPeers)) see(hello, remember(hello));
+    hellos.sendToNew(knownPeers);
     hellos.answer(hello, knownPeers);
     return Behaviors.same();
   }
@@ -195,41 +217,78 @@ public final class Bootstrap {
    * it from them. One that belongs to no cluster yet waits until it is said to be the disk.
    */
   private boolean isOnItsDisk(Hello hello) {
-    if (filter.isStranger(hello)) return true;
-    learn(hello.successions().disks());
-    Optional<String> ownObjection = disks.objectionTo(identity.voter());
-    if (identity.founding().isEmpty())
-      ownObjection.ifPresent(why -> await(why + "; if it is on this one now, that is to be said"));
-    Optional<String> objection = disks.objectionTo(hello.self());
-    objection.ifPresent(
-        why -> {
-          filter.warnOnce(String.format(Locale.ROOT, "%s is not heard: %s", hello.address(), why));
-          parent.tell(new PeerRefused(hello));
-        });
+    if (filter.isOfOwnCluster(hello)) learn(hello.successions().disks());
+    else if (hello.founding().isPresent()) return true;
+    Optional<String> ownObjection = book.disks().objectionTo(identity.voter());
+    if (identity.founding().isEmpty()) ownObjection.ifPresent(why -> awaitAdmission(why, hello));
+    Optional<String> objection = filter.objectionToDisk(hello);
+    objection.ifPresent(why -> refuse(hello, why));
     boolean isHeard = ownObjection.isEmpty() && objection.isEmpty();
     if (!isHeard) hellos.answer(hello, knownPeers);
     return isHeard;
   }
 
+  /** All members must hear this disk, because an operator may ask any of them to admit it. */
+  private void awaitAdmission(String why, Hello hello) {
+    String nodeId = identity.voter().nodeId();
+    await(
+        why
+            + "; "
+            + (book.disks().isRemoved(nodeId)
+                ? Admission.howToAdd(nodeId)
+                : Admission.howToReplace(nodeId)));
+    book.heard(hello);
+    hellos.sendToNew(knownPeers);
+  }
+
+  /** While a node answers on its own disk, no other disk is offered as its replacement. */
+  private void refuse(Hello hello, String why) {
+    filter.warnOnce(hello.address() + " is not heard: " + why);
+    boolean isTaken =
+        hello.self().nodeId().equals(identity.voter().nodeId())
+            || !knownPeers.namesakeOf(hello).isEmpty();
+    if (!isTaken) parent.tell(new PeerRefused(hello));
+  }
+
   private void learn(DiskAssignments said) {
-    if (!said.areNewerThan(disks)) return;
-    disks = said;
-    knownPeers = knownPeers.without(disks);
+    if (!book.learn(said)) return;
+    transport.tell(new Transport.Admit(said));
+    // Before anybody is forgotten: a removed node learns of its removal by this.
+    if (identity.founding().isPresent()) hellos.sendToAll(knownPeers, true);
+    knownPeers = knownPeers.without(said);
+    forget(hello -> said.objectionTo(hello.self()).isPresent());
     if (identity.founding().isPresent()) stopOnAnotherDisk();
   }
 
   private void stopOnAnotherDisk() {
-    disks
+    String remedy =
+        book.disks().isRemoved(identity.voter().nodeId())
+            ? ": to add it again, start it with JOIN and an empty data folder"
+            : ": start it on that one, or on an empty one";
+    book.disks()
         .objectionTo(identity.voter())
-        .map(why -> why + ": start it on that one, or on an empty one")
-        .ifPresent(line -> parent.tell(new NotTheDisk(line)));
+        .ifPresent(why -> parent.tell(new NotTheDisk(why + remedy)));
   }
 
   private Behavior<Command> know(Knows known) {
-    hellos.setSuccessions(known.successions());
     learn(known.successions().disks());
-    hellos.sendToAll(knownPeers, true);
     return Behaviors.same();
+  }
+
+  private Behavior<Command> onMembers(Members members) {
+    if (book.learn(members.roster())) {
+      parent.tell(new MembersChanged(book.roster()));
+      hellos.sendToNew(knownPeers);
+    }
+    return Behaviors.same();
+  }
+
+  private void forget(Predicate<Hello> isGone) {
+    for (Hello hello : seen.values().stream().filter(isGone).toList()) {
+      String nodeId = hello.self().nodeId();
+      seen.remove(nodeId);
+      parent.tell(new PeerGone(nodeId));
+    }
   }
 
   private boolean remember(Hello hello) {
@@ -239,12 +298,14 @@ public final class Bootstrap {
   }
 
   private void see(Hello hello, boolean news) {
+    if (hello.founding().isEmpty() || filter.isOfOwnCluster(hello)) book.heard(hello);
+    seen.put(hello.self().nodeId(), hello);
     if (news) transport.tell(new Transport.Bind(hello.self().nodeId(), hello.address()));
     parent.tell(new PeerSeen(hello, news));
   }
 
   private Behavior<Command> decide(Behavior<Command> otherwise) {
-    BootstrapRule.Decision decision = rule.decide(settings.newcomer(identity), knownPeers);
+    BootstrapRule.Decision decision = rule.decide(book.localNode(), knownPeers);
     if (decision instanceof BootstrapRule.Found found) {
       settle(found.founding());
       parent.tell(new Founded(found.founding()));
@@ -253,6 +314,7 @@ public final class Bootstrap {
     if (decision instanceof BootstrapRule.Join join) {
       settle(join.founding());
       parent.tell(new Joined(join.founding(), join.asVoter()));
+      if (book.roster().isFromCatalog()) parent.tell(new MembersChanged(book.roster()));
       return settled(join.founding());
     }
     await(((BootstrapRule.Wait) decision).reason());
@@ -266,6 +328,7 @@ public final class Bootstrap {
     } catch (IOException failed) {
       throw new UncheckedIOException("the founding could not be written", failed);
     }
+    book.learn(NodeRoster.ofFounders(founding.voters()));
     context.getLog().info("{} belongs to cluster {}", identity.voter(), founding.clusterId());
     transport.tell(new Transport.Join(founding.clusterId()));
     repeatHello(settings.helloWhenSettled());
@@ -284,7 +347,16 @@ public final class Bootstrap {
   }
 
   private Behavior<Command> sayHello(SayHello tick) {
+    book.nextRound();
+    if (identity.founding().isPresent()) {
+      knownPeers = knownPeers.withoutAddresses(book::isSilent);
+      forget(
+          hello ->
+              !book.roster().has(hello.self().nodeId())
+                  && !hello.equals(knownPeers.latest().get(hello.address())));
+    }
     hellos.sendToAll(knownPeers, false);
+    hellos.closeIdleLinks();
     return Behaviors.same();
   }
 

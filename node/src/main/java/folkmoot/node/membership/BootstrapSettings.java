@@ -1,7 +1,6 @@
 package folkmoot.node.membership;
 
 import folkmoot.protocol.membership.DiskAssignments;
-import folkmoot.protocol.membership.LocalNode;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Optional;
@@ -23,6 +22,8 @@ import java.util.TreeSet;
  * @param mergingSince in which incarnation the values that merge here were begun; 0 for none
  * @param disks on which disks nodes are, as it is on this one
  * @param publicKey of this node, in hexadecimal
+ * @param httpPort of this node
+ * @param joins true if this node must never found a cluster
  */
 public record BootstrapSettings(
     String address,
@@ -34,15 +35,12 @@ public record BootstrapSettings(
     String datacenter,
     long mergingSince,
     DiskAssignments disks,
-    Optional<String> publicKey) {
+    Optional<String> publicKey,
+    Optional<Integer> httpPort,
+    boolean joins) {
   public BootstrapSettings {
     configured = Collections.unmodifiableSortedSet(new TreeSet<>(configured));
     expectedIds = Collections.unmodifiableSortedMap(new TreeMap<>(expectedIds));
-  }
-
-  /** This node, as the rule of bootstrap takes it. */
-  LocalNode newcomer(Identity identity) {
-    return new LocalNode(identity.voter(), address, configured, expectedIds, identity.founding());
   }
 
   /** Of a node that was not told where it stands, keeps no values that merge, and has no key. */
@@ -62,6 +60,8 @@ public record BootstrapSettings(
         "",
         0,
         DiskAssignments.NONE,
-        Optional.empty());
+        Optional.empty(),
+        Optional.empty(),
+        false);
   }
 }

@@ -2,6 +2,7 @@ package folkmoot.node.membership;
 
 import folkmoot.protocol.membership.DowningRule.Reach;
 import folkmoot.protocol.membership.Hello;
+import folkmoot.protocol.membership.NodeRoster;
 import folkmoot.protocol.store.StoreCommand.ClusterMember;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -54,14 +55,23 @@ final class ClusterMembers {
   /**
    * @param isSilent whether no Hello comes from an address
    */
-  SortedMap<ClusterMember, Reach> all(Predicate<String> isSilent) {
+  SortedMap<ClusterMember, Reach> all(NodeRoster roster, Predicate<String> isSilent) {
     TreeMap<ClusterMember, Reach> all = new TreeMap<>(members);
     all.replaceAll(
         (member, reach) -> {
+          // A node that answers may have been added a moment ago.
+          boolean answers = reach == Reach.REACHABLE && !isSilent.test(member.address());
+          if (!answers && !hasMemberAt(roster, member.address())) return Reach.REMOVED;
           if (reach != Reach.UNREACHABLE) return reach;
           if (left.contains(member.address())) return Reach.REPLACED;
           return isSilent.test(member.address()) ? Reach.SILENT : reach;
         });
     return all;
+  }
+
+  private boolean hasMemberAt(NodeRoster roster, String address) {
+    return !roster.isFromCatalog()
+        || roster.addresses().contains(address)
+        || roster.nodeIds().stream().map(addresses::get).anyMatch(address::equals);
   }
 }

@@ -4,6 +4,7 @@ import folkmoot.protocol.membership.BootstrapRule;
 import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.membership.InitialMembers;
 import folkmoot.protocol.membership.KnownPeers;
+import folkmoot.protocol.raft.Voter;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -14,24 +15,42 @@ final class HelloFilter {
   private static final int MOST_WARNINGS = 256;
 
   private final ActorContext<Bootstrap.Command> context;
-  private final BootstrapSettings settings;
+  private final AddressBook book;
   private final Identity identity;
   private final TreeSet<String> warnings = new TreeSet<>();
 
-  HelloFilter(
-      ActorContext<Bootstrap.Command> context, BootstrapSettings settings, Identity identity) {
+  HelloFilter(ActorContext<Bootstrap.Command> context, AddressBook book, Identity identity) {
     this.context = context;
-    this.settings = settings;
+    this.book = book;
     this.identity = identity;
   }
 
-  /** True if the node is of another cluster, or is not configured here. */
-  boolean isStranger(Hello hello) {
-    boolean isOfOther =
-        hello.founding().isPresent()
-            && identity.founding().isPresent()
-            && !hello.founding().equals(identity.founding());
-    return isOfOther || !settings.configured().contains(hello.address());
+  /**
+   * Tells whether the speaker belongs to this node's cluster, or to one that this node may join.
+   */
+  boolean isOfOwnCluster(Hello hello) {
+    if (hello.founding().isEmpty()) return false;
+    return identity.founding().isPresent()
+        ? identity.founding().equals(hello.founding())
+        : book.localNode().listensTo(hello);
+  }
+
+  /**
+   * Says why the speaker's disk is refused, if it is. A member's id on an unknown disk at an
+   * unknown address may be a slip, so an operator must confirm it.
+   */
+  Optional<String> objectionToDisk(Hello hello) {
+    Voter node = hello.self();
+    if (book.disks().of(node.nodeId()).isPresent()) return book.disks().objectionTo(node);
+    boolean isUnconfirmed =
+        book.roster().has(node.nodeId())
+            && !book.roster().members().containsKey(node)
+            && !book.expected().contains(hello.address());
+    return isUnconfirmed
+        ? Optional.of(
+            node.nodeId()
+                + " is a member with another disk and address; if that disk is lost, run `moot node replace`")
+        : Optional.empty();
   }
 
   /**
@@ -39,11 +58,10 @@ final class HelloFilter {
    * so that it learns of this one, and no more.
    *
    * @param founding of this cluster
-   * @param greetings whom this node has heard
+   * @param knownPeers whom this node has heard
    */
   boolean belongsHere(Hello hello, InitialMembers founding, KnownPeers knownPeers) {
-    if (hello.founding().isEmpty() && !settings.configured().contains(hello.address()))
-      return false;
+    if (hello.founding().isEmpty() && !book.expected().contains(hello.address())) return false;
     if (hello.founding().isPresent() && !hello.founding().get().equals(founding)) {
       warnOnce(
           String.format(
@@ -55,8 +73,7 @@ final class HelloFilter {
               founding.clusterId()));
       return false;
     }
-    Optional<String> objection =
-        BootstrapRule.objection(settings.newcomer(identity), knownPeers, hello);
+    Optional<String> objection = BootstrapRule.objection(book.localNode(), knownPeers, hello);
     objection.ifPresent(this::warnOnce);
     return objection.isEmpty();
   }

@@ -6,6 +6,11 @@ import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.membership.KnownPeers;
 import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.membership.Successions;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -15,21 +20,23 @@ import org.apache.pekko.actor.typed.ActorRef;
 final class HelloSender {
   private final BootstrapSettings settings;
   private final Identity identity;
+  private final AddressBook book;
   private final ActorRef<Transport.Command> transport;
-  private Successions successions;
+
+  /** The round of the last Hello to each address. */
+  private final SortedMap<String, Long> greeted = new TreeMap<>();
+
   private long formationEpoch;
 
   HelloSender(
-      BootstrapSettings settings, Identity identity, ActorRef<Transport.Command> transport) {
+      BootstrapSettings settings,
+      Identity identity,
+      AddressBook book,
+      ActorRef<Transport.Command> transport) {
     this.settings = settings;
     this.identity = identity;
+    this.book = book;
     this.transport = transport;
-    this.successions = Successions.of(settings.disks());
-  }
-
-  /** Every Hello says from now on that these disks are gone. */
-  void setSuccessions(Successions known) {
-    successions = known;
   }
 
   /**
@@ -48,15 +55,30 @@ final class HelloSender {
    * @param unasked true for news, which nobody need answer
    */
   void sendToAll(KnownPeers heard, boolean unasked) {
+    SortedSet<String> addresses = book.expected();
+    if (identity.founding().isPresent()) addresses.addAll(heard.latest().keySet());
     Hello hello = hello(heard, unasked);
-    for (String address : settings.configured()) {
-      if (!address.equals(settings.address())) send(address, hello);
-    }
+    addresses.forEach(address -> send(address, hello));
+  }
+
+  /** Asks the addresses that this node has just learned. */
+  void sendToNew(KnownPeers heard) {
+    for (String address : book.expected())
+      if (!greeted.containsKey(address)) send(address, hello(heard, false));
   }
 
   /** Answers a Hello, unless it is an answer itself. */
   void answer(Hello asked, KnownPeers heard) {
     if (!asked.answer()) send(asked.address(), hello(heard, true));
+  }
+
+  /** Closes the links to addresses that are neither greeted nor answered any more. */
+  void closeIdleLinks() {
+    for (String address : List.copyOf(greeted.keySet())) {
+      if (book.round() - greeted.get(address) <= AddressBook.SILENT_ROUNDS) continue;
+      greeted.remove(address);
+      transport.tell(new Transport.Close(address));
+    }
   }
 
   /** The level and the key go first: the receiver of a Hello knows them already. */
@@ -67,9 +89,11 @@ final class HelloSender {
             identity.incarnation(),
             Release.CURRENT.level(),
             Release.CURRENT.name(),
-            settings.publicKey());
+            settings.publicKey(),
+            settings.httpPort());
     transport.tell(new Transport.SendTo(address, speaks));
     transport.tell(new Transport.SendTo(address, hello));
+    greeted.put(address, book.round());
   }
 
   private Hello hello(KnownPeers heard, boolean answer) {
@@ -77,14 +101,16 @@ final class HelloSender {
         identity.voter(),
         identity.incarnation(),
         settings.address(),
-        settings.configured(),
-        settings.newcomer(identity).known(heard),
+        book.peers(),
+        book.roster().isFromCatalog()
+            ? new TreeSet<>(book.roster().members().keySet())
+            : book.localNode().known(heard),
         identity.founding(),
         formationEpoch,
         answer,
         settings.region(),
         settings.datacenter(),
         settings.mergingSince(),
-        successions);
+        Successions.of(book.disks()));
   }
 }

@@ -21,8 +21,7 @@ public final class Identity {
   /** Name of the file on the {@link Disk} of the journal. */
   public static final String FILE = "identity";
 
-  private static final String UNFINISHED = FILE + ".tmp";
-  private static final int MOST_BYTES = 1 << 20;
+  private static final String UNFINISHED = FILE + SmallFile.UNFINISHED;
 
   private final Disk disk;
   private IdentityContent content;
@@ -51,6 +50,10 @@ public final class Identity {
 
   public Voter voter() {
     return new Voter(content.nodeId(), content.diskId());
+  }
+
+  Disk disk() {
+    return disk;
   }
 
   public long incarnation() {
@@ -87,7 +90,7 @@ public final class Identity {
 
   private static IdentityContent read(Disk disk, String nodeId) throws IOException {
     try (DiskFile file = disk.open(FILE)) {
-      if (file.size() > MOST_BYTES) {
+      if (file.size() > SmallFile.MOST_BYTES) {
         throw new IdentityRefused(
             String.format(Locale.ROOT, "damaged, it has %d bytes", file.size()));
       }
@@ -101,15 +104,8 @@ public final class Identity {
     }
   }
 
-  /** A crash at any point leaves the old content or the new one, whole. */
   private void write(IdentityContent changed) throws IOException {
-    try (DiskFile file = disk.open(UNFINISHED)) {
-      file.truncate(0);
-      file.write(0, ByteBuffer.wrap(IdentityCodec.encode(changed)));
-      file.sync();
-    }
-    disk.rename(UNFINISHED, FILE);
-    disk.syncFolder();
+    SmallFile.replace(disk, FILE, IdentityCodec.encode(changed));
     content = changed;
   }
 }

@@ -94,7 +94,7 @@ final class IdentityCodec {
     return new InitialMembers(clusterId, voters);
   }
 
-  private static int checksum(byte[] bytes, int length) {
+  static int checksum(byte[] bytes, int length) {
     CRC32C crc = new CRC32C();
     crc.update(bytes, 0, length);
     return (int) crc.getValue();

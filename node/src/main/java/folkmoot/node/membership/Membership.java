@@ -6,6 +6,7 @@ import folkmoot.protocol.membership.DowningRule.Reach;
 import folkmoot.protocol.membership.FormationRule;
 import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.membership.JoinBlocked;
+import folkmoot.protocol.membership.NodeRoster;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.store.StoreCommand.ClusterMember;
 import java.util.Locale;
@@ -60,6 +61,12 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
 
   /** Another node of this cluster said Hello; to be told of every one, news or not. */
   public record PeerSeen(Hello hello) implements Command {}
+
+  /** This node is forgotten. */
+  public record PeerGone(String nodeId) implements Command {}
+
+  /** These are the members of the Folkmoot cluster now. */
+  public record MembersChanged(NodeRoster roster) implements Command {}
 
   private record Silent(String nodeId) implements Command {}
 
@@ -116,6 +123,7 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
   private Optional<StoreCommand.FormCluster> applied = Optional.empty();
   private FormationRule.Decision latest = new FormationRule.Nothing();
   private DowningRule.Decision latestDowning = new DowningRule.Nothing();
+  private NodeRoster roster;
   private long joining;
   private long inEpoch;
   private boolean isUp;
@@ -138,6 +146,7 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
     this.timers = timers;
     this.settings = settings;
     this.rules = rules;
+    this.roster = NodeRoster.ofFounders(settings.founders());
     this.cluster = cluster;
     this.bootstrap = bootstrap;
     this.transport = transport;
@@ -198,7 +207,9 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
         .onMessage(Applied.class, this::apply)
         .onMessage(LeaderIs.class, this::follow)
         .onMessage(PeerSeen.class, this::see)
-        .onMessage(Silent.class, this::forget)
+        .onMessage(Silent.class, silent -> forget(silent.nodeId()))
+        .onMessage(PeerGone.class, gone -> forget(gone.nodeId()))
+        .onMessage(MembersChanged.class, this::onMembers)
         .onMessage(ListenedLong.class, this::listened)
         .onMessage(ProposeAgain.class, this::proposeAgain)
         .onMessage(LookWhetherKnown.class, this::lookWhetherKnown)
@@ -231,8 +242,13 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
     return decide();
   }
 
-  private Behavior<Command> forget(Silent silent) {
-    heard.remove(silent.nodeId());
+  private Behavior<Command> onMembers(MembersChanged changed) {
+    roster = changed.roster();
+    return decide();
+  }
+
+  private Behavior<Command> forget(String nodeId) {
+    heard.remove(nodeId);
     return decide();
   }
 
@@ -377,7 +393,7 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
 
   /** Until this node is Up, those of which it was told. */
   private SortedMap<ClusterMember, Reach> members() {
-    if (isUp) return members.all(address -> listenedLong && isSilent(address));
+    if (isUp) return members.all(roster, address -> listenedLong && isSilent(address));
     TreeMap<ClusterMember, Reach> told = new TreeMap<>();
     blockers()
         .forEach(
@@ -401,7 +417,8 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
     TreeSet<String> waiting = new TreeSet<>();
     if (!isUp) waiting.add(ClusterMembers.of(cluster.self()).address());
     for (Hello hello : heard.values()) {
-      if (hello.formationEpoch() == 0) waiting.add(hello.address());
+      if (hello.formationEpoch() == 0 && roster.has(hello.self().nodeId()))
+        waiting.add(hello.address());
     }
     return waiting;
   }
@@ -442,7 +459,8 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
         applied,
         inEpoch,
         heard,
-        settings.voters(),
+        settings.founders(),
+        roster.nodeIds(),
         listenedLong,
         leads);
   }

@@ -11,17 +11,17 @@ import java.util.TreeSet;
  *
  * @param self this node and its disk
  * @param incarnation as in its {@link Identity}
- * @param voters who founded the cluster: who votes
+ * @param founders who founded the cluster
  * @param presenceTimeout a node that has said no Hello for so long counts as not there
  * @param downAfter a member that has been unreachable for so long is downed
  */
 public record MembershipSettings(
     Voter self,
     long incarnation,
-    SortedSet<Voter> voters,
+    SortedSet<Voter> founders,
     Duration presenceTimeout,
     Duration downAfter) {
   public MembershipSettings {
-    voters = Collections.unmodifiableSortedSet(new TreeSet<>(voters));
+    founders = Collections.unmodifiableSortedSet(new TreeSet<>(founders));
   }
 }

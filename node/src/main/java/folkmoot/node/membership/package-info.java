@@ -21,6 +21,12 @@
  *     <td>another node, or a new incarnation of it</td></tr>
  * <tr><td>Bootstrap.PeerRefused, NotTheDisk</td><td>Bootstrap</td><td>guardian</td>
  *     <td>another node, or this one, has not the disk that the cluster has assigned to it</td></tr>
+ * <tr><td>Bootstrap.PeerGone, MembersChanged</td><td>Bootstrap</td><td>guardian, then Membership</td>
+ *     <td>a node is forgotten; the members have changed</td></tr>
+ * <tr><td>Bootstrap.Members</td><td>Keyspaces</td><td>Bootstrap</td>
+ *     <td>the members by the catalog, and their addresses</td></tr>
+ * <tr><td>Transport.Admit, Close</td><td>Bootstrap</td><td>Transport</td>
+ *     <td>the disks that may send; an address that is no longer needed</td></tr>
  * <tr><td>Bootstrap.Knows</td><td>guardian</td><td>Bootstrap</td>
  *     <td>the disks that were replaced, for the next Hello</td></tr>
  * <tr><td>Membership.PeerSeen, Applied, LeaderIs</td><td>guardian</td><td>Membership</td>

@@ -6,12 +6,12 @@ import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.MonitorRequest;
 import folkmoot.node.faults.FaultInjector;
 import folkmoot.node.heartbeat.PeerLiveness;
+import folkmoot.node.membership.PeerEntry;
 import folkmoot.node.settings.NodeSettings;
 import folkmoot.node.time.Clock;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.client.FaultReply;
 import folkmoot.protocol.client.FaultRequest;
-import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.monitor.Alerts;
 import folkmoot.protocol.monitor.Assessment;
@@ -62,8 +62,8 @@ public final class Monitor {
   /** This node has founded or joined a cluster. */
   public record Joined(String clusterId) implements Command {}
 
-  /** Another node has said Hello. */
-  public record PeerSeen(Hello hello) implements Command {}
+  /** These are the other nodes now. */
+  public record Peers(List<PeerEntry> all) implements Command {}
 
   /** A replica at this node has a new term or leader. */
   public record LeaderChanged(String group, long term, Optional<String> leader)
@@ -151,7 +151,7 @@ public final class Monitor {
     return Behaviors.receive(Command.class)
         .onMessageEquals(Timer.TICK, () -> same(this::onTick))
         .onMessage(FromPeer.class, from -> same(() -> onReport(from.received())))
-        .onMessage(PeerSeen.class, seen -> same(() -> nodes.greeted(seen.hello())))
+        .onMessage(Peers.class, peers -> same(() -> nodes.setPeers(peers.all())))
         .onMessage(FromEngine.class, from -> collected(() -> builder.add(from.report())))
         .onMessage(FromGateway.class, from -> collected(() -> builder.add(from.sample())))
         .onMessage(

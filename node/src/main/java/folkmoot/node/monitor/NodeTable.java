@@ -1,10 +1,9 @@
 package folkmoot.node.monitor;
 
+import folkmoot.node.membership.PeerEntry;
 import folkmoot.node.settings.NodeSettings;
-import folkmoot.node.settings.Peer;
 import folkmoot.protocol.catalog.NodeLocation;
 import folkmoot.protocol.client.QuorumSize;
-import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.monitor.NodeReport;
 import folkmoot.protocol.monitor.NodeView;
 import folkmoot.protocol.monitor.Observation;
@@ -23,14 +22,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Holds what this node has heard of each configured node, itself included, and when. */
+/** Holds what this node has heard of each node, itself included, and when. */
 final class NodeTable {
   private record ReceivedReport(long nanos, NodeReport report) {}
 
   private static final class KnownNode {
-    private final String url;
+    private final String id;
     private final Deque<ReceivedReport> recent = new ArrayDeque<>();
-    private String id;
+    private String url;
     private Optional<NodeLocation> location = Optional.empty();
     private Optional<ReceivedReport> latest = Optional.empty();
 
@@ -42,7 +41,7 @@ final class NodeTable {
 
   private final Monitor.Dependencies node;
   private final KnownNode self;
-  private final SortedMap<String, KnownNode> peersByAddress = new TreeMap<>();
+  private final SortedMap<String, KnownNode> peersById = new TreeMap<>();
   private final List<KnownNode> all = new ArrayList<>();
   private final QuorumSize writeQuorum;
 
@@ -58,24 +57,29 @@ final class NodeTable {
     this.self = new KnownNode(node.self().nodeId(), settings.where().url());
     self.location =
         Optional.of(new NodeLocation(node.self(), settings.region(), settings.datacenter()));
-    for (Peer peer : settings.where().peers())
-      peersByAddress.put(
-          peer.address(),
-          new KnownNode(peer.id().orElse(peer.host() + ":" + peer.httpPort()), peer.url()));
-    all.addAll(peersByAddress.values());
     all.add(self);
   }
 
-  void greeted(Hello hello) {
-    KnownNode peer = peersByAddress.get(hello.address());
-    if (peer == null) return;
-    // The numbers of reports begin again on a new disk.
-    if (peer.location.isPresent() && !peer.location.get().voter().equals(hello.self())) {
-      peer.latest = Optional.empty();
-      peer.recent.clear();
+  void setPeers(List<PeerEntry> peers) {
+    SortedMap<String, KnownNode> before = new TreeMap<>(peersById);
+    peersById.clear();
+    for (PeerEntry peer : peers) {
+      String id = peer.id().isEmpty() ? peer.url().replace("http://", "") : peer.id();
+      KnownNode known = before.get(id);
+      // The numbers of reports begin again on a new disk.
+      if (known == null
+          || !known
+              .location
+              .map(NodeLocation::voter)
+              .equals(peer.location().map(NodeLocation::voter)))
+        known = new KnownNode(id, peer.url());
+      known.url = peer.url();
+      known.location = peer.location();
+      peersById.put(id, known);
     }
-    peer.id = hello.self().nodeId();
-    peer.location = Optional.of(new NodeLocation(hello.self(), hello.region(), hello.datacenter()));
+    all.clear();
+    all.addAll(peersById.values());
+    all.add(self);
   }
 
   /**
@@ -110,7 +114,7 @@ final class NodeTable {
 
   private SortedSet<String> peers(Predicate<Voter> wanted) {
     SortedSet<String> ids = new TreeSet<>();
-    for (KnownNode peer : peersByAddress.values())
+    for (KnownNode peer : peersById.values())
       if (peer.location.isPresent() && wanted.test(peer.location.get().voter())) ids.add(peer.id);
     return ids;
   }
@@ -126,7 +130,7 @@ final class NodeTable {
   }
 
   boolean isAnyPeerWatched() {
-    for (KnownNode peer : peersByAddress.values())
+    for (KnownNode peer : peersById.values())
       if (!peer.recent.isEmpty() && peer.recent.getLast().report().watched()) return true;
     return false;
   }

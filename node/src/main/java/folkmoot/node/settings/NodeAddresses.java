@@ -20,9 +20,16 @@ import java.util.TreeSet;
  * @param httpPort its HTTP door
  * @param remotePort where its links listen
  * @param peers the others, in the order in which they were given
+ * @param joins true if JOIN is given: the peers are some members of a cluster that exists
  */
 public record NodeAddresses(
-    String nodeId, String host, String bindHost, int httpPort, int remotePort, List<Peer> peers) {
+    String nodeId,
+    String host,
+    String bindHost,
+    int httpPort,
+    int remotePort,
+    List<Peer> peers,
+    boolean joins) {
   /** All interfaces, of IPv4 and IPv6. */
   public static final String EVERYWHERE = "0.0.0.0";
 
@@ -78,7 +85,8 @@ public record NodeAddresses(
    * @param machine asked for its name and interfaces, if they count
    */
   static NodeAddresses read(Config folkmoot, Machine machine) {
-    Setting peersSetting = Setting.of(folkmoot, "peers", "PEERS");
+    Setting join = Setting.of(folkmoot, "join", "JOIN");
+    Setting peersSetting = join.isGiven() ? join : Setting.of(folkmoot, "peers", "PEERS");
     List<Peer> entries = new ArrayList<>();
     for (String entry : peersSetting.text().split(",")) {
       if (!entry.isBlank()) entries.add(Peer.parse(entry.strip(), peersSetting));
@@ -89,11 +97,13 @@ public record NodeAddresses(
     int remotePort = remotePort(folkmoot, httpPort);
     List<Peer> peers = new ArrayList<>(entries);
     peers.removeIf(peer -> peer.address().equals(Peer.address(host, remotePort)));
+    if (join.isGiven() && peers.isEmpty())
+      throw join.refused("it must name another node than this one");
     refuseDoubles(peers, peersSetting);
-    String nodeId = nodeId(folkmoot, peers);
+    String nodeId = nodeId(folkmoot, peers, join.isGiven() ? "JOIN" : "PEERS");
     refuseOwnId(nodeId, entries, Peer.address(host, remotePort), peersSetting);
     String bindHost = bindHost(folkmoot, host, peers, machine);
-    return new NodeAddresses(nodeId, host, bindHost, httpPort, remotePort, peers);
+    return new NodeAddresses(nodeId, host, bindHost, httpPort, remotePort, peers, join.isGiven());
   }
 
   private static String host(Config folkmoot, List<Peer> entries, Machine machine) {
@@ -148,10 +158,11 @@ public record NodeAddresses(
     return remotePort;
   }
 
-  private static String nodeId(Config folkmoot, List<Peer> peers) {
+  private static String nodeId(Config folkmoot, List<Peer> peers, String source) {
     Setting setting = Setting.of(folkmoot, "node-id", "NODE_ID");
     if (!setting.isGiven() && peers.isEmpty()) return "node-1";
-    if (!setting.isGiven()) throw setting.refused("a node with PEERS needs a name of its own");
+    if (!setting.isGiven())
+      throw setting.refused("a node with " + source + " needs a name of its own");
     return setting.name();
   }
 

@@ -7,13 +7,14 @@ import folkmoot.node.crdt.CrdtSettings;
 import folkmoot.node.journal.JournalSettings;
 import folkmoot.node.raft.RaftEngine;
 import folkmoot.node.watch.WatchSettings;
+import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.client.QuorumSize;
 import folkmoot.protocol.client.WriteConcern;
+import folkmoot.protocol.membership.KnownPeers;
 import folkmoot.protocol.monitor.Thresholds;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -22,7 +23,8 @@ import java.util.Optional;
  *
  * @param where this node and the others
  * @param writeQuorum what a write awaits by default, as its parameter {@code w} is written
- * @param readQuorum replicas a read of a quorum keyspace asks by default, 1 to all
+ * @param readQuorum replicas a read of a quorum keyspace asks by default: a number or {@code
+ *     majority}
  * @param dataDir folder of all that this node keeps
  * @param watch bounds of those who watch
  * @param crdt bounds and pace of values that merge
@@ -34,11 +36,12 @@ import java.util.Optional;
 public record NodeSettings(
     NodeAddresses where,
     String writeQuorum,
-    int readQuorum,
+    String readQuorum,
     String region,
     String datacenter,
     Path dataDir,
     MembershipTiming membership,
+    PlacementSettings placement,
     RaftEngine.Settings raft,
     JournalSettings journal,
     WatchSettings watch,
@@ -64,12 +67,13 @@ public record NodeSettings(
     NodeAddresses where = NodeAddresses.read(folkmoot, machine);
     return new NodeSettings(
         where,
-        writeQuorum(folkmoot, where.nodes()),
-        readQuorum(folkmoot, where.nodes()),
+        writeQuorum(folkmoot, where),
+        readQuorum(folkmoot, where),
         Setting.of(folkmoot, "region", "REGION").optionalName().orElse("default"),
         Setting.of(folkmoot, "datacenter", "DATACENTER").optionalName().orElse("default"),
         dataDir(folkmoot, where.nodeId()),
         MembershipTiming.read(folkmoot),
+        placement(folkmoot),
         RaftTuning.read(folkmoot),
         journal(folkmoot),
         watch(folkmoot),
@@ -80,13 +84,24 @@ public record NodeSettings(
         logFormat(folkmoot));
   }
 
-  private static String writeQuorum(Config folkmoot, int nodes) {
+  private static String writeQuorum(Config folkmoot, NodeAddresses where) {
     Setting setting = Setting.of(folkmoot, "write-quorum", "WRITE_QUORUM");
     if (!setting.isGiven()) return "majority";
-    String allowed =
-        "allowed are a whole number from 1 to %d, the number of configured nodes, majority,"
-            + " local_majority and all";
-    return writeQuorum(setting, nodes, String.format(Locale.ROOT, allowed, nodes));
+    return writeQuorum(
+        setting,
+        mostCopies(where),
+        "allowed are " + copiesAllowed(where) + ", majority, local_majority and all");
+  }
+
+  /** A node that joins does not know yet how many nodes there are. */
+  private static int mostCopies(NodeAddresses where) {
+    return where.joins() ? KnownPeers.MOST_ADDRESSES : where.nodes();
+  }
+
+  private static String copiesAllowed(NodeAddresses where) {
+    return "a whole number from 1 to "
+        + mostCopies(where)
+        + (where.joins() ? "" : ", the number of configured nodes");
   }
 
   private static String writeQuorum(Setting setting, int nodes, String allowed) {
@@ -101,13 +116,10 @@ public record NodeSettings(
     throw setting.refused(allowed);
   }
 
-  private static int readQuorum(Config folkmoot, int nodes) {
+  private static String readQuorum(Config folkmoot, NodeAddresses where) {
     Setting setting = Setting.of(folkmoot, "read-quorum", "READ_QUORUM");
-    if (!setting.isGiven()) return nodes / 2 + 1;
-    String allowed =
-        String.format(
-            Locale.ROOT, "a whole number from 1 to %d, the number of configured nodes", nodes);
-    return setting.count(1, nodes, allowed);
+    if (!setting.isGiven()) return "majority";
+    return Integer.toString(setting.count(1, mostCopies(where), copiesAllowed(where)));
   }
 
   private static Path dataDir(Config folkmoot, String nodeId) {
@@ -122,6 +134,14 @@ public record NodeSettings(
       refused.initCause(notAPath);
       throw refused;
     }
+  }
+
+  private static PlacementSettings placement(Config folkmoot) {
+    return new PlacementSettings(
+        Setting.of(folkmoot, "placement.moves").count(1, 64),
+        Setting.of(folkmoot, "placement.rate").bytes(1 << 20, 1 << 30),
+        Setting.of(folkmoot, "placement.balance-after")
+            .durationOrOff(Duration.ofSeconds(1), Duration.ofDays(1)));
   }
 
   private static JournalSettings journal(Config folkmoot) {

@@ -31,7 +31,8 @@ public record Peer(Optional<String> id, String host, int httpPort, int remotePor
     return url(host, httpPort);
   }
 
-  static String url(String host, int httpPort) {
+  /** Returns the address of an HTTP API. */
+  public static String url(String host, int httpPort) {
     return "http://" + host + ":" + httpPort;
   }
 

@@ -95,10 +95,20 @@ final class Setting {
     throw refused("allowed is " + allowed);
   }
 
+  /** Returns nothing for {@code off}. */
+  Optional<Duration> durationOrOff(Duration least, Duration most) {
+    return text.equals("off") ? Optional.empty() : Optional.of(duration(least, most, "off, or "));
+  }
+
   Duration duration(Duration least, Duration most) {
+    return duration(least, most, "");
+  }
+
+  private Duration duration(Duration least, Duration most, String alternative) {
     String allowed =
-        String.format(
-            Locale.ROOT, "a time from %s to %s, such as 50ms or 2s", time(least), time(most));
+        alternative
+            + String.format(
+                Locale.ROOT, "a time from %s to %s, such as 50ms or 2s", time(least), time(most));
     try {
       Duration duration = asConfig().getDuration("it");
       if (duration.compareTo(least) >= 0 && duration.compareTo(most) <= 0) return duration;

@@ -34,8 +34,8 @@ final class PeerConnection {
   /** A message for the peer. */
   record Send(WireMessage message) implements Command {}
 
-  /** A frame of the peer. */
-  record Receive(Frame frame) implements Command {}
+  /** A frame of the peer. It is not admitted if its node belongs on another disk or address. */
+  record Receive(Frame frame, boolean isAdmitted) implements Command {}
 
   /** The cluster of this node, empty for none, and who gets the messages of which channel. */
   record Subscriptions(String clusterId, SortedMap<String, ActorRef<Transport.Received>> recipients)
@@ -202,7 +202,7 @@ final class PeerConnection {
     try {
       List<Payload.Item> items = Payload.read(frame.payload());
       meters.received(items.size(), frame.payload().length);
-      items.forEach(item -> take(item, frame));
+      items.forEach(item -> take(item, receive));
     } catch (IllegalArgumentException refused) {
       return fail("(a frame)", "could not be read", refused);
     } finally {
@@ -211,15 +211,16 @@ final class PeerConnection {
     return Behaviors.same();
   }
 
-  private void take(Payload.Item item, Frame frame) {
+  private void take(Payload.Item item, Receive receive) {
     if (item instanceof Payload.Whole whole) {
-      deliver(whole.message(), frame);
+      deliver(whole.message(), receive);
     } else {
-      reassembly.add((Payload.Chunk) item).ifPresent(message -> deliver(message, frame));
+      reassembly.add((Payload.Chunk) item).ifPresent(message -> deliver(message, receive));
     }
   }
 
-  private void deliver(byte[] bytes, Frame frame) {
+  private void deliver(byte[] bytes, Receive receive) {
+    Frame frame = receive.frame();
     WireMessage message;
     try {
       message = shared.codec().decode(bytes);
@@ -230,7 +231,8 @@ final class PeerConnection {
     if (message instanceof Speaks speaks) peerLevel = speaks.level();
     String channel = message.channel();
     ActorRef<Transport.Received> recipient = subscriptions.recipients().get(channel);
-    if (!channel.equals(Hello.CHANNEL) && !isOfOurCluster(frame)) {
+    boolean isGreeting = channel.equals(Hello.CHANNEL) || channel.equals(Speaks.CHANNEL);
+    if (!isGreeting && !(receive.isAdmitted() && isOfOurCluster(frame))) {
       context.getLog().debug("not of our cluster: {} in {}", channel, frame);
     } else if (recipient == null) {
       context.getLog().debug("nobody is registered for channel {}", channel);

@@ -24,6 +24,9 @@ public final class ProcessMonitor {
    */
   public record Watch(String nodeId, String address) implements Command {}
 
+  /** The node is no longer watched. */
+  public record Forget(String nodeId) implements Command {}
+
   /** The process of this node has ended: it closed its connection and refuses a new one. */
   public record PeerDown(String nodeId) {}
 
@@ -50,6 +53,7 @@ public final class ProcessMonitor {
           ProcessMonitor connections = new ProcessMonitor(context, listener, retry);
           return Behaviors.receive(Command.class)
               .onMessage(Watch.class, connections::onWatch)
+              .onMessage(Forget.class, connections::onForget)
               .build();
         });
   }
@@ -62,6 +66,12 @@ public final class ProcessMonitor {
         context.spawnAnonymous(
             ProcessProbe.create(watch.address(), new PeerDown(watch.nodeId()), listener, retry));
     peers.put(watch.nodeId(), new Watched(watch.address(), connection));
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onForget(Forget forget) {
+    Watched watched = peers.remove(forget.nodeId());
+    if (watched != null) context.stop(watched.connection());
     return Behaviors.same();
   }
 }

@@ -3,6 +3,7 @@ package folkmoot.node.transport;
 import folkmoot.node.time.PreciseTimer;
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.faults.Impairment;
+import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.metrics.Counter;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.metrics.Metric;
@@ -33,6 +34,8 @@ public final class Transport {
       permits Send,
           SendTo,
           Bind,
+          Close,
+          Admit,
           Join,
           Register,
           Unregister,
@@ -51,9 +54,15 @@ public final class Transport {
   /** From now on this node id is found at this address ({@code host:remotePort}). */
   public record Bind(String nodeId, String address) implements Command {}
 
+  /** No node is at this address any more. A later message opens a new link. */
+  public record Close(String address) implements Command {}
+
+  /** From now on other disks of these nodes may send only {@code hello} and {@code speaks}. */
+  public record Admit(DiskAssignments disks) implements Command {}
+
   /**
    * From now on this node belongs to this cluster: of all other clusters, and of nodes without one,
-   * only the channel {@code hello} is let through.
+   * only the channels {@code hello} and {@code speaks} are let through.
    */
   public record Join(String clusterId) implements Command {}
 
@@ -121,6 +130,8 @@ public final class Transport {
   private final SortedMap<String, ActorRef<Received>> recipients = new TreeMap<>();
   private Impair impair = new Impair(new TreeMap<>(), 0);
   private String clusterId = "";
+  private DiskAssignments disks = DiskAssignments.NONE;
+  private int closedLinks;
   private final Counter errors;
 
   private Transport(ActorContext<Command> context, PeerConnection.Shared shared) {
@@ -158,6 +169,8 @@ public final class Transport {
         .onMessage(Frame.class, this::onFrame)
         .onMessage(SendTo.class, this::onSendTo)
         .onMessage(Bind.class, this::onBind)
+        .onMessage(Close.class, this::onClose)
+        .onMessage(Admit.class, this::onAdmit)
         .onMessage(Join.class, this::onJoin)
         .onMessage(Register.class, this::onRegister)
         .onMessage(Unregister.class, this::onUnregister)
@@ -179,12 +192,43 @@ public final class Transport {
   }
 
   private Behavior<Command> onFrame(Frame frame) {
-    return tell(frame.fromAddress(), new PeerConnection.Receive(frame));
+    String bound = addresses.getOrDefault(frame.from().nodeId(), frame.fromAddress());
+    boolean isAdmitted =
+        bound.equals(frame.fromAddress()) && disks.objectionTo(frame.from()).isEmpty();
+    return tell(frame.fromAddress(), new PeerConnection.Receive(frame, isAdmitted));
+  }
+
+  private Behavior<Command> onAdmit(Admit admit) {
+    disks = admit.disks();
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onClose(Close close) {
+    addresses.values().remove(close.address());
+    ActorRef<PeerConnection.Command> link = links.remove(close.address());
+    if (link != null) {
+      context.unwatch(link);
+      context.stop(link);
+      closedLinks++;
+    }
+    return Behaviors.same();
+  }
+
+  /** A closed link keeps its name until it has stopped. */
+  private String nameOfLink(String address) {
+    String name = PeerAddress.actorName(address);
+    return context.getChild(name).isEmpty() ? name : name + "-" + closedLinks;
   }
 
   private Behavior<Command> onBind(Bind bind) {
     String former = addresses.put(bind.nodeId(), bind.address());
     if (!bind.address().equals(former)) {
+      // Messages for a node that was at this address before must not reach this one.
+      addresses
+          .entrySet()
+          .removeIf(
+              other ->
+                  other.getValue().equals(bind.address()) && !other.getKey().equals(bind.nodeId()));
       context.getLog().info("node {} is at {}", bind.nodeId(), bind.address());
     }
     return Behaviors.same();
@@ -236,8 +280,7 @@ public final class Transport {
       if (!PeerAddress.isValid(address)) return fail("no address of a peer: {}", address);
       if (links.size() == shared.settings().peers()) return fail("too many peers: {}", address);
       connection =
-          context.spawn(
-              PeerConnection.create(address, shared, wiring()), PeerAddress.actorName(address));
+          context.spawn(PeerConnection.create(address, shared, wiring()), nameOfLink(address));
       context.watch(connection);
       links.put(address, connection);
       if (impair.impaired().containsKey(address)) connection.tell(impair.of(address));

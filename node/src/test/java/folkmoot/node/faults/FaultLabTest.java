@@ -430,7 +430,8 @@ class FaultLabTest {
     transport.expectMessageClass(Transport.SendTo.class);
     time.timePasses(FaultInjector.LEAD);
     assertThat(transport.expectMessageClass(Transport.Impair.class).impaired()).isEmpty();
-    faults.tell(new FaultInjector.Located("node-2", "h:2"));
+    unnamed.put("h:2", "node-2");
+    faults.tell(new FaultInjector.Peers(unnamed));
     assertThat(transport.expectMessageClass(Transport.Impair.class).impaired().keySet())
         .containsExactly("h:2");
   }

@@ -5,6 +5,7 @@ import folkmoot.node.transport.Transport;
 import folkmoot.protocol.membership.BootstrapRule;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.membership.Hello;
+import folkmoot.protocol.raft.Voter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -53,20 +54,25 @@ final class BootstrapFixture {
     final String name;
     final List<String> peers;
     final List<Transport.Bind> bound = new CopyOnWriteArrayList<>();
+    final List<String> closed = new CopyOnWriteArrayList<>();
     final List<String> joined = new CopyOnWriteArrayList<>();
     SortedMap<String, String> expectedIds = Collections.emptySortedMap();
     SimulatedDisk disk = new SimulatedDisk();
     DiskAssignments disks = DiskAssignments.NONE;
+    boolean joins;
+    String host;
+    Voter voter;
     TestProbe<Bootstrap.Outcome> outcomes;
     ActorRef<Bootstrap.Command> bootstrap;
 
     House(String name, List<String> peers) {
       this.name = name;
+      this.host = name;
       this.peers = peers;
     }
 
     String address() {
-      return name + ":1";
+      return host + ":1";
     }
 
     House start() {
@@ -85,7 +91,9 @@ final class BootstrapFixture {
               "",
               0,
               disks,
-              Optional.empty());
+              Optional.empty(),
+              Optional.empty(),
+              joins);
       bootstrap =
           testKit.spawn(
               Bootstrap.create(
@@ -99,7 +107,9 @@ final class BootstrapFixture {
 
     private Identity identity() {
       try {
-        return Identity.open(disk, name, random);
+        Identity identity = Identity.open(disk, name, random);
+        voter = identity.voter();
+        return identity;
       } catch (IOException failed) {
         throw new UncheckedIOException(failed);
       }
@@ -170,6 +180,12 @@ final class BootstrapFixture {
             Transport.Bind.class,
             bind -> {
               house.bound.add(bind);
+              return Behaviors.same();
+            })
+        .onMessage(
+            Transport.Close.class,
+            close -> {
+              house.closed.add(close.address());
               return Behaviors.same();
             })
         .onMessage(

@@ -7,11 +7,15 @@ import folkmoot.node.transport.Transport;
 import folkmoot.protocol.membership.DowningRule;
 import folkmoot.protocol.membership.FormationRule;
 import folkmoot.protocol.membership.Hello;
+import folkmoot.protocol.membership.NodeRoster;
 import folkmoot.protocol.raft.Voter;
+import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.store.StoreCommand.FormCluster;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -223,6 +227,37 @@ class MembershipTest {
     tellMember(new MemberUp(self(MemberStatus.up())));
     assertThat(bootstrap.receiveMessage()).isEqualTo(new Bootstrap.InFormation(7));
     assertThat(parent.receiveMessage()).isEqualTo(new Membership.Joined(""));
+  }
+
+  @Test
+  void aRemovedNodeIsDownedOnceItIsForgotten() {
+    membership.tell(new Membership.Applied(BY_B));
+    hear("b", 4, 7);
+    manager.expectMessageClass(Join.class);
+    tellMember(new MemberUp(self(MemberStatus.up())));
+    parent.expectMessage(new Membership.Joined(""));
+    tellMember(
+        new MemberUp(
+            new Member(
+                new UniqueAddress(address("c", 14001), 9L),
+                2,
+                MemberStatus.up(),
+                new Set.Set1<>("dc-default"),
+                Version.Zero())));
+    membership.tell(new Membership.LeaderIs(true));
+    expectNothing(PRESENCE_TIMEOUT);
+    hear("c", 1, 7);
+    membership.tell(
+        new Membership.MembersChanged(
+            new NodeRoster(
+                1, new TreeMap<>(Map.of(voter("a"), "a:14001", voter("b"), "b:14001")))));
+    expectNothing(Duration.ZERO);
+
+    membership.tell(new Membership.PeerGone("c"));
+    parent.expectMessage(
+        new Membership.Propose(
+            new FormCluster(
+                7, "b", 4, new TreeSet<>(List.of(new StoreCommand.ClusterMember("c:14001", 9))))));
   }
 
   private static Member self(MemberStatus status) {

@@ -14,6 +14,7 @@ import folkmoot.node.raft.RaftSettings.Memory;
 import folkmoot.node.raft.RaftSettings.Snapshots;
 import folkmoot.node.raft.RaftSettings.Timing;
 import folkmoot.node.watch.WatchSettings;
+import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.monitor.Thresholds;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,9 +51,10 @@ class NodeSettingsTest {
     assertThat(settings())
         .isEqualTo(
             new NodeSettings(
-                new NodeAddresses("node-1", "127.0.0.1", "127.0.0.1", 4000, 14000, List.of()),
+                new NodeAddresses(
+                    "node-1", "127.0.0.1", "127.0.0.1", 4000, 14000, List.of(), false),
                 "majority",
-                1,
+                "majority",
                 "default",
                 "default",
                 Path.of("data", "node-1"),
@@ -61,6 +63,7 @@ class NodeSettingsTest {
                     Duration.ofSeconds(2),
                     Duration.ofSeconds(5),
                     Duration.ofMinutes(10)),
+                PlacementSettings.DEFAULT,
                 new RaftEngine.Settings(
                     new Timing(
                         Duration.ofMillis(50),
@@ -129,7 +132,7 @@ class NodeSettingsTest {
         good("HOST", "[2001:db8::1]", s -> s.where().address(), "[2001:db8::1]:14000"),
         good("BIND_HOST", "0.0.0.0", s -> s.where().bindHost(), "0.0.0.0"),
         good("WRITE_QUORUM", "1", s -> s.writeQuorum(), "1"),
-        good("READ_QUORUM", "1", s -> s.readQuorum(), 1),
+        good("READ_QUORUM", "1", s -> s.readQuorum(), "1"),
         good("REGION", "us-east-1", s -> s.region(), "us-east-1"),
         good("DATACENTER", "dc1", s -> s.datacenter(), "dc1"),
         good("LOG_FORMAT", "json", s -> s.logFormat(), LogFormat.JSON),
@@ -472,7 +475,7 @@ class NodeSettingsTest {
   void quorumsFollowTheNumberOfNodes() {
     NodeSettings three = settings("NODE_ID", "n1", "PORT", "4001", "PEERS", TWO_PEERS);
     assertThat(three.writeQuorum()).as("of whatever group").isEqualTo("majority");
-    assertThat(three.readQuorum()).isEqualTo(2);
+    assertThat(three.readQuorum()).isEqualTo("majority");
     for (String good : new String[] {"1", "2", "3", "majority", "all", "local_majority"}) {
       assertThat(
               settings("NODE_ID", "n1", "PORT", "4001", "PEERS", TWO_PEERS, "WRITE_QUORUM", good)
@@ -490,5 +493,33 @@ class NodeSettingsTest {
                       + " all")
                   .formatted(refused));
     }
+  }
+
+  @Test
+  void joinReplacesPeersAndDoesNotLimitTheQuorums() {
+    NodeSettings joining =
+        settings(
+            "NODE_ID",
+            "n6",
+            "PEERS",
+            TWO_PEERS,
+            "JOIN",
+            "127.0.0.1:4005",
+            "WRITE_QUORUM",
+            "4",
+            "READ_QUORUM",
+            "5");
+    assertThat(joining.where().joins()).isTrue();
+    assertThat(joining.where().addresses()).containsExactly("127.0.0.1:14000", "127.0.0.1:14005");
+    assertThat(joining.writeQuorum()).isEqualTo("4");
+    assertThat(joining.readQuorum()).isEqualTo("5");
+  }
+
+  @Test
+  void joinNeedsAnotherNodeAndAName() {
+    assertThatThrownBy(() -> settings("NODE_ID", "n6", "JOIN", "127.0.0.1:4000"))
+        .hasMessageEndingWith("it must name another node than this one");
+    assertThatThrownBy(() -> settings("JOIN", "127.0.0.1:4005"))
+        .hasMessageEndingWith("a node with JOIN needs a name of its own");
   }
 }

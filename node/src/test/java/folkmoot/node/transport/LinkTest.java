@@ -66,7 +66,7 @@ class LinkTest {
   }
 
   private void arrive(Frame frame) {
-    node2.run(new PeerConnection.Receive(frame));
+    node2.run(new PeerConnection.Receive(frame, true));
   }
 
   private List<WireMessage> heard(TestInbox<Transport.Received> inbox) {

@@ -3,6 +3,7 @@ package folkmoot.node.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.gateway.metrics.PrometheusMeters;
+import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
@@ -103,6 +104,44 @@ class LinksTest {
     one.tell(new Transport.SendTo("127.0.0.1:51", WireSamples.hello(true)));
     hellos.receiveMessage();
     raft.expectNoMessage(Duration.ZERO);
+  }
+
+  @Test
+  void aRemovedNodeAndANamesakeMayOnlyGreet() {
+    for (Transport.Command refusal :
+        List.of(
+            new Transport.Admit(
+                DiskAssignments.NONE.with(new Voter("node-1", DiskAssignments.REMOVED))),
+            new Transport.Bind("node-1", "127.0.0.1:62"))) {
+      ActorRef<Transport.Command> one = start("node-1", 61, 9);
+      one.tell(new Transport.Join("c0ffee"));
+      TestProbe<Transport.Received> raft = listen(one, "raft/default");
+      TestProbe<Transport.Received> hellos = listen(one, Hello.CHANNEL);
+      one.tell(refusal);
+      one.tell(new Transport.SendTo("127.0.0.1:61", WireSamples.timeoutNow(1)));
+      one.tell(new Transport.SendTo("127.0.0.1:61", WireSamples.hello(true)));
+      hellos.receiveMessage();
+      raft.expectNoMessage(Duration.ZERO);
+    }
+  }
+
+  @Test
+  void aClosedLinkMakesRoomAndCanBeOpenedAgainAtOnce() {
+    ActorRef<Transport.Command> one = start("node-1", 71, 1);
+    for (String address : List.of("127.0.0.1:72", "127.0.0.1:73", "127.0.0.1:73")) {
+      one.tell(new Transport.SendTo(address, WireSamples.hello(true)));
+      one.tell(new Transport.Close(address));
+    }
+    assertThat(errors(one)).isZero();
+  }
+
+  @Test
+  void anAddressBelongsToOneNode() {
+    ActorRef<Transport.Command> one = start("node-1", 81, 9);
+    one.tell(new Transport.Bind("node-2", "127.0.0.1:82"));
+    one.tell(new Transport.Bind("node-3", "127.0.0.1:82"));
+    one.tell(new Transport.Send("node-2", WireSamples.timeoutNow(1)));
+    assertThat(errors(one)).isEqualTo(1);
   }
 
   @Test

@@ -16,4 +16,10 @@ public record PlannedMove(
     SortedSet<String> add,
     SortedSet<String> remove,
     boolean isStarted,
-    boolean isLost) {}
+    boolean isLost) {
+  /** Returns {@code waiting}, {@code moving} or {@code lost}. */
+  public String phase() {
+    if (isLost) return "lost";
+    return isStarted ? "moving" : "waiting";
+  }
+}

@@ -58,6 +58,8 @@ public record DiskAssignments(long decisions, SortedMap<String, String> byNode) 
    * @return one sentence, empty if nothing is
    */
   public Optional<String> objectionTo(Voter node) {
+    if (isRemoved(node.nodeId()))
+      return Optional.of(node.nodeId() + " was removed from the cluster");
     return of(node.nodeId())
         .filter(decided -> !decided.equals(node.diskId()))
         .map(

@@ -34,7 +34,9 @@ public interface DowningRule {
     /** Unreachable for so long that nobody waits for it any more. */
     GONE,
     /** Unreachable, and its node says Hello from another address. */
-    REPLACED
+    REPLACED,
+    /** No member of the Folkmoot cluster is at its address any more. */
+    REMOVED
   }
 
   /**

@@ -42,8 +42,8 @@ public interface FormationRule {
    * @param inEpoch epoch of the Pekko Cluster that this node is in, 0 for none
    * @param heard the latest Hello, by node id, of each other node of this cluster that said one
    *     within the last few seconds
-   * @param voters who votes, by disk, this node included or not: only they lead, and so only they
-   *     are named
+   * @param founders the disks that founded the Folkmoot cluster
+   * @param members the ids of its present members; other nodes stay out of the Pekko Cluster
    * @param listenedLong true if this node has listened for so long that everyone it can hear at all
    *     has said Hello
    * @param leads true if this node is the Raft leader and has applied all that was committed before
@@ -55,12 +55,36 @@ public interface FormationRule {
       Optional<FormCluster> applied,
       long inEpoch,
       SortedMap<String, Hello> heard,
-      SortedSet<Voter> voters,
+      SortedSet<Voter> founders,
+      SortedSet<String> members,
       boolean listenedLong,
       boolean leads) {
     public Facts {
       heard = Collections.unmodifiableSortedMap(new TreeMap<>(heard));
-      voters = Collections.unmodifiableSortedSet(new TreeSet<>(voters));
+      founders = Collections.unmodifiableSortedSet(new TreeSet<>(founders));
+      members = Collections.unmodifiableSortedSet(new TreeSet<>(members));
+    }
+
+    /** Creates the facts of a cluster whose members are its founders. */
+    public Facts(
+        Voter self,
+        long incarnation,
+        Optional<FormCluster> applied,
+        long inEpoch,
+        SortedMap<String, Hello> heard,
+        SortedSet<Voter> founders,
+        boolean listenedLong,
+        boolean leads) {
+      this(
+          self,
+          incarnation,
+          applied,
+          inEpoch,
+          heard,
+          founders,
+          NodeRoster.ofFounders(founders).nodeIds(),
+          listenedLong,
+          leads);
     }
   }
 

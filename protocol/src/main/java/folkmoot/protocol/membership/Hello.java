@@ -9,16 +9,18 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * How nodes get to know each other: said to every configured peer at the start and again on a
- * timer, before and beside all consensus.
+ * How nodes get to know each other: said to every peer at the start and again on a timer, before
+ * and beside all consensus.
  *
  * @param self the speaker's node id and disk id
  * @param incarnation number of this start of the process on this disk, ascending from 1
  * @param address where the speaker's links listen, {@code host:remotePort}
  * @param peers the addresses ({@code host:remotePort}) of all configured nodes, the speaker's own
- *     included: equal at all nodes that are configured alike
+ *     included: equal at all nodes that are configured alike; those of the members once the
+ *     membership has changed
  * @param known the speaker, and who answers at each of its configured addresses as far as it has
- *     heard: before a cluster is founded everyone must have heard the same disks
+ *     heard: before a cluster is founded everyone must have heard the same disks; the members once
+ *     the membership has changed
  * @param founding what the speaker's cluster was founded with; empty while it belongs to none
  * @param formationEpoch epoch of the Pekko Cluster that the speaker is in, 0 for none
  * @param answer true if this answers a Hello, so that it is not answered in turn

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * The latest Hello of each address, and what makes a Hello too old to count. Immutable.
@@ -67,6 +68,13 @@ public record KnownPeers(SortedMap<String, Hello> latest, SortedMap<String, Long
   public KnownPeers without(DiskAssignments disks) {
     TreeMap<String, Hello> left = new TreeMap<>(latest);
     left.values().removeIf(hello -> disks.objectionTo(hello.self()).isPresent());
+    return new KnownPeers(left, incarnations);
+  }
+
+  /** Without the nodes at these addresses, so that their ids may be used elsewhere. */
+  public KnownPeers withoutAddresses(Predicate<String> isSilent) {
+    TreeMap<String, Hello> left = new TreeMap<>(latest);
+    left.keySet().removeIf(isSilent);
     return new KnownPeers(left, incarnations);
   }
 

@@ -17,13 +17,25 @@ import java.util.TreeSet;
  * @param configured the addresses of all configured nodes, its own included
  * @param expectedIds the node ids that the configuration gives for addresses, where it gives them
  * @param founding what its disk says it belongs to already
+ * @param joins true if it must never found a cluster
  */
 public record LocalNode(
     Voter self,
     String address,
     SortedSet<String> configured,
     SortedMap<String, String> expectedIds,
-    Optional<InitialMembers> founding) {
+    Optional<InitialMembers> founding,
+    boolean joins) {
+  /** Creates a node that may found a cluster. */
+  public LocalNode(
+      Voter self,
+      String address,
+      SortedSet<String> configured,
+      SortedMap<String, String> expectedIds,
+      Optional<InitialMembers> founding) {
+    this(self, address, configured, expectedIds, founding, false);
+  }
+
   public LocalNode {
     configured = Collections.unmodifiableSortedSet(new TreeSet<>(configured));
     expectedIds = Collections.unmodifiableSortedMap(new TreeMap<>(expectedIds));
@@ -47,5 +59,17 @@ public record LocalNode(
   /** True for the configured addresses of the others. */
   public boolean isPeer(String other) {
     return configured.contains(other) && !other.equals(address);
+  }
+
+  /**
+   * Tells whether this node may join the speaker's cluster: the speaker is configured here, or this
+   * node joins and that cluster has a member with its id and address.
+   */
+  public boolean listensTo(Hello hello) {
+    return isPeer(hello.address())
+        || joins
+            && hello.founding().isPresent()
+            && hello.peers().contains(address)
+            && hello.known().stream().anyMatch(member -> member.nodeId().equals(self.nodeId()));
   }
 }

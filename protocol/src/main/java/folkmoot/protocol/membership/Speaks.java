@@ -16,9 +16,15 @@ import java.util.regex.Pattern;
  * @param level of messages and formats, see {@link Release}
  * @param release the name of the sender's build
  * @param publicKey of the sender, in hexadecimal: at most 64 bytes, since the catalog keeps it
+ * @param httpPort of the sender; empty below level 5
  */
 public record Speaks(
-    String diskId, long incarnation, int level, String release, Optional<String> publicKey)
+    String diskId,
+    long incarnation,
+    int level,
+    String release,
+    Optional<String> publicKey,
+    Optional<Integer> httpPort)
     implements WireMessage {
   /** The channel on which a node expects it. */
   public static final String CHANNEL = "speaks";
@@ -31,6 +37,12 @@ public record Speaks(
   public Speaks {
     if (publicKey.isPresent() && !PUBLIC_KEY.matcher(publicKey.get()).matches())
       throw new IllegalArgumentException("a public key that is not 1 to 64 bytes in hexadecimal");
+  }
+
+  /** Creates one that names no HTTP port. */
+  public Speaks(
+      String diskId, long incarnation, int level, String release, Optional<String> publicKey) {
+    this(diskId, incarnation, level, release, publicKey, Optional.empty());
   }
 
   @Override

@@ -26,7 +26,7 @@ final class StrictBootstrapRule implements BootstrapRule {
   public Decision decide(LocalNode node, KnownPeers knownPeers) {
     if (node.founding().isPresent()) return Join.of(node.founding().get(), node);
     SortedMap<String, Hello> peers = new TreeMap<>(knownPeers.latest());
-    peers.keySet().removeIf(address -> !node.isPeer(address));
+    peers.values().removeIf(hello -> !node.listensTo(hello));
     for (Hello hello : peers.values()) {
       Optional<String> objection = BootstrapRule.objection(node, knownPeers, hello);
       if (objection.isPresent()) return new Wait(objection.get());
@@ -34,7 +34,13 @@ final class StrictBootstrapRule implements BootstrapRule {
     TreeMap<String, InitialMembers> foundings = foundings(peers.values());
     if (foundings.size() > 1) return new Wait(twoClusters(foundings));
     if (foundings.size() == 1) return Join.of(foundings.get(foundings.firstKey()), node);
-    return decideAmongEmpty(node, knownPeers, peers);
+    return node.joins() ? new Wait(noMember(node)) : decideAmongEmpty(node, knownPeers, peers);
+  }
+
+  private static String noMember(LocalNode node) {
+    return "no member of a cluster answers at "
+        + String.join(", ", node.configured().stream().filter(node::isPeer).toList())
+        + "; JOIN must name one that runs";
   }
 
   private static Decision decideAmongEmpty(

@@ -49,7 +49,7 @@ final class StrictDowningRule implements DowningRule {
     return switch (reach) {
       case REACHABLE, UNREACHABLE -> false;
       case SILENT -> isAwaited;
-      case GONE, REPLACED -> true;
+      case GONE, REPLACED, REMOVED -> true;
     };
   }
 

@@ -12,6 +12,7 @@ final class StrictFormationRule implements FormationRule {
 
   @Override
   public Decision decide(Facts facts) {
+    if (!facts.members().contains(facts.self().nodeId())) return NOTHING;
     if (facts.applied().isEmpty()) {
       return facts.leads() ? propose(facts, 1) : NOTHING;
     }
@@ -26,7 +27,8 @@ final class StrictFormationRule implements FormationRule {
   }
 
   private static Decision propose(Facts facts, long epoch) {
-    return new ProposeFormation(new FormCluster(epoch, facts.self().nodeId(), facts.incarnation()));
+    return new ProposeFormation(
+        new FormCluster(epoch, name(facts, facts.self()), facts.incarnation()));
   }
 
   private static Decision restart(Facts facts, FormCluster formation) {
@@ -43,20 +45,27 @@ final class StrictFormationRule implements FormationRule {
     return isFounder(facts, formation, facts.self(), facts.incarnation());
   }
 
-  /**
-   * A disk that has come in the place of the founder's counts its incarnations from 1, too; but it
-   * has no vote.
-   */
   private static boolean isFounder(
       Facts facts, FormCluster formation, Voter node, long incarnation) {
-    return formation.founderNode().equals(node.nodeId())
-        && formation.founderIncarnation() == incarnation
-        && facts.voters().contains(node);
+    return formation.founderNode().equals(name(facts, node))
+        && formation.founderIncarnation() == incarnation;
+  }
+
+  /**
+   * Every disk of a node counts its incarnations from 1. So the plain node id means the disk that
+   * founded the Folkmoot cluster, and any other disk is named {@code node/disk}.
+   */
+  private static String name(Facts facts, Voter node) {
+    return facts.founders().contains(node) ? node.nodeId() : node.toString();
+  }
+
+  private static String founderId(FormCluster formation) {
+    return formation.founderNode().split("/")[0];
   }
 
   /** The founder if it can be, else the first by node id. */
   private static Optional<Hello> whoIsIn(Facts facts, FormCluster formation) {
-    Hello founder = facts.heard().get(formation.founderNode());
+    Hello founder = facts.heard().get(founderId(formation));
     if (founder != null && founder.formationEpoch() == formation.epoch()) {
       return Optional.of(founder);
     }
@@ -71,15 +80,14 @@ final class StrictFormationRule implements FormationRule {
    * epoch in the log and restarts.
    */
   private static boolean isLost(Facts facts, FormCluster formation) {
-    Hello founder = facts.heard().get(formation.founderNode());
+    Hello founder = facts.heard().get(founderId(formation));
     boolean willStillBegin =
         founder != null && isFounder(facts, formation, founder.self(), founder.incarnation());
     return !willStillBegin && (facts.listenedLong() || hearsAll(facts));
   }
 
   private static boolean hearsAll(Facts facts) {
-    TreeSet<String> others = new TreeSet<>();
-    facts.voters().forEach(voter -> others.add(voter.nodeId()));
+    TreeSet<String> others = new TreeSet<>(facts.members());
     others.remove(facts.self().nodeId());
     return facts.heard().keySet().containsAll(others);
   }

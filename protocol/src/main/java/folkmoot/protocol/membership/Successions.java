@@ -12,7 +12,7 @@ import java.util.TreeSet;
  * other nodes. This version writes under no such id and is never ready, so a node of an earlier
  * version takes over no further ids beside it.
  *
- * @param disks on which disks nodes are, as it is on the speaker's disk: it hears no others
+ * @param disks on which disks nodes are, as far as the speaker knows: it hears no others
  * @param asks from this version, false
  * @param ready from this version, empty
  */

@@ -7,7 +7,7 @@
  * <table>
  * <caption>Messages</caption>
  * <tr><th>message</th><th>sender</th><th>receiver</th><th>purpose</th></tr>
- * <tr><td>Hello</td><td>Bootstrap</td><td>Bootstrap of every configured node</td>
+ * <tr><td>Hello</td><td>Bootstrap</td><td>Bootstrap of every peer</td>
  *     <td>identity of the sender, the nodes that it knows, its cluster</td></tr>
  * <tr><td>Hello, {@code answer}</td><td>Bootstrap</td><td>the sender of a Hello</td>
  *     <td>the same; not answered</td></tr>

@@ -29,6 +29,7 @@ class FormationRuleTest {
   private static final FormCluster A3 = new FormCluster(7, "a", 3);
   private static final FormCluster A2 = new FormCluster(7, "a", 2);
   private static final FormCluster B4 = new FormCluster(7, "b", 4);
+  private static final FormCluster BY_LATER_DISK = new FormCluster(8, "a/a2", 3);
   private static final Said B = said("b1").incarnation(4);
   private static final Said C = said("c1").incarnation(1);
   private static final Decision NOTHING = new Nothing();
@@ -77,6 +78,44 @@ class FormationRuleTest {
             PROPOSE_8,
             said("b2").incarnation(4),
             C),
+        row(
+            "a later disk names itself",
+            "a2",
+            A3,
+            0,
+            true,
+            true,
+            new ProposeFormation(BY_LATER_DISK),
+            B,
+            C),
+        row(
+            "a later disk that is named begins",
+            "a2",
+            BY_LATER_DISK,
+            0,
+            true,
+            false,
+            new JoinSelf(8)),
+        row("the first disk is not the later one", BY_LATER_DISK, 0, true, false, NOTHING),
+        row("a third disk is not the second one", "a3", BY_LATER_DISK, 0, true, false, NOTHING),
+        row(
+            "a later disk is waited for",
+            "b1",
+            BY_LATER_DISK,
+            0,
+            true,
+            true,
+            NOTHING,
+            said("a2").incarnation(3)),
+        row(
+            "a node that is no member stays out",
+            "d1",
+            B4,
+            0,
+            true,
+            false,
+            NOTHING,
+            said("b1").inFormation(7)),
         row("the founder has not begun yet", B4, 0, true, true, NOTHING, B, C),
         row("the founder is in", B4, 0, false, false, new JoinVia(7, "b:1"), B.inFormation(7), C),
         row(
