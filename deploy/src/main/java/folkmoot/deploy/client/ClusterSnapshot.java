@@ -76,10 +76,14 @@ public record ClusterSnapshot(List<Finding> findings) {
                         .equals(leader().orElseThrow().node().id()));
   }
 
-  /** Nodes to be asked, in their order, without those whose process is paused or gone. */
+  /**
+   * Nodes to be asked, in their order, without those whose process is paused or gone. Those that
+   * are being added or removed come last.
+   */
   public static List<ClusterNode> running(Cluster cluster) {
     return cluster.nodes().stream()
         .filter(node -> new NodeProcess(node).state() == NodeProcess.State.RUNNING)
+        .sorted(Comparator.comparing(node -> cluster.changes().of(node.id()).isPresent()))
         .toList();
   }
 

@@ -7,7 +7,6 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ProtocolException;
 import java.net.Socket;
@@ -21,13 +20,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One HTTP/1.1 connection to a node on this machine; requests one after another, never sent twice.
+ * One HTTP/1.1 connection to a node; requests one after another, never sent twice.
  *
  * <p>Not {@code java.net.http}: that takes half a second of a command's start (0.7 s against 0.2 s
  * measured, with a class-data archive). Not {@code HttpURLConnection}: it sends a PUT again by
  * itself when a connection ends without an answer.
  */
 public final class HttpConnection implements Closeable {
+  static final String LOOPBACK = "127.0.0.1";
+
   private static final int MOMENT_MILLIS = 1;
   private static final int MOST_HEADERS = 100;
   private static final int LONGEST_LINE = 16 * 1024;
@@ -48,12 +49,16 @@ public final class HttpConnection implements Closeable {
 
   /** Connects to a port of this machine; if this throws, nothing was sent. */
   public static HttpConnection open(int port, Duration patience) throws IOException {
+    return open(LOOPBACK, port, patience);
+  }
+
+  static HttpConnection open(String host, int port, Duration patience) throws IOException {
     Socket socket = new Socket();
     try {
       socket.setTcpNoDelay(true);
-      InetAddress loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
-      socket.connect(new InetSocketAddress(loopback, port), (int) patience.toMillis());
-      return new HttpConnection(socket, "127.0.0.1:" + port);
+
+      socket.connect(new InetSocketAddress(host, port), (int) patience.toMillis());
+      return new HttpConnection(socket, host + ":" + port);
     } catch (IOException e) {
       socket.close();
       throw e;

@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import folkmoot.deploy.cluster.NodeChanges.Stage;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.FileProblem;
@@ -19,7 +20,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The folder in which a local cluster lives: {@code cluster.json}, a folder for each node, and how
@@ -77,6 +81,11 @@ public final class Home {
     ObjectNode root = JSON.createObjectNode();
     root.put("version", 1).put("token", cluster.token()).put("regions", cluster.regions().label());
     root.put("faults", cluster.faults()).put("logFormat", cluster.logFormat());
+    if (cluster.changes().joins()) root.put("joins", true);
+    cluster
+        .changes()
+        .stages()
+        .forEach((id, stage) -> root.withObjectProperty("changes").put(id, stage.label()));
     for (ClusterNode node : cluster.nodes()) {
       root.withArray("nodes")
           .addObject()
@@ -99,6 +108,7 @@ public final class Home {
   public void wipe(Cluster cluster) {
     try {
       for (ClusterNode node : cluster.nodes()) Folders.remove(node.data());
+      for (String id : cluster.changes().in(Stage.REMOVED)) Folders.remove(folder.resolve(id));
       Folders.remove(loads());
       Files.deleteIfExists(clusterFile());
     } catch (IOException e) {
@@ -170,6 +180,18 @@ public final class Home {
         Placement.named(root.required("regions").asText()),
         nodes,
         root.path("faults").asBoolean(true),
-        root.path("logFormat").asText(Cluster.TEXT));
+        root.path("logFormat").asText(Cluster.TEXT),
+        readChanges(root));
+  }
+
+  private static NodeChanges readChanges(JsonNode root) {
+    SortedMap<String, Stage> stages = new TreeMap<>();
+    for (Map.Entry<String, JsonNode> change : root.path("changes").properties()) {
+      String id = change.getKey();
+      if (!id.matches("node-\\d{1,5}"))
+        throw new IllegalArgumentException("'" + id + "' is no node id");
+      stages.put(id, Stage.valueOf(change.getValue().asText().toUpperCase(Locale.ROOT)));
+    }
+    return new NodeChanges(root.path("joins").asBoolean(), stages);
   }
 }

@@ -131,14 +131,25 @@ public final class NodeProcess {
   /** The settings of a node, as its environment. */
   public static Map<String, String> settings(Cluster cluster, ClusterNode node) {
     return Map.of(
-        "NODE_ID", node.id(),
-        "PORT", Integer.toString(node.port()),
-        "REMOTE_PORT", Integer.toString(node.remotePort()),
-        "PEERS", cluster.peersOf(node),
-        "DATA_DIR", node.data().toString(),
-        "REGION", node.region(),
-        "DATACENTER", node.datacenter(),
-        "FAULTS_ENABLED", Boolean.toString(cluster.faults()),
-        "LOG_FORMAT", cluster.logFormat());
+        "NODE_ID",
+        node.id(),
+        "PORT",
+        Integer.toString(node.port()),
+        "REMOTE_PORT",
+        Integer.toString(node.remotePort()),
+        "PEERS",
+        cluster.joins(node) ? "" : cluster.peersOf(node),
+        "JOIN",
+        cluster.joins(node) ? cluster.peersOf(node) : "",
+        "DATA_DIR",
+        node.data().toString(),
+        "REGION",
+        node.region(),
+        "DATACENTER",
+        node.datacenter(),
+        "FAULTS_ENABLED",
+        Boolean.toString(cluster.faults()),
+        "LOG_FORMAT",
+        cluster.logFormat());
   }
 }

@@ -5,10 +5,12 @@ import static java.nio.file.StandardOpenOption.CREATE;
 
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.FileProblem;
+import folkmoot.deploy.terminal.Interruption;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -54,6 +56,8 @@ public final class NodeStart {
    */
   public static void of(List<ClusterNode> nodes, Cluster cluster, Installation installation) {
     for (ClusterNode node : nodes) prepare(node);
+    // Ctrl-C waits for the pid files: without them no later command would find the processes.
+    Interruption interruption = new Interruption(() -> {}, Duration.ofSeconds(5));
     try {
       List<Long> pids = run(nodes, cluster, installation);
       for (int i = 0; i < nodes.size(); i++) {
@@ -65,6 +69,8 @@ public final class NodeStart {
       }
     } catch (IOException e) {
       throw Failure.unavailable("the nodes cannot be started: " + FileProblem.reason(e));
+    } finally {
+      interruption.end();
     }
   }
 

@@ -12,6 +12,8 @@ import java.util.Optional;
 
 /** Ports of this machine, and who listens on them. */
 public final class Ports {
+  public static final int LAST = 65_535;
+
   private Ports() {}
 
   /** True if a server could listen there now, on any address. */

@@ -35,8 +35,12 @@ abstract class AskingCommand extends MootCommand {
     return surroundings.home().existing();
   }
 
-  final ClusterClient client() {
+  ClusterClient client() {
     if (node != null) return new ClusterClient(List.of(cluster().node(node)));
+    return anyNode();
+  }
+
+  final ClusterClient anyNode() {
     List<ClusterNode> running = ClusterSnapshot.running(cluster());
     if (running.isEmpty()) throw Failure.unavailable("no node runs: `moot up` starts them");
     return new ClusterClient(running);

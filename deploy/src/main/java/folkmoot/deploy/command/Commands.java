@@ -24,7 +24,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** Lists the commands of {@code moot}, and runs a command line to its exit code. */
 public final class Commands {
   /** Of the contract, but not in this version. */
-  private static final List<String> LATER = List.of("node add", "node remove", "backup");
+  private static final List<String> LATER = List.of("backup");
 
   /** Commands that got a clearer name, with the old one, which still works. */
   private static final Map<String, String> OLD_COMMANDS =
@@ -60,6 +60,7 @@ public final class Commands {
     commands.put("advise", AdviseCommand::new);
     commands.put("keyspace", KsCommand::new);
     commands.put("node", NodeCommand::new);
+    commands.put("recover", RecoverCommand::new);
     commands.put("kill", KillCommand::new);
     commands.put("restart", RestartCommand::new);
     commands.put("pause", PauseCommand::new);

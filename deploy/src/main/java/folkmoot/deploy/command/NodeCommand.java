@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 
 @Command(
     name = "node",
-    description = "What the cluster is told of its nodes.",
+    description = "Lists, adds, removes and replaces nodes.",
     synopsisSubcommandLabel = "COMMAND",
     commandListHeading = "%nCommands:%n")
 final class NodeCommand extends MootCommand {
@@ -18,11 +18,15 @@ final class NodeCommand extends MootCommand {
 
   /** What can be told, in the order of the help. */
   static List<MootCommand> parts(Dependencies dependencies) {
-    return List.of(new NodeReplaceCommand(dependencies));
+    return List.of(
+        new NodeListCommand(dependencies),
+        new NodeAddCommand(dependencies),
+        new NodeRemoveCommand(dependencies),
+        new NodeReplaceCommand(dependencies));
   }
 
   @Override
   ExitCode run(Terminal terminal) {
-    throw Failure.usage("node: replace (see `moot node --help`)");
+    throw Failure.usage("node: list, add, remove or replace (see `moot node --help`)");
   }
 }

@@ -1,9 +1,12 @@
 package folkmoot.deploy.command;
 
 import folkmoot.deploy.cluster.Cluster;
+import folkmoot.deploy.cluster.NodeChanges;
 import folkmoot.deploy.cluster.NodeProcess;
 import folkmoot.deploy.lifecycle.Shutdown;
 import folkmoot.deploy.lifecycle.Startup;
+import folkmoot.deploy.terminal.ExitCode;
+import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
 import java.time.Duration;
 import java.util.List;
@@ -28,6 +31,11 @@ final class RestartCommand extends NodesCommand {
 
   @Override
   String act(Cluster cluster, NodeProcess process, Terminal terminal) {
+    if (cluster.changes().in(NodeChanges.Stage.LOST).contains(process.node().id()))
+      throw Failure.of(
+          ExitCode.PRECONDITION,
+          process.node().id()
+              + " was given up by `moot recover` and must not start again; `moot node add` starts a new node");
     Duration patience = Duration.ofSeconds(timeoutSeconds);
     Startup startup = new Startup(cluster, surroundings.installation(), terminal, patience);
     surroundings

@@ -48,6 +48,7 @@ final class StatusCommand extends MootCommand {
     Warnings warnings = Warnings.of(clusterSnapshot);
     StatusReport.stateTable(clusterSnapshot).lines().forEach(terminal::say);
     StatusReport.lines(warnings).forEach(terminal::say);
+    new LocalMembers(Optional.of(surroundings.home())).unfinished().forEach(terminal::say);
     terminal.result(StatusReport.json(clusterSnapshot, warnings));
     boolean anyone = clusterSnapshot.findings().stream().anyMatch(ClusterSnapshot.Finding::answers);
     return anyone ? ExitCode.OK : ExitCode.UNAVAILABLE;

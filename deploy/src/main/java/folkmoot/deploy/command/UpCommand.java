@@ -5,6 +5,7 @@ import folkmoot.deploy.cluster.Cluster;
 import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.cluster.NodeProcess;
 import folkmoot.deploy.cluster.Placement;
+import folkmoot.deploy.cluster.Ports;
 import folkmoot.deploy.lifecycle.BrowserLauncher;
 import folkmoot.deploy.lifecycle.Startup;
 import folkmoot.deploy.terminal.ExitCode;
@@ -23,8 +24,8 @@ import picocli.CommandLine.Option;
     description = "Starts a local cluster, or what is missing of it, and waits until it serves.",
     footer = {
       "",
-      "The nodes run on by themselves until `moot down`. Their data is kept; their number stays "
-          + "what it was when the data was made.",
+      "The nodes run on by themselves until `moot down`. Their data is kept; `moot node add` "
+          + "and `moot node remove` change their number.",
       "",
       "MOOT_HOME is the folder of the data (.moot in the repository), MOOT_PORT the first port, "
           + "MOOT_NODE_OPTS more options for the nodes' JVMs, which win over the defaults."
@@ -32,7 +33,6 @@ import picocli.CommandLine.Option;
 final class UpCommand extends MootCommand {
   private static final int DEFAULT_NODES = 5;
   private static final int DEFAULT_PORT = 4001;
-  private static final int LAST_PORT = 65_535;
 
   @Option(names = "-n", paramLabel = "NODES", description = "How many nodes (5).")
   Integer count;
@@ -74,6 +74,7 @@ final class UpCommand extends MootCommand {
     ClusterSnapshot clusterSnapshot = startup[0].awaitService();
     if (startup[0].startedCount() == 0) terminal.say("it runs already");
     StatusReport.placeTable(clusterSnapshot).lines().forEach(terminal::say);
+    new LocalMembers(Optional.of(surroundings.home())).unfinished().forEach(terminal::say);
     showDashboard(terminal);
     terminal.result(StatusReport.json(clusterSnapshot));
     return ExitCode.OK;
@@ -81,7 +82,7 @@ final class UpCommand extends MootCommand {
 
   /** The cluster runs also where there is no browser, so that is no failure. */
   private void showDashboard(Terminal terminal) {
-    String url = "http://127.0.0.1:" + surroundings.home().existing().firstPort() + "/";
+    String url = surroundings.home().existing().settled().nodes().get(0).url() + "/";
     if (open || terminal.live()) terminal.say("dashboard: " + url);
     if (!open) return;
     try {
@@ -120,17 +121,19 @@ final class UpCommand extends MootCommand {
       throw Failure.usage(
           String.format(
               Locale.ROOT,
-              "-n %d does not fit the data in %s, which is of %d nodes: leave -n away, or `moot down --wipe` first",
+              "-n %d does not fit the data in %s, which is of %d nodes: leave -n away and use `moot node %s`, or `moot down --wipe` first",
               count,
               surroundings.home().folder(),
-              old.nodes().size()));
+              old.nodes().size(),
+              count > old.nodes().size() ? "add" : "remove"));
     }
+    int port = wantedPort().orElse(old.firstPort());
+    requirePorts(port, old.lastNumber());
     Cluster wanted =
-        plan(
-                old.token(),
+        old.replanned(
                 regions == null ? old.regions() : Placement.named(regions),
-                old.nodes().size(),
-                wantedPort().orElse(old.firstPort()))
+                port,
+                surroundings.home().folder())
             .withFaults(!noFaults && (old.faults() || !anyLives(old)))
             .withLogFormat(wantedLogFormat(anyLives(old) ? old.logFormat() : Cluster.TEXT));
     if (!wanted.equals(old) && anyLives(old)) {
@@ -158,11 +161,12 @@ final class UpCommand extends MootCommand {
     if (nodes < 1 || nodes > Cluster.MOST_NODES) {
       throw Failure.usage("-n " + nodes + ": from 1 to " + Cluster.MOST_NODES + " nodes");
     }
-    int highest = LAST_PORT - Cluster.REMOTE_OFFSET - nodes + 1;
-    if (port < 1 || port > highest) {
-      throw Failure.usage("--port-base " + port + ": from 1 to " + highest);
-    }
+    requirePorts(port, nodes);
     return Cluster.plan(token, placement, nodes, port, surroundings.home().folder());
+  }
+
+  private static void requirePorts(int first, int count) {
+    requireBetween("--port-base", first, 1, Ports.LAST - Cluster.REMOTE_OFFSET - count + 1);
   }
 
   private Optional<Integer> wantedPort() {

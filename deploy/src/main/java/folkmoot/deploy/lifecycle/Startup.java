@@ -4,6 +4,7 @@ import folkmoot.deploy.client.ClusterSnapshot;
 import folkmoot.deploy.cluster.Cluster;
 import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.cluster.Installation;
+import folkmoot.deploy.cluster.NodeChanges.Stage;
 import folkmoot.deploy.cluster.NodeProcess;
 import folkmoot.deploy.cluster.NodeStart;
 import folkmoot.deploy.terminal.Failure;
@@ -74,7 +75,7 @@ public final class Startup {
   public void awaitAnswer(ClusterNode node) {
     await(
         () -> {
-          died();
+          died(List.of(node));
           terminal.progress(node.id() + " starting", elapsed());
           return Readiness.live(node);
         },
@@ -90,7 +91,8 @@ public final class Startup {
       if (state == NodeProcess.State.PAUSED) {
         throw Failure.unavailable(node.id() + " is paused: `moot resume " + node.id() + "` first");
       }
-      if (!state.lives()) missing.add(process);
+      if (!state.lives() && !cluster.changes().in(Stage.LOST).contains(node.id()))
+        missing.add(process);
     }
     return missing;
   }
@@ -109,21 +111,23 @@ public final class Startup {
 
   /**
    * Waits until all serve and one leads. What was started here is stopped again if one of it dies;
-   * what merely takes too long goes on.
+   * what merely takes too long goes on. Nodes that are being added or removed may never serve, so
+   * nothing waits for them.
    *
    * @return a look at the cluster once it serves
    * @throws Failure if a node dies, or time runs out
    */
   public ClusterSnapshot awaitService() {
+    Cluster settled = cluster.settled();
     Map<ClusterNode, Readiness> seen = new LinkedHashMap<>();
     ClusterSnapshot[] survey = new ClusterSnapshot[1];
     await(
         () -> {
-          died();
-          cluster.nodes().forEach(node -> seen.put(node, Readiness.of(node)));
+          died(settled.nodes());
+          settled.nodes().forEach(node -> seen.put(node, Readiness.of(node)));
           boolean ready = seen.values().stream().allMatch(r -> r.phase() == Readiness.Phase.READY);
           terminal.progress(ready ? "all ready, looking for the leader" : stage(seen), elapsed());
-          if (ready) survey[0] = ClusterSnapshot.of(cluster);
+          if (ready) survey[0] = ClusterSnapshot.of(settled);
           return ready && survey[0].agreed();
         },
         () -> overdue(seen));
@@ -168,9 +172,9 @@ public final class Startup {
   }
 
   /** If a node that must live does not, stops what was started here and tells why. */
-  private void died() {
+  private void died(List<ClusterNode> needed) {
     for (Map.Entry<NodeProcess, LogTail> each : started.entrySet()) {
-      if (each.getKey().state().lives()) continue;
+      if (each.getKey().state().lives() || !needed.contains(each.getKey().node())) continue;
       terminal.clear();
       List<String> lastWords = lastWords(each.getValue());
       Shutdown.now(List.copyOf(started.keySet()));

@@ -14,7 +14,7 @@ class CommandLineTest {
   @TempDir Path home;
 
   @ParameterizedTest
-  @ValueSource(strings = {"node add", "node add n6", "node remove n2", "backup"})
+  @ValueSource(strings = {"backup", "backup now"})
   void whatComesLaterIsRefusedInOneLine(String line) {
     Shell shell = new Shell(home);
     assertThat(shell.run(line.split(" "))).isEqualTo(2);

@@ -31,7 +31,8 @@ class NodeCommandsTest extends TwoStubs {
     assertThat(shell.run(line.split(" "))).as(shell.err()).isZero();
     assertThat(first.asked())
         .containsExactly(
-            new Asked("PUT", "/v1/cluster/nodes/node-2/disk", body.replace('\'', '"')));
+            new Asked("PUT", "/v1/cluster/nodes/node-2/disk", body.replace('\'', '"')),
+            new Asked("GET", "/v1/cluster/nodes", ""));
     assertThat(second.asked()).isEmpty();
     assertThat(shell.out()).isEqualTo("node-2 is on disk 3f2a; all others that it had are gone\n");
     assertThat(shell.run((line + " --json").split(" "))).isZero();
@@ -42,9 +43,11 @@ class NodeCommandsTest extends TwoStubs {
   @Test
   void anotherNodeIsAskedIfOneCannotOrIfThatIsSaid() {
     first.play(asked -> new Answer(503, AWAY));
-    assertThat(shell.run("node", "replace", "n2")).as(shell.err()).isZero();
+    assertThat(shell.run("node", "replace", "n2", "--no-wait")).as(shell.err()).isZero();
     assertThat(first.asked()).hasSize(1);
-    assertThat(shell.run("node", "replace", "n2", "--node", "n2")).as(shell.err()).isZero();
+    assertThat(shell.run("node", "replace", "n2", "--node", "n2", "--no-wait"))
+        .as(shell.err())
+        .isZero();
     assertThat(first.asked()).hasSize(1);
     assertThat(second.asked()).hasSize(2);
   }

@@ -1,0 +1,100 @@
+package folkmoot.deploy.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import folkmoot.deploy.client.ClusterClient.Reply;
+import folkmoot.deploy.client.HttpAnswer;
+import folkmoot.deploy.client.Verdict;
+import folkmoot.deploy.cluster.NodeChanges.Stage;
+import folkmoot.deploy.cluster.NodeProcess;
+import folkmoot.deploy.terminal.ExitCode;
+import folkmoot.deploy.terminal.Failure;
+import folkmoot.deploy.terminal.Table;
+import folkmoot.deploy.terminal.Terminal;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "recover",
+    description =
+        "Restarts each group that has lost its majority for good from its best surviving copy.",
+    footer = {
+      "",
+      "Acknowledged writes that only the lost disks had are gone. Never start those disks again."
+    })
+final class RecoverCommand extends MovingCommand {
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  @Option(
+      names = "--lost",
+      split = ",",
+      paramLabel = "NODE",
+      description =
+          "The nodes that will never come back. Nodes on an empty disk need not be named.")
+  List<String> names = new ArrayList<>();
+
+  @Option(names = "--preview", description = "Show the surviving copies, and change nothing.")
+  boolean preview;
+
+  RecoverCommand(Dependencies dependencies) {
+    super(dependencies);
+  }
+
+  @Override
+  ExitCode change(Terminal terminal) {
+    List<String> lost = names.stream().map(this::idOf).distinct().toList();
+    Reply reply =
+        preview
+            ? request(lost, terminal)
+            : local().attempt(lost, Stage.LOST, () -> request(lost, terminal));
+    if (!reply.answer().ok()) return refused(reply, !preview, terminal);
+    show(reply.answer().json().path("groups"), terminal);
+    if (preview) terminal.say("this is a preview: nothing was changed");
+    else if (awaitMoves(lost, terminal).isPresent()) terminal.say("all groups have their copies");
+    return tell(reply, !preview, body -> {}, terminal);
+  }
+
+  /** Repeats the request while the groups elect leaders. An unknown outcome stays unknown. */
+  private Reply request(List<String> lost, Terminal terminal) {
+    ObjectNode order = object().put("preview", preview);
+    lost.forEach(order.putArray("lost")::add);
+    byte[] body = order.toString().getBytes(StandardCharsets.UTF_8);
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    boolean mayBeApplied = false;
+    try {
+      for (; ; NodeProcess.rest(POLL)) {
+        Reply reply = client().write("POST", "/v1/cluster/recovery", body);
+        HttpAnswer answer = reply.answer();
+        if (answer.status() < 503 || System.nanoTime() - deadline > 0) {
+          if (mayBeApplied && !answer.ok()) throw Failure.unavailable(answer.error());
+          return reply;
+        }
+        mayBeApplied |= !preview && Verdict.of(answer, true) == ExitCode.UNKNOWN_OUTCOME;
+        terminal.progress(answer.error(), "");
+      }
+    } catch (Failure failure) {
+      if (!mayBeApplied) throw failure;
+      throw Failure.of(ExitCode.UNKNOWN_OUTCOME, failure.getMessage())
+          .because(List.of("the recovery may have begun: repeat the command"));
+    }
+  }
+
+  private static void show(JsonNode groups, Terminal terminal) {
+    if (groups.isEmpty()) {
+      terminal.say("no group needs a recovery");
+      return;
+    }
+    Table table = new Table("GROUP", "SURVIVOR", "LAST INDEX");
+    for (JsonNode group : groups) {
+      String id = group.path("group").asText();
+      if (group.hasNonNull("survivor"))
+        table.row(id, group.path("survivor").asText(), group.path("lastIndex").asText());
+      else table.row(id, "none: drop its keyspace", "");
+    }
+    table.lines().forEach(terminal::say);
+  }
+}
