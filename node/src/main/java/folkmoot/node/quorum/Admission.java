@@ -43,7 +43,7 @@ final class Admission {
     ahead.put(member.nodeId(), aheadMicros);
   }
 
-  /** Another disk of a node is a member now. */
+  /** The roster has changed. */
   void forget() {
     ahead.clear();
   }

@@ -72,6 +72,9 @@ final class CatchUp {
   /** Members that no longer know the keys of some of the missing writes. */
   private final SortedSet<String> unable = new TreeSet<>();
 
+  /** Members that have not answered a fetch, and have not reported since. */
+  private final SortedSet<String> silent = new TreeSet<>();
+
   private Optional<Transfer> transfer = Optional.empty();
 
   /**
@@ -102,9 +105,10 @@ final class CatchUp {
 
   void heard(Have have) {
     latest.put(have.report().writer().nodeId(), have);
+    silent.remove(have.report().writer().nodeId());
   }
 
-  /** Another disk of a node is a member now. */
+  /** The roster has changed. */
   void forget() {
     latest.clear();
     before.clear();
@@ -150,7 +154,8 @@ final class CatchUp {
   void look() {
     long nowNanos = nanos.getAsLong();
     if (transfer.filter(under -> under.untilNanos - nowNanos > 0).isPresent()) return;
-    transfer = partition.now().isComplete() ? missing() : comparison();
+    transfer.ifPresent(late -> silent.add(late.member));
+    transfer = comparison().or(this::missing);
     before = new TreeMap<>();
     latest.forEach((member, have) -> before.put(member, have.report().seen()));
     transfer.ifPresent(this::fetch);
@@ -161,7 +166,7 @@ final class CatchUp {
     List<String> ahead = new ArrayList<>();
     before.forEach(
         (member, theirs) -> {
-          if (!theirs.minus(seen).isEmpty()) ahead.add(member);
+          if (!silent.contains(member) && !theirs.minus(seen).isEmpty()) ahead.add(member);
         });
     if (ahead.isEmpty()) {
       unable.clear();
@@ -174,10 +179,13 @@ final class CatchUp {
         .map(member -> new Transfer(member, unable.contains(member), before.get(member)));
   }
 
-  /** Members whose own data are complete come first. */
+  /** Finds a member for the copy on a new disk. Members whose own data are complete come first. */
   private Optional<Transfer> comparison() {
+    Progress now = partition.now();
+    if (now.isComplete() || now.isNewcomer()) return Optional.empty();
     return latest.entrySet().stream()
-        .filter(each -> !partition.now().compared().contains(each.getKey()))
+        .filter(each -> now.roster().settled().contains(each.getKey()))
+        .filter(each -> !now.compared().contains(each.getKey()) && !silent.contains(each.getKey()))
         .min(Comparator.comparing(each -> !each.getValue().isComplete()))
         .map(each -> new Transfer(each.getKey(), true, SeenWrites.NONE));
   }
@@ -206,6 +214,12 @@ final class CatchUp {
     List<Dot> told = new ArrayList<>();
     writes.changes().forEach(change -> told.addAll(change.dots()));
     partition.claim(rules.claim().claim(SeenWrites.NONE.with(told), current.target, false));
+    if (writes.isUnable() && partition.now().isNewcomer()) {
+      // The others have forgotten the keys of old writes, too.
+      transfer = Optional.of(new Transfer(current.member, true, SeenWrites.NONE));
+      continueOrEnd(transfer.get(), true);
+      return;
+    }
     if (writes.isUnable()) unable.add(member.nodeId());
     boolean goesOn =
         !writes.changes().isEmpty() && !current.target.minus(partition.now().seen()).isEmpty();
@@ -223,7 +237,7 @@ final class CatchUp {
     boolean isLast = keys.through().isEmpty();
     partition.claim(rules.claim().claim(SeenWrites.NONE, current.target, isLast));
     if (isLast) {
-      partition.compared(member.nodeId());
+      if (!partition.durable().isNewcomer()) partition.compared(member.nodeId());
       unable.clear();
     }
     current.after = keys.through();
@@ -253,6 +267,8 @@ final class CatchUp {
 
   void asked(Writer member, FetchKeys fetch) {
     Progress durable = partition.durable();
+    // Until then this copy may still confirm writes that count the lost disk of that member.
+    if (!durable.roster().has(member)) return;
     PartitionReader.Page page = partition.reader().page(fetch.after(), partBytes);
     peers.send(
         member.nodeId(),

@@ -95,4 +95,9 @@ record KeyRequest(
   long id() {
     return request.requestId();
   }
+
+  /** Tells whether the client wants to see each copy. */
+  boolean isListing() {
+    return ((Operation.EngineCall) request.operation()).verb().equals(Feature.REPLICAS.label());
+  }
 }

@@ -1,8 +1,8 @@
 package folkmoot.node.quorum;
 
-import folkmoot.protocol.quorum.CountRule;
 import folkmoot.protocol.quorum.Level;
 import folkmoot.protocol.quorum.Placement;
+import folkmoot.protocol.quorum.QuorumRules;
 import folkmoot.protocol.quorum.Roster;
 import folkmoot.protocol.quorum.Writer;
 import java.util.ArrayList;
@@ -18,11 +18,12 @@ import java.util.function.UnaryOperator;
 final class Members {
   private final String self;
   private final Supplier<Roster> roster;
-  private final CountRule rule;
+  private final QuorumRules rules;
   private final UnaryOperator<String> datacenters;
   private final Supplier<SortedSet<String>> heard;
 
-  private Placement placement;
+  /** A request must reach its level in each of these. */
+  private List<Placement> placements;
 
   /** The latest epoch of which a member has spoken. */
   private long epoch;
@@ -35,12 +36,12 @@ final class Members {
   Members(
       String self,
       Supplier<Roster> roster,
-      CountRule rule,
+      QuorumRules rules,
       UnaryOperator<String> datacenters,
       Supplier<SortedSet<String>> heard) {
     this.self = self;
     this.roster = roster;
-    this.rule = rule;
+    this.rules = rules;
     this.datacenters = datacenters;
     this.heard = heard;
     locate();
@@ -48,14 +49,37 @@ final class Members {
 
   /** Looks where the members are: that may be learned late, and the roster changes. */
   void locate() {
-    SortedMap<String, String> places = new TreeMap<>();
-    for (String member : roster.get().members().keySet())
-      places.put(member, datacenters.apply(member));
-    placement = new Placement(places, datacenters.apply(self));
+    Roster now = roster.get();
+    placements =
+        now.transition()
+            .map(move -> rules.joint().memberSets(move).stream().map(this::place).toList())
+            .orElseGet(() -> List.of(place(now.settled())));
   }
 
+  private Placement place(Collection<String> nodes) {
+    SortedMap<String, String> places = new TreeMap<>();
+    for (String member : nodes) places.put(member, datacenters.apply(member));
+    return new Placement(places, datacenters.apply(self));
+  }
+
+  /** Returns the most copies that a request can ask for. */
   int count() {
-    return roster.get().members().size();
+    return Math.min(roster.get().settled().size(), roster.get().coordinators().size());
+  }
+
+  /** Tells whether another member has spoken of a later roster. */
+  boolean areOutdated() {
+    return epoch > roster.get().epoch();
+  }
+
+  /**
+   * Tells whether an answer counts. That of a newcomer always does, since the old members must
+   * answer too.
+   *
+   * @param isFilled whether the sender says that it has enough data
+   */
+  boolean counts(Writer sender, boolean isFilled) {
+    return isFilled || roster.get().isNewcomer(sender.nodeId());
   }
 
   void hear(long next) {
@@ -65,7 +89,8 @@ final class Members {
   /** The members that can be reached, this one first, then those of its datacenter. */
   List<String> reachable() {
     SortedSet<String> reached = heard.get();
-    reached.retainAll(roster.get().members().keySet());
+    Roster now = roster.get();
+    reached.removeIf(node -> !now.settled().contains(node) && !now.coordinators().contains(node));
     reached.remove(self);
     List<String> near = new ArrayList<>(List.of(self));
     List<String> far = new ArrayList<>();
@@ -77,15 +102,23 @@ final class Members {
 
   /** Whether these members are enough for a level. */
   boolean areEnough(Level level, Collection<String> answers) {
-    return rule.isEnough(level, answers, placement);
+    for (Placement placement : placements) {
+      // The first copy of a datacenter joins, or the last one leaves.
+      boolean isRemote =
+          level instanceof Level.LocalQuorum
+              && !placement.datacenters().containsValue(placement.here());
+      if (!rules.count().isEnough(isRemote ? new Level.Count(1) : level, answers, placement))
+        return false;
+    }
+    return true;
   }
 
   /**
    * Whether the stores that have answered are enough for a level. They are not while another member
-   * knows of a store that is gone, and this one does not know which.
+   * knows a later roster: a store may be gone, or further ones may be needed.
    */
   boolean haveAnswered(Level level, Collection<Writer> stores) {
-    return epoch <= roster.get().epoch() && areEnough(level, names(stores));
+    return !areOutdated() && areEnough(level, names(stores));
   }
 
   /** The nodes of those of these stores that are not gone. */

@@ -108,6 +108,19 @@ final class Partition {
     return now;
   }
 
+  /** Tells whether this copy counts in writes, and in reads of up to a majority. */
+  boolean counts() {
+    return counts(1);
+  }
+
+  /** Tells whether this copy counts in a read that awaits so many replies. */
+  boolean counts(int replies) {
+    if (durable.isComplete()) return true;
+    // A newcomer needs a source even if it takes the place of the only member.
+    int members = Math.max(2, durable.roster().settled().size());
+    return rules.voice().counts(members, durable.compared().size(), replies);
+  }
+
   /** The durable state of a key. */
   KeyState told(String key) {
     return reader.state(key).orElseGet(() -> new Nothing(durable.seen().prefix()));
@@ -236,7 +249,7 @@ final class Partition {
   }
 
   void learn(Roster roster) {
-    now = now.withRoster(roster);
+    if (roster.epoch() > now.roster().epoch()) now = now.withRoster(roster, rules.fill());
   }
 
   /** Calls these writes seen, although nobody has told their keys. */
@@ -246,7 +259,8 @@ final class Partition {
 
   /** All that this member had is here now. */
   void compared(String member) {
-    now = now.compared(member);
+    if (!now.isComplete() && !now.compared().contains(member))
+      now = now.compared(member, rules.fill());
   }
 
   // ---- the disk
@@ -298,7 +312,7 @@ final class Partition {
   /** The disk has refused the batch that was taken: all that is not durable is forgotten. */
   void refused() {
     now = durable;
-    taken = durable;
+    taken = reader.progress().isPresent() ? durable : null;
     underWay = new Unsynced();
     next = new Unsynced();
   }

@@ -64,6 +64,7 @@ final class QuorumDisk {
   }
 
   private Behavior<Command> onDelete(String group) {
+    onFlush();
     Rows rows = new Rows(group);
     try {
       store.delete(rows.begin(), rows.end());
@@ -75,6 +76,7 @@ final class QuorumDisk {
   }
 
   private Behavior<Command> onFlush() {
+    if (waiting.isEmpty()) return Behaviors.same();
     List<Row> rows = new ArrayList<>();
     waiting.forEach(write -> rows.addAll(write.rows()));
     try {

@@ -22,6 +22,7 @@ import folkmoot.protocol.raft.Voter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -44,10 +45,16 @@ final class QuorumGroups {
   private final EngineContext engine;
   private final QuorumEngine.Dependencies dependencies;
   private final GroupRedirector redirector;
-  private final Writer self;
+
   private final SortedMap<String, ActorRef<QuorumReplica.Command>> replicas = new TreeMap<>();
   private final ActorRef<ConflictMonitor.Command> monitor;
   private Optional<ActorRef<QuorumDisk.Command>> disk = Optional.empty();
+
+  /** The storage name of each replica that runs or is still closing, by group. */
+  private final SortedMap<String, String> storages = new TreeMap<>();
+
+  private Engine.SetGroups wanted =
+      new Engine.SetGroups(new TreeMap<>(), new TreeMap<>(), DiskAssignments.NONE);
 
   private QuorumGroups(
       ActorContext<Engine.Command> context,
@@ -57,7 +64,7 @@ final class QuorumGroups {
     this.engine = engine;
     this.dependencies = dependencies;
     this.redirector = new GroupRedirector(engine.self(), engine.directory(), dependencies.heard());
-    this.self = dependencies.rules().writer().name(engine.self());
+
     this.monitor = context.spawn(ConflictMonitor.create(), "conflicts");
     context.watch(monitor);
   }
@@ -108,39 +115,56 @@ final class QuorumGroups {
 
   private Behavior<Engine.Command> onRedirect(ClientRequest request) {
     Optional<Keyspace.Group> group = engine.directory().group(request.group());
-    if (group.isPresent()) redirector.toMember(request, group.get());
+    if (group.isPresent()) redirector.toMember(request, coordinators(group.get()));
     else if (engine.directory().isKnown())
       new UnavailableEngine(engine.self(), "This node does not know the group").answer(request);
     else dependencies.starting().get().answer(request);
     return Behaviors.same();
   }
 
+  /** Narrows a group to the disks that take requests at the present step of its move. */
+  private Keyspace.Group coordinators(Keyspace.Group group) {
+    Set<String> nodes = roster(group).coordinators();
+    SortedSet<Voter> disks = new TreeSet<>();
+    for (Voter copy : group.copies())
+      if (nodes.contains(copy.nodeId())) disks.add(Rosters.diskOf(copy, wanted.disks()));
+    return new Keyspace.Group(group.id(), disks);
+  }
+
   // ---- which groups
 
-  private Behavior<Engine.Command> onSetGroups(Engine.SetGroups wanted) {
-    for (String group : new TreeSet<>(replicas.keySet()))
-      if (!wanted.groups().containsKey(group)) context.stop(replicas.remove(group));
-    wanted
-        .groups()
-        .forEach(
-            (id, group) -> {
-              Roster roster = roster(group, wanted.disks());
-              if (roster.has(self))
-                replicas
-                    .computeIfAbsent(id, first -> start(group, wanted.settings().get(id), roster))
-                    .tell(new QuorumReplica.Learn(roster));
-            });
+  private Behavior<Engine.Command> onSetGroups(Engine.SetGroups next) {
+    Engine.SetGroups before = wanted;
+    wanted = next;
+    for (String id : before.groups().keySet()) {
+      Keyspace.Group group = next.groups().get(id);
+      boolean stays = group != null && group.storageOn(engine.self()).equals(storages.get(id));
+      if (!stays && replicas.containsKey(id)) replicas.remove(id).tell(new QuorumReplica.Close());
+      else if (group == null && !storages.containsKey(id))
+        engine.node().tell(new Engine.GroupClosed(id));
+    }
+    next.groups().values().forEach(this::open);
     return Behaviors.same();
   }
 
-  private Roster roster(Keyspace.Group group, DiskAssignments disks) {
-    SortedMap<String, Writer> members = new TreeMap<>();
-    for (Voter founder : group.members()) {
-      String nodeId = founder.nodeId();
-      Voter now = new Voter(nodeId, disks.of(nodeId).orElse(founder.diskId()));
-      members.put(nodeId, dependencies.rules().writer().name(now));
-    }
-    return new Roster(disks.decisions(), members);
+  /**
+   * Tells a replica its roster. A new one starts only when the former one of its group has closed.
+   */
+  private void open(Keyspace.Group group) {
+    Roster roster = roster(group);
+    if (!roster.has(writer(group))) return;
+    String id = group.id();
+    if (storages.putIfAbsent(id, group.storageOn(engine.self())) == null)
+      replicas.put(id, start(group, wanted.settings().get(id), roster));
+    if (replicas.containsKey(id)) replicas.get(id).tell(new QuorumReplica.Learn(roster));
+  }
+
+  private Roster roster(Keyspace.Group group) {
+    return Rosters.of(group, wanted.disks(), dependencies.rules().writer());
+  }
+
+  private Writer writer(Keyspace.Group group) {
+    return dependencies.rules().writer().name(group.replicaOn(engine.self()));
   }
 
   private ActorRef<QuorumReplica.Command> start(
@@ -154,34 +178,29 @@ final class QuorumGroups {
 
   private Behavior<QuorumReplica.Command> replicaOf(
       Keyspace.Group group, KeyspaceSettings settings, Roster roster) {
-    // A disk that was not there from the beginning lacks what the former one had.
-    boolean isComplete = group.members().contains(engine.self()) || group.members().size() == 1;
+    boolean isFounder = group.founders().contains(group.replicaOn(engine.self()));
     return QuorumReplica.create(
-        new QuorumReplica.Dependencies(
+        new ReplicaDependencies(
             group.id(),
+            group.storageOn(engine.self()),
             engine.incarnation(),
             QuorumStrategy.policy(settings),
             new KeyRequest.Levels(
                 QuorumStrategy.readLevel(settings), QuorumStrategy.writeLevel(settings)),
-            Progress.begin(self, roster, isComplete),
+            Progress.begin(writer(group), roster, isFounder, dependencies.rules().fill()),
             dependencies.store().get(),
             disk(),
             engine.transport(),
+            engine.node(),
             new ContextTokens(group.id(), engine.directory()),
             dependencies.rules(),
             engine.clock(),
             dependencies.datacenters(),
-            this::heard,
+            () -> Rosters.nodes(dependencies.heard().get()),
             request -> context.getSelf().tell(new Redirect(request)),
             dependencies.partBytes(),
             new ConflictCounter(Keyspace.nameOf(group.id()), engine.meters(), monitor),
             dependencies.observer()));
-  }
-
-  private SortedSet<String> heard() {
-    SortedSet<String> heard = new TreeSet<>();
-    dependencies.heard().get().forEach(voter -> heard.add(voter.nodeId()));
-    return heard;
   }
 
   private ActorRef<QuorumDisk.Command> disk() {
@@ -205,6 +224,8 @@ final class QuorumGroups {
       monitor.tell(new ConflictMonitor.Forget(keyspace));
     }
     engine.node().tell(new Engine.GroupClosed(group));
+    storages.remove(group);
+    Optional.ofNullable(wanted.groups().get(group)).ifPresent(this::open);
     return Behaviors.same();
   }
 
@@ -213,7 +234,8 @@ final class QuorumGroups {
     if (!dependencies.hasData().getAsBoolean()) return Behaviors.same();
     RowStore store = dependencies.store().get();
     for (String group : Rows.groups(store))
-      if (delete.isDeleted().test(group)) disk().tell(new QuorumDisk.Delete(group));
+      if (delete.isDeleted().test(group) && !storages.containsValue(group))
+        disk().tell(new QuorumDisk.Delete(group));
     return Behaviors.same();
   }
 

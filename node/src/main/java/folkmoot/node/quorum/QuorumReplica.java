@@ -1,16 +1,8 @@
 package folkmoot.node.quorum;
 
 import folkmoot.node.engine.LostDataException;
-import folkmoot.node.store.RowStore;
-import folkmoot.node.time.Clock;
 import folkmoot.node.transport.Transport;
-import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
-import folkmoot.protocol.client.NodeStatus;
-import folkmoot.protocol.client.Operation;
-import folkmoot.protocol.client.ReadLevel;
-import folkmoot.protocol.engine.EngineType;
-import folkmoot.protocol.engine.Feature;
 import folkmoot.protocol.monitor.EngineReport;
 import folkmoot.protocol.monitor.ReplicaReport;
 import folkmoot.protocol.quorum.Change;
@@ -40,10 +32,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -63,7 +52,8 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * <tr><td>Learn</td><td>QuorumGroups</td><td>the members of the partition</td></tr>
  * <tr><td>PeerDown</td><td>QuorumGroups</td><td>the process of a node has ended</td></tr>
  * <tr><td>Describe</td><td>QuorumGroups</td><td>the monitor wants a report</td></tr>
- * <tr><td>Tick, Look</td><td>itself</td><td>time has passed</td></tr>
+ * <tr><td>Close</td><td>QuorumGroups</td><td>the partition was dropped or has left</td></tr>
+ * <tr><td>Tick, Look, Move</td><td>itself</td><td>time has passed</td></tr>
  * </table>
  */
 final class QuorumReplica {
@@ -76,7 +66,8 @@ final class QuorumReplica {
   /** The same if nothing has changed, in looks. */
   private static final int QUIET_LOOKS = 10;
 
-  private static final int MOST_WAITING = 20_000;
+  /** How often members report and catch up while the partition moves. */
+  private static final Duration MOVE = Duration.ofMillis(250);
 
   sealed interface Command {}
 
@@ -93,51 +84,24 @@ final class QuorumReplica {
 
   record PeerDown(String nodeId) implements Command {}
 
+  record Close() implements Command {}
+
   private enum Timer implements Command {
     TICK,
-    LOOK
+    LOOK,
+    MOVE
   }
-
-  /**
-   * The parts of the node that a replica uses.
-   *
-   * @param incarnation number of this start of the node
-   * @param levels of requests that name none
-   * @param begin where it is if the disk has nothing of it
-   * @param disk writes to {@code store}
-   * @param datacenters where nodes are, by node id
-   * @param heard the nodes that were heard lately
-   * @param redirect answers a request that another member must serve
-   * @param partBytes most bytes of states that a member that catches up gets at once
-   */
-  record Dependencies(
-      String group,
-      long incarnation,
-      ConflictPolicy policy,
-      KeyRequest.Levels levels,
-      Progress begin,
-      RowStore store,
-      ActorRef<QuorumDisk.Command> disk,
-      ActorRef<Transport.Command> transport,
-      ContextTokens contexts,
-      QuorumRules rules,
-      Clock clock,
-      UnaryOperator<String> datacenters,
-      Supplier<SortedSet<String>> heard,
-      Consumer<ClientRequest> redirect,
-      int partBytes,
-      ConflictCounter conflicts,
-      QuorumObserver observer) {}
 
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
-  private final Dependencies dependencies;
+  private final ReplicaDependencies dependencies;
   private final QuorumRules rules;
   private final Partition partition;
   private final Writer self;
   private final Peers peers;
   private final Members members;
-  private final Answers answers;
+  private final ClientCalls clients;
+  private final MoveTracker moves;
   private final WriteCoordinator writes;
   private final ReadCoordinator reads;
   private final CatchUp catchUp;
@@ -152,22 +116,29 @@ final class QuorumReplica {
   private int looks;
   private Progress reported;
 
+  /** The roster of the catalog. It is written again if the disk refuses it. */
+  private Roster announced;
+
   /** What waits until the next batch is durable, and the one that is on its way. */
   private List<Runnable> next = new ArrayList<>();
 
   private List<Runnable> underWay = List.of();
 
   private QuorumReplica(
-      ActorContext<Command> context, TimerScheduler<Command> timers, Dependencies dependencies) {
+      ActorContext<Command> context,
+      TimerScheduler<Command> timers,
+      ReplicaDependencies dependencies) {
     this.context = context;
     this.timers = timers;
     this.dependencies = dependencies;
-    // An answer to an earlier start of this node is none to this one.
-    this.numbers = dependencies.incarnation() << 32;
+    // An answer to an earlier start or an earlier store of this node is none to this one.
+    this.numbers =
+        (dependencies.begin().writer().life() >>> 2) + (dependencies.incarnation() << 32);
+    this.announced = dependencies.begin().roster();
     this.rules = dependencies.rules();
     this.partition =
         new Partition(
-            dependencies.group(),
+            dependencies.storage(),
             dependencies.store(),
             dependencies.policy(),
             rules,
@@ -178,9 +149,8 @@ final class QuorumReplica {
         new Peers(
             dependencies.group(), self, roster, dependencies.transport(), dependencies.observer());
     this.members =
-        new Members(
-            self.nodeId(), roster, rules.count(), dependencies.datacenters(), dependencies.heard());
-    this.answers = new Answers(self.nodeId(), dependencies.contexts());
+        new Members(self.nodeId(), roster, rules, dependencies.datacenters(), dependencies.heard());
+    Answers answers = new Answers(self.nodeId(), dependencies.contexts());
     this.admission = new Admission(partition, members, answers, rules);
     this.writes = new WriteCoordinator(peers, members, answers, () -> ++numbers);
     this.reads =
@@ -207,12 +177,16 @@ final class QuorumReplica {
             then -> next.add(then),
             dependencies.clock()::nanos,
             dependencies.partBytes());
+    this.clients =
+        new ClientCalls(
+            dependencies, partition, members, answers, admission, writes, reads, catchUp);
+    this.moves = new MoveTracker(dependencies, partition);
     this.reports = Reports.of(roster.get());
     this.reported = partition.durable();
     this.diskEvents = context.messageAdapter(QuorumDisk.Event.class, DiskSaid::new);
   }
 
-  static Behavior<Command> create(Dependencies dependencies) {
+  static Behavior<Command> create(ReplicaDependencies dependencies) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
@@ -229,6 +203,7 @@ final class QuorumReplica {
                     Transport.Received.class,
                     received -> new Received((ReplicaMessage) received.message()))));
     timers.startTimerWithFixedDelay(Timer.LOOK, LOOK);
+    onMove();
     flush();
     return Behaviors.receive(Command.class)
         .onMessage(Execute.class, execute -> onExecute(execute.request()))
@@ -237,6 +212,8 @@ final class QuorumReplica {
         .onMessage(Learn.class, learn -> onLearn(learn.roster()))
         .onMessage(PeerDown.class, down -> onPeerDown(down.nodeId()))
         .onMessage(Describe.class, this::onDescribe)
+        .onMessage(Close.class, close -> onClose())
+        .onMessageEquals(Timer.MOVE, this::onMove)
         .onMessageEquals(Timer.TICK, this::onTick)
         .onMessageEquals(Timer.LOOK, this::onLook)
         .build();
@@ -245,99 +222,15 @@ final class QuorumReplica {
   // ---- clients
 
   private Behavior<Command> onExecute(ClientRequest request) {
-    Operation operation = request.operation();
-    if (operation instanceof Operation.EngineCall call && call.verb().equals(EngineType.COPIES)) {
-      request.replyTo().tell(answers.copies(request, catchUp.behind(), partition.durable()));
-    } else if (operation instanceof Operation.Describe describe) {
-      request.replyTo().tell(status(request.requestId(), describe.keys()));
-    } else if (!coordinates()) {
-      dependencies.redirect().accept(request);
-    } else if (operation instanceof Operation.Scan scan) {
-      scan(request, scan);
-    } else if (operation instanceof Operation.EngineCall call) {
-      call(request, call);
-    } else {
-      refuse(request, "not_offered", "A quorum keyspace does not offer this operation");
-    }
+    clients.execute(request);
+    flush();
+    wakeLater();
     return Behaviors.same();
   }
 
-  /** Not while this replica may lack something that its clients must see. */
-  private boolean coordinates() {
-    Progress durable = partition.durable();
-    return durable.roster().has(self) && counts(members.count() / 2 + 1);
-  }
-
-  private boolean counts(int replies) {
-    Progress durable = partition.durable();
-    return durable.isComplete()
-        || rules.voice().counts(members.count(), durable.compared().size(), replies);
-  }
-
-  private void refuse(ClientRequest request, String code, String reason) {
-    request.replyTo().tell(new ClientReply.Refused(request.requestId(), code, reason));
-  }
-
-  private void scan(ClientRequest request, Operation.Scan scan) {
-    if (scan.level() != ReadLevel.EVENTUAL) {
-      refuse(request, "not_offered", "A scan of a quorum keyspace offers eventual only");
-      return;
-    }
-    PartitionReader.Found found = partition.reader().scan(scan.range());
-    request
-        .replyTo()
-        .tell(
-            new ClientReply.Page(
-                request.requestId(),
-                found.items(),
-                found.hasMore(),
-                0,
-                ReadLevel.EVENTUAL,
-                answers.served()));
-  }
-
-  private void call(ClientRequest request, Operation.EngineCall call) {
-    long now = dependencies.clock().nanos();
-    if (writes.waiting() + reads.waiting() >= MOST_WAITING) {
-      request
-          .replyTo()
-          .tell(new ClientReply.Overloaded(request.requestId(), "requests_in_flight", 100));
-      return;
-    }
-    try {
-      KeyRequest asked =
-          KeyRequest.of(
-              request,
-              dependencies.levels(),
-              members.count(),
-              dependencies.contexts(),
-              deadline(now, request.timeLeft()));
-      boolean isListing = call.verb().equals(Feature.REPLICAS.label());
-      Optional<ClientReply> refusal =
-          isListing ? Optional.empty() : admission.refusal(asked, call.changes(), now);
-      if (refusal.isPresent()) request.replyTo().tell(refusal.get());
-      else if (call.changes()) write(asked);
-      else reads.begin(asked, isListing, now);
-      wakeLater();
-    } catch (KeyRequest.Refused refused) {
-      refuse(request, refused.code(), refused.getMessage());
-    }
-  }
-
-  /** A little before the client gives up: it is to learn which copies there are. */
-  private static long deadline(long nowNanos, Duration timeLeft) {
-    long left = timeLeft.toNanos();
-    return nowNanos + left - Math.min(left / 5, Duration.ofMillis(200).toNanos());
-  }
-
-  private void write(KeyRequest asked) {
-    Partition.Coordinated write =
-        partition.write(
-            asked.key(), asked.value(), asked.context(), dependencies.clock().wallMicros());
-    dependencies.observer().coordinated(write.dot(), asked.key(), write.timeMicros());
-    dependencies.conflicts().written(asked, write.changed());
-    writes.begin(asked, write);
-    flush();
+  private Behavior<Command> onClose() {
+    clients.close();
+    return Behaviors.stopped();
   }
 
   // ---- the disk
@@ -376,11 +269,13 @@ final class QuorumReplica {
     }
     Roster before = partition.durable().roster();
     partition.synced();
-    if (partition.durable().roster() != before) onRosterDurable();
+    boolean isNewRoster = partition.durable().roster() != before;
+    if (isNewRoster) onRosterDurable();
     List<Runnable> done = underWay;
     underWay = List.of();
     done.forEach(Runnable::run);
     writes.synced(self);
+    if (isNewRoster) clients.restartReads();
     flush();
     return Behaviors.same();
   }
@@ -390,8 +285,9 @@ final class QuorumReplica {
   private Behavior<Command> onReceived(ReplicaMessage wire) {
     members.hear(wire.epoch());
     QuorumMessage message = QuorumMessageCodec.decode(wire.message());
-    if (message instanceof Have have) learn(have.roster());
+    if (message instanceof Have have) partition.learn(have.roster());
     if (!rules.epoch().isHeard(wire.sender(), partition.now().roster())) return Behaviors.same();
+    if (message instanceof Store && isForFormerStore(wire)) return Behaviors.same();
     Writer sender = wire.sender();
     if (message instanceof Store store) onStore(sender, store);
     else if (message instanceof Stored stored) onStored(sender, stored);
@@ -407,12 +303,18 @@ final class QuorumReplica {
     return Behaviors.same();
   }
 
+  /**
+   * Such a message may bring a value whose deletion all others have forgotten. A store that is
+   * being filled cannot tell.
+   */
+  private boolean isForFormerStore(ReplicaMessage wire) {
+    return !partition.now().isComplete() && wire.epoch() < dependencies.begin().roster().epoch();
+  }
+
   private void onStore(Writer sender, Store store) {
     merge(store.changes());
     Runnable answer =
-        () ->
-            peers.send(
-                sender.nodeId(), new Stored(store.number(), counts(members.count() / 2 + 1)));
+        () -> peers.send(sender.nodeId(), new Stored(store.number(), partition.counts()));
     if (rules.durability().waits(Revealed.COPY)) next.add(answer);
     else answer.run();
   }
@@ -424,7 +326,7 @@ final class QuorumReplica {
   }
 
   private void onStored(Writer sender, Stored stored) {
-    if (!stored.counts()) return;
+    if (!members.counts(sender, stored.counts())) return;
     writes.stored(stored.number(), sender);
     reads.stored(stored.number(), sender);
   }
@@ -436,7 +338,7 @@ final class QuorumReplica {
         sender.nodeId(),
         new Fetched(
             fetch.number(),
-            counts(fetch.replies()),
+            partition.counts(fetch.replies()),
             isSame ? Optional.empty() : Optional.of(state)));
   }
 
@@ -447,19 +349,17 @@ final class QuorumReplica {
           "others have writes of this disk that it does not know: it is an older copy");
     reports = reports.with(have.report());
     catchUp.heard(have);
-    if (have.isComplete()) writes.reported(sender, have.report().seen());
+    moves.heard(have);
+    if (members.counts(sender, have.isComplete())) writes.reported(sender, have.report().seen());
   }
 
   // ---- who is a member
 
   private Behavior<Command> onLearn(Roster roster) {
-    learn(roster);
+    announced = roster;
+    partition.learn(roster);
     flush();
     return Behaviors.same();
-  }
-
-  private void learn(Roster roster) {
-    if (roster.epoch() > partition.now().roster().epoch()) partition.learn(roster);
   }
 
   private void onRosterDurable() {
@@ -469,6 +369,20 @@ final class QuorumReplica {
     admission.forget();
     catchUp.forget();
     report();
+    if (isMoving()) timers.startSingleTimer(Timer.MOVE, MOVE);
+  }
+
+  private boolean isMoving() {
+    return partition.durable().roster().transition().isPresent();
+  }
+
+  private Behavior<Command> onMove() {
+    if (!isMoving()) return Behaviors.same();
+    timers.startSingleTimer(Timer.MOVE, MOVE);
+    catchUp.look();
+    next.add(this::report);
+    flush();
+    return Behaviors.same();
   }
 
   private Behavior<Command> onPeerDown(String nodeId) {
@@ -494,7 +408,9 @@ final class QuorumReplica {
   private Behavior<Command> onLook() {
     members.locate();
     catchUp.look();
-    partition.forgetOld(reports);
+    partition.learn(announced);
+    // A later roster may have a member that still needs a deletion.
+    if (!members.areOutdated()) partition.forgetOld(reports);
     boolean isQuiet =
         reported == partition.durable()
             && partition.now().deleted() == 0
@@ -523,24 +439,19 @@ final class QuorumReplica {
         new Report(
             self, durable.count(), durable.timeMicros(), durable.seen(), durable.roster().epoch());
     reports = reports.with(report);
-    peers.send(
-        peers.others(), new Have(report, durable.roster(), durable.isComplete(), wallMicros()));
+    Have have = new Have(report, durable.roster(), durable.isComplete(), wallMicros());
+    peers.send(peers.others(), have);
+    moves.heard(have);
   }
 
   private Behavior<Command> onDescribe(Describe asked) {
+    moves.describe().ifPresent(asked.replyTo()::tell);
     asked
         .replyTo()
         .tell(
             ReplicaReport.leaderless(
-                    dependencies.group(), coordinates(), catchUp.lags(LOOK.multipliedBy(2)))
+                    dependencies.group(), clients.coordinates(), catchUp.lags(LOOK.multipliedBy(2)))
                 .refusingWrites(admission.refusesWrites(dependencies.clock().nanos())));
     return Behaviors.same();
-  }
-
-  private NodeStatus status(long requestId, int keys) {
-    KeyRequest.Levels levels = dependencies.levels();
-    int needed =
-        Math.max(levels.read().least(members.count()), levels.write().least(members.count()));
-    return ReplicaStatus.of(requestId, partition, members, coordinates(), needed, keys);
   }
 }

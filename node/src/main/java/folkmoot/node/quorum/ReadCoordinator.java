@@ -146,7 +146,7 @@ final class ReadCoordinator {
   void fetched(Writer member, Fetched fetched, long nowNanos) {
     Pending read = reads.get(fetched.number());
     if (read == null || read.merged.isPresent()) return;
-    if (fetched.counts() || read.isListing)
+    if (members.counts(member, fetched.counts()) || read.isListing)
       read.states.put(member, fetched.state().orElse(read.own));
     else ask(fetched.number(), read, peers.others());
     if (decide(read)) reads.remove(fetched.number());
@@ -157,7 +157,7 @@ final class ReadCoordinator {
    */
   private boolean decide(Pending read) {
     if (read.isListing) {
-      if (read.states.size() < members.count()) return false;
+      if (read.states.size() <= peers.others().size()) return false;
       list(read);
       return true;
     }
@@ -279,5 +279,17 @@ final class ReadCoordinator {
           if (read.merged.isEmpty() && read.asked.contains(member))
             ask(number, read, peers.others());
         });
+  }
+
+  /** Forgets all reads, and returns the requests that are not answered yet. */
+  List<KeyRequest> cancel() {
+    List<KeyRequest> open = new ArrayList<>();
+    for (Pending read : reads.values()) {
+      if (!read.isAnswered) open.add(read.request);
+      read.isAnswered = true;
+    }
+    reads.clear();
+    repairs.clear();
+    return open;
   }
 }

@@ -33,10 +33,14 @@ final class ReplicaStatus {
         0,
         Optional.empty(),
         serves,
-        serves ? "" : "this node is being filled from the other copies",
+        serves
+            ? ""
+            : partition.counts()
+                ? "this node hands its copy over to the others"
+                : "this node is being filled from the other copies",
         durable.keys(),
         firstKeys,
-        List.copyOf(durable.roster().members().keySet()),
+        List.copyOf(durable.roster().settled()),
         members.count(),
         Math.max(0, members.reachable().size() - needed),
         durable.count(),

@@ -178,4 +178,14 @@ final class WriteCoordinator {
       if (writes.isEmpty()) each.remove();
     }
   }
+
+  /** Answers all clients that still wait, because the copy closes. */
+  void close() {
+    String reason = "This node no longer keeps the partition";
+    refused(reason);
+    for (List<Pending> writes : told.values())
+      for (Pending write : writes)
+        if (!write.isAnswered)
+          answer(write, answers.writeUnknown(write.request, reason, List.of()));
+  }
 }

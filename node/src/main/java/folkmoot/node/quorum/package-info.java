@@ -6,8 +6,10 @@
  * its work:
  *
  * <ul>
- *   <li>{@code WriteCoordinator} and {@code ReadCoordinator}: requests of clients;
+ *   <li>{@code ClientCalls}, {@code WriteCoordinator} and {@code ReadCoordinator}: requests of
+ *       clients;
  *   <li>{@code CatchUp}: what this copy lacks;
+ *   <li>{@code MoveTracker}: when a step of a move is done;
  *   <li>{@code Partition}: the changes of the data, as batches for the disk; {@code
  *       PartitionReader}: what is on the disk; {@code Progress}: where the copy is.
  * </ul>

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** The bytes of a {@link KeyState}, on disks and between nodes. */
 public final class KeyStateCodec {
@@ -168,15 +170,31 @@ public final class KeyStateCodec {
     return SeenWrites.of(all);
   }
 
+  /** The caller must record whether the roster has a transition. */
   public static void write(Roster roster, ByteWriter into) {
     into.number(roster.epoch())
         .list(List.copyOf(roster.members().values()), member -> write(member, into));
+    roster.transition().ifPresent(move -> write(move, into));
   }
 
-  public static Roster readRoster(ByteReader from) {
+  private static void write(Transition move, ByteWriter into) {
+    into.number(move.revision()).flag(move.isJoint());
+    for (SortedSet<String> nodes : List.of(move.from(), move.to(), move.lost()))
+      into.list(List.copyOf(nodes), into::text);
+  }
+
+  public static Roster readRoster(ByteReader from, boolean hasTransition) {
     long epoch = from.number();
     SortedMap<String, Writer> members = new TreeMap<>();
     from.list(() -> readWriter(from)).forEach(member -> members.put(member.nodeId(), member));
-    return new Roster(epoch, members);
+    if (!hasTransition) return new Roster(epoch, members);
+    Transition move =
+        new Transition(
+            from.number(), from.flag(), readNodes(from), readNodes(from), readNodes(from));
+    return new Roster(epoch, members, Optional.of(move));
+  }
+
+  private static SortedSet<String> readNodes(ByteReader from) {
+    return new TreeSet<>(from.list(from::text));
   }
 }

@@ -26,6 +26,9 @@ public final class QuorumMessageCodec {
   private static final int FETCH_KEYS = 8;
   private static final int KEYS = 9;
 
+  /** Only nodes of level 5 read this kind. No partition moves before all nodes have that level. */
+  private static final int HAVE_IN_MOVE = 10;
+
   private QuorumMessageCodec() {}
 
   public static byte[] encode(QuorumMessage message) {
@@ -53,7 +56,7 @@ public final class QuorumMessageCodec {
 
   private static void writeCatchUp(QuorumMessage message, ByteWriter into) {
     if (message instanceof Have have) {
-      into.code(HAVE);
+      into.code(have.roster().transition().isPresent() ? HAVE_IN_MOVE : HAVE);
       write(have.report(), into);
       KeyStateCodec.write(have.roster(), into);
       into.flag(have.isComplete()).number(have.wallMicros());
@@ -95,8 +98,12 @@ public final class QuorumMessageCodec {
               from.number(),
               from.flag(),
               from.flag() ? Optional.of(KeyStateCodec.read(from)) : Optional.empty());
-      case HAVE ->
-          new Have(readReport(from), KeyStateCodec.readRoster(from), from.flag(), from.number());
+      case HAVE, HAVE_IN_MOVE ->
+          new Have(
+              readReport(from),
+              KeyStateCodec.readRoster(from, kind == HAVE_IN_MOVE),
+              from.flag(),
+              from.number());
       case FETCH_WRITES -> new FetchWrites(from.number(), KeyStateCodec.readSeen(from));
       case WRITES -> new Writes(from.number(), readChanges(from), from.flag());
       case FETCH_KEYS -> new FetchKeys(from.number(), readText(from));

@@ -15,7 +15,10 @@ public record QuorumRules(
     RepairRule repair,
     VoiceRule voice,
     ClaimRule claim,
-    DurabilityRule durability) {
+    DurabilityRule durability,
+    JointRule joint,
+    HandoverRule handover,
+    FillRule fill) {
 
   public static QuorumRules standard() {
     return new QuorumRules(
@@ -30,7 +33,10 @@ public record QuorumRules(
         RepairRule.fromMajority(),
         VoiceRule.whenCaughtUp(),
         ClaimRule.told(),
-        DurabilityRule.strict());
+        DurabilityRule.strict(),
+        JointRule.oldThenBoth(),
+        HandoverRule.toMajority(),
+        FillRule.fromSettledMembers());
   }
 
   /**

@@ -8,7 +8,7 @@ import folkmoot.protocol.raft.Voter;
 public interface WriterRule {
   Writer name(Voter node);
 
-  /** Another one on each disk: an empty disk does not know which counts were used. */
+  /** Gives another name to each replica id: an empty store does not know which counts were used. */
   static WriterRule ofDisk() {
     return node -> new Writer(node.nodeId(), Hash64.of(node.diskId()));
   }

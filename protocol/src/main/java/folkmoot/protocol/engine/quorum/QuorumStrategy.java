@@ -10,6 +10,7 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.engine.Feature;
 import folkmoot.protocol.engine.Guarantees;
+import folkmoot.protocol.engine.Mobility;
 import folkmoot.protocol.engine.Quorums;
 import folkmoot.protocol.engine.Reach;
 import folkmoot.protocol.quorum.ConflictPolicy;
@@ -175,6 +176,23 @@ public enum QuorumStrategy implements EngineType {
   public List<SortedSet<Voter>> place(
       String keyspace, KeyspaceSettings settings, SortedSet<NodeLocation> sites) {
     return KeyspaceRule.placeOnRing(keyspace, settings, sites);
+  }
+
+  @Override
+  public Mobility mobility() {
+    return Mobility.BY_NODE;
+  }
+
+  /** A level that is a number needs so many copies. */
+  @Override
+  public int minReplicas(KeyspaceSettings settings) {
+    return Math.max(writeLevel(settings).least(1), readLevel(settings).least(1));
+  }
+
+  /** Each of two copies has every write of a majority. */
+  @Override
+  public boolean canMove(KeyspaceSettings settings, int copies, int answering) {
+    return answering > copies / 2 || copies == 2 && answering == 1;
   }
 
   @Override

@@ -1,0 +1,159 @@
+package folkmoot.node.quorum;
+
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.ClientRequest;
+import folkmoot.protocol.client.NodeStatus;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.engine.EngineType;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Takes the requests of clients at a replica. It answers, redirects or begins to coordinate each.
+ */
+final class ClientCalls {
+  private static final int MOST_WAITING = 20_000;
+
+  private final ReplicaDependencies dependencies;
+  private final Partition partition;
+  private final Members members;
+  private final Answers answers;
+  private final Admission admission;
+  private final WriteCoordinator writes;
+  private final ReadCoordinator reads;
+  private final CatchUp catchUp;
+
+  ClientCalls(
+      ReplicaDependencies dependencies,
+      Partition partition,
+      Members members,
+      Answers answers,
+      Admission admission,
+      WriteCoordinator writes,
+      ReadCoordinator reads,
+      CatchUp catchUp) {
+    this.dependencies = dependencies;
+    this.partition = partition;
+    this.members = members;
+    this.answers = answers;
+    this.admission = admission;
+    this.writes = writes;
+    this.reads = reads;
+    this.catchUp = catchUp;
+  }
+
+  void execute(ClientRequest request) {
+    Operation operation = request.operation();
+    if (operation instanceof Operation.EngineCall call && call.verb().equals(EngineType.COPIES)) {
+      request.replyTo().tell(answers.copies(request, catchUp.behind(), partition.durable()));
+    } else if (operation instanceof Operation.Describe describe) {
+      request.replyTo().tell(status(request.requestId(), describe.keys()));
+    } else if (!coordinates()) {
+      dependencies.redirect().accept(request);
+    } else if (operation instanceof Operation.Scan scan) {
+      scan(request, scan);
+    } else if (operation instanceof Operation.EngineCall call) {
+      call(request, call);
+    } else {
+      refuse(request, "not_offered", "A quorum keyspace does not offer this operation");
+    }
+  }
+
+  /** Not while this replica may lack something that its clients must see. */
+  boolean coordinates() {
+    return partition.durable().isCoordinator()
+        && partition.now().isCoordinator()
+        && partition.counts();
+  }
+
+  /**
+   * Begins all reads again. Answers from before a handover say nothing about the members after it.
+   */
+  void restartReads() {
+    for (KeyRequest asked : reads.cancel()) read(asked, dependencies.clock().nanos());
+  }
+
+  /** Leaves no client waiting when the copy closes. */
+  void close() {
+    reads.cancel().forEach(asked -> dependencies.redirect().accept(asked.request()));
+    writes.close();
+  }
+
+  private void refuse(ClientRequest request, String code, String reason) {
+    request.replyTo().tell(new ClientReply.Refused(request.requestId(), code, reason));
+  }
+
+  private void scan(ClientRequest request, Operation.Scan scan) {
+    if (scan.level() != ReadLevel.EVENTUAL) {
+      refuse(request, "not_offered", "A scan of a quorum keyspace offers eventual only");
+      return;
+    }
+    PartitionReader.Found found = partition.reader().scan(scan.range());
+    request
+        .replyTo()
+        .tell(
+            new ClientReply.Page(
+                request.requestId(),
+                found.items(),
+                found.hasMore(),
+                0,
+                ReadLevel.EVENTUAL,
+                answers.served()));
+  }
+
+  private void call(ClientRequest request, Operation.EngineCall call) {
+    long now = dependencies.clock().nanos();
+    if (writes.waiting() + reads.waiting() >= MOST_WAITING) {
+      request
+          .replyTo()
+          .tell(new ClientReply.Overloaded(request.requestId(), "requests_in_flight", 100));
+      return;
+    }
+    try {
+      KeyRequest asked =
+          KeyRequest.of(
+              request,
+              dependencies.levels(),
+              members.count(),
+              dependencies.contexts(),
+              deadline(now, request.timeLeft()));
+
+      Optional<ClientReply> refusal =
+          asked.isListing() ? Optional.empty() : admission.refusal(asked, call.changes(), now);
+      if (refusal.isPresent()) request.replyTo().tell(refusal.get());
+      else if (call.changes()) write(asked);
+      else read(asked, now);
+    } catch (KeyRequest.Refused refused) {
+      refuse(request, refused.code(), refused.getMessage());
+    }
+  }
+
+  /** A little before the client gives up: it is to learn which copies there are. */
+  private static long deadline(long nowNanos, Duration timeLeft) {
+    long left = timeLeft.toNanos();
+    return nowNanos + left - Math.min(left / 5, Duration.ofMillis(200).toNanos());
+  }
+
+  private void read(KeyRequest asked, long nowNanos) {
+    if (coordinates() && partition.counts(asked.level().least(members.count())))
+      reads.begin(asked, asked.isListing(), nowNanos);
+    else dependencies.redirect().accept(asked.request());
+  }
+
+  private void write(KeyRequest asked) {
+    Partition.Coordinated write =
+        partition.write(
+            asked.key(), asked.value(), asked.context(), dependencies.clock().wallMicros());
+    dependencies.observer().coordinated(write.dot(), asked.key(), write.timeMicros());
+    dependencies.conflicts().written(asked, write.changed());
+    writes.begin(asked, write);
+  }
+
+  private NodeStatus status(long requestId, int keys) {
+    KeyRequest.Levels levels = dependencies.levels();
+    int needed =
+        Math.max(levels.read().least(members.count()), levels.write().least(members.count()));
+    return ReplicaStatus.of(requestId, partition, members, coordinates(), needed, keys);
+  }
+}
