@@ -1861,17 +1861,35 @@ components:
         canLoseMoreNodes: { type: integer }
     ClusterView:
       type: object
-      required: [clusterId, observer, timeMs, faultsEnabled, summary, nodes, keyspaces, conflicts, alerts]
+      required: [clusterId, revision, observer, timeMs, faultsEnabled, summary, nodes, moves, keyspaces, conflicts, alerts]
       properties:
         clusterId: { type: string, description: "Empty while the node belongs to no cluster." }
+        revision: { type: integer, description: "Rises with each change of the members." }
         observer: { type: string, description: "The node whose view this is." }
         timeMs: { type: integer, description: "By its wall clock." }
         faultsEnabled: { type: boolean }
         summary: { $ref: "#/components/schemas/Headline" }
         nodes: { type: array, items: { $ref: "#/components/schemas/NodeView" } }
+        moves: { type: array, items: { $ref: "#/components/schemas/MoveView" }, description: "The lost ones first, the waiting ones last." }
         keyspaces: { type: array, items: { $ref: "#/components/schemas/Availability" }, description: "As the observer serves them." }
         conflicts: { type: array, items: { $ref: "#/components/schemas/ConflictReport" } }
         alerts: { type: array, items: { $ref: "#/components/schemas/Alert" } }
+    MoveView:
+      type: object
+      required: [group, add, remove, phase, lag]
+      properties:
+        group: { type: string }
+        add: { type: array, items: { type: string } }
+        remove: { type: array, items: { type: string } }
+        phase: { type: string, description: "`waiting`, `lost`, the word of the engine, or `moving` if no copy has reported one." }
+        lag: { type: [integer, "null"], description: "The entries or writes that the new copy lacks." }
+    MoveReport:
+      type: object
+      required: [group, phase, lag]
+      properties:
+        group: { type: string }
+        phase: { type: string }
+        lag: { type: integer }
     Headline:
       type: object
       required: [state, text]
@@ -1880,13 +1898,16 @@ components:
         text: { type: string }
     NodeView:
       type: object
-      required: [id, url, disk, region, datacenter, reachable, silentMs, reportAgeMs, report]
+      required: [id, url, disk, region, datacenter, state, copies, leads, reachable, silentMs, reportAgeMs, report]
       properties:
         id: { type: string, description: "The address of a node that was never heard." }
         url: { type: string }
         disk: { type: string }
         region: { type: string }
         datacenter: { type: string }
+        state: { enum: [joining, member, leaving, lost], description: "A joining node waits to be added." }
+        copies: { type: integer, description: "The groups that it keeps; `system` counts if it votes there." }
+        leads: { type: integer, description: "The groups that it leads; 0 if it cannot be reached." }
         reachable: { type: boolean, description: "Heartbeats go both ways." }
         silentMs: { type: [integer, "null"], description: "The age of its last heartbeat." }
         reportAgeMs: { type: [integer, "null"] }
@@ -1934,6 +1955,8 @@ components:
         replicas: { type: object, additionalProperties: { $ref: "#/components/schemas/ReplicaReport" }, description: "At most 64, those in trouble first." }
         omitted: { type: integer }
         omittedServe: { type: boolean }
+        leads: { type: [integer, "null"], description: "Null from a release below level 5, as is `moving`." }
+        moving: { anyOf: [{ type: array, items: { $ref: "#/components/schemas/MoveReport" } }, { type: "null" }] }
     ReplicaReport:
       type: object
       required: [group, role, term, leader, stages, terms, peers, refusesWrites]

@@ -1,5 +1,6 @@
 // Shows which requests the nodes serve. The nodes decide that; the page only groups equal answers.
 import { html, nothing } from './lit-html.js';
+import { home } from './streams.js';
 import { badge, list, table } from './widgets.js';
 
 const WORDS = { available: 'served', rejecting: 'rejected', degraded: 'in part' };
@@ -39,6 +40,6 @@ export function availabilityNow({ nodes }) {
     <h2>Keyspaces <small>as each node sees them now</small></h2>
     ${sides.map((each) => (each.nodes.length === nodes.length ? side(each, 'all nodes') : side(each)))}
     ${divergenceNote(sides)}
-    ${others.length ? html`<p>${badge('unknown')} at ${list(others)}, which this browser does not reach. The page has only the reports that other nodes relay.</p>` : nothing}
+    ${others.length ? html`<p>${badge('unknown')} at ${list(others)}, which this browser does not reach. The page has only the reports that other nodes relay. ${home.hasNewPeers ? 'Reload it to connect to new nodes.' : ''}</p>` : nothing}
   </section>`;
 }

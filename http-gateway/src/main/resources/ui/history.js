@@ -23,6 +23,7 @@
 export const FRESH_MS = 3000;
 const MAX_FRAMES = 300;
 const MAX_EVENTS = 1000;
+const MAX_MOVES = 8;
 
 /** @type {Frame[]} */
 export const frames = [];
@@ -45,21 +46,32 @@ export function receive(view, events = []) {
   const now = performance.now();
   const observer = known(view.observer);
   // A frame keeps each report once, and not once more for each node that has relayed it.
-  observer.view = { ...view, nodes: view.nodes.map(({ id, reachable }) => ({ id, reachable })) };
+  observer.view = {
+    ...view,
+    nodes: view.nodes.map(({ id, reachable, state, copies, leads }) => ({ id, reachable, state, copies, leads })),
+    // A node of an older release names no moves.
+    moves: view.moves?.slice(0, MAX_MOVES) ?? [],
+    moveCount: view.moves?.length ?? 0,
+  };
   observer.viewAt = now;
   if (events.length) observer.events = [...observer.events, ...events].slice(-MAX_EVENTS);
   for (const told of view.nodes) {
     const node = known(told.id);
-    node.url = told.url;
+    node.url = told.url || node.url;
+    node.namedAt = now;
     node.region ||= told.region;
     if (told.report) takeReport(node, told, view.observer, now - told.reportAgeMs);
   }
-  // A node goes by its address until it has said its id.
+  // A node goes by its address until it has said its id. One that no view names any more has left.
   for (const node of nodes.values()) {
-    const isAlias = !node.region && [...nodes.values()].some((other) => other.region && other.url === node.url);
-    if (isAlias) nodes.delete(node.id);
+    const isAlias =
+      !node.region && node.url && [...nodes.values()].some((other) => other.region && other.url === node.url);
+    if (isAlias || now - node.namedAt > FRESH_MS) nodes.delete(node.id);
   }
 }
+
+/** Tells whether a node of the cluster has this address. */
+export const isInUse = (url) => [...nodes.values()].some((node) => node.url === url);
 
 function takeReport(node, told, source, reportAt) {
   // Numbers begin again on a new or a restored disk.

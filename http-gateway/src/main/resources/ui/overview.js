@@ -5,6 +5,7 @@ import { availabilityNow } from './availability.js';
 import { cutQuestion } from './cut.js';
 import { figures, orderCheck } from './figures.js';
 import { eventsOf } from './history.js';
+import { moves } from './moves.js';
 import { update } from './redraw.js';
 import { topology } from './topology.js';
 import { clock, sentence } from './widgets.js';
@@ -17,7 +18,7 @@ export function overviewPanel(scene) {
   return html`<div class="columns">
     ${topology(scene)}
     <div class="stack">
-      ${cutQuestion(scene)} ${availabilityNow(scene)}
+      ${cutQuestion(scene)} ${moves(scene)} ${availabilityNow(scene)}
       <section>
         <h2>
           Last minute <small>${scene.minute.length < 59 ? `${scene.minute.length} s of it so far` : nothing}</small>

@@ -1,15 +1,18 @@
 // Keeps one stream of views open to each node that the browser can reach.
-import { receive, reset } from './history.js';
+import { isInUse, receive, reset } from './history.js';
 import { redraw } from './redraw.js';
 
 const SILENCE_MS = 6000;
 const HOME = new URL('.', location).href.slice(0, -1);
 
 /** Describes the node that served the page. */
-export const home = { id: '', clusterId: '', error: '' };
+export const home = { id: '', clusterId: '', error: '', hasNewPeers: false };
 
 const addresses = new Map();
 const followed = new Set();
+
+// The security policy of the page allows only the nodes that were known when it was loaded.
+let allowed;
 
 // Browsers open six connections to a host. So only the tab that was shown last keeps its streams.
 // Other visible tabs connect for one view at a time, and hidden tabs do not connect.
@@ -39,7 +42,7 @@ async function follow(url) {
   const stream = { url, lastEventId: 0, failures: 0 };
   for (;;) {
     try {
-      if (!document.hidden) await read(stream);
+      if (!document.hidden && (url === HOME || isInUse(url))) await read(stream);
     } catch (failure) {
       stream.failures++;
       if (url === HOME) home.error = failure.message;
@@ -93,13 +96,19 @@ async function* serverSentEvents(response) {
   }
 }
 
+function followPeers({ nodes, observer }) {
+  allowed ??= new Set(nodes.map((node) => node.url));
+  const urls = nodes.filter((node) => node.url && node.id !== observer).map((node) => node.url);
+  urls.filter((url) => allowed.has(url)).forEach(follow);
+  home.hasNewPeers = urls.some((url) => !allowed.has(url));
+}
+
 function accept(stream, view, happened) {
   if (stream.url === HOME) {
     if (view.clusterId && home.clusterId && view.clusterId !== home.clusterId) reset();
     Object.assign(home, { id: view.observer, clusterId: view.clusterId || home.clusterId, error: '' });
     // Behind a load balancer, another node may have answered here before.
     for (const [id, url] of addresses) if (url === HOME) addresses.delete(id);
-    for (const node of view.nodes) if (node.id !== view.observer) follow(node.url);
   } else if (!view.clusterId || view.clusterId !== home.clusterId) {
     // Through a tunnel, the address of a peer may lead to a node of another cluster.
     throw new Error('It belongs to another cluster');
@@ -108,5 +117,6 @@ function accept(stream, view, happened) {
   stream.failures = 0;
   stream.lastEventId = happened.at(-1)?.id ?? stream.lastEventId;
   receive(view, happened);
+  if (stream.url === HOME) followPeers(view);
   redraw();
 }

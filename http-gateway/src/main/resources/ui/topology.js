@@ -3,7 +3,7 @@ import { html, nothing, svg } from './lit-html.js';
 import { choose, chosenNodes } from './cut.js';
 import { update } from './redraw.js';
 import { tourKeyspace } from './tour.js';
-import { checkbox, list, seconds, shortened, table, toneOf } from './widgets.js';
+import { badge, checkbox, list, seconds, shortened, table, toneOf } from './widgets.js';
 
 const WIDTH = 400;
 const HEIGHT = 310;
@@ -25,7 +25,11 @@ function placed(nodes) {
 
 const shownKeyspace = () => tourKeyspace() || 'default';
 
-function roleOf(node) {
+/** Returns what the observer says of the membership of a node. */
+const memberOf = (node, view) => view.nodes.find(({ id }) => id === node.id) ?? {};
+
+function roleOf(node, view) {
+  if (memberOf(node, view).state === 'joining') return 'joining';
   const replica = Object.values(node.report?.groups.replicas ?? {}).find(({ group }) =>
     group.startsWith(`${shownKeyspace()}.`),
   );
@@ -33,8 +37,8 @@ function roleOf(node) {
   return ['follower', 'candidate'].includes(replica.role) && !replica.leader ? 'no leader' : replica.role;
 }
 
-function circle(node) {
-  const role = node.fresh ? roleOf(node) : 'unknown';
+function circle(node, view) {
+  const role = node.fresh ? roleOf(node, view) : 'unknown';
   const byRole = { leader: 'ok', follower: 'ok', unknown: 'unknown' }[role] ?? 'warning';
   const tone = toneOf(node.direct && node.view.summary.state === 'critical' ? 'critical' : byRole);
   const marks = [tone, role === 'leader' ? 'leader' : '', chosenNodes().includes(node.id) ? 'chosen' : ''];
@@ -83,7 +87,7 @@ function endLine(points, target) {
   );
 }
 
-function picture({ nodes, target }, canChoose) {
+function picture({ nodes, target, view }, canChoose) {
   const points = placed(nodes);
   const { from, to, isDrawing } = state;
   return html`<svg
@@ -101,7 +105,8 @@ function picture({ nodes, target }, canChoose) {
       <rect width="7" height="7" />
       <line y2="7" />
     </pattern>
-    ${points.flatMap((one, index) => points.slice(index + 1).map((other) => link(one, other)))} ${points.map(circle)}
+    ${points.flatMap((one, index) => points.slice(index + 1).map((other) => link(one, other)))}
+    ${points.map((point) => circle(point, view))}
     ${from && (isDrawing || chosenNodes().length) ? svg`<line class="knife" x1=${from.x} y1=${from.y} x2=${to.x} y2=${to.y} />` : nothing}
   </svg>`;
 }
@@ -113,19 +118,22 @@ export function provenance(node) {
   return `${node.direct ? 'by itself' : `via ${node.source}`}, ${(node.ageMs / 1000).toFixed(1)}\u00a0s\u00a0ago`;
 }
 
-function row(node, { nodes, target }, canChoose) {
+function row(node, { nodes, target, view }, canChoose) {
   const tick = (isTicked) => {
     state.from = null;
     choose(isTicked ? [...chosenNodes(), node.id] : chosenNodes().filter((id) => id !== node.id), target);
   };
   const unheard = nodes.map(({ id }) => id).filter((id) => id !== node.id && !node.report?.links.hears.includes(id));
   const hears = unheard.length ? list(node.report?.links.hears ?? []) || 'no other' : 'all';
+  const { state: membership, copies, leads } = memberOf(node, view);
+  const mark = ['leaving', 'lost'].includes(membership) ? badge('warning', membership) : nothing;
   const name = html`<span
-    >${node.id} <small>${node.region === 'default' ? '' : shortened(node.region, 16)}</small></span
+    >${node.id} <small>${node.region === 'default' ? '' : shortened(node.region, 16)} ${mark}</small></span
   >`;
   return [
     canChoose ? checkbox(name, chosenNodes().includes(node.id), tick) : html`<label>${name}</label>`,
-    node.fresh || !node.report ? roleOf(node) : `was ${roleOf(node)}`,
+    node.fresh || !node.report ? roleOf(node, view) : `was ${roleOf(node, view)}`,
+    html`<small>${copies ? `${leads}\u00a0of\u00a0${copies}` : '–'}</small>`,
     html`<small>${node.fresh ? hears : 'unknown'}</small>`,
     html`<small>${provenance(node)}</small>`,
   ];
@@ -142,7 +150,7 @@ export function topology(scene) {
     ${picture(scene, canChoose)}
     ${table(
       'Nodes',
-      [canChoose ? 'tick to cut off' : 'node', `in ${shownKeyspace()}`, 'hears', 'reported'],
+      [canChoose ? 'tick to cut off' : 'node', `in ${shownKeyspace()}`, 'leads', 'hears', 'reported'],
       scene.nodes.map((node) => row(node, scene, canChoose)),
     )}
   </section>`;

@@ -5,6 +5,7 @@ import folkmoot.node.catalog.Keyspaces;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.UnavailableEngine;
 import folkmoot.node.faults.FaultInjector;
+import folkmoot.node.membership.Admission;
 import folkmoot.node.membership.Bootstrap;
 import folkmoot.node.membership.Membership;
 import folkmoot.node.monitor.Monitor;
@@ -194,11 +195,20 @@ final class Node {
     starting =
         isFounder
             ? new UnavailableEngine(dependencies.self(), "the catalog is not known yet")
-            : UnavailableEngine.ofObserver(dependencies.self());
+            : withoutCatalog();
     cluster.start(founding);
-    actors.tellMonitor(new Monitor.Joined(founding.clusterId()));
+    actors.tellMonitor(new Monitor.Joined(founding));
     peers.onMembers(NodeRoster.ofFounders(founding.voters()));
     peers.tellPeers();
+  }
+
+  /** The members ignore a new disk at a new address until it is made the replacement. */
+  private UnavailableEngine withoutCatalog() {
+    UnavailableEngine learner = UnavailableEngine.ofObserver(dependencies.self());
+    return new UnavailableEngine(
+        learner.self(),
+        learner.role(),
+        learner.reason() + "; " + Admission.howToReplace(learner.self().nodeId()));
   }
 
   private Behavior<Command> onRequest(Membership.Request request) {

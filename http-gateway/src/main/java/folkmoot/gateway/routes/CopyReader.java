@@ -14,6 +14,7 @@ import folkmoot.protocol.engine.Feature;
 import folkmoot.protocol.monitor.CopyComparison;
 import folkmoot.protocol.monitor.CopyComparison.Copy;
 import folkmoot.protocol.monitor.CopyComparison.Page;
+import folkmoot.protocol.monitor.Layout;
 import folkmoot.protocol.monitor.Observation;
 import folkmoot.protocol.once.Digest;
 import java.time.Duration;
@@ -120,7 +121,7 @@ final class CopyReader {
             : new Operation.Scan(range, ReadLevel.EVENTUAL);
     SortedMap<String, CompletableFuture<Answer>> answers = new TreeMap<>();
     for (String node : seen.reachable())
-      if (group.isAt(node))
+      if (Layout.steadyNodes(group).contains(node))
         answers.put(
             node, gateway.readAt(group.id(), node, scan, PAGE_TIMEOUT).toCompletableFuture());
     // The answers arrive on the thread of the gateway actor, which must not spend its time on
@@ -136,6 +137,7 @@ final class CopyReader {
   }
 
   private static PageResult compareCommonRange(Keyspace.Group group, List<Listing> listings) {
+    // Copies that come or go were not asked, because they may lack keys. They count as left out.
     SortedSet<String> silent = group.nodes();
     listings.forEach(each -> silent.remove(each.page().node()));
     if (listings.isEmpty())

@@ -119,7 +119,7 @@ record GatewayClient(ActorRef<Gateway.Command> gateway, SessionTokens tokens, Re
         request
             .keyspace()
             .flatMap(keyspace -> keyspace.group(group))
-            .map(each -> each.members().size())
+            .map(each -> Math.max(each.members().size(), each.settled().size()))
             .orElse(0);
     return write.concern() instanceof WriteConcern.Copies some && some.count() <= members / 2
         ? write.awaiting(new WriteConcern.UpTo(some.count()))

@@ -155,7 +155,11 @@ final class KeyspaceRoute {
     KeyspaceSettings settings = keyspace.settings();
     Optional<EngineType> type = types.of(keyspace);
     Guarantees guarantees =
-        type.map(known -> known.guarantees(settings, this.settings.quorums().write()))
+        type.map(
+                known ->
+                    known.guarantees(
+                        settings.withReplicas(fewestCopies(keyspace)),
+                        this.settings.quorums().write()))
             .orElse(UNKNOWN_STRATEGY);
     JsonWriter body =
         new JsonWriter(500)
@@ -171,6 +175,11 @@ final class KeyspaceRoute {
         .field("writesSurviveNodes", guarantees.writesSurviveNodes())
         .field("maxFaultyNodes", maxFaultyNodes(keyspace))
         .list("readLevels", type.map(EngineType::levelNames).orElse(List.of()));
+  }
+
+  /** A group has fewer copies than its keyspace asks for while there are too few nodes. */
+  private static int fewestCopies(Keyspace keyspace) {
+    return keyspace.groups().stream().mapToInt(group -> group.settled().size()).min().orElseThrow();
   }
 
   private int maxFaultyNodes(Keyspace keyspace) {

@@ -2,6 +2,8 @@ package folkmoot.gateway.http;
 
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.MonitorRequest;
+import folkmoot.protocol.catalog.Catalog;
+import folkmoot.protocol.catalog.PlannedMove;
 import folkmoot.protocol.client.DiskRoom;
 import folkmoot.protocol.client.QuorumSize;
 import folkmoot.protocol.client.Role;
@@ -12,7 +14,9 @@ import folkmoot.protocol.monitor.AvailabilityRule;
 import folkmoot.protocol.monitor.Checks;
 import folkmoot.protocol.monitor.ClusterEvent;
 import folkmoot.protocol.monitor.ConflictReport;
+import folkmoot.protocol.monitor.EngineReport;
 import folkmoot.protocol.monitor.Latencies;
+import folkmoot.protocol.monitor.Layout;
 import folkmoot.protocol.monitor.NodeReport;
 import folkmoot.protocol.monitor.NodeView;
 import folkmoot.protocol.monitor.Observation;
@@ -73,6 +77,9 @@ final class FakeMonitor implements Consumer<MonitorRequest> {
             "d",
             "r",
             "d",
+            NodeView.State.MEMBER,
+            1,
+            1,
             true,
             Optional.of(0L),
             Optional.of(0L),
@@ -80,13 +87,30 @@ final class FakeMonitor implements Consumer<MonitorRequest> {
     nodes.put(
         "node-2",
         new NodeView(
-            "node-2", "", "", "", "", false, Optional.empty(), Optional.empty(), Optional.empty()));
+            "node-2",
+            "",
+            "",
+            "",
+            "",
+            NodeView.State.LEAVING,
+            1,
+            0,
+            false,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()));
     Observation seen =
         new Observation(
             "node-1",
             nodes,
             new TreeMap<>(Map.of("node-1", List.of(report()))),
             List.copyOf(keyspaces.all()),
+            Layout.of(
+                new TreeSet<>(),
+                Catalog.EMPTY,
+                List.of(
+                    new PlannedMove(
+                        "system", new TreeSet<>(), new TreeSet<>(List.of("node-2")), true, false))),
             keyspaces.types(),
             QuorumSize.parse("majority"));
     List<Availability> available = AvailabilityRule.now(seen);
@@ -121,7 +145,10 @@ final class FakeMonitor implements Consumer<MonitorRequest> {
             new TreeSet<>(),
             new TreeSet<>(),
             List.of(new NodeReport.InjectedFault("f", "partition", 1))),
-        new NodeReport.Groups(new TreeMap<>(Map.of(replica.group(), replica)), 0, false),
+        NodeReport.Groups.of(
+            new TreeMap<>(Map.of(replica.group(), replica)),
+            0,
+            List.of(new EngineReport.Moving("system", "joint", 3))),
         new Traffic(
             1000,
             List.of(new Traffic.Series("default", false, "strong", fast, 0, 0, 0, 0)),

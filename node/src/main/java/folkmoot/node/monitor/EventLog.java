@@ -6,6 +6,7 @@ import folkmoot.protocol.monitor.Alert;
 import folkmoot.protocol.monitor.Alerts;
 import folkmoot.protocol.monitor.ClusterEvent;
 import folkmoot.protocol.monitor.ClusterEvent.Kind;
+import folkmoot.protocol.monitor.MembershipEvents;
 import folkmoot.protocol.monitor.NodeReport;
 import folkmoot.protocol.monitor.NodeView;
 import folkmoot.protocol.monitor.Observation;
@@ -80,6 +81,7 @@ final class EventLog {
     if (before.isPresent()) {
       compareFaults(own(before.get()).links().faults(), own(now).links().faults());
       compareNodes(before.get(), now);
+      if (!before.get().keyspaces().isEmpty()) compareMembers(before.get(), now);
       if (!before.get().keyspaces().isEmpty() && !before.get().keyspaces().equals(now.keyspaces()))
         compareKeyspaces(before.get().keyspaces(), now.keyspaces());
     } else {
@@ -109,6 +111,11 @@ final class EventLog {
           && node.report().isPresent()
           && incarnation(was) != incarnation(node)) add(Kind.NODE, node.id() + " restarted.");
     }
+  }
+
+  private void compareMembers(Observation earlier, Observation now) {
+    MembershipEvents.ofNodes(earlier, now).forEach(text -> add(Kind.NODE, text));
+    MembershipEvents.ofMoves(earlier.layout(), now.layout()).forEach(text -> add(Kind.MOVE, text));
   }
 
   private static long incarnation(NodeView node) {

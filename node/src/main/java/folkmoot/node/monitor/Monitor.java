@@ -12,6 +12,7 @@ import folkmoot.node.time.Clock;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.client.FaultReply;
 import folkmoot.protocol.client.FaultRequest;
+import folkmoot.protocol.membership.InitialMembers;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.monitor.Alerts;
 import folkmoot.protocol.monitor.Assessment;
@@ -38,8 +39,9 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Watches the cluster from one node. It reports every second while somebody looks at any node or an
- * alert is active, and every five seconds otherwise. It needs no leader and no other node.
+ * Watches the cluster from one node. It reports every second while somebody looks at any node, a
+ * group moves or an alert is active, and every five seconds otherwise. It needs no leader and no
+ * other node.
  */
 public final class Monitor {
   private static final Duration TICK = Duration.ofSeconds(1);
@@ -60,7 +62,7 @@ public final class Monitor {
   public record Asked(MonitorRequest request) implements Command {}
 
   /** This node has founded or joined a cluster. */
-  public record Joined(String clusterId) implements Command {}
+  public record Joined(InitialMembers founding) implements Command {}
 
   /** These are the other nodes now. */
   public record Peers(List<PeerEntry> all) implements Command {}
@@ -159,7 +161,7 @@ public final class Monitor {
         .onMessageEquals(Timer.COLLECTION_TIMEOUT, () -> collected(builder::giveUpOnReplicas))
         .onMessage(Asked.class, asked -> same(() -> onAsked(asked.request())))
         .onMessage(LeaderChanged.class, changed -> same(() -> onLeaderChanged(changed)))
-        .onMessage(Joined.class, joined -> same(() -> clusterId = joined.clusterId()))
+        .onMessage(Joined.class, joined -> same(() -> onJoined(joined.founding())))
         .build();
   }
 
@@ -168,13 +170,18 @@ public final class Monitor {
     return Behaviors.same();
   }
 
+  private void onJoined(InitialMembers founding) {
+    clusterId = founding.clusterId();
+    nodes.setFounders(founding.voters());
+  }
+
   private void onTick() {
     watchedTicks = Math.max(0, watchedTicks - 1);
     if (++ticksSinceReport >= ticksToReport || isInDemand() || nodes.haveLinksChanged()) collect();
   }
 
   private boolean isInDemand() {
-    return watchedTicks > 0 || nodes.isAnyPeerWatched() || alerts.anyActive();
+    return watchedTicks > 0 || nodes.isAnyPeerWatched() || alerts.anyActive() || nodes.isChanging();
   }
 
   private void onLeaderChanged(LeaderChanged changed) {
@@ -252,6 +259,7 @@ public final class Monitor {
     evaluatedNanos += elapsedMillis * 1_000_000;
     alerts = alerts.next(seen, keyspaces, node.thresholds(), elapsedMillis);
     meters.show(alerts);
+    meters.show(seen);
     events.compare(seen, alerts);
     return new Assessment(
         clusterId, node.clock().wallMillis(), seen, keyspaces, alerts, events.all());

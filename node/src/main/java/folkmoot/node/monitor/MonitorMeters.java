@@ -8,15 +8,21 @@ import folkmoot.protocol.monitor.Alert;
 import folkmoot.protocol.monitor.AlertType;
 import folkmoot.protocol.monitor.Alerts;
 import folkmoot.protocol.monitor.NodeReport;
+import folkmoot.protocol.monitor.NodeView;
+import folkmoot.protocol.monitor.Observation;
 import folkmoot.protocol.monitor.Traffic;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
-/** Publishes the alerts and the results of the order check as metrics. */
+/** Publishes the alerts, the members, the moves and the results of the order check as metrics. */
 final class MonitorMeters {
   private record AlertGauges(Gauge firing, Gauge unknown, Gauge value) {}
 
   private final Map<AlertType, AlertGauges> alerts = new EnumMap<>(AlertType.class);
+  private final Map<NodeView.State, Gauge> nodes = new EnumMap<>(NodeView.State.class);
+  private final Map<String, Gauge> moves = new TreeMap<>();
   private final Counter strongAnswers;
   private final Counter violations;
   private final Counter weakReads;
@@ -33,6 +39,13 @@ final class MonitorMeters {
               family.gauge(
                   "alert_value", "The measured value, rounded up, in the unit of the threshold.")));
     }
+    MeterFamily cluster = MeterFamily.of(meters, "folkmoot_cluster_");
+    for (NodeView.State state : NodeView.State.values())
+      nodes.put(
+          state, cluster.with("state", state.label()).gauge("nodes", "Nodes that this one knows."));
+    for (String phase : List.of("waiting", "moving", "lost"))
+      moves.put(
+          phase, cluster.with("phase", phase).gauge("moves", "Groups that have yet to move."));
     MeterFamily family = MeterFamily.of(meters, "folkmoot_monitor_");
     strongAnswers =
         family.counter("strong_answers", "Strong answers that were checked for real-time order.");
@@ -62,5 +75,16 @@ final class MonitorMeters {
       gauges.unknown().set(alert.state() == Alert.State.UNKNOWN ? 1 : 0);
       gauges.value().set((long) Math.ceil(alert.value()));
     }
+  }
+
+  void show(Observation seen) {
+    nodes.forEach(
+        (state, gauge) ->
+            gauge.set(
+                seen.nodes().values().stream().filter(node -> node.state() == state).count()));
+    moves.forEach(
+        (phase, gauge) ->
+            gauge.set(
+                seen.layout().moves().stream().filter(move -> move.phase().equals(phase)).count()));
   }
 }

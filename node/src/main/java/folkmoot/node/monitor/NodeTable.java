@@ -2,12 +2,15 @@ package folkmoot.node.monitor;
 
 import folkmoot.node.membership.PeerEntry;
 import folkmoot.node.settings.NodeSettings;
+import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.NodeLocation;
 import folkmoot.protocol.client.QuorumSize;
+import folkmoot.protocol.monitor.Layout;
 import folkmoot.protocol.monitor.NodeReport;
 import folkmoot.protocol.monitor.NodeView;
 import folkmoot.protocol.monitor.Observation;
 import folkmoot.protocol.monitor.ReplicaReport;
+import folkmoot.protocol.placement.PlacementRule;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -48,6 +51,10 @@ final class NodeTable {
   /** A link counts as broken after this time without a heartbeat. */
   private final long silenceNanos;
 
+  private SortedSet<Voter> founders = new TreeSet<>();
+  private Catalog catalog = Catalog.EMPTY;
+  private Layout layout = Layout.NONE;
+
   NodeTable(Monitor.Dependencies node) {
     NodeSettings settings = node.settings();
     this.node = node;
@@ -58,6 +65,30 @@ final class NodeTable {
     self.location =
         Optional.of(new NodeLocation(node.self(), settings.region(), settings.datacenter()));
     all.add(self);
+  }
+
+  void setFounders(SortedSet<Voter> voters) {
+    founders = voters;
+    layout = Layout.of(founders, catalog, layout.moves());
+  }
+
+  /** Tells whether copies move, or the catalog has changed since the last observation. */
+  boolean isChanging() {
+    return layout.isMoving() || !latestCatalog().equals(catalog);
+  }
+
+  private Catalog latestCatalog() {
+    return node.keyspaces().catalog().orElse(Catalog.EMPTY);
+  }
+
+  /** Planning the moves takes long, so it is done once for each catalog. */
+  private void updateLayout() {
+    Catalog latest = latestCatalog();
+    boolean isNew = !latest.equals(catalog);
+    catalog = latest;
+    if (isNew)
+      layout =
+          Layout.of(founders, catalog, PlacementRule.pending(catalog, node.keyspaces().types()));
   }
 
   void setPeers(List<PeerEntry> peers) {
@@ -145,6 +176,7 @@ final class NodeTable {
   }
 
   Observation observe() {
+    updateLayout();
     long now = node.clock().nanos();
     SortedSet<String> reached = reachedPeers();
     SortedMap<String, NodeView> views = new TreeMap<>();
@@ -162,7 +194,8 @@ final class NodeTable {
         self.id,
         views,
         recent,
-        List.copyOf(node.keyspaces().all()),
+        List.copyOf(catalog.keyspaces().values()),
+        layout,
         node.keyspaces().types(),
         writeQuorum);
   }
@@ -179,6 +212,11 @@ final class NodeTable {
         voter.map(Voter::diskId).orElse(""),
         known.location.map(NodeLocation::region).orElse(""),
         known.location.map(NodeLocation::datacenter).orElse(""),
+        layout.stateOf(known.id, voter.isPresent()),
+        layout.copies().getOrDefault(known.id, 0),
+        isReachable
+            ? known.latest.map(latest -> latest.report().groups().leaderCount()).orElse(0)
+            : 0,
         isReachable,
         heard.isPresent() ? Optional.of(millisSince(heard.getAsLong(), now)) : Optional.empty(),
         known.latest.map(latest -> millisSince(latest.nanos(), now)),

@@ -28,6 +28,7 @@ final class ReportBuilder {
   private final long startedNanos;
   private final SortedSet<String> awaitedGroups = new TreeSet<>();
   private final SortedMap<String, ReplicaReport> replicas = new TreeMap<>();
+  private final SortedMap<String, EngineReport.Moving> moving = new TreeMap<>();
   private final List<Latencies> commits = new ArrayList<>();
 
   /**
@@ -51,6 +52,7 @@ final class ReportBuilder {
 
   void begin() {
     replicas.clear();
+    moving.clear();
     silentReplicas = 0;
     earlierConflicts = conflicts;
     conflicts = new TreeMap<>();
@@ -67,6 +69,8 @@ final class ReportBuilder {
       if (awaitedGroups.remove(replica.group())) replicas.put(replica.group(), replica);
     } else if (report instanceof ConflictReport conflict) {
       conflicts.put(conflict.keyspace(), conflict);
+    } else if (report instanceof EngineReport.Moving move) {
+      moving.put(move.group(), move);
     } else if (report instanceof EngineReport.Commits timed) {
       commits.add(timed.latencies());
     } else if (report instanceof EngineReport.DiskSpace space) {
@@ -105,7 +109,7 @@ final class ReportBuilder {
         isWatched,
         host,
         links(),
-        new NodeReport.Groups(replicas, silentReplicas, false),
+        NodeReport.Groups.of(replicas, silentReplicas, moving.values()),
         taken.traffic(),
         conflicts(taken),
         taken.checks().withLostWrite(provisional.latestLoss(nodes::replicas, now)),

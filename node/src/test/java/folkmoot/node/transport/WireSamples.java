@@ -35,6 +35,7 @@ import folkmoot.protocol.merge.Shown;
 import folkmoot.protocol.merge.Update;
 import folkmoot.protocol.monitor.Checks;
 import folkmoot.protocol.monitor.ConflictReport;
+import folkmoot.protocol.monitor.EngineReport;
 import folkmoot.protocol.monitor.Latencies;
 import folkmoot.protocol.monitor.NodeReport;
 import folkmoot.protocol.monitor.ReplicaReport;
@@ -434,7 +435,12 @@ final class WireSamples {
             new TreeSet<>(List.of("n2")),
             new TreeSet<>(),
             List.of(new NodeReport.InjectedFault("f", "loss", 1))),
-        new NodeReport.Groups(new TreeMap<>(Map.of("g", replica)), 1, true),
+        new NodeReport.Groups(
+            new TreeMap<>(Map.of("g", replica)),
+            1,
+            true,
+            Optional.of(1),
+            Optional.of(List.of(new EngineReport.Moving("g", "joint", 3)))),
         new Traffic(
             1,
             List.of(new Traffic.Series("k", true, "all", some, 1, 2, 3, 4)),

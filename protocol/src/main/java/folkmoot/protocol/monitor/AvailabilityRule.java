@@ -5,6 +5,7 @@ import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.client.DiskRoom;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.engine.EngineType;
+import folkmoot.protocol.engine.Mobility;
 import folkmoot.protocol.engine.Quorums;
 import folkmoot.protocol.engine.Reach;
 import folkmoot.protocol.monitor.Availability.Problem;
@@ -81,24 +82,30 @@ public final class AvailabilityRule {
   }
 
   private Availability judge(Keyspace keyspace, EngineType type, boolean isForecast) {
-    Quorums quorums = type.quorums(keyspace.settings(), seen.writeQuorum());
+
     Set<Situation> situations = new LinkedHashSet<>();
     for (Keyspace.Group group : keyspace.groups()) {
-      SortedSet<String> unreached = group.nodes();
-      unreached.removeAll(side);
       Reach reach = reach(group, type);
+      SortedSet<String> unreached = new TreeSet<>(reach.places().keySet());
+      unreached.removeAll(side);
       Condition condition = Condition.SERVING;
       if (!isForecast)
         condition =
             type.replacesLeaderOnRequest()
-                ? conditionOfMembers(group, reach, quorums)
+                ? conditionOfMembers(group, reach, quorums(keyspace, type, reach))
                 : condition(group);
       situations.add(new Situation(reach, unreached, condition));
     }
     return situations.stream()
-        .map(each -> judge(keyspace, quorums, each))
+        .map(each -> judge(keyspace, quorums(keyspace, type, each.reach()), each))
         .reduce(Availability::and)
         .orElseThrow();
+  }
+
+  /** A group has fewer copies than its keyspace asks for while there are too few nodes. */
+  private Quorums quorums(Keyspace keyspace, EngineType type, Reach reach) {
+    return type.quorums(
+        keyspace.settings().withReplicas(reach.places().size()), seen.writeQuorum());
   }
 
   private static Availability judge(Keyspace keyspace, Quorums quorums, Situation situation) {
@@ -178,17 +185,29 @@ public final class AvailabilityRule {
   private Reach reach(Keyspace.Group group, EngineType type) {
     SortedMap<String, String> places = new TreeMap<>();
     SortedSet<String> counted = new TreeSet<>();
-    for (Voter member : group.members()) {
+    for (Voter member : group.settled()) {
       NodeView known = seen.nodes().get(member.nodeId());
       places.put(member.nodeId(), known == null ? "" : known.place());
       if (!side.contains(member.nodeId())) continue;
-      // A vote for a leader belongs to a disk. Without leaders, a new disk counts once it is
-      // filled.
-      boolean lostVote = type.hasLeaders() && !known.disk().equals(member.diskId());
-      if (!lostVote && replica(member.nodeId(), group).map(ReplicaReport::votes).orElse(true))
-        counted.add(member.nodeId());
+      // A leaving copy gives up its vote a moment before the catalog counts its successor.
+      boolean isLeaving = !group.members().contains(member);
+      boolean votes =
+          replica(member.nodeId(), group)
+              .map(copy -> copy.votes() || isLeaving && copy.role() == Role.LEARNER)
+              .orElse(true);
+      if (votes && isOnItsDisk(member, known, type)) counted.add(member.nodeId());
     }
     return new Reach(places, counted, seen.nodes().get(node).place());
+  }
+
+  /**
+   * A vote for a leader belongs to a disk. Without leaders, a new disk counts once it is filled.
+   */
+  private boolean isOnItsDisk(Voter member, NodeView known, EngineType type) {
+    Voter present = new Voter(known.id(), known.disk());
+    return !type.hasLeaders()
+        || member.disk().equals(present)
+        || type.mobility() == Mobility.BY_NODE && seen.layout().disks().say(present);
   }
 
   private Optional<ReplicaReport> replica(String member, Keyspace.Group group) {
@@ -215,9 +234,12 @@ public final class AvailabilityRule {
     return isComplete ? Condition.NO_LEADER : Condition.UNKNOWN;
   }
 
-  /** A member goes by its own replica. Another node goes by the replica with the latest term. */
+  /**
+   * A member that stays goes by its own replica. Another node goes by the replica with the latest
+   * term.
+   */
   private Condition condition(Keyspace.Group group) {
-    if (group.isAt(node))
+    if (Layout.steadyNodes(group).contains(node))
       return replica(node, group).map(own -> condition(group, own)).orElse(Condition.UNKNOWN);
     Optional<ReplicaReport> latest =
         group.nodes().stream()

@@ -13,6 +13,7 @@ public record ClusterEvent(long id, long timeMs, Kind kind, String text) {
     NODE,
     FAULT,
     ALERT,
-    KEYSPACE
+    KEYSPACE,
+    MOVE
   }
 }

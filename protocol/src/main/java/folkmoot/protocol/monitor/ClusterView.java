@@ -6,11 +6,13 @@ import java.util.List;
 /** Shows the cluster as one node sees it. The HTTP API sends it as it is. */
 public record ClusterView(
     String clusterId,
+    long revision,
     String observer,
     long timeMs,
     boolean faultsEnabled,
     Headline summary,
     List<NodeView> nodes,
+    List<MoveView> moves,
     List<Availability> keyspaces,
     List<ConflictReport> conflicts,
     List<Alert> alerts) {
@@ -21,11 +23,13 @@ public record ClusterView(
     nodes.replaceAll(node -> node.id().equals(seen.observer()) ? node.bounded() : node);
     return new ClusterView(
         assessment.clusterId(),
+        seen.layout().revision(),
         seen.observer(),
         assessment.timeMs(),
         faultsEnabled,
         Headline.of(seen, assessment.keyspaces(), assessment.alerts()),
         List.copyOf(nodes),
+        MoveView.of(seen),
         assessment.keyspaces(),
         seen.conflicts(),
         assessment.alerts().all());

@@ -50,7 +50,7 @@ final class Diagnosis {
   }
 
   RunbookStep links() {
-    SortedSet<String> silent = new TreeSet<>(seen.nodes().keySet());
+    SortedSet<String> silent = seen.members();
     silent.remove(seen.observer());
     seen.reports().values().forEach(report -> silent.removeAll(report.links().hears()));
     List<String> broken = new ArrayList<>();
@@ -58,7 +58,7 @@ final class Diagnosis {
     seen.reports()
         .forEach(
             (node, report) -> {
-              for (String other : seen.nodes().keySet()) {
+              for (String other : seen.members()) {
                 if (other.equals(node)
                     || silent.contains(other)
                     || report.links().reaches().contains(other)) continue;
@@ -75,14 +75,17 @@ final class Diagnosis {
         "Links are broken: " + Phrases.list(new LinkedHashSet<>(broken)) + ".",
         silent.isEmpty()
             ? Remedy.advice(network)
-            : Remedy.command(network + " If a process has ended, start it again.", "moot status"));
+            : Remedy.command(
+                network
+                    + " If a process has ended, start it again. If its machine is lost, run `moot node replace` or `moot node remove`.",
+                "moot status"));
   }
 
   RunbookStep votes() {
     List<String> without =
         ofReplicas(
             (node, replica) ->
-                replica.votes()
+                replica.votes() || !seen.layout().isSteady(replica.group(), node)
                     ? List.of()
                     : List.of(
                         node + " in " + replica.group() + " (" + replica.role().label() + ")"));
@@ -92,6 +95,33 @@ final class Diagnosis {
         "These replicas do not count for a quorum: " + Phrases.list(without) + ".",
         Remedy.advice(
             "A recovering replica repairs itself. After the loss of a disk, run `moot node replace`."));
+  }
+
+  RunbookStep members() {
+    List<String> lost = seen.layout().lostGroups();
+    if (!lost.isEmpty())
+      return RunbookStep.found(
+          "members",
+          Phrases.cannotMove(lost),
+          Remedy.advice(
+              "If nodes are missing, run `moot node add`. If a majority of the copies is lost, see what `moot recover --preview` proposes."));
+    SortedSet<String> awaited = new TreeSet<>();
+    seen.layout().moves().forEach(move -> awaited.addAll(move.add()));
+    awaited.removeAll(seen.reachable());
+    if (!awaited.isEmpty())
+      return RunbookStep.found(
+          "members",
+          "Moves wait for " + Phrases.list(awaited) + ".",
+          Remedy.advice("Start the node again, or give it up with `moot node remove`."));
+    SortedSet<String> joining = seen.reachable();
+    joining.removeAll(seen.members());
+    if (!joining.isEmpty())
+      return RunbookStep.found(
+          "members",
+          "These nodes wait to be added: " + Phrases.list(joining) + ".",
+          Remedy.command("Add them, or stop them.", "moot node add " + joining.first()));
+    int moves = seen.layout().moves().size();
+    return clear("members", moves == 0 ? "No group has to move." : Phrases.yetToMove(moves));
   }
 
   RunbookStep diskSpace() {

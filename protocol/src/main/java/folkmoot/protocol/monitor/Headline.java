@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeSet;
 
 /** Says in one or two sentences how the cluster is, as one node sees it. */
 public record Headline(State state, String text) {
@@ -47,10 +46,18 @@ public record Headline(State state, String text) {
               + Phrases.list(unknown)
               + "."
               + absent(seen));
+    List<String> lost = seen.layout().lostGroups();
+    if (!lost.isEmpty())
+      return new Headline(State.WARNING, Phrases.cannotMove(lost) + absent(seen));
     if (!absent(seen).isEmpty())
       return new Headline(
           State.WARNING,
-          seen.observer() + " serves everything." + absent(seen) + " " + reserve(seen, keyspaces));
+          seen.observer()
+              + " serves everything."
+              + absent(seen)
+              + " "
+              + reserve(seen, keyspaces)
+              + moves(seen));
     if (worst.isPresent())
       return new Headline(State.WARNING, "Everything is served. " + worst.get().text());
     if (!seen.missing().isEmpty())
@@ -60,7 +67,8 @@ public record Headline(State state, String text) {
               + " serves everything, but reports are missing from  "
               + Phrases.list(seen.missing())
               + ".");
-    return new Headline(State.OK, "Everything is served. " + reserve(seen, keyspaces));
+    return new Headline(
+        State.OK, "Everything is served. " + reserve(seen, keyspaces) + moves(seen));
   }
 
   /** Says which requests the observer rejects, and why. */
@@ -79,9 +87,14 @@ public record Headline(State state, String text) {
   }
 
   private static String absent(Observation seen) {
-    SortedSet<String> absent = new TreeSet<>(seen.nodes().keySet());
+    SortedSet<String> absent = seen.members();
     absent.removeAll(seen.reachable());
     return absent.isEmpty() ? "" : " It cannot reach " + Phrases.list(absent) + ".";
+  }
+
+  private static String moves(Observation seen) {
+    int count = seen.layout().moves().size();
+    return count == 0 ? "" : " " + Phrases.yetToMove(count);
   }
 
   private static String reserve(Observation seen, List<Availability> keyspaces) {
@@ -94,7 +107,7 @@ public record Headline(State state, String text) {
     return leader(seen).map(node -> node + " leads; ").orElse("")
         + canLose
         + " more of "
-        + seen.nodes().size()
+        + seen.members().size()
         + " nodes may fail.";
   }
 

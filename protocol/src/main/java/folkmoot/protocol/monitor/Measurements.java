@@ -126,7 +126,8 @@ final class Measurements {
     for (NodeReport report : reports.values())
       for (ReplicaReport replica : report.groups().replicas().values())
         for (ReplicaReport.Peer peer : replica.peers()) {
-          if (peer.lagMs() <= worst.value()) continue;
+          if (peer.lagMs() <= worst.value()
+              || !seen.layout().isSteady(replica.group(), peer.node())) continue;
           worst =
               new Measurement(
                   peer.lagMs(),

@@ -3,7 +3,9 @@ package folkmoot.protocol.monitor;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.DiskRoom;
+import folkmoot.protocol.client.Role;
 import folkmoot.protocol.wire.WireMessage;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -75,9 +77,15 @@ public record NodeReport(
    * @param replicas by group id
    * @param omitted the number of further replicas
    * @param omittedServe whether there are further replicas and all of them serve
+   * @param leads how many of all its replicas lead; empty below level 5
+   * @param moving the progress of its moving groups; empty below level 5
    */
   public record Groups(
-      SortedMap<String, ReplicaReport> replicas, int omitted, boolean omittedServe) {
+      SortedMap<String, ReplicaReport> replicas,
+      int omitted,
+      boolean omittedServe,
+      Optional<Integer> leads,
+      Optional<List<EngineReport.Moving>> moving) {
     private static final Comparator<ReplicaReport> TROUBLE_FIRST =
         Comparator.comparing(ReplicaReport::serves)
             .thenComparingLong(replica -> -replica.worstLagMillis() / 100)
@@ -90,6 +98,28 @@ public record NodeReport(
       replicas = Collections.unmodifiableSortedMap(new TreeMap<>(replicas));
     }
 
+    /** Describes all replicas that have answered, and the number of the others. */
+    public static Groups of(
+        SortedMap<String, ReplicaReport> replicas,
+        int silent,
+        Collection<EngineReport.Moving> moving) {
+      return new Groups(
+          replicas,
+          silent,
+          false,
+          Optional.of(leaders(replicas)),
+          Optional.of(moving.stream().limit(MAX_GROUPS).toList()));
+    }
+
+    /** Returns how many replicas lead. An older node tells that only of those that it describes. */
+    public int leaderCount() {
+      return leads.orElseGet(() -> leaders(replicas));
+    }
+
+    private static int leaders(SortedMap<String, ReplicaReport> replicas) {
+      return (int) replicas.values().stream().filter(each -> each.role() == Role.LEADER).count();
+    }
+
     Groups bounded() {
       if (replicas.size() <= MAX_GROUPS) return this;
       List<ReplicaReport> sorted = replicas.values().stream().sorted(TROUBLE_FIRST).toList();
@@ -98,7 +128,9 @@ public record NodeReport(
       return new Groups(
           kept,
           omitted + sorted.size() - MAX_GROUPS,
-          omitted == 0 && sorted.get(MAX_GROUPS).serves());
+          omitted == 0 && sorted.get(MAX_GROUPS).serves(),
+          leads,
+          moving);
     }
   }
 

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  * Holds all that one node knows of its cluster at one moment.
  *
  * @param observer the id of that node
- * @param nodes all configured nodes by id, the observer included
+ * @param nodes all known nodes by id, the observer included
  * @param recent the reports of the last {@link #WINDOW}, by node id
  * @param keyspaces empty while the node does not know the catalog
  * @param writeQuorum the write concern of this node, for keyspaces that have none
@@ -26,6 +26,7 @@ public record Observation(
     SortedMap<String, NodeView> nodes,
     SortedMap<String, List<NodeReport>> recent,
     List<Keyspace> keyspaces,
+    Layout layout,
     EngineTypes types,
     QuorumSize writeQuorum) {
   /** Rates and percentiles are taken over this time. */
@@ -44,6 +45,14 @@ public record Observation(
     return reachable;
   }
 
+  /** Returns all nodes but those that wait to be added: nothing depends on these. */
+  SortedSet<String> members() {
+    SortedSet<String> members = new TreeSet<>();
+    for (NodeView node : nodes.values())
+      if (node.state() != NodeView.State.JOINING) members.add(node.id());
+    return members;
+  }
+
   /** Returns the current reports by node id. */
   public SortedMap<String, NodeReport> reports() {
     SortedMap<String, NodeReport> reports = new TreeMap<>();
@@ -60,12 +69,13 @@ public record Observation(
     return reports;
   }
 
-  /** Returns the nodes without a current and complete report. */
+  /** Returns the members without a current and complete report. */
   public SortedSet<String> missing() {
     SortedSet<String> missing = new TreeSet<>();
     for (NodeView node : nodes.values())
       if (node.currentReport().filter(NodeReport::coversAllTrouble).isEmpty())
         missing.add(node.id());
+    missing.retainAll(members());
     return missing;
   }
 

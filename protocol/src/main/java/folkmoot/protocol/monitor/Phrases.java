@@ -25,4 +25,12 @@ final class Phrases {
         ? Long.toString(Math.round(value))
         : Double.toString(Math.round(value * 10) / 10.0);
   }
+
+  static String yetToMove(int groups) {
+    return groups + (groups == 1 ? " group has" : " groups have") + " yet to move.";
+  }
+
+  static String cannotMove(List<String> groups) {
+    return "Too few copies or nodes are left to move " + list(groups) + ".";
+  }
 }

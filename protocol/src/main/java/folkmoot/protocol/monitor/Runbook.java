@@ -51,6 +51,7 @@ public enum Runbook {
               check.faults(),
               check.links(),
               check.votes(),
+              check.members(),
               check.diskSpace(),
               check.diskSpeed(),
               check.transfers(),

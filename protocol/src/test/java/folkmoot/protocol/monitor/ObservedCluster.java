@@ -1,7 +1,9 @@
 package folkmoot.protocol.monitor;
 
+import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
+import folkmoot.protocol.catalog.PlannedMove;
 import folkmoot.protocol.client.DiskRoom;
 import folkmoot.protocol.client.QuorumSize;
 import folkmoot.protocol.client.Role;
@@ -22,6 +24,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Builds observations of five nodes. The first three are in one datacenter, and node-3 leads. */
@@ -59,6 +62,7 @@ final class ObservedCluster {
     List<NodeReport.InjectedFault> faults = List.of();
     long reportAgeMillis = 500;
     int silentReplicas;
+    List<EngineReport.Moving> moving = List.of();
 
     NodeReport report() {
       return new NodeReport(
@@ -67,7 +71,7 @@ final class ObservedCluster {
               false,
               new NodeReport.Host(1, Optional.of(room), Latencies.NONE, consensus),
               new NodeReport.Links(reaches, reaches, faults),
-              new NodeReport.Groups(replicas, silentReplicas, false),
+              NodeReport.Groups.of(replicas, silentReplicas, moving),
               traffic,
               conflicts,
               checks,
@@ -78,6 +82,8 @@ final class ObservedCluster {
 
   private final List<Member> members = Stream.generate(Member::new).limit(5).toList();
   private final List<Keyspace> keyspaces = new ArrayList<>();
+  SortedSet<Voter> founders = new TreeSet<>();
+  List<PlannedMove> moves = List.of();
 
   static SortedSet<String> ids(int... numbers) {
     return new TreeSet<>(Arrays.stream(numbers).mapToObj(number -> "node-" + number).toList());
@@ -155,6 +161,9 @@ final class ObservedCluster {
               member.disk,
               "r",
               number <= 3 ? "a" : "b",
+              NodeView.State.MEMBER,
+              0,
+              0,
               node(observer).reaches.contains(id),
               Optional.of(0L),
               Optional.of(member.reportAgeMillis),
@@ -162,7 +171,13 @@ final class ObservedCluster {
       recent.put(id, List.of(member.report()));
     }
     return new Observation(
-        "node-" + observer, views, recent, keyspaces, TYPES, QuorumSize.parse("majority"));
+        "node-" + observer,
+        views,
+        recent,
+        keyspaces,
+        layout(),
+        TYPES,
+        QuorumSize.parse("majority"));
   }
 
   /** Evaluates the alerts of node-1 once a second. */
@@ -177,5 +192,16 @@ final class ObservedCluster {
   Assessment assessment() {
     return new Assessment(
         "c", 0, seenFrom(1), AvailabilityRule.now(seenFrom(1)), after(Alerts.NONE, 1), List.of());
+  }
+
+  /** Changes the first group of each keyspace. */
+  void change(UnaryOperator<Keyspace.Group> change) {
+    keyspaces.replaceAll(keyspace -> keyspace.with(change.apply(keyspace.groups().get(0))));
+  }
+
+  private Layout layout() {
+    Catalog catalog = Catalog.EMPTY;
+    for (Keyspace keyspace : keyspaces) catalog = catalog.with(keyspace);
+    return Layout.of(founders, catalog, moves);
   }
 }
