@@ -13,6 +13,7 @@ import folkmoot.node.raft.RaftEngine;
 import folkmoot.node.raft.RaftReplica;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.statemachine.StateMachineSettings;
+import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.pbft.Members;
 import folkmoot.protocol.pbft.PbftRules;
@@ -68,7 +69,10 @@ record Engines(
             board,
             starting,
             notices,
-            parts.probe()));
+            parts.probe(),
+            PlacementSettings.DEFAULT,
+            !parts.crdt().disks().byNode().keySet().stream()
+                .allMatch(parts.self().nodeId()::equals)));
   }
 
   private Engine crdt() {

@@ -196,7 +196,7 @@ public final class Keyspaces {
     groups.apply(catalog, version);
     dependencies.keyspaces().become(catalog);
     dependencies.listener().accept(catalog);
-    tellWhatIsGone(before);
+    tellWhatChanged(before);
     for (Waiting each : List.copyOf(waiting)) {
       if (each.version() <= version) each.replyTo().tell(new Known(catalog));
     }
@@ -223,10 +223,13 @@ public final class Keyspaces {
     return askForNext();
   }
 
-  private void tellWhatIsGone(Catalog before) {
+  private void tellWhatChanged(Catalog before) {
     for (Keyspace keyspace : before.keyspaces().values()) {
       for (Keyspace.Group group : keyspace.groups()) {
-        if (catalog.group(group.id()).isPresent()) continue;
+        Optional<Keyspace.Group> now = catalog.group(group.id());
+        if (now.isPresent() && now.get().revision() != group.revision())
+          dependencies.watches().tell(new Watches.GroupMoved(group.id(), now.get().nodes()));
+        if (now.isPresent()) continue;
         dependencies.gateway().tell(new Gateway.GroupIsGone(group.id()));
         dependencies.watches().tell(new Watches.GroupIsGone(group.id()));
       }

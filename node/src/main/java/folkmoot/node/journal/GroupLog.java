@@ -6,7 +6,9 @@ import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogPosition;
 import folkmoot.protocol.raft.LogTerms;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
 
 /**
  * One group as all its writes so far have made it, whether they are on the disk yet or not. Holds
@@ -22,6 +24,9 @@ final class GroupLog {
   private GroupLogMetadata shape = GroupLogMetadata.EMPTY;
   private EntryPositions positions = new EntryPositions();
   private final ArrayDeque<LogEntry> unwritten = new ArrayDeque<>();
+
+  /** A replica needs these at once when it starts, and they are few. */
+  private final List<LogEntry> configurations = new ArrayList<>();
 
   /** Writes that take something away and are not durable: a crash may bring it back. */
   private int takingAway;
@@ -70,7 +75,7 @@ final class GroupLog {
     truncate(write.truncateFrom());
     for (LogEntry entry : write.entries()) {
       Invariants.check(entry.isIntact(), "the entry %s to be written is intact", entry);
-      shape = shape.appended(entry);
+      append(entry);
       unwritten.add(entry);
     }
     if (takesAway(write)) takingAway++;
@@ -86,6 +91,7 @@ final class GroupLog {
     shape = GroupLogMetadata.EMPTY;
     positions = new EntryPositions();
     unwritten.clear();
+    configurations.clear();
   }
 
   boolean isForgotten() {
@@ -94,8 +100,18 @@ final class GroupLog {
 
   /** Takes in an entry that was found in a file. */
   void replay(LogEntry entry, long place) {
-    shape = shape.appended(entry);
+    append(entry);
     positions.add(place);
+  }
+
+  private void append(LogEntry entry) {
+    shape = shape.appended(entry);
+    if (entry.kind() == LogEntry.Kind.CONFIGURATION) configurations.add(entry);
+  }
+
+  /** Returns the entries that change the voters. */
+  List<LogEntry> configurations() {
+    return List.copyOf(configurations);
   }
 
   void raise(HardState next) {
@@ -107,6 +123,7 @@ final class GroupLog {
     Invariants.check(from >= 0, "a log is truncated from index 1 or later, not from %s", from);
     shape = shape.truncated(from);
     positions.cutAfter(lastIndex());
+    configurations.removeIf(entry -> entry.index() > lastIndex());
     while (positions.end() + unwritten.size() > lastIndex()) unwritten.removeLast();
   }
 
@@ -114,6 +131,7 @@ final class GroupLog {
   void beginAfter(LogPosition base) {
     long goneThrough = log().has(base) ? base.index() : lastIndex();
     shape = shape.beginningAfter(base);
+    configurations.removeIf(entry -> entry.index() <= goneThrough);
     for (long left = goneThrough - positions.end(); left > 0; left--) unwritten.removeFirst();
     if (goneThrough > base.index()) positions.cutAfter(base.index());
     positions.beginAfter(base.index());

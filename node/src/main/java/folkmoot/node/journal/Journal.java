@@ -141,12 +141,18 @@ public final class Journal {
    *
    * @param log where the log begins and ends, and the terms of its entries
    * @param damage what it has lost and not made good yet, if anything
+   * @param configurations the entries of the log that change the voters
    */
-  public record Opened(String group, HardState hardState, LogTerms log, Optional<Damage> damage)
+  public record Opened(
+      String group,
+      HardState hardState,
+      LogTerms log,
+      Optional<Damage> damage,
+      List<LogEntry> configurations)
       implements Event {
     /** A group that has lost nothing. */
     public Opened(String group, HardState hardState, LogTerms log) {
-      this(group, hardState, log, Optional.empty());
+      this(group, hardState, log, Optional.empty(), List.of());
     }
   }
 
@@ -326,7 +332,8 @@ public final class Journal {
     GroupLog log = log(open.group());
     owners.put(open.group(), open.replyTo());
     Optional<Damage> damage = lost.of(open.group(), log.shape().equals(GroupLogMetadata.EMPTY));
-    open.replyTo().tell(new Opened(open.group(), log.hardState(), log.log(), damage));
+    open.replyTo()
+        .tell(new Opened(open.group(), log.hardState(), log.log(), damage, log.configurations()));
     room.tell(open.replyTo());
     return Behaviors.same();
   }

@@ -58,7 +58,7 @@ abstract class AbstractCandidate extends NonLeaderRole {
                         attempt,
                         preVote(),
                         replica.self(),
-                        replica.settings().configuration(),
+                        replica.configuration(),
                         replica.rules().tally(),
                         question()),
                     replica.transport(),

@@ -18,13 +18,34 @@ final class Candidacy {
   }
 
   /**
-   * Returns true if this node may vote and stand: the configuration names it, with this disk, and
-   * its log lacks nothing that it may have acknowledged.
+   * Returns true if this replica may stand: its configuration names it, and its log lacks nothing
+   * that it may have acknowledged.
    */
   boolean isVoter() {
-    boolean isNamed =
-        replica.rules().voter().isVoter(replica.settings().configuration(), replica.self());
-    return isNamed && replica.rules().recovery().votes(replica.recovery().isUnderWay());
+    return replica
+            .membership()
+            .rules()
+            .participation()
+            .stands(isNamedAt(Long.MAX_VALUE), isNamedUntilCommit())
+        && replica.rules().recovery().votes(replica.recovery().isUnderWay());
+  }
+
+  /** Returns true if this replica must not go on leading. */
+  boolean isRemoved() {
+    return !replica
+        .membership()
+        .rules()
+        .participation()
+        .leads(isNamedAt(Long.MAX_VALUE), isNamedUntilCommit());
+  }
+
+  /** Returns true if the configuration at this index is known, and names this replica. */
+  boolean isNamedAt(long index) {
+    return replica
+        .configurations()
+        .at(index)
+        .filter(voters -> replica.rules().voter().isVoter(voters, replica.self()))
+        .isPresent();
   }
 
   /** Returns false if it could lead, but not serve clients: another had better do it. */
@@ -48,5 +69,14 @@ final class Candidacy {
     long most = replica.settings().timing().electionMax().toNanos();
     long drawn = least + (long) (random.nextDouble() * (most - least));
     return replica.health().health().allowance().plusNanos(drawn);
+  }
+
+  /**
+   * The last configuration may not be committed. The one before it is: else there would be no later
+   * one.
+   */
+  private boolean isNamedUntilCommit() {
+    Configurations all = replica.configurations();
+    return all.isKnown() && isNamedAt(Math.max(replica.commitIndex(), all.latestIndex() - 1));
   }
 }

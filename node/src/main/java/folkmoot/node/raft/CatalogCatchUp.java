@@ -1,5 +1,6 @@
 package folkmoot.node.raft;
 
+import folkmoot.node.store.StateStore;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.raft.LogPosition;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.Optional;
 final class CatalogCatchUp {
   private final Replica replica;
   private Optional<LogPosition> until;
+  private Optional<StateStore.Versioned> withheld = Optional.empty();
 
   CatalogCatchUp(Replica replica) {
     this.replica = replica;
@@ -29,6 +31,7 @@ final class CatalogCatchUp {
 
   /** The state or the log is further than it was. */
   void look() {
+    withheld.ifPresent(this::announce);
     if (until.isEmpty() || replica.recovery().isUnderWay() || replica.rebuild().isOn()) return;
     long index = replica.appliedIndex();
     LogPosition applied = new LogPosition(replica.log().terms().termAt(index), index);
@@ -41,5 +44,16 @@ final class CatalogCatchUp {
   void flushed(long index) {
     if (replica.settings().group().equals(Keyspace.SYSTEM))
       replica.notice(new RaftReplica.Flushed(replica.settings().group(), index));
+  }
+
+  /**
+   * Tells the node of a catalog. A state that is rebuilt passes through old catalogs, which name
+   * copies that this disk has deleted. They would begin anew without their votes, so the node hears
+   * nothing until the state is complete.
+   */
+  void announce(StateStore.Versioned catalog) {
+    withheld = replica.rebuild().isOn() ? Optional.of(catalog) : Optional.empty();
+    if (withheld.isEmpty())
+      replica.notice(new RaftReplica.Announced(replica.settings().group(), catalog));
   }
 }

@@ -70,7 +70,7 @@ final class DurableLog {
       RaftReplica.Dependencies dependencies,
       ActorRef<Journal.Event> replyTo,
       Journal.Opened opened) {
-    this.group = settings.group();
+    this.group = settings.storage();
     this.rules = rules;
     this.self = settings.self();
     this.observer = dependencies.probe();

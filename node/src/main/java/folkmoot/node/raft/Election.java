@@ -69,7 +69,7 @@ final class Election {
 
   private void ask(VoteTally tally) {
     for (Voter voter : poll.configuration().voters()) {
-      if (voter.equals(poll.self()) || tally.hasAnswered(voter)) continue;
+      if (voter.nodeId().equals(poll.self().nodeId()) || tally.hasAnswered(voter)) continue;
       transport.tell(new Transport.Send(voter.nodeId(), poll.question()));
     }
   }

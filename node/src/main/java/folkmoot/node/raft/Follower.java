@@ -57,7 +57,7 @@ final class Follower extends NonLeaderRole {
   @Override
   Role shown() {
     if (replica.recovery().isUnderWay() || replica.rebuild().isOn()) return Role.RECOVERING;
-    return replica.candidacy().isVoter() ? Role.FOLLOWER : Role.LEARNER;
+    return replica.configuration().isVoter(replica.self()) ? Role.FOLLOWER : Role.LEARNER;
   }
 
   @Override
@@ -92,13 +92,13 @@ final class Follower extends NonLeaderRole {
   /** When the leader was heard, or, while it rests, its node. */
   private long heard() {
     if (!rests || leader.isEmpty()) return heardNanos;
-    if (replica.facts().heartbeats().life(leader.get()) != leadersLife) return heardNanos;
+    if (replica.facts().heartbeats().life(leader.get().disk()) != leadersLife) return heardNanos;
     return replica
         .rules()
         .rest()
         .heard(
             heardNanos,
-            replica.facts().heartbeats().heardNanos(leader.get()),
+            replica.facts().heartbeats().heardNanos(leader.get().disk()),
             replica.settings().timing().pulseSpeaks());
   }
 
@@ -123,7 +123,7 @@ final class Follower extends NonLeaderRole {
     Duration wait =
         replica
             .failover()
-            .standsAfter(settings.group(), settings.configuration(), replica.self(), nodeId, usual);
+            .standsAfter(settings.group(), replica.configuration(), replica.self(), nodeId, usual);
     if (!replica.candidacy().isFitToLead())
       wait = wait.plus(settings.timing().electionMax().multipliedBy(2));
     replica.transitions().followerWithoutLeader(wait);
@@ -159,6 +159,7 @@ final class Follower extends NonLeaderRole {
    */
   @Override
   void onElectionTimeout() {
+    if (!replica.candidacy().isVoter()) return;
     long now = replica.clock().nanos();
     boolean late = now - wakeDueNanos > replica.settings().timing().heartbeat().toNanos();
     long left = heard() + patience.toNanos() - now;
@@ -179,7 +180,7 @@ final class Follower extends NonLeaderRole {
   void onAppendEntries(RaftMessage.AppendEntries message) {
     hear(message.from());
     rests = message.rests();
-    leadersLife = replica.facts().heartbeats().life(message.from());
+    leadersLife = replica.facts().heartbeats().life(message.from().disk());
     AppendRule.Decision decision = replica.rules().append().decide(replica.log().terms(), message);
     if (decision instanceof AppendRule.Accept accept) accept(message, accept);
     else refuse(message, (AppendRule.Refuse) decision);
@@ -217,15 +218,16 @@ final class Follower extends NonLeaderRole {
             .followerCommit()
             .committed(replica.commitIndex(), message.commitIndex(), accept.matchedIndex());
     replica.replicatedLog().commit(committed);
+    replica.initialCatchUp().heard(message);
     Runnable acknowledge = () -> acknowledge(message, accept.matchedIndex());
     boolean isHeartbeat = message.entries().isEmpty();
     replica.log().whenDurable(isHeartbeat ? Revealed.TERM : Revealed.LOG, acknowledge);
   }
 
-  /** The first entry of a term is small, and without it nobody could be asked for reads. */
+  /** Entries of the group itself are small. Without them it could neither serve reads nor move. */
   private boolean hasRoomFor(List<LogEntry> entries) {
     return replica.health().room() != FreeSpace.NONE
-        || entries.stream().allMatch(entry -> entry.kind() == LogEntry.Kind.NO_OP);
+        || entries.stream().allMatch(entry -> entry.kind() != LogEntry.Kind.COMMAND);
   }
 
   /** There is no room for them: the leader is heard, and learns how much of it is here. */
@@ -281,6 +283,17 @@ final class Follower extends NonLeaderRole {
   void onWhole() {
     patience = drawPatience();
     wakeAfter(patience);
+  }
+
+  @Override
+  void onMembers() {
+    if (replica
+        .membership()
+        .rules()
+        .participation()
+        .startsTimer(
+            replica.candidacy().isVoter(), replica.timers().isTimerActive(Replica.Timer.ELECTION)))
+      wakeAfter(patience);
   }
 
   private void refuse(RaftMessage.AppendEntries message, AppendRule.Refuse refuse) {

@@ -6,8 +6,10 @@ import folkmoot.protocol.Invariants;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.Role;
+import folkmoot.protocol.monitor.EngineReport;
 import folkmoot.protocol.monitor.ReplicaReport;
 import folkmoot.protocol.raft.Configuration;
+import folkmoot.protocol.raft.ConfigurationEntry;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.Voter;
@@ -18,6 +20,7 @@ import folkmoot.protocol.watch.HistoryBounds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -26,11 +29,10 @@ import org.apache.pekko.actor.typed.ActorRef;
  * (Raft §5.3, §8).
  */
 final class Leader extends ReplicaRole {
-  /** How far clocks may be apart without a word in the log. */
-  private static final int CLOCK_WARNING_SECONDS = 10;
 
   private final long term;
-  private final Configuration configuration;
+  private final Reconfiguration reconfiguration;
+  private final TimeKeeper time;
   private final FollowerTable followers;
   private final Quiescence quiescence;
   private final QuorumContact contact;
@@ -41,7 +43,6 @@ final class Leader extends ReplicaRole {
   private final Replicators replicators;
   private final LeadershipTransfer transfer;
   private boolean hasCaughtUp;
-  private boolean warnedOfClock;
 
   /** When it was last looked how fresh the state is, for reads that are promised nothing. */
   private long confirmedNanos;
@@ -49,14 +50,16 @@ final class Leader extends ReplicaRole {
   Leader(Replica replica) {
     super(replica);
     this.term = replica.term();
-    this.configuration = replica.settings().configuration();
+
     this.followers = new FollowerTable(replica.self(), replica.clock().nanos());
     this.quiescence = new Quiescence(replica, followers);
-    this.contact = new QuorumContact(replica, configuration, quiescence);
+    this.contact = new QuorumContact(replica, quiescence);
+    this.reconfiguration = new Reconfiguration(replica, followers, contact);
     this.confirmedNanos = replica.clock().nanos();
     this.rounds = new ReadIndexBatches(replica.rules().readIndex(), term, this::broadcast);
     this.pending = replica.pending();
     this.proposals = new Proposals(replica, term, pending, this::votersHeard);
+    this.time = new TimeKeeper(replica, proposals);
     this.replicators = new Replicators(replica, term);
     this.transfer =
         new LeadershipTransfer(replica, term, followers, contact::answers, this::stepDown);
@@ -82,11 +85,19 @@ final class Leader extends ReplicaRole {
   @Override
   void enter() {
     replica.stats().leads();
-    onObservers();
+    onMembers();
     proposals.add(LogEntry.Kind.NO_OP, new byte[0]);
     onAppendProposals();
     onHeartbeatTick();
     beatEvery(replica.settings().timing().heartbeat());
+  }
+
+  private Configuration configuration() {
+    return replica
+        .membership()
+        .rules()
+        .configuration()
+        .counted(replica.configuration(), replica.peers().wanted().members());
   }
 
   private void beatEvery(Duration interval) {
@@ -104,7 +115,7 @@ final class Leader extends ReplicaRole {
     rounds.refuseAll();
     proposals.refuseAll();
     pending.leadershipLost(
-        Configuration.majority(configuration.voters().size()),
+        Configuration.majority(configuration().size()),
         replica.clock().nanos() + replica.settings().timing().checkQuorum().toNanos());
     transfer.end();
   }
@@ -112,8 +123,8 @@ final class Leader extends ReplicaRole {
   // ---- replication
 
   @Override
-  void onObservers() {
-    replicators.adjust(configuration, replica.peers().observers());
+  void onMembers() {
+    replicators.adjust();
     wakeUp();
   }
 
@@ -133,7 +144,33 @@ final class Leader extends ReplicaRole {
     else if (!quiescence.isOn() && quiescence.begins())
       beatEvery(replica.settings().timing().rest());
     rounds.heartbeat();
-    transfer.goOn();
+    if (transfer.isUnderWay()) transfer.goOn();
+    else reconfigure();
+  }
+
+  /** Takes the next step of a move. A leader that has removed itself hands over (thesis §4.2.2). */
+  private void reconfigure() {
+    if (replica.candidacy().isRemoved()) {
+      replica.observer().removed(replica.self());
+      handOver(replica.context().getSystem().ignoreRef(), true);
+      return;
+    }
+    Optional<ConfigurationEntry> next = reconfiguration.next();
+    if (next.isEmpty()) return;
+    replica
+        .context()
+        .getLog()
+        .info(
+            "{}: the voters become {}",
+            replica.settings().group(),
+            next.get().configuration().majorities());
+    proposals.add(LogEntry.Kind.CONFIGURATION, next.get().command());
+    appendProposals();
+  }
+
+  @Override
+  Optional<EngineReport.Moving> moving() {
+    return reconfiguration.progress(snapshotScheduler::awaitsSnapshot);
   }
 
   /** Anything but what is said also while there is nothing to do. */
@@ -157,9 +194,10 @@ final class Leader extends ReplicaRole {
     long last = replica.log().lastIndex();
     Predicate<Voter> hasAll = peer -> followers.durable(peer) == last;
     return hasCaughtUp
+        && replica.membership().rules().participation().mayRest(reconfiguration.isUnderWay())
         && replica.appliedIndex() == last
         && hasAll.test(replica.self())
-        && configuration.isQuorum(voter -> quiescence.isThere(voter) && hasAll.test(voter))
+        && configuration().isQuorum(voter -> quiescence.isThere(voter) && hasAll.test(voter))
         && replicators.peers().stream().allMatch(hasAll.or(peer -> !quiescence.isThere(peer)))
         && rounds.size() + proposals.size() + pending.size() == 0
         && !transfer.isUnderWay();
@@ -231,7 +269,7 @@ final class Leader extends ReplicaRole {
       replica.stats().confirmed(reply.matchIndex());
       advance();
     }
-    if (rounds.confirm(configuration, followers::echoed, replica.term())) openRound();
+    if (rounds.confirm(configuration(), followers::echoed, replica.term())) openRound();
     transfer.goOn();
   }
 
@@ -247,7 +285,8 @@ final class Leader extends ReplicaRole {
       replicators.tell(peer, new Replicator.Forgotten(message.lastIndex(), replica.log().terms()));
     }
     if (!message.wantsTerm() || transfer.isUnderWay() || !hasCaughtUp) return;
-    boolean spared = configuration.isQuorum(voter -> !voter.equals(peer) && contact.answers(voter));
+    boolean spared =
+        configuration().isQuorum(voter -> !voter.equals(peer) && contact.answers(voter));
     if (spared) handOver(replica.context().getSystem().ignoreRef(), false);
   }
 
@@ -269,7 +308,7 @@ final class Leader extends ReplicaRole {
         replica
             .rules()
             .commit()
-            .committed(configuration, followers::durable, replica.log().terms(), term, before);
+            .committed(configuration(), followers::durable, replica.log().terms(), term, before);
     if (committed > before) {
       replica.stats().committed(pending.unappliedIn(before + 1, committed));
       replica.replicatedLog().commit(committed);
@@ -313,18 +352,21 @@ final class Leader extends ReplicaRole {
             replica
                 .rules()
                 .writeConcern()
-                .met(
-                    required.local()
-                        ? Configuration.of(replica.peers().localVoters())
-                        : configuration,
-                    followers::durable,
-                    index,
-                    required.copies()));
+                .met(holdersOf(index, required), followers::durable, index, required.copies()));
+  }
+
+  /** Returns whose copies count for a write: the voters of its time, and the present ones. */
+  private Configuration holdersOf(long index, AckRequirement required) {
+    if (required.local()) return Configuration.of(replica.peers().localVoters());
+    if (index >= replica.configurations().latestIndex()) return configuration();
+    SortedSet<Voter> voters = configuration().voters();
+    replica.configurations().at(index).ifPresent(then -> voters.addAll(then.voters()));
+    return Configuration.of(voters);
   }
 
   @Override
   List<String> holders(long index) {
-    return configuration.voters().stream()
+    return configuration().voters().stream()
         .filter(voter -> followers.durable(voter) >= index)
         .map(Voter::nodeId)
         .toList();
@@ -376,7 +418,7 @@ final class Leader extends ReplicaRole {
     if (!replica.rules().readIndex().mayOpen(replica.log().terms(), replica.commitIndex(), term))
       return;
     long now = replica.clock().nanos();
-    long heard = configuration.reachedByQuorum(voter -> followers.heard(voter, now));
+    long heard = configuration().reachedByQuorum(voter -> followers.heard(voter, now));
     replica.staleness().confirmed(replica.commitIndex(), heard, now);
   }
 
@@ -420,7 +462,7 @@ final class Leader extends ReplicaRole {
   private void openRound() {
     do {
       rounds.open(replica.log().terms(), replica.commitIndex());
-    } while (rounds.confirm(configuration, followers::echoed, replica.term()));
+    } while (rounds.confirm(configuration(), followers::echoed, replica.term()));
   }
 
   @Override
@@ -459,7 +501,7 @@ final class Leader extends ReplicaRole {
   void onSweep() {
     long now = replica.clock().nanos();
     rounds.expire(now);
-    tellTheTime();
+    time.sweep(hasCaughtUp);
     tellLags();
     if (!contact.holds(now)) stepDown("no majority answers");
     else if (!transfer.isUnderWay() && replica.health().diskHangs() && othersAreFaster()) {
@@ -470,32 +512,11 @@ final class Leader extends ReplicaRole {
     }
   }
 
-  /** Keys expire by the time of the log, which goes on with entries only: this is one more. */
-  private void tellTheTime() {
-    warnOfClock();
-    boolean due = replica.storageEvents().nextExpiryMillis() <= replica.logClock().millis();
-    if (due && hasCaughtUp && proposals.size() == 0 && replica.health().room() == FreeSpace.AMPLE)
-      proposals.add(LogEntry.Kind.NO_OP, new byte[0]);
-  }
-
-  private void warnOfClock() {
-    long aheadSeconds = replica.logClock().aheadMillis() / 1000;
-    if (warnedOfClock || aheadSeconds < CLOCK_WARNING_SECONDS) return;
-    warnedOfClock = true;
-    replica
-        .context()
-        .getLog()
-        .warn(
-            "the time of the log is {} s ahead of this node's clock, since the clock of a leader was"
-                + " wrong: it goes on from there, and TTLs keep their length",
-            aheadSeconds);
-  }
-
   private boolean othersAreFaster() {
     return replica
         .rules()
         .slowDisk()
-        .givesUp(configuration, replica.self(), followers::durable, replica.log().waitingIndex());
+        .givesUp(configuration(), replica.self(), followers::durable, replica.log().waitingIndex());
   }
 
   private void tellLags() {
@@ -524,9 +545,27 @@ final class Leader extends ReplicaRole {
     handOver(request.replyTo(), transfer.stepsDown());
   }
 
+  @Override
+  void onBalance(String nodeId) {
+    if (transfer.isUnderWay() || reconfiguration.isUnderWay()) return;
+    Optional<Voter> successor =
+        configuration().voters().stream()
+            .filter(voter -> voter.nodeId().equals(nodeId) && transfer.isClose(voter))
+            .findFirst();
+    if (successor.isPresent())
+      handOver(replica.context().getSystem().ignoreRef(), false, successor);
+  }
+
   private void handOver(ActorRef<RaftReplica.LeadershipTransferred> replyTo, boolean stepsDown) {
+    handOver(replyTo, stepsDown, Optional.empty());
+  }
+
+  private void handOver(
+      ActorRef<RaftReplica.LeadershipTransferred> replyTo,
+      boolean stepsDown,
+      Optional<Voter> successor) {
     wakeUp();
-    transfer.begin(replyTo, stepsDown);
+    transfer.begin(replyTo, stepsDown, successor);
     appendProposals();
     transfer.goOn();
   }

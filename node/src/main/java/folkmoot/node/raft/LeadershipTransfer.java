@@ -18,6 +18,9 @@ final class LeadershipTransfer {
   /** How often a leader that cannot serve asks others to lead. */
   private static final Duration OFFER = Duration.ofSeconds(2);
 
+  /** A follower that lacks more entries would hold up writes for too long. */
+  private static final int MAX_LAG = 1000;
+
   private final Replica replica;
   private final long term;
   private final FollowerTable followers;
@@ -57,10 +60,13 @@ final class LeadershipTransfer {
   }
 
   /** From now on no write is taken; what was, the others are to have first. */
-  void begin(ActorRef<RaftReplica.LeadershipTransferred> replyTo, boolean stepsDown) {
+  void begin(
+      ActorRef<RaftReplica.LeadershipTransferred> replyTo,
+      boolean stepsDown,
+      Optional<Voter> successor) {
     end();
     long until = replica.clock().nanos() + replica.settings().timing().electionMax().toNanos();
-    transferAttempt = Optional.of(new TransferAttempt(replyTo, until, stepsDown));
+    transferAttempt = Optional.of(new TransferAttempt(replyTo, until, stepsDown, successor));
   }
 
   /** Others may have room, or a state; if nobody stands, this replica goes on. */
@@ -82,14 +88,18 @@ final class LeadershipTransfer {
    */
   void goOn() {
     if (transferAttempt.isEmpty()) return;
-    SortedSet<Voter> voters = replica.settings().configuration().voters();
+    SortedSet<Voter> voters = replica.configuration().voters();
     TransferAttempt asked = transferAttempt.get();
-    if (asked.isOver(replica.clock().nanos()) || voters.size() == 1) {
+    if (asked.isOver(replica.clock().nanos()) || voters.stream().allMatch(replica.self()::equals)) {
       end();
       if (asked.stepsDown()) stepDown.accept("nobody could be asked to lead");
       return;
     }
-    List<Voter> may = voters.stream().filter(this::mayStand).toList();
+    List<Voter> may =
+        voters.stream()
+            .filter(this::mayStand)
+            .filter(voter -> asked.successor().orElse(voter).equals(voter))
+            .toList();
     if (may.isEmpty()) return;
     Voter next = may.get(askedToStand++ % may.size());
     RaftMessage timeoutNow =
@@ -103,5 +113,11 @@ final class LeadershipTransfer {
             .rules()
             .handOver()
             .mayStand(followers.durable(voter), replica.log().lastIndex(), answers.test(voter));
+  }
+
+  /** Tells whether a voter could take over after a short wait. */
+  boolean isClose(Voter voter) {
+    return answers.test(voter)
+        && followers.durable(voter) > Math.max(0, replica.commitIndex() - MAX_LAG);
   }
 }

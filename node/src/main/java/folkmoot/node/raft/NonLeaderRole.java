@@ -91,9 +91,9 @@ abstract class NonLeaderRole extends ReplicaRole {
   @Override
   void onApplied(StateMachine.Applied applied) {}
 
-  /** Only a leader serves observers. */
+  /** The log of a candidate does not change, and only a leader serves learners. */
   @Override
-  void onObservers() {}
+  void onMembers() {}
 
   /** What a pause means to those who wait for others, the lateness of their timers says. */
   @Override

@@ -1,10 +1,15 @@
 package folkmoot.node.raft;
 
 import folkmoot.node.transport.Transport;
+import folkmoot.protocol.catalog.Hash64;
+import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.RevealRule.Revealed;
 import folkmoot.protocol.raft.Voter;
+import java.util.List;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -15,36 +20,62 @@ final class Peers {
   private final Replica replica;
   private SortedSet<Voter> observers = new TreeSet<>();
   private long readIds;
+  private Keyspace.Group wanted;
 
   Peers(Replica replica) {
     this.replica = replica;
+    this.wanted =
+        new Keyspace.Group(replica.settings().group(), replica.settings().configuration().voters());
   }
 
-  /** Returns those who get the log without a vote. */
-  SortedSet<Voter> observers() {
-    return observers;
+  /** Returns the group as the catalog of this node has it. */
+  Keyspace.Group wanted() {
+    return wanted;
+  }
+
+  /** Returns the voter or learner of each other node that gets the log, by node id. */
+  SortedMap<String, Voter> byNode() {
+    SortedMap<String, Voter> byNode = new TreeMap<>();
+    for (SortedSet<Voter> copies :
+        List.of(wanted.copies(), replica.configuration().voters(), observers))
+      copies.forEach(copy -> byNode.put(copy.nodeId(), copy));
+    byNode.remove(replica.self().nodeId());
+    return byNode;
+  }
+
+  void onWanted(Keyspace.Group group) {
+    wanted = group;
+    replica.observer().moving(replica.self(), group.move().isPresent());
+    replica.role().onMembers();
   }
 
   /** Returns the voters in this node's datacenter, this one included. */
   SortedSet<Voter> localVoters() {
     String here = replica.facts().placeOf(replica.self().nodeId());
-    SortedSet<Voter> local = new TreeSet<>();
-    for (Voter voter : replica.settings().configuration().voters()) {
+    SortedSet<Voter> local = new TreeSet<>(List.of(replica.self()));
+    List<SortedSet<Voter>> sets = replica.configuration().majorities();
+    for (Voter voter : sets.get(sets.size() - 1)) {
       boolean isHere = replica.facts().placeOf(voter.nodeId()).equals(here);
-      if (voter.equals(replica.self()) || isHere) local.add(voter);
+      if (isHere) local.add(voter);
     }
     return local;
   }
 
   void onObserve(SortedSet<Voter> others) {
     observers = new TreeSet<>(others);
-    observers.removeAll(replica.settings().configuration().voters());
-    replica.role().onObservers();
+
+    replica.role().onMembers();
   }
 
   void send(Voter to, RaftMessage message) {
     replica.observer().sent(replica.self(), to, message);
-    replica.transport().tell(new Transport.Send(to.nodeId(), message));
+    RaftMessage sent =
+        message instanceof RaftMessage.VoteReply vote
+                && !replica.settings().configuration().isVoter(to)
+            ? new RaftMessage.AddressedVote(
+                vote.group(), vote.term(), vote.from(), to, vote.granted())
+            : message;
+    replica.transport().tell(new Transport.Send(to.nodeId(), sent));
   }
 
   /**
@@ -53,7 +84,9 @@ final class Peers {
    */
   long nextReadId() {
     readIds++;
-    return (replica.settings().incarnation() << 32) + readIds;
+    // Nor has an earlier copy on this node, which may have had the same incarnation.
+    long offset = replica.settings().isFounder() ? 0 : Hash64.of(replica.self().toString()) >>> 2;
+    return offset + (replica.settings().incarnation() << 32) + readIds;
   }
 
   void refuseReadIndex(RaftMessage.RequestReadIndex request, RaftMessage.ReadVerdict verdict) {

@@ -112,7 +112,7 @@ final class Proposals {
   }
 
   private int majority() {
-    return Configuration.majority(replica.settings().configuration().voters().size());
+    return Configuration.majority(replica.configuration().size());
   }
 
   private void add(Proposal proposal) {
@@ -126,7 +126,7 @@ final class Proposals {
    * known without the log: what is known by its repetitions, and may have been done before, is not.
    */
   private AckRequirement awaited(Mark mark, Operation.Write write) {
-    int voters = replica.settings().configuration().voters().size();
+    int voters = replica.configuration().size();
     WriteConcern concern = write.concern();
     boolean local = concern instanceof WriteConcern.LocalMajority;
     int copies = majority();
@@ -134,7 +134,7 @@ final class Proposals {
     if (concern instanceof WriteConcern.Copies exactly) copies = exactly.count();
     if (concern instanceof WriteConcern.UpTo most) copies = Math.min(most.count(), voters);
     if (concern instanceof WriteConcern.ReachableMajority)
-      copies = Configuration.majority(heard.getAsInt());
+      copies = Configuration.majority(Math.min(heard.getAsInt(), voters));
     if (local) copies = Configuration.majority(replica.peers().localVoters().size());
     if (copies >= majority() || copies < 1 || !mayBeEarly(write))
       return new AckRequirement(copies, local, false);
@@ -151,7 +151,7 @@ final class Proposals {
   }
 
   private Optional<ClientReply> refusal(ClientRequest request, AckRequirement required) {
-    int voters = replica.settings().configuration().voters().size();
+    int voters = replica.configuration().size();
     int copies = required.copies();
     if (copies > voters || copies < 1) {
       String reason =

@@ -45,7 +45,7 @@ final class Quiescence {
   /** True if the node of this voter answers pulses, now. */
   boolean isThere(Voter voter) {
     if (voter.equals(replica.self())) return true;
-    OptionalLong answered = replica.facts().heartbeats().answeredNanos(voter);
+    OptionalLong answered = replica.facts().heartbeats().answeredNanos(voter.disk());
     long most = replica.settings().timing().electionMin().toNanos();
     return answered.isPresent() && replica.clock().nanos() - answered.getAsLong() <= most;
   }
@@ -62,7 +62,7 @@ final class Quiescence {
         .rest()
         .heard(
             heard,
-            replica.facts().heartbeats().answeredNanos(voter),
+            replica.facts().heartbeats().answeredNanos(voter.disk()),
             replica.settings().timing().pulseSpeaks());
   }
 

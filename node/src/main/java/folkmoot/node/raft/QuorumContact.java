@@ -1,18 +1,17 @@
 package folkmoot.node.raft;
 
-import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 
 /** Who of the voters is there, as far as a leader has heard of them (thesis §6.2). */
 final class QuorumContact {
   private final Replica replica;
-  private final Configuration configuration;
+
   private final Quiescence quiescence;
 
-  QuorumContact(Replica replica, Configuration configuration, Quiescence quiescence) {
+  QuorumContact(Replica replica, Quiescence quiescence) {
     this.replica = replica;
-    this.configuration = configuration;
+
     this.quiescence = quiescence;
   }
 
@@ -21,7 +20,7 @@ final class QuorumContact {
     return replica
         .rules()
         .checkQuorum()
-        .holds(configuration, voter -> quiescence.heard(voter, now), now, window());
+        .holds(replica.configuration(), voter -> quiescence.heard(voter, now), now, window());
   }
 
   /** For how long a voter may be silent; longer if this replica itself is late, at most twice. */
@@ -38,6 +37,6 @@ final class QuorumContact {
 
   /** How many voters have answered lately, this one included. */
   int votersHeard() {
-    return (int) configuration.voters().stream().filter(this::answers).count();
+    return (int) replica.configuration().voters().stream().filter(this::answers).count();
   }
 }

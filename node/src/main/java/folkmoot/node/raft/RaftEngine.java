@@ -10,10 +10,11 @@ import folkmoot.node.store.StateStore;
 import folkmoot.node.watch.Watches;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.engine.raft.RaftStrategy;
-import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.FailoverRule;
+import folkmoot.protocol.raft.MembershipRules;
 import folkmoot.protocol.raft.RaftRules;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +47,7 @@ public final class RaftEngine implements Engine {
    * @param facts what replicas ask of their node
    * @param starting answers while the node knows of no keyspaces
    * @param node is told who leads, and what becomes of the catalog
+   * @param hasGrown whether this disk knows that other nodes were added or replaced
    */
   public record Dependencies(
       Settings settings,
@@ -54,7 +56,9 @@ public final class RaftEngine implements Engine {
       RaftReplica.NodeFacts facts,
       Supplier<UnavailableEngine> starting,
       ActorRef<RaftReplica.Notice> node,
-      ReplicaObserver probe) {}
+      ReplicaObserver probe,
+      PlacementSettings placement,
+      boolean hasGrown) {}
 
   private final Dependencies dependencies;
   private final LogCacheBudget logCacheBudget;
@@ -76,12 +80,20 @@ public final class RaftEngine implements Engine {
 
   @Override
   public Behavior<Command> create(EngineContext context) {
+    SnapshotThrottle throttle =
+        new SnapshotThrottle(dependencies.placement().bytesPerSecond(), context.clock()::nanos);
     return RaftGroups.create(
         context,
         new RaftGroups.Dependencies(
-            (group, configuration, notices) -> replica(context, group, configuration, notices),
+            (group, notices) -> replica(context, group, throttle, notices),
             absent(context),
-            dependencies.node()));
+            dependencies.node(),
+            dependencies
+                .placement()
+                .balanceAfter()
+                .map(
+                    after ->
+                        new LeaderBalancer(context, dependencies.facts().heartbeats(), after))));
   }
 
   private RaftGroups.Absent absent(EngineContext context) {
@@ -103,25 +115,31 @@ public final class RaftEngine implements Engine {
   /** Called on the thread of the groups. */
   private Behavior<RaftReplica.Command> replica(
       EngineContext context,
-      String group,
-      Configuration configuration,
+      Keyspace.Group group,
+      SnapshotThrottle throttle,
       ActorRef<RaftReplica.Notice> notices) {
     Settings settings = dependencies.settings();
-    return RaftReplica.create(
+    MembershipRules rules = MembershipRules.PAPER;
+    RaftSettings copy =
         new RaftSettings(
-            group,
-            context.self(),
+            group.id(),
+            group.replicaOn(context.self()),
             context.incarnation(),
-            configuration,
+            rules.configuration().initial(group.founders(), group.members()),
             settings.timing(),
             settings.limits(),
             settings.memory(),
-            settings.snapshots()),
+            settings.snapshots());
+    // The group of the catalog starts before its revision is known.
+    boolean hasChanged =
+        group.id().equals(Keyspace.SYSTEM) ? dependencies.hasGrown() : group.revision() > 0;
+    return RaftReplica.create(
+        copy,
         dependencies.rules(),
         new RaftReplica.Dependencies(
             context.transport(),
             context.journal(),
-            (parent, reportTo) -> spawnStateMachine(context, group, parent, reportTo),
+            (parent, reportTo) -> spawnStateMachine(context, copy, parent, reportTo),
             context.clock(),
             context.random(),
             dependencies.facts(),
@@ -130,25 +148,29 @@ public final class RaftEngine implements Engine {
             dependencies.probe(),
             context.meters(),
             Optional.of(logCacheBudget),
-            FailoverRule.inTurn()));
+            FailoverRule.inTurn(),
+            new MembershipSupport(rules, throttle, hasChanged)));
   }
 
   private ActorRef<StateMachine.Command> spawnStateMachine(
       EngineContext context,
-      String group,
+      RaftSettings copy,
       ActorContext<RaftReplica.Command> parent,
       ActorRef<StateMachine.Event> reportTo) {
-    boolean isSystem = group.equals(Keyspace.SYSTEM);
+    boolean isSystem = copy.group().equals(Keyspace.SYSTEM);
     StateMachineSettings settings =
         isSystem
             ? StateMachineSettings.DEFAULT.announcing(Catalog.KEY)
             : StateMachineSettings.DEFAULT;
     ActorRef<StateMachine.Command> stateMachine =
         parent.spawn(
-            StateMachine.create(() -> dependencies.stores().apply(group), settings, reportTo),
+            StateMachine.create(
+                () -> dependencies.stores().apply(copy.storage()), settings, reportTo),
             "state-machine",
             DISK_THREADS);
-    if (!isSystem) context.watches().tell(new Watches.Serves(group, stateMachine));
+    // Other copies serve watches once they are filled.
+    if (!isSystem && copy.isFounder())
+      context.watches().tell(new Watches.Serves(copy.group(), stateMachine));
     return stateMachine;
   }
 }

@@ -3,10 +3,11 @@ package folkmoot.node.raft;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineContext;
 import folkmoot.node.transport.Transport;
+import folkmoot.node.watch.Watches;
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientRequest;
-import folkmoot.protocol.raft.Configuration;
+import folkmoot.protocol.client.Role;
 import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.SnapshotMessage;
 import folkmoot.protocol.raft.Voter;
@@ -40,6 +41,8 @@ public final class RaftGroups {
 
   private record Noticed(RaftReplica.Notice notice) implements Engine.Command {}
 
+  private record Balance() implements Engine.Command {}
+
   private record HandedOver(long round) implements Engine.Command {}
 
   /**
@@ -48,8 +51,13 @@ public final class RaftGroups {
    * @param spawn makes the replica of a group
    * @param absent answers what is asked of a group that has no replica here
    * @param node is told what the replicas tell
+   * @param balancer empty if leaders stay where they were elected
    */
-  public record Dependencies(Spawning spawn, Absent absent, ActorRef<RaftReplica.Notice> node) {}
+  public record Dependencies(
+      Spawning spawn,
+      Absent absent,
+      ActorRef<RaftReplica.Notice> node,
+      Optional<LeaderBalancer> balancer) {}
 
   /** Answers in place of a replica. */
   public interface Absent {
@@ -64,24 +72,11 @@ public final class RaftGroups {
   @FunctionalInterface
   public interface Spawning {
     Behavior<RaftReplica.Command> replica(
-        String group, Configuration configuration, ActorRef<RaftReplica.Notice> notices);
+        Keyspace.Group group, ActorRef<RaftReplica.Notice> notices);
   }
 
   /** A group that this node keeps. */
-  private record LocalGroup(
-      String group, Configuration configuration, ActorRef<RaftReplica.Command> replica) {
-
-    /**
-     * Nodes that had a vote, on a disk that is gone, get the log without one; that of the catalog
-     * all do.
-     */
-    boolean isSeenBy(Voter voter) {
-      return !configuration.isVoter(voter)
-          && (group.equals(Keyspace.SYSTEM)
-              || configuration.voters().stream()
-                  .anyMatch(member -> member.nodeId().equals(voter.nodeId())));
-    }
-  }
+  private record LocalGroup(Keyspace.Group group, ActorRef<RaftReplica.Command> replica) {}
 
   private static final String REPLICA = "raft-";
 
@@ -110,7 +105,13 @@ public final class RaftGroups {
   }
 
   public static Behavior<Engine.Command> create(EngineContext engine, Dependencies dependencies) {
-    return Behaviors.setup(context -> new RaftGroups(context, engine, dependencies).serving());
+    return Behaviors.withTimers(
+        timers -> {
+          if (dependencies.balancer().isPresent())
+            timers.startTimerWithFixedDelay(new Balance(), LeaderBalancer.INTERVAL);
+          return Behaviors.setup(
+              context -> new RaftGroups(context, engine, dependencies).serving());
+        });
   }
 
   private Behavior<Engine.Command> serving() {
@@ -123,6 +124,7 @@ public final class RaftGroups {
         .onMessage(Engine.DeleteGroups.class, deleted -> Behaviors.same())
         .onMessage(Engine.PeersChanged.class, this::onPeersChanged)
         .onMessage(Engine.PeerDown.class, this::onPeerDown)
+        .onMessage(Balance.class, due -> onBalance())
         .onMessage(Propose.class, this::onPropose)
         .onMessage(Engine.PrepareStop.class, this::onPrepareStop)
         .onMessage(HandedOver.class, this::onHandedOver)
@@ -144,6 +146,7 @@ public final class RaftGroups {
   // ---- which groups
 
   private Behavior<Engine.Command> onSetGroups(Engine.SetGroups wanted) {
+    if (ending) return Behaviors.same();
     for (String group : new TreeSet<>(groups.keySet())) {
       if (!wanted.groups().containsKey(group)) close(group);
     }
@@ -152,19 +155,27 @@ public final class RaftGroups {
       lost.remove(group);
       engine.node().tell(new Engine.GroupClosed(group));
     }
-    wanted.groups().forEach((id, group) -> start(id, Configuration.of(group.members())));
+    wanted.groups().values().forEach(this::serve);
     return Behaviors.same();
   }
 
-  private void start(String group, Configuration configuration) {
-    if (groups.containsKey(group) || lost.containsKey(group)) return;
-    Invariants.check(!closing.contains(group), "group %s was dropped and is not made anew", group);
+  private void serve(Keyspace.Group group) {
+    String id = group.id();
+    LocalGroup before = groups.get(id);
+    if (lost.containsKey(id) || before != null && before.group().equals(group)) return;
+    LocalGroup local = new LocalGroup(group, before == null ? start(group) : before.replica());
+    groups.put(id, local);
+    if (group.revision() > 0) local.replica().tell(new RaftReplica.SetMembers(group));
+    observe(local);
+  }
+
+  private ActorRef<RaftReplica.Command> start(Keyspace.Group group) {
+    Invariants.check(
+        !closing.contains(group.id()), "group %s is not opened while it closes", group.id());
     ActorRef<RaftReplica.Command> replica =
-        context.spawn(dependencies.spawn().replica(group, configuration, notices), REPLICA + group);
+        context.spawn(dependencies.spawn().replica(group, notices), REPLICA + group.id());
     context.watch(replica);
-    LocalGroup localGroup = new LocalGroup(group, configuration, replica);
-    groups.put(group, localGroup);
-    observe(localGroup);
+    return replica;
   }
 
   private void close(String group) {
@@ -179,6 +190,7 @@ public final class RaftGroups {
     Invariants.check(closing.remove(group), "the replica of %s ends when it is told to", group);
     if (ending) return closing.isEmpty() ? Behaviors.stopped() : Behaviors.same();
     unregister(group);
+    dependencies.balancer().ifPresent(balancer -> balancer.leads(group, false));
     engine.meters().forget("group", group);
     engine.node().tell(new Engine.GroupClosed(group));
     return Behaviors.same();
@@ -212,9 +224,13 @@ public final class RaftGroups {
     return Behaviors.same();
   }
 
+  /** Every node gets the log of the catalog. A new disk gets the logs that its node has had. */
   private void observe(LocalGroup localGroup) {
-    SortedSet<Voter> observers = new TreeSet<>(others);
-    observers.removeIf(voter -> !localGroup.isSeenBy(voter));
+    Keyspace.Group group = localGroup.group();
+    SortedSet<Voter> observers = new TreeSet<>();
+    for (Voter disk : others)
+      if (group.id().equals(Keyspace.SYSTEM) || group.isAt(disk.nodeId()))
+        observers.add(group.replicaOn(disk));
     localGroup.replica().tell(new RaftReplica.SetLearners(observers));
   }
 
@@ -233,7 +249,31 @@ public final class RaftGroups {
   }
 
   private Behavior<Engine.Command> onNotice(RaftReplica.Notice notice) {
+    if (notice instanceof RaftReplica.RoleChanged changed)
+      dependencies
+          .balancer()
+          .ifPresent(
+              balancer -> balancer.leads(changed.group(), changed.view().role() == Role.LEADER));
+    if (notice instanceof RaftReplica.Moved moved)
+      engine.node().tell(new Engine.StepDone(moved.group(), moved.revision(), true));
+    if (notice instanceof RaftReplica.Filled filled && !filled.group().equals(Keyspace.SYSTEM))
+      engine.watches().tell(new Watches.Serves(filled.group(), filled.stateMachine()));
     dependencies.node().tell(notice);
+    return Behaviors.same();
+  }
+
+  private Behavior<Engine.Command> onBalance() {
+    dependencies
+        .balancer()
+        .orElseThrow()
+        .next(others)
+        .filter(transfer -> groups.containsKey(transfer.group()))
+        .ifPresent(
+            transfer ->
+                groups
+                    .get(transfer.group())
+                    .replica()
+                    .tell(new RaftReplica.Balance(transfer.nodeId())));
     return Behaviors.same();
   }
 

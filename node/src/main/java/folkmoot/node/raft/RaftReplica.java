@@ -6,6 +6,7 @@ import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.store.StateStore.Versioned;
 import folkmoot.node.time.Clock;
 import folkmoot.node.transport.Transport;
+import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.monitor.EngineReport;
@@ -46,6 +47,12 @@ public final class RaftReplica {
 
   /** Who else is to get the log, without a voice. */
   public record SetLearners(SortedSet<Voter> observers) implements Command {}
+
+  /** The catalog has another revision of the group. */
+  record SetMembers(Keyspace.Group wanted) implements Command {}
+
+  /** Hand leadership over to this node, if it can take it at once. */
+  record Balance(String nodeId) implements Command {}
 
   /** The node itself wants a command committed; only a leader does it, others drop it. */
   public record Propose(StoreCommand command) implements Command {}
@@ -127,7 +134,8 @@ public final class RaftReplica {
       ReplicaObserver probe,
       Meters meters,
       Optional<LogCacheBudget> cacheRoom,
-      FailoverRule failover) {
+      FailoverRule failover,
+      MembershipSupport membership) {
 
     /** Of a replica that keeps the end of its log in room of its own. */
     public Dependencies(
@@ -153,7 +161,8 @@ public final class RaftReplica {
           probe,
           meters,
           Optional.empty(),
-          FailoverRule.inTurn());
+          FailoverRule.inTurn(),
+          MembershipSupport.standalone());
     }
   }
 
@@ -224,6 +233,12 @@ public final class RaftReplica {
 
   /** The state of the catalog survives a crash up to this index. */
   public record Flushed(String group, long index) implements Notice {}
+
+  /** This replica leads, and the members of this revision are committed as the voters. */
+  record Moved(String group, long revision) implements Notice {}
+
+  /** This copy is no founder, and has the data of its group now. */
+  record Filled(String group, ActorRef<StateMachine.Command> stateMachine) implements Notice {}
 
   /** Replica and state machine are closed. */
   public record Closed(String group) implements Notice {}

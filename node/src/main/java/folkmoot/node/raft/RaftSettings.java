@@ -1,5 +1,6 @@
 package folkmoot.node.raft;
 
+import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.once.Keeping;
 import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.Voter;
@@ -10,9 +11,9 @@ import java.time.Duration;
  * What one replica is told once.
  *
  * @param group name of the group
- * @param self this node and its disk
+ * @param self the replica id of this copy
  * @param incarnation number of this start of the process on this disk
- * @param configuration who votes
+ * @param configuration the founders: who votes until the log says otherwise
  */
 public record RaftSettings(
     String group,
@@ -151,5 +152,15 @@ public record RaftSettings(
       Limits limits,
       Memory memory) {
     this(group, self, incarnation, configuration, timing, limits, memory, Snapshots.DEFAULT);
+  }
+
+  /** Returns true if this copy is as old as its group. */
+  public boolean isFounder() {
+    return configuration.isVoter(self);
+  }
+
+  /** Returns the name of this copy in the journal and in the store. */
+  public String storage() {
+    return Keyspace.storageOf(group, self);
   }
 }

@@ -1,11 +1,12 @@
 package folkmoot.node.raft;
 
+import folkmoot.node.journal.Journal;
 import folkmoot.node.raft.RaftReplica.Command;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.statemachine.StateMachineRef;
 import folkmoot.node.time.Clock;
 import folkmoot.node.transport.Transport;
-import folkmoot.protocol.raft.Damage;
+import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.FailoverRule;
 import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.RaftRules;
@@ -62,6 +63,8 @@ final class Replica {
   private final StorageEventHandler storageEventHandler;
   private final ReplicatedLog replicatedLog;
   private final Peers peers;
+  private final Configurations configurations;
+  private final InitialCatchUp initialCatchUp;
   private final Candidacy candidacy;
   private final ChildActors children;
   private final SweepTimer sweepTimer;
@@ -78,7 +81,7 @@ final class Replica {
       DurableLog log,
       StateMachineRef stateMachine,
       StateMachine.Opened state,
-      Optional<Damage> damage) {
+      Journal.Opened opened) {
     this.context = context;
     this.timers = timers;
     this.settings = settings;
@@ -89,7 +92,11 @@ final class Replica {
     this.health =
         new ReplicaHealth(
             dependencies.clock(), log, rules.slowDisk(), settings.timing().diskPatience());
-    this.recovery = new Recovery(this, damage);
+    this.recovery = new Recovery(this, opened.damage());
+    this.configurations =
+        new Configurations(
+            membership().rules().configuration(), settings.configuration(), opened, state);
+    this.initialCatchUp = new InitialCatchUp(this, stateMachine.actor());
     this.compaction = new Compaction(this, state.flushedIndex(), () -> role().held());
     this.terms = new AppliedTermIndex(rules.seen(), state.lineage());
     this.staleness = new StalenessTracker(rules.staleness());
@@ -124,6 +131,7 @@ final class Replica {
   /** Begins as a follower of nobody (Raft §5.2). */
   Behavior<Command> begin() {
     observer().opened(self(), log.hardState(), log.terms(), commitIndex());
+    if (configurations.isKnown()) observer().configured(self(), configuration());
     recovery.begin();
     health.begin();
     sweepTimer.speedUp();
@@ -137,6 +145,7 @@ final class Replica {
     rebuild.look();
     catalogCatchUp.flushed(flushedAtStart);
     catalogCatchUp.look();
+    initialCatchUp.look();
     return role().behavior();
   }
 
@@ -281,6 +290,23 @@ final class Replica {
 
   Peers peers() {
     return peers;
+  }
+
+  MembershipSupport membership() {
+    return dependencies.membership();
+  }
+
+  Configurations configurations() {
+    return configurations;
+  }
+
+  /** Returns who votes now. */
+  Configuration configuration() {
+    return configurations.latest().configuration();
+  }
+
+  InitialCatchUp initialCatchUp() {
+    return initialCatchUp;
   }
 
   Candidacy candidacy() {

@@ -1,7 +1,6 @@
 package folkmoot.node.raft;
 
 import folkmoot.node.journal.Journal;
-import folkmoot.node.raft.RaftReplica.Announced;
 import folkmoot.node.raft.RaftReplica.Close;
 import folkmoot.node.raft.RaftReplica.Closed;
 import folkmoot.node.raft.RaftReplica.Command;
@@ -12,6 +11,7 @@ import folkmoot.node.raft.RaftReplica.FromStateMachine;
 import folkmoot.node.raft.RaftReplica.Incoming;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.statemachine.StateMachineRef;
+import folkmoot.node.store.StateStore;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.raft.HardState;
@@ -48,6 +48,7 @@ final class ReplicaLoader {
   private final ActorRef<StateMachine.Event> stateMachineReplies;
   private ActorRef<StateMachine.Command> stateMachine;
   private Journal.Opened log;
+  private Optional<StateStore.Versioned> catalog = Optional.empty();
   private StateMachine.Opened state;
 
   private ReplicaLoader(
@@ -83,7 +84,7 @@ final class ReplicaLoader {
   }
 
   private Behavior<Command> start() {
-    dependencies.journal().tell(new Journal.Open(settings.group(), journalReplies));
+    dependencies.journal().tell(new Journal.Open(settings.storage(), journalReplies));
     stateMachine = dependencies.stateMachine().spawn(context, stateMachineReplies);
     context.watch(stateMachine);
     ActorRef<Transport.Received> incoming =
@@ -129,10 +130,11 @@ final class ReplicaLoader {
               state.rebuilding(),
               installed.lineage(),
               installed.logMillis(),
-              installed.lastBatch());
+              installed.lastBatch(),
+              installed.configuration());
       installed.formation().map(FormationApplied::new).ifPresent(dependencies.node()::tell);
     } else if (report.event() instanceof StateMachine.Announced announced) {
-      dependencies.node().tell(new Announced(settings.group(), announced.value()));
+      catalog = Optional.of(announced.value());
       return Behaviors.same();
     }
     return serveIfOpen();
@@ -150,7 +152,9 @@ final class ReplicaLoader {
 
   private Behavior<Command> serveIfOpen() {
     if (log == null || state == null) return Behaviors.same();
-    boolean alone = settings.configuration().voters().equals(Set.of(settings.self()));
+    boolean alone =
+        !dependencies.membership().hasChanged()
+            && settings.configuration().voters().equals(Set.of(settings.self()));
     return switch (rules.rebuild().begin(log.log(), state.applied(), state.staged(), alone)) {
       case GO_ON -> goOn();
       case INSTALL -> install();
@@ -197,7 +201,7 @@ final class ReplicaLoader {
             durable,
             new StateMachineRef(stateMachine, stateMachineReplies),
             state,
-            log.damage());
+            log);
     context
         .getLog()
         .info(
@@ -207,6 +211,7 @@ final class ReplicaLoader {
             durable.terms().end(),
             state.appliedIndex(),
             durable.term());
+    catalog.ifPresent(replica.catalogCatchUp()::announce);
     return stash.unstashAll(replica.begin());
   }
 
@@ -222,12 +227,19 @@ final class ReplicaLoader {
         .journal()
         .tell(
             new Journal.Write(
-                settings.group(), 0, atLeast, Optional.of(applied), 0, List.of(), journalReplies));
+                settings.storage(),
+                0,
+                atLeast,
+                Optional.of(applied),
+                0,
+                List.of(),
+                journalReplies));
     log =
         new Journal.Opened(
-            settings.group(),
+            settings.storage(),
             atLeast.orElse(log.hardState()),
             log.log().beginAfter(applied),
-            log.damage());
+            log.damage(),
+            List.of());
   }
 }

@@ -2,6 +2,7 @@ package folkmoot.node.raft;
 
 import folkmoot.node.journal.Journal;
 import folkmoot.node.statemachine.StateMachine;
+import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.HardState;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogPosition;
@@ -86,4 +87,19 @@ public interface ReplicaObserver {
 
   /** The replica holds the log to be committed up to here. */
   default void committed(Voter self, long commitIndex, long durableIndex) {}
+
+  /** The replica goes by this configuration from now on. */
+  default void configured(Voter self, Configuration configuration) {}
+
+  /** The replica has learned that its group moves, or that it does so no more. */
+  default void moving(Voter self, boolean isMoving) {}
+
+  /** The replica, which leads, begins to hand over because it was removed. */
+  default void removed(Voter self) {}
+
+  /**
+   * The replica, which leads, lets go of a log that has grown too long while a follower fetched a
+   * snapshot.
+   */
+  default void released(Voter self, Voter follower) {}
 }

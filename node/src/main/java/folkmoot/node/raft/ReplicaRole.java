@@ -5,6 +5,7 @@ import folkmoot.node.statemachine.StateMachine;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.Role;
+import folkmoot.protocol.monitor.EngineReport;
 import folkmoot.protocol.monitor.ReplicaReport;
 import folkmoot.protocol.raft.RaftMessage;
 import java.util.List;
@@ -59,6 +60,11 @@ abstract class ReplicaRole {
         .onMessage(
             RaftReplica.SetLearners.class,
             then((role, setLearners) -> replica.peers().onObserve(setLearners.observers())))
+        .onMessage(
+            RaftReplica.SetMembers.class,
+            then((role, set) -> replica.peers().onWanted(set.wanted())))
+        .onMessage(
+            RaftReplica.Balance.class, then((role, balance) -> role.onBalance(balance.nodeId())))
         .onMessage(RaftReplica.Propose.class, then(ReplicaRole::onPropose))
         .onMessage(RaftReplica.TransferLeadership.class, then(ReplicaRole::onHandOver))
         .onMessage(
@@ -115,7 +121,11 @@ abstract class ReplicaRole {
   private void onCurrent(RaftMessage message) {
     if (message instanceof RaftMessage.AppendEntries append) onAppendEntries(append);
     else if (message instanceof RaftMessage.AppendEntriesReply reply) onAppendEntriesReply(reply);
-    else if (message instanceof RaftMessage.VoteReply reply) onVoteReply(reply);
+    else if (message instanceof RaftMessage.VoteReply
+        || message instanceof RaftMessage.AddressedVote)
+      replica.votes().ownVote(message).ifPresent(this::onVoteReply);
+    else if (message instanceof RaftMessage.LiftThrottle lift)
+      replica.snapshots().liftThrottle(lift.heldBytes());
     else if (message instanceof RaftMessage.PreVoteReply reply) onPreVoteReply(reply);
     else if (message instanceof RaftMessage.RequestReadIndex ask) onRequestReadIndex(ask);
     else if (message instanceof RaftMessage.ReadIndexReply reply) onReadIndexReply(reply);
@@ -214,8 +224,16 @@ abstract class ReplicaRole {
     return false;
   }
 
-  /** Those who get the log without a voice are others now. */
-  abstract void onObservers();
+  /** Another node should lead. */
+  void onBalance(String nodeId) {}
+
+  /** Tells how far a move is, if this role knows. */
+  Optional<EngineReport.Moving> moving() {
+    return Optional.empty();
+  }
+
+  /** The voters, the learners or the wanted members have changed. */
+  abstract void onMembers();
 
   /**
    * A message is about to be taken.

@@ -162,6 +162,7 @@ final class ReplicaStats {
             new ReplicaReport.Stage("applied", replica.appliedIndex()),
             new ReplicaReport.Stage("compacted", replica.log().terms().base().index()));
     ReplicaRole role = replica.role();
+    role.moving().ifPresent(monitor::tell);
     monitor.tell(
         new ReplicaReport(
             group,
@@ -222,7 +223,7 @@ final class ReplicaStats {
                 summary.size(),
                 summary.firstKeys(),
                 replicas(),
-                replica.settings().configuration().voters().size(),
+                replica.configuration().size(),
                 canLoseMoreNodes(),
                 view.commitIndex(),
                 summary.appliedIndex(),
@@ -236,9 +237,8 @@ final class ReplicaStats {
   }
 
   private List<String> replicas() {
-    SortedSet<String> nodes = new TreeSet<>();
-    replica.settings().configuration().voters().forEach(voter -> nodes.add(voter.nodeId()));
-    replica.peers().observers().forEach(observer -> nodes.add(observer.nodeId()));
+    SortedSet<String> nodes = new TreeSet<>(replica.peers().byNode().keySet());
+    nodes.add(replica.self().nodeId());
     return List.copyOf(nodes);
   }
 
@@ -255,16 +255,16 @@ final class ReplicaStats {
   }
 
   private int canLoseMoreNodes() {
-    Configuration configuration = replica.settings().configuration();
+    Configuration configuration = replica.configuration();
     SortedSet<Voter> heard = facts.votersHeard();
     int alive =
         replica.role() instanceof Leader leader
             ? leader.votersHeard()
             : (int)
                 configuration.voters().stream()
-                    .filter(voter -> voter.equals(replica.self()) || heard.contains(voter))
+                    .filter(voter -> voter.equals(replica.self()) || heard.contains(voter.disk()))
                     .count();
-    return Math.max(0, alive - Configuration.majority(configuration.voters().size()));
+    return Math.max(0, alive - Configuration.majority(configuration.size()));
   }
 
   private static Percentiles percentiles(Distribution nanos) {

@@ -4,6 +4,7 @@ import folkmoot.protocol.Invariants;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogPosition;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Keeps the commit index, refuses to truncate committed entries, and has committed entries applied
@@ -32,10 +33,23 @@ final class ReplicatedLog {
         truncateFrom,
         commitIndex);
     replica.log().append(truncateFrom, entries);
+    if (replica.configurations().appended(truncateFrom, entries)) configurationChanged();
+  }
+
+  /** A configuration counts from its append, so the role follows it at once. */
+  void configurationChanged() {
+    if (replica.configurations().isKnown())
+      replica.observer().configured(replica.self(), replica.configuration());
+    replica.role().onMembers();
   }
 
   /** Begins the log after a snapshot, which is further than what is committed here. */
   void begin(LogPosition snapshot) {
+    if (!replica.log().terms().has(snapshot)) {
+      // A candidate or a leader would go on counting by the log that is dropped here.
+      if (!(replica.role() instanceof Follower)) replica.transitions().follower(Optional.empty());
+      replica.configurations().clear();
+    }
     applier.suspend();
     replica.log().begin(snapshot, commitIndex);
     commitIndex = snapshot.index();

@@ -1,19 +1,28 @@
 package folkmoot.node.raft;
 
-import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.Voter;
+import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
 
-/** A leader's children, one for each who gets the log: the other voters, and the observers. */
+/**
+ * Keeps the children of a leader: one {@link Replicator} for each other node with a voter or a
+ * learner.
+ */
 final class Replicators {
+  private record Running(Voter peer, ActorRef<Replicator.Command> actor) {}
+
   private final Replica replica;
   private final long term;
-  private final SortedMap<Voter, ActorRef<Replicator.Command>> running = new TreeMap<>();
+
+  /** By node id: messages are sent to nodes, and a node has one copy at a time. */
+  private final SortedMap<String, Running> running = new TreeMap<>();
+
   private int started;
 
   Replicators(Replica replica, long term) {
@@ -22,51 +31,63 @@ final class Replicators {
   }
 
   /** Starts those that are missing and stops those that nobody needs any more. */
-  void adjust(Configuration configuration, SortedSet<Voter> observers) {
-    SortedSet<Voter> wanted = new TreeSet<>(configuration.voters());
-    wanted.remove(replica.self());
-    for (Voter observer : observers) {
-      wanted.removeIf(voter -> voter.nodeId().equals(observer.nodeId()));
-      wanted.add(observer);
+  void adjust() {
+    SortedMap<String, Voter> wanted = replica.peers().byNode();
+    for (String nodeId : List.copyOf(running.keySet())) {
+      if (wanted.containsKey(nodeId)) continue;
+      replica.context().stop(running.remove(nodeId).actor());
+      replica.meters().followerLag(nodeId, 0);
     }
-    SortedSet<Voter> unwanted = new TreeSet<>(running.keySet());
-    unwanted.removeAll(wanted);
-    for (Voter peer : unwanted) replica.context().stop(running.remove(peer));
-    for (Voter peer : wanted) running.computeIfAbsent(peer, this::start);
+    wanted.forEach((nodeId, peer) -> running.computeIfAbsent(nodeId, first -> start(peer)));
   }
 
-  private ActorRef<Replicator.Command> start(Voter peer) {
+  private Running start(Voter peer) {
     started++;
-    return replica
-        .children()
-        .spawn(
-            Replicator.create(
-                replica.settings(),
-                replica.rules().progress(),
-                peer,
-                term,
-                replica.log().terms(),
-                replica.transport(),
-                replica.context().getSelf()),
-            String.format(Locale.ROOT, "replicator-%s-%d-%d", peer.nodeId(), term, started));
+    Behavior<Replicator.Command> replicator =
+        Replicator.create(
+            replica.settings(),
+            replica.rules().progress(),
+            peer,
+            term,
+            replica.log().terms(),
+            replica.transport(),
+            replica.context().getSelf());
+    return new Running(
+        peer,
+        replica
+            .children()
+            .spawn(
+                replicator,
+                String.format(Locale.ROOT, "replicator-%s-%d-%d", peer.nodeId(), term, started)));
   }
 
   SortedSet<Voter> peers() {
-    return new TreeSet<>(running.keySet());
+    SortedSet<Voter> peers = new TreeSet<>();
+    running.values().forEach(each -> peers.add(each.peer()));
+    return peers;
   }
 
   void tellAll(Replicator.Command news) {
-    running.values().forEach(replicator -> replicator.tell(news));
+    running.values().forEach(each -> each.actor().tell(news));
   }
 
-  /** Nothing happens if the peer gets the log no more. */
+  /**
+   * Passes on what a peer has said. If another copy speaks for its node now, replication begins
+   * anew.
+   */
   void tell(Voter peer, Replicator.Command news) {
-    ActorRef<Replicator.Command> replicator = running.get(peer);
-    if (replicator != null) replicator.tell(news);
+    Running present = running.get(peer.nodeId());
+    if (present == null) return;
+    if (present.peer().equals(peer)) {
+      present.actor().tell(news);
+      return;
+    }
+    replica.context().stop(present.actor());
+    running.put(peer.nodeId(), start(peer));
   }
 
   void stopAll() {
-    running.values().forEach(replica.context()::stop);
+    running.values().forEach(each -> replica.context().stop(each.actor()));
     running.clear();
   }
 }

@@ -5,6 +5,7 @@ import folkmoot.protocol.client.Bound;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.raft.StalenessRule;
 import folkmoot.protocol.token.Point;
 import java.util.OptionalLong;
@@ -47,6 +48,10 @@ final class RequestHandler {
   private void takeRead(ClientRequest request, Operation.Query query) {
     if (!replica.rebuild().serves()) {
       unavailable(request, StateRebuild.REASON);
+      return;
+    }
+    if (query.level() != ReadLevel.STRONG && !replica.initialCatchUp().serves()) {
+      unavailable(request, "This copy is new, and does not have the data yet");
       return;
     }
     int waiting = reads.size() + replica.role().waitingReads();

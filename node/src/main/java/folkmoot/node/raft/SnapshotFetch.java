@@ -29,6 +29,12 @@ final class SnapshotFetch {
 
   private record Completed(StateMachine.Completed completed) implements Command {}
 
+  /** Go on at the rate of this throttle; without one, at full speed. */
+  record Throttle(Optional<SnapshotThrottle> throttle) implements Command {}
+
+  /** The throttle allows more chunks. */
+  private record AskNext() implements Command {}
+
   /** What was asked for has not come. */
   private record AskAgain() implements Command {}
 
@@ -54,6 +60,7 @@ final class SnapshotFetch {
   private final ActorRef<StateMachine.Completed> completed;
   private final CRC32C whole = new CRC32C();
   private Optional<LogPosition> end = Optional.empty();
+  private Optional<SnapshotThrottle> throttle = Optional.empty();
   private boolean allCame;
   private int came;
   private int staged;
@@ -115,7 +122,30 @@ final class SnapshotFetch {
         .onMessage(Taken.class, report -> onTaken(report.staged()))
         .onMessage(Completed.class, report -> onCompleted(report.completed()))
         .onMessage(AskAgain.class, due -> onAskAgain())
+        .onMessage(AskNext.class, due -> onAskNext())
+        .onMessage(Throttle.class, this::onThrottle)
         .build();
+  }
+
+  private Behavior<Command> onThrottle(Throttle told) {
+    throttle = told.throttle();
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onAskNext() {
+    ask(false);
+    return Behaviors.same();
+  }
+
+  private void askWhenAllowed() {
+    RaftSettings.Snapshots limits = settings.snapshots();
+    Duration wait =
+        throttle
+            .map(rate -> rate.take(limits.chunkBytes(), limits.timeout().dividedBy(4)))
+            .orElse(Duration.ZERO);
+    // One timer serves both messages: nothing is missed while nothing is asked for.
+    if (wait.isZero() || allCame) ask(false);
+    else timers.startSingleTimer(new AskAgain(), new AskNext(), wait);
   }
 
   /** Wants what follows what is staged, and hears of it again if it does not come. */
@@ -169,7 +199,7 @@ final class SnapshotFetch {
     if (!report.good()) return end("its bytes make no sense");
     staged++;
     askedInVain = 0;
-    ask(false);
+    askWhenAllowed();
     if (allCame && staged == came) {
       timers.cancelAll();
       stateMachine.tell(new StateMachine.Complete(order.number(), completed));

@@ -1,6 +1,7 @@
 package folkmoot.node.raft;
 
 import folkmoot.node.statemachine.StateMachineRef;
+import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.raft.LogPosition;
 import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.RevealRule.Revealed;
@@ -26,6 +27,8 @@ final class SnapshotInstaller {
   private final SnapshotMeters meters;
   private Optional<Fetching> fetching = Optional.empty();
   private boolean failed;
+  private boolean isThrottled;
+  private boolean isUrgent;
   private boolean installing;
   private long started;
   private long askedNanos;
@@ -45,12 +48,42 @@ final class SnapshotInstaller {
     failed = false;
     if (!hasFailed && needs(message) && !isUseful(message.leastIndex()))
       fetch(message.source(), message.leastIndex(), "the leader's log begins after that");
+    adjustThrottle();
     return new RaftMessage.InstallSnapshotReply(
         replica.settings().group(),
         message.term(),
         replica.self(),
         fetching.map(Fetching::index).orElse(0L),
         hasFailed);
+  }
+
+  /** Only a new copy of a moving group is slowed down: a voter is needed as soon as possible. */
+  private void adjustThrottle() {
+    Keyspace.Group wanted = replica.peers().wanted();
+    boolean throttles =
+        !isUrgent && wanted.move().isPresent() && !wanted.settled().contains(replica.self());
+    if (fetching.isEmpty() || throttles == isThrottled) return;
+    isThrottled = throttles;
+    fetching
+        .get()
+        .fetch()
+        .tell(
+            new SnapshotFetch.Throttle(
+                throttles ? Optional.of(replica.membership().throttle()) : Optional.empty()));
+  }
+
+  /** Fetches at full speed until a snapshot is installed. */
+  void liftThrottle(long heldBytes) {
+    if (isThrottled)
+      replica
+          .context()
+          .getLog()
+          .info(
+              "{}: fetches at full speed, because the leader holds {} bytes of log for it",
+              replica.settings().group(),
+              heldBytes);
+    isUrgent = true;
+    adjustThrottle();
   }
 
   private boolean needs(RaftMessage.InstallSnapshot message) {
@@ -78,6 +111,7 @@ final class SnapshotInstaller {
   void fetch(Voter source, long leastIndex, String reason) {
     giveUp();
     started++;
+    isThrottled = false;
     askedNanos = replica.clock().nanos();
     SnapshotFetch.Order order =
         new SnapshotFetch.Order(
@@ -161,6 +195,7 @@ final class SnapshotInstaller {
   /** The state is that of the snapshot. */
   void installed() {
     installing = false;
+    isUrgent = false;
     meters.installed(replica.clock().nanos() - askedNanos);
   }
 }

@@ -57,7 +57,7 @@ final class SnapshotScheduler {
             .choose(
                 replica.self(),
                 peer,
-                replica.settings().configuration().voters(),
+                replica.configuration().voters(),
                 followers::durable,
                 answers,
                 leastIndex,
@@ -119,7 +119,17 @@ final class SnapshotScheduler {
       Case lagging = each.getValue();
       if (lagging.heldFrom == 0) continue;
       boolean silent = now - lagging.heardNanos > limits.timeout().toNanos();
-      if (silent || sizes.bytesAfter(lagging.heldFrom) > limits.heldBytes()) {
+      long bytes = sizes.bytesAfter(lagging.heldFrom);
+      if (replica.peers().wanted().move().isPresent()
+          && replica.membership().rules().throttle().isLifted(bytes, limits.heldBytes()))
+        replica
+            .peers()
+            .send(
+                each.getKey(),
+                new RaftMessage.LiftThrottle(
+                    replica.settings().group(), term, replica.self(), bytes));
+      if (silent || bytes > limits.heldBytes()) {
+        if (!silent) replica.observer().released(replica.self(), each.getKey());
         pause(each.getKey(), lagging);
       } else {
         held = Math.min(held, lagging.heldFrom);

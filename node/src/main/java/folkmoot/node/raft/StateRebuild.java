@@ -73,10 +73,7 @@ final class StateRebuild {
   /** Asks the next voter for its state, if that is due. */
   void sweep(long now) {
     if (!lacks || !isDue(now - askedNanos)) return;
-    List<Voter> others =
-        replica.settings().configuration().voters().stream()
-            .filter(voter -> !voter.nodeId().equals(replica.self().nodeId()))
-            .toList();
+    List<Voter> others = List.copyOf(replica.peers().byNode().values());
     if (others.isEmpty()) return;
     if (asked == others.size()) complain();
     Voter source = others.get(asked % others.size());

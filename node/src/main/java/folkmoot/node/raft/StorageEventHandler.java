@@ -70,7 +70,7 @@ final class StorageEventHandler {
     } else if (event instanceof StateMachine.FormationApplied formed) {
       replica.notice(new RaftReplica.FormationApplied(formed.formation()));
     } else if (event instanceof StateMachine.Announced announced) {
-      replica.notice(new RaftReplica.Announced(replica.settings().group(), announced.value()));
+      replica.catalogCatchUp().announce(announced.value());
     }
   }
 
@@ -89,6 +89,7 @@ final class StorageEventHandler {
     applier.pump(replica.commitIndex());
     replica.rebuild().look();
     replica.catalogCatchUp().look();
+    replica.initialCatchUp().look();
   }
 
   private void installed(StateMachine.Installed installed) {
@@ -97,9 +98,12 @@ final class StorageEventHandler {
     replica.logClock().applied(installed.logMillis());
     compaction.flushed(installed.end().index());
     applier.resume(installed.lineage());
+    replica.configurations().installed(installed.end().index(), installed.configuration());
     replica.rebuild().installed();
+    replica.replicatedLog().configurationChanged();
     replica.catalogCatchUp().flushed(installed.end().index());
     replica.catalogCatchUp().look();
+    replica.initialCatchUp().look();
     installed
         .formation()
         .ifPresent(formation -> replica.notice(new RaftReplica.FormationApplied(formation)));

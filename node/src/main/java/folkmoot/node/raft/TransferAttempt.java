@@ -1,5 +1,7 @@
 package folkmoot.node.raft;
 
+import folkmoot.protocol.raft.Voter;
+import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -8,9 +10,13 @@ import org.apache.pekko.actor.typed.ActorRef;
  * @param replyTo who wants to know that it does not
  * @param untilNanos until when it is tried
  * @param stepsDown true if it leads no more even if nobody could be asked to stand
+ * @param successor who is to lead; empty for any voter
  */
 record TransferAttempt(
-    ActorRef<RaftReplica.LeadershipTransferred> replyTo, long untilNanos, boolean stepsDown) {
+    ActorRef<RaftReplica.LeadershipTransferred> replyTo,
+    long untilNanos,
+    boolean stepsDown,
+    Optional<Voter> successor) {
   boolean isOver(long nowNanos) {
     return untilNanos - nowNanos < 0;
   }

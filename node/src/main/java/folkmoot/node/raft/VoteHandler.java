@@ -17,7 +17,7 @@ final class VoteHandler {
 
   /** Says whether it would vote; changes nothing (thesis §9.6). */
   void onRequestPreVote(ReplicaRole role, RaftMessage.RequestPreVote request) {
-    if (!bothVote(request.from())) return;
+    if (!answers(request.from())) return;
     HardState own = replica.log().hardState();
     boolean granted =
         replica
@@ -39,7 +39,7 @@ final class VoteHandler {
    * Votes or refuses; a later term is adopted first, whatever the answer, unless a leader is heard.
    */
   void onRequestVote(ReplicaRole role, RaftMessage.RequestVote request) {
-    if (!bothVote(request.from())) return;
+    if (!answers(request.from())) return;
     Standing standing = replica.judge(request);
     if (standing == Standing.STALE) {
       reply(request.from(), false);
@@ -71,9 +71,23 @@ final class VoteHandler {
     replica.log().whenDurable(Revealed.VOTE, () -> replica.peers().send(to, reply));
   }
 
-  /** An observer has no vote to give, and nobody votes for one. */
-  private boolean bothVote(Voter candidate) {
-    return replica.candidacy().isVoter()
-        && replica.rules().voter().isVoter(replica.settings().configuration(), candidate);
+  private boolean answers(Voter candidate) {
+    return replica.rules().recovery().votes(replica.recovery().isUnderWay())
+        && replica
+            .membership()
+            .rules()
+            .participation()
+            .answersCandidate(replica.configuration(), replica.self(), candidate);
+  }
+
+  /** Returns a vote, unless it was meant for another copy that this node has had. */
+  Optional<RaftMessage.VoteReply> ownVote(RaftMessage message) {
+    if (message instanceof RaftMessage.VoteReply reply)
+      return replica.settings().isFounder() ? Optional.of(reply) : Optional.empty();
+    RaftMessage.AddressedVote vote = (RaftMessage.AddressedVote) message;
+    return vote.candidate().equals(replica.self())
+        ? Optional.of(
+            new RaftMessage.VoteReply(vote.group(), vote.term(), vote.from(), vote.granted()))
+        : Optional.empty();
   }
 }

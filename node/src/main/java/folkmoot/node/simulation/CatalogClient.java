@@ -96,11 +96,12 @@ final class CatalogClient {
 
   private CatalogRequest draw(ActorRef<CatalogReply> told) {
     String name = KeyspaceClient.NAMES.get(1 + chance.nextInt(KeyspaceClient.NAMES.size() - 1));
-    if (!finishing && chance.nextInt(5) < 2) return new CatalogRequest.Drop(name, TIMEOUT, told);
+    if (!finishing && chance.nextInt(world.changesNodes() ? 30 : 5) < 2)
+      return new CatalogRequest.Drop(name, TIMEOUT, told);
     KeyspaceSettings settings =
         new KeyspaceSettings(
             RaftStrategy.RAFT.strategy(),
-            KeyspaceSettings.USUAL,
+            world.hasSmallGroups() ? chance.nextInt(3) : KeyspaceSettings.USUAL,
             1 + chance.nextInt(2),
             new TreeSet<>());
     return new CatalogRequest.Create(name, settings, TIMEOUT, told);

@@ -13,6 +13,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -30,6 +31,11 @@ final class CatalogJudge {
   private final SortedMap<String, Configuration> begun = new TreeMap<>();
   private final SortedMap<Voter, SortedSet<String>> forgotten = new TreeMap<>();
 
+  /** The copies that each disk has opened, by their storage names. */
+  private final SortedMap<Voter, SortedMap<String, Voter>> opened = new TreeMap<>();
+
+  private Consumer<Voter> onStep = leader -> {};
+
   /**
    * @param rules by which the states of all groups are made
    */
@@ -42,6 +48,16 @@ final class CatalogJudge {
   /** The catalog of the latest version that any node has heard of. */
   Catalog latest() {
     return heard.isEmpty() ? Catalog.EMPTY : heard.lastEntry().getValue().catalog();
+  }
+
+  /** From now on this is told of each leader that takes a step of a move. */
+  void onStep(Consumer<Voter> listener) {
+    onStep = listener;
+  }
+
+  /** Returns the storage names of all copies that a disk has ever opened. */
+  SortedSet<String> openedBy(Voter disk) {
+    return new TreeSet<>(opened.getOrDefault(disk, new TreeMap<>()).keySet());
   }
 
   /** Every group that any node ever began. */
@@ -83,7 +99,15 @@ final class CatalogJudge {
         before);
     for (Keyspace keyspace : after.keyspaces().values()) {
       for (Keyspace.Group group : keyspace.groups()) {
-        boolean isSame = before.group(group.id()).filter(group::equals).isPresent();
+        boolean isSame =
+            before
+                .group(group.id())
+                .filter(
+                    old ->
+                        old.equals(group)
+                            || old.revision() < group.revision()
+                                && old.founders().equals(group.founders()))
+                .isPresent();
         log.check(
             isSame || keyspace.number() > before.created(),
             "catalog: the id %s is used again, of %s keyspaces that were created by then",
@@ -95,9 +119,11 @@ final class CatalogJudge {
 
   /** A node begins to keep this group, in this life. */
   void begins(Voter self, String group, Configuration configuration) {
-    log.note("%s keeps %s", self.nodeId(), group);
+    String storage = Keyspace.storageOf(group, self);
+    log.note("%s keeps %s", self.nodeId(), storage);
+    opened.computeIfAbsent(self.disk(), first -> new TreeMap<>()).put(storage, self);
     log.check(
-        !forgotten.getOrDefault(self, new TreeSet<>()).contains(group),
+        !forgotten.getOrDefault(self.disk(), new TreeSet<>()).contains(storage),
         "forgotten: %s begins %s anew, and had forgotten it",
         self,
         group);
@@ -111,19 +137,33 @@ final class CatalogJudge {
         known);
     if (invariants.find(group).isEmpty())
       invariants.add(group, new RaftInvariants(log, configuration.voters().size(), rules));
+    if (known == null)
+      invariants
+          .find(group)
+          .orElseThrow()
+          .foundedBy(configuration, leader -> onStep.accept(leader));
   }
 
   /** A node removes the states of all groups of which this is true. */
   void forgets(Voter self, Predicate<String> dropped) {
-    for (String group : begun.keySet()) {
-      if (!dropped.test(group)) continue;
+    for (String storage : openedBy(self)) {
+      if (!dropped.test(storage)) continue;
+      String group = Keyspace.groupOfStorage(storage);
+      boolean hasLeft =
+          latest().group(group).filter(now -> now.revision() > 0).isPresent()
+              && !invariants
+                  .find(group)
+                  .orElseThrow()
+                  .changes()
+                  .committed()
+                  .isVoter(opened.get(self).get(storage));
       log.check(
-          latest().isDropped(group),
-          "forgotten: %s forgets %s, which was not dropped",
+          latest().isDropped(group) || hasLeft,
+          "forgotten: %s forgets %s, which was not dropped and has not moved away",
           self,
-          group);
-      boolean isNews = forgotten.computeIfAbsent(self, voter -> new TreeSet<>()).add(group);
-      if (isNews) log.note("%s forgets %s", self.nodeId(), group);
+          storage);
+      boolean isNews = forgotten.computeIfAbsent(self, voter -> new TreeSet<>()).add(storage);
+      if (isNews) log.note("%s forgets %s", self.nodeId(), storage);
     }
   }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 
 /**
  * What was revealed must be durable, at the moment when it is revealed: term and vote before a
@@ -21,18 +22,17 @@ import java.util.function.Predicate;
 final class Durability {
   private final ViolationLog findings;
   private final List<LogEntry> committed;
-  private final int majority;
-  private final int voters;
+  private final ToIntFunction<LogEntry> voters;
   private final SortedMap<Voter, DurableLogModel> disks = new TreeMap<>();
 
   /**
    * @param committed the entries that somebody has held to be committed; grows
+   * @param voters how many there were when an entry was committed
    */
-  Durability(ViolationLog findings, List<LogEntry> committed, int voters) {
+  Durability(ViolationLog findings, List<LogEntry> committed, ToIntFunction<LogEntry> voters) {
     this.findings = findings;
     this.committed = committed;
     this.voters = voters;
-    this.majority = Configuration.majority(voters);
   }
 
   private DurableLogModel disk(Voter voter) {
@@ -69,7 +69,8 @@ final class Durability {
     long forgottenFrom = disk(self).persisted(sequence);
     for (long index = forgottenFrom; index <= committed.size(); index++) {
       LogEntry entry = committed.get((int) index - 1);
-      if (!disk(self).hasOrHad(index, entry.term())) require(entry, majority, "stays committed");
+      if (!disk(self).hasOrHad(index, entry.term()))
+        require(entry, majority(entry), "stays committed");
     }
   }
 
@@ -127,14 +128,13 @@ final class Durability {
 
   /** For the first time a replica holds this entry to be committed. */
   void committed(LogEntry entry) {
-    require(entry, majority, "is committed");
+    require(entry, majority(entry), "is committed");
   }
 
   /** A client was told that this entry has so many copies. */
   void acknowledged(LogEntry entry, int copies) {
-    findings.check(
-        copies <= voters, "acknowledgement: %s copies of %s for %s", copies, entry, voters);
-    require(entry, Math.max(copies, majority), "was acknowledged to a client");
+
+    require(entry, Math.max(copies, majority(entry)), "was acknowledged to a client");
   }
 
   /**
@@ -162,5 +162,13 @@ final class Durability {
         why,
         copies,
         onDisks);
+  }
+
+  private int majority(LogEntry entry) {
+    return Configuration.majority(voters.applyAsInt(entry));
+  }
+
+  boolean everHad(Voter voter, LogEntry entry) {
+    return disk(voter).everHad(entry.index(), entry.term());
   }
 }

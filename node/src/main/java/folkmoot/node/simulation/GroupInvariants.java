@@ -129,13 +129,15 @@ final class GroupInvariants {
   }
 
   void paused(Voter voter, Duration span) {
-    groups.values().forEach(each -> each.paused(voter, span));
+    groups.values().forEach(each -> each.paused(each.replicaOn(voter), span));
   }
 
   /**
    * @param flushed of a group, up to where the disk of the voter has its state
    */
   void crashed(Voter voter, ToLongBiFunction<String, Voter> flushed) {
-    groups.forEach((group, each) -> each.crashed(voter, flushed.applyAsLong(group, voter)));
+    groups.forEach(
+        (group, each) ->
+            each.crashed(each.replicaOn(voter), flushed.applyAsLong(group, each.replicaOn(voter))));
   }
 }

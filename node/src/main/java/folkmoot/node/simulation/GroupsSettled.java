@@ -4,15 +4,23 @@ import folkmoot.node.journal.Journal;
 import folkmoot.node.store.StateStore;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.NodeEntry;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.Role;
+import folkmoot.protocol.engine.EngineTypes;
+import folkmoot.protocol.engine.raft.RaftStrategy;
+import folkmoot.protocol.placement.LeaderPlan;
+import folkmoot.protocol.placement.PlacementRule;
 import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.HardState;
 import folkmoot.protocol.raft.Voter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -49,7 +57,13 @@ final class GroupsSettled {
         .forEach(
             (group, configuration) -> {
               boolean isThere = group.equals(Keyspace.SYSTEM) || latest.group(group).isPresent();
-              if (isThere) groups.put(group, configuration);
+              if (isThere)
+                groups.put(
+                    group,
+                    latest
+                        .anyGroup(group)
+                        .map(now -> Configuration.of(now.members()))
+                        .orElse(configuration));
             });
     return groups;
   }
@@ -69,8 +83,8 @@ final class GroupsSettled {
   void inspect(SimulatedSystem system) {
     for (SimulatedMachine machine : cluster.members()) {
       if (machine.isLost() || !machine.isAlive()) continue;
-      for (String group : catalogs.begun().keySet()) {
-        if (groups().containsKey(group)) continue;
+      for (String group : catalogs.openedBy(machine.voter)) {
+        if (isKept(group, machine.voter)) continue;
         log.check(
             !machine.disk().states().contains(group),
             "forgotten: %s still has the state of %s, which was dropped",
@@ -82,6 +96,49 @@ final class GroupsSettled {
         cluster.doors(machine).journal.tell(new Journal.Open(group, answer));
       }
     }
+  }
+
+  private boolean isKept(String storage, Voter disk) {
+    return storage.equals(Keyspace.SYSTEM)
+        || catalogs
+            .latest()
+            .group(Keyspace.groupOfStorage(storage))
+            .filter(group -> group.isAt(disk.nodeId()) && group.storageOn(disk).equals(storage))
+            .isPresent();
+  }
+
+  private StateStore store(SimulatedMachine machine, String group) {
+    return cluster
+        .doors(machine)
+        .stores
+        .get(
+            Keyspace.storageOf(
+                group, invariants.find(group).orElseThrow().replicaOn(machine.voter)));
+  }
+
+  /** Returns what still has to happen after changes of the nodes: moves, removals and transfers. */
+  List<String> unfinished() {
+    Catalog latest = catalogs.latest();
+    List<String> open = new ArrayList<>();
+    PlacementRule.pending(latest, new EngineTypes(List.of(RaftStrategy.values())))
+        .forEach(move -> open.add(move.toString()));
+    latest
+        .topology()
+        .ifPresent(
+            nodes ->
+                nodes
+                    .disksIn(NodeEntry.State.LEAVING, NodeEntry.State.LOST)
+                    .forEach(node -> open.add(node + " is still leaving")));
+    LeaderPlan plan =
+        LeaderPlan.of(
+            latest.groups().stream().filter(group -> !group.id().equals(Keyspace.SYSTEM)).toList());
+    for (SimulatedMachine machine : cluster.members()) {
+      SortedSet<String> led = new TreeSet<>(groups().keySet());
+      led.removeIf(group -> !leads(invariants.find(group).orElseThrow(), machine));
+      if (!plan.surplus(machine.voter.nodeId(), led).isEmpty())
+        open.add(machine + " leads too many: " + led);
+    }
+    return open;
   }
 
   private Behavior<Journal.Event> inspector(Voter voter, String group) {
@@ -114,9 +171,15 @@ final class GroupsSettled {
         group,
         of.termsLed(),
         termsBeforeQuiet.get(group));
+    log.check(
+        of.changes().committed().equals(configuration),
+        "configuration: %s ends with %s, and the catalog has %s",
+        group,
+        of.changes().committed(),
+        configuration);
     List<SimulatedMachine> members =
         cluster.members().stream()
-            .filter(machine -> configuration.voters().contains(machine.voter))
+            .filter(machine -> configuration.isVoter(of.replicaOn(machine.voter)))
             .filter(machine -> !machine.isLost())
             .toList();
     long leaders = members.stream().filter(machine -> leads(of, machine)).count();
@@ -126,7 +189,9 @@ final class GroupsSettled {
 
   private static boolean leads(RaftInvariants of, SimulatedMachine machine) {
     return machine.isAlive()
-        && of.roleOf(machine.voter).filter(view -> view.role() == Role.LEADER).isPresent();
+        && of.roleOf(of.replicaOn(machine.voter))
+            .filter(view -> view.role() == Role.LEADER)
+            .isPresent();
   }
 
   private void judge(
@@ -136,7 +201,7 @@ final class GroupsSettled {
       return;
     }
     long committed = of.committed().size();
-    long knows = of.commitOf(machine.voter).orElse(0L);
+    long knows = of.commitOf(of.replicaOn(machine.voter)).orElse(0L);
     log.check(
         knows == committed,
         "liveness: %s knows %s of %s committed entries of %s",
@@ -144,8 +209,8 @@ final class GroupsSettled {
         knows,
         committed,
         group);
-    StateStore store = cluster.doors(machine).stores.get(group);
-    StateStore other = cluster.doors(first).stores.get(group);
+    StateStore store = store(machine, group);
+    StateStore other = store(first, group);
     if (store == null || other == null) {
       log.violated("liveness: %s or %s has no state of %s", machine.voter, first.voter, group);
       return;
@@ -165,15 +230,17 @@ final class GroupsSettled {
   Optional<SortedMap<String, StateStore.Versioned>> content(String group, History history) {
     Configuration configuration = groups().get(group);
     if (configuration == null) return Optional.empty();
+    RaftInvariants of = invariants.find(group).orElseThrow();
     SimulatedMachine any =
         cluster.members().stream()
-            .filter(machine -> configuration.voters().contains(machine.voter) && machine.isAlive())
+            .filter(
+                machine -> configuration.isVoter(of.replicaOn(machine.voter)) && machine.isAlive())
             .findFirst()
             .orElseThrow();
     SortedMap<String, StateStore.Versioned> content = new TreeMap<>();
     for (Judges.Ended each : history.ended()) {
       String key = keyOf(each.operation());
-      cluster.doors(any).stores.get(group).get(key).ifPresent(found -> content.put(key, found));
+      store(any, group).get(key).ifPresent(found -> content.put(key, found));
     }
     return Optional.of(content);
   }

@@ -3,8 +3,11 @@ package folkmoot.node.simulation;
 import folkmoot.node.journal.JournalRule;
 import folkmoot.protocol.catalog.CatalogRule;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.checker.Verdict;
+import folkmoot.protocol.placement.RemovalRule;
 import folkmoot.protocol.raft.LogEntry;
+import folkmoot.protocol.raft.MembershipRules;
 import folkmoot.protocol.raft.RaftRules;
 import folkmoot.protocol.store.StoreCommand;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Random;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -20,7 +24,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 /**
  * As a {@link Simulation}, of nodes that keep many groups: the catalog and those that it names,
  * which are created and dropped while faults rage. All groups of a node share its journal, its
- * links and its disk.
+ * links and its disk. A plan may also have a {@link SimulatedOperator} change the nodes.
  */
 public final class GroupsSimulation {
   /** How long the healed cluster must have been without an election at its end. */
@@ -28,6 +32,9 @@ public final class GroupsSimulation {
 
   /** How long journals are given to say what they have. */
   private static final Duration INSPECTION = Duration.ofMillis(500);
+
+  /** All moves must have ended so many seconds after all was healed. */
+  private static final int MOVE_SECONDS = 60;
 
   /**
    * What is run.
@@ -43,17 +50,32 @@ public final class GroupsSimulation {
       Duration healed,
       RaftRules rules,
       JournalRule journal,
-      CatalogRule catalog) {
+      CatalogRule catalog,
+      boolean changesNodes,
+      MembershipRules membership,
+      RemovalRule removal) {
 
     /** By the rules of the papers. */
     public static Plan usual() {
+      return of(6, Duration.ofSeconds(8), false);
+    }
+
+    /** The same, while nodes are added, removed and wiped. */
+    public static Plan withMembershipChanges() {
+      return of(3, Duration.ofSeconds(12), true);
+    }
+
+    private static Plan of(int clients, Duration faulty, boolean changesNodes) {
       return new Plan(
-          6,
-          Duration.ofSeconds(8),
+          clients,
+          faulty,
           Duration.ofSeconds(10),
           RaftRules.paper(),
           JournalRule.strict(),
-          CatalogRule.strict());
+          CatalogRule.strict(),
+          changesNodes,
+          MembershipRules.PAPER,
+          RemovalRule.STRICT);
     }
   }
 
@@ -101,6 +123,9 @@ public final class GroupsSimulation {
   private final RaftFaults faults;
   private final GroupsWorld world;
   private final GroupsSettled settled;
+  private final Machines.World around;
+  private final SimulatedGroups.Hosting hosting;
+  private final Optional<SimulatedOperator.Scene> scene;
   private final List<String> undecided = new ArrayList<>();
 
   private GroupsSimulation(long seed, Plan plan, Optional<Consumer<String>> listener) {
@@ -115,25 +140,37 @@ public final class GroupsSimulation {
             .orElseGet(() -> new ViolationLog(time::nowNanos));
     this.livelockInvariant = new LivelockInvariant(time, log);
     this.network = new SimulatedNetwork(time, seededRandom);
-    Machines.World around = new Machines.World(time, network, log, seededRandom);
-    invariants.add(
-        Keyspace.SYSTEM, new RaftInvariants(log, conditions.nodes(), conditions.applied()));
+    Random chance = seededRandom.of("membership", 0);
+    this.scene =
+        plan.changesNodes()
+            ? Optional.of(SimulatedOperator.Scene.values()[chance.nextInt(3)])
+            : Optional.empty();
+    int founders =
+        scene.map(each -> each.fewestNodes() + chance.nextInt(3)).orElse(conditions.nodes());
+    this.around = new Machines.World(time, network, log, seededRandom);
+    invariants.add(Keyspace.SYSTEM, new RaftInvariants(log, founders, conditions.applied()));
     this.catalogs = new CatalogJudge(log, invariants, conditions.applied());
+    PlacementSettings placement =
+        new PlacementSettings(
+            1 + chance.nextInt(3),
+            chance.nextBoolean() ? 2048 : 1 << 20,
+            scene.map(any -> Duration.ofSeconds(1)));
+    this.hosting = new SimulatedGroups.Hosting(plan, Machines.first(founders), placement, catalogs);
     this.cluster =
         new SimulatedCluster(
             around,
             conditions,
             invariants,
             SimulatedCluster.Rules.of(plan.rules(), plan.journal()),
-            Optional.of(new SimulatedGroups.Hosting(plan.catalog(), catalogs)));
+            Optional.of(hosting));
     this.faults = new RaftFaults(around, cluster, conditions, Selection.ALL);
-    this.world = new GroupsWorld(around, conditions, cluster, invariants);
+    this.world = new GroupsWorld(around, conditions, cluster, invariants, scene);
     this.settled = new GroupsSettled(log, cluster, invariants, catalogs);
   }
 
   /** Three nodes keep all groups; of five nodes each keeps some. */
   private static Conditions draw(SeededRandom seededRandom, Plan plan) {
-    int nodes = seededRandom.of("nodes", 0).nextInt(3) > 0 ? 3 : 5;
+    int nodes = !plan.changesNodes() && seededRandom.of("nodes", 0).nextInt(3) > 0 ? 3 : 5;
     Simulation.Plan alike =
         new Simulation.Plan(
             plan.clients(),
@@ -168,10 +205,12 @@ public final class GroupsSimulation {
       cluster.startAll(system);
       List<Runnable> finishing = startClients(system);
       faults.begin(invariants.find(Keyspace.SYSTEM).orElseThrow());
+      Optional<SimulatedOperator> operator = scene.map(each -> startOperator(system, each));
       go(plan.faulty());
       faults.heal();
       finishing.forEach(Runnable::run);
       go(plan.healed().minus(QUIET));
+      operator.ifPresent(this::awaitMoves);
       settled.beginQuiet();
       go(QUIET);
       if (log.none()) settled.inspect(system);
@@ -179,6 +218,28 @@ public final class GroupsSimulation {
       if (log.none()) judge();
     }
     return report();
+  }
+
+  private SimulatedOperator startOperator(SimulatedSystem system, SimulatedOperator.Scene kind) {
+    log.note("%s, founded by %s, %s", kind, hosting.founders(), hosting.placement());
+    if (kind != SimulatedOperator.Scene.DAMAGE) cluster.spareDisks();
+    catalogs.onStep(faults::onStep);
+    new SimulatedHellos(around, cluster).begin();
+    SimulatedOperator operator = new SimulatedOperator(around, system, cluster, hosting, kind);
+    operator.begin();
+    return operator;
+  }
+
+  /** Runs until nothing was left to do for three seconds: a removed node is wiped in that time. */
+  private void awaitMoves(SimulatedOperator operator) {
+    int calm = 0;
+    for (int second = 0; second < MOVE_SECONDS && calm < 3 && log.none(); second++) {
+      calm = operator.isDone() && settled.unfinished().isEmpty() ? calm + 1 : 0;
+      go(Duration.ofSeconds(1));
+    }
+    if (log.none())
+      log.check(
+          calm > 0, "liveness: the change of the nodes does not end: %s", settled.unfinished());
   }
 
   private void go(Duration span) {
@@ -247,6 +308,11 @@ public final class GroupsSimulation {
 
   private Report report() {
     boolean sound = log.none();
+    SortedMap<String, Integer> counts = faults.counts();
+    if (plan.changesNodes())
+      counts.put(
+          "configuration",
+          invariants.all().values().stream().mapToInt(each -> each.changes().changes()).sum());
     return new Report(
         seed,
         conditions.toString(),
@@ -257,7 +323,7 @@ public final class GroupsSimulation {
         world.keyspacesDropped(),
         catalogs.begun().size(),
         catalogs.forgotten(),
-        faults.counts(),
+        counts,
         time.traceHash(),
         List.copyOf(undecided),
         log.violations(),

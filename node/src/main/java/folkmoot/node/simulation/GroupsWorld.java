@@ -30,6 +30,7 @@ final class GroupsWorld {
   private final SortedMap<String, History> histories = new TreeMap<>();
   private final CausalJudge causal = new CausalJudge();
   private final SortedSet<String> finished = new TreeSet<>();
+  private final Optional<SimulatedOperator.Scene> scene;
   private int created;
   private int dropped;
 
@@ -37,7 +38,9 @@ final class GroupsWorld {
       Machines.World world,
       Conditions conditions,
       SimulatedCluster cluster,
-      GroupInvariants invariants) {
+      GroupInvariants invariants,
+      Optional<SimulatedOperator.Scene> scene) {
+    this.scene = scene;
     this.time = world.time();
     this.log = world.findings();
     this.seededRandom = world.lots();
@@ -56,6 +59,14 @@ final class GroupsWorld {
 
   Conditions conditions() {
     return conditions;
+  }
+
+  boolean changesNodes() {
+    return scene.isPresent();
+  }
+
+  boolean hasSmallGroups() {
+    return scene.equals(Optional.of(SimulatedOperator.Scene.SMALL));
   }
 
   long nowNanos() {

@@ -86,9 +86,7 @@ final class Machines {
     this.log = world.findings();
     this.processes = processes;
     SeededRandom seededRandom = world.lots();
-    for (int node = 1; node <= settings.machines(); node++) {
-      voters.add(new Voter("node-" + node, "disk-" + node));
-    }
+    voters.addAll(first(settings.machines()));
     for (Voter voter : voters) {
       double drift = 2 * seededRandom.of("drift of " + voter.nodeId(), 0).nextDouble() - 1;
       long ahead =
@@ -101,6 +99,13 @@ final class Machines {
     connections = new SimulatedConnections(world, members, processes, settings.connections());
   }
 
+  /** Returns the first machines, with their first disks. */
+  static SortedSet<Voter> first(int count) {
+    SortedSet<Voter> first = new TreeSet<>();
+    for (int node = 1; node <= count; node++) first.add(new Voter("node-" + node, "disk-" + node));
+    return first;
+  }
+
   /** Who they are, in the order of {@link #members}. */
   SortedSet<Voter> voters() {
     return voters;
@@ -111,7 +116,10 @@ final class Machines {
   }
 
   SimulatedMachine member(Voter voter) {
-    return members.stream().filter(each -> each.voter.equals(voter)).findFirst().orElseThrow();
+    return members.stream()
+        .filter(each -> each.voter.nodeId().equals(voter.nodeId()))
+        .findFirst()
+        .orElseThrow();
   }
 
   /** The machine on which the others depend now, if there is one. */
@@ -177,6 +185,14 @@ final class Machines {
     log.note("%s crashes", machine);
     cutOff(machine);
     crashDisk(machine);
+  }
+
+  /** The machine starts again with an empty disk. */
+  void wipe(SimulatedMachine machine) {
+    crash(machine);
+    machine.wipe();
+    log.note("%s is wiped", machine);
+    start(machine);
   }
 
   private void crashDisk(SimulatedMachine machine) {

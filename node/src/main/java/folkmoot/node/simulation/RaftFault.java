@@ -172,6 +172,13 @@ final class RaftFault extends Fault {
     partitions.cutOff(leader, 1500);
   }
 
+  void hitStep(SimulatedMachine leader) {
+    tell("step_hit", "%s is hit while it changes the voters", leader);
+    int kind = chance.nextInt(4);
+    if (kind < 3) partitions.cutOff(leader, 300 + chance.nextInt(600));
+    if (kind > 0) later(0, 60, () -> crash(leader));
+  }
+
   // ---- damage
 
   /** A bit turns around in what was durable; mostly the node is soon started again and finds it. */

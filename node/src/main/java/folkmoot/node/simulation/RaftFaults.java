@@ -14,6 +14,7 @@ final class RaftFaults extends Faults {
   private final Conditions conditions;
   private final SeededRandom seededRandom;
   private long installing;
+  private long steps;
   private int figure8Act;
 
   RaftFaults(
@@ -59,6 +60,14 @@ final class RaftFaults extends Faults {
               String.format(Locale.ROOT, "%s crashes while it installs", machine));
           machines().crash(machine, 20 + chance.nextInt(500));
         });
+  }
+
+  /** Hits a leader between two steps of a move, before the others know of the last one. */
+  void onStep(Voter leader) {
+    Random chance = seededRandom.of("step", ++steps);
+    String id = "m" + steps;
+    if (!isOver() && chance.nextInt(5) == 0 && isToHappen(id))
+      fault(id, chance).hitStep(cluster.member(leader));
   }
 
   private void onLeader(Voter leader, long term) {

@@ -16,6 +16,7 @@ import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.store.StateRules;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -51,6 +52,7 @@ final class RaftInvariants implements ReplicaObserver {
   /** Those of whose disk nothing is left of what they had said, until they show who they are. */
   private final SortedSet<Voter> forgetful = new TreeSet<>();
 
+  private Optional<ReconfigurationInvariants> changes = Optional.empty();
   private Consumer<Voter> onWhole = voter -> {};
   private Consumer<Voter> onRebuilt = voter -> {};
   private BiConsumer<Voter, Long> onLeader = (leader, term) -> {};
@@ -64,7 +66,11 @@ final class RaftInvariants implements ReplicaObserver {
     this.findings = findings;
     this.logs = new LogInvariants(findings);
     List<LogEntry> committed = logs.committed();
-    this.durability = new Durability(findings, committed, voters);
+    this.durability =
+        new Durability(
+            findings,
+            committed,
+            entry -> changes.map(each -> each.votersAt(entry.index()).size()).orElse(voters));
     this.leaderStabilityInvariant = new LeaderStabilityInvariant(findings);
     this.rejectedWriteInvariant = new RejectedWriteInvariant(findings);
     this.readRoundInvariant = new ReadRoundInvariant(findings);
@@ -88,6 +94,24 @@ final class RaftInvariants implements ReplicaObserver {
   /** From now on this is told of everyone who begins its log after a snapshot, and which. */
   void onInstalling(BiConsumer<Voter, Long> listener) {
     onInstalling = listener;
+  }
+
+  /** From now on the voters may change, see {@link ReconfigurationInvariants}. */
+  void foundedBy(Configuration founders, Consumer<Voter> onStep) {
+    changes =
+        Optional.of(new ReconfigurationInvariants(findings, logs, durability, founders, onStep));
+  }
+
+  ReconfigurationInvariants changes() {
+    return changes.orElseThrow();
+  }
+
+  /** Returns the copy that a disk has opened last. */
+  Voter replicaOn(Voter disk) {
+    return states.keySet().stream()
+        .filter(each -> each.disk().equals(disk))
+        .max(Comparator.comparingLong(Voter::addedIn))
+        .orElse(disk);
   }
 
   SnapshotInvariants snapshots() {
@@ -213,11 +237,12 @@ final class RaftInvariants implements ReplicaObserver {
   public void opened(Voter self, HardState hardState, LogTerms log, long appliedIndex) {
     findings.note("%s opens with %s", self.nodeId(), TraceFormatter.opened(hardState, log));
     boolean looksNew = hardState.equals(HardState.INITIAL) && log.lastIndex() == 0;
-    if (rotten.contains(self) && looksNew && durability.hasSpoken(self)) forgetful.add(self);
-    if (rotten.contains(self)) durability.openedRotten(self, hardState, log);
+    if (rotten.contains(self.disk()) && looksNew && durability.hasSpoken(self)) forgetful.add(self);
+    if (rotten.contains(self.disk())) durability.openedRotten(self, hardState, log);
     else durability.opened(self, hardState, log);
     leaderStabilityInvariant.opened(self);
     patience.opened(self);
+    changes.ifPresent(each -> each.opened(self));
     pausedLeaderInvariant.opened(self);
     states.put(self, hardState);
     logs.opened(self, log, snapshots, appliedIndex);
@@ -264,7 +289,7 @@ final class RaftInvariants implements ReplicaObserver {
 
   @Override
   public void whole(Voter self) {
-    rotten.remove(self);
+    rotten.remove(self.disk());
     onWhole.accept(self);
   }
 
@@ -277,6 +302,7 @@ final class RaftInvariants implements ReplicaObserver {
   @Override
   public void read(Voter self, long appliedIndex) {
     snapshots.reads(self, appliedIndex);
+    changes.ifPresent(each -> each.read(self, appliedIndex));
   }
 
   private long termOf(Voter self) {
@@ -286,6 +312,7 @@ final class RaftInvariants implements ReplicaObserver {
   @Override
   public void log(Voter self, long truncateFrom, List<LogEntry> added) {
     logs.changed(self, termOf(self), truncateFrom, added);
+    for (LogEntry entry : added) changes.ifPresent(each -> each.appended(self, entry));
   }
 
   @Override
@@ -328,13 +355,16 @@ final class RaftInvariants implements ReplicaObserver {
     votePersistenceInvariant.sent(self, to, message, logs.of(self));
     boolean behind = termOf(to) <= termOf(self);
     // Whose disk has rotted cannot say so at once to everybody.
-    leaderStabilityInvariant.sent(self, to, message, logs.all(), behind && !rotten.contains(to));
+    leaderStabilityInvariant.sent(
+        self, to, message, logs.all(), behind && !rotten.contains(to.disk()));
     readRoundInvariant.sent(self, to, message);
+    changes.ifPresent(each -> each.sent(to, message));
   }
 
   @Override
   public void round(Voter self, long term, long round) {
     readRoundInvariant.opened(term, round);
+    changes.ifPresent(each -> each.round(self, term));
     pausedLeaderInvariant.leads(self, term, "a round is opened");
   }
 
@@ -367,6 +397,7 @@ final class RaftInvariants implements ReplicaObserver {
   @Override
   public void asked(Voter self, RaftMessage question) {
     durability.asked(self, question);
+    changes.ifPresent(each -> each.checkBelief(self));
     votePersistenceInvariant.asked(self, question);
     if (question instanceof RaftMessage.RequestVote)
       votePersistenceInvariant.votes(self, question, logOf(self));
@@ -395,6 +426,7 @@ final class RaftInvariants implements ReplicaObserver {
         commitIndex,
         entry -> {
           rejectedWriteInvariant.committed(entry);
+          changes.ifPresent(each -> each.committed(entry));
           durability.committed(entry);
         });
   }
@@ -407,5 +439,25 @@ final class RaftInvariants implements ReplicaObserver {
   /** The voter's commit index, as far as it has told. */
   Optional<Long> commitOf(Voter voter) {
     return logs.commitOf(voter);
+  }
+
+  @Override
+  public void configured(Voter self, Configuration configuration) {
+    changes.ifPresent(each -> each.configured(self, configuration));
+  }
+
+  @Override
+  public void moving(Voter self, boolean isMoving) {
+    changes.ifPresent(each -> each.moving(self, isMoving));
+  }
+
+  @Override
+  public void removed(Voter self) {
+    changes.ifPresent(each -> each.removed(self));
+  }
+
+  @Override
+  public void released(Voter self, Voter follower) {
+    changes.ifPresent(each -> each.released(self, follower));
   }
 }

@@ -4,6 +4,7 @@ import folkmoot.gateway.Gateway;
 import folkmoot.node.journal.JournalRule;
 import folkmoot.node.raft.RaftSettings;
 import folkmoot.node.watch.Watches;
+import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.FailoverRule;
@@ -39,6 +40,7 @@ final class SimulatedCluster implements Machines.Processes {
   private final SortedMap<Voter, SimulatedNode.Handles> handles = new TreeMap<>();
 
   private SimulatedSystem system;
+  private boolean damagesDisks = true;
 
   /**
    * @param hosting what it takes to keep the groups that a catalog names; empty for one group
@@ -80,12 +82,12 @@ final class SimulatedCluster implements Machines.Processes {
     invariants.listen(
         (group, voter) -> onWhole(voter),
         (group, voter) -> {
-          member(voter).disk().rebuilt(group);
-          if (!member(voter).disk().stateIsRotten()) invariants.stateIsSound(voter);
-          else if (member(voter).disk().stateHasRottedAgain()) invariants.stateRots(voter);
+          member(voter).disk().rebuilt(Keyspace.storageOf(group, voter));
+          if (!member(voter).disk().stateIsRotten()) invariants.stateIsSound(voter.disk());
+          else if (member(voter).disk().stateHasRottedAgain()) invariants.stateRots(voter.disk());
           machines.count("rebuilt");
         },
-        (group, voter) -> doors(member(voter)).stores.get(group));
+        (group, voter) -> doors(member(voter)).stores.get(Keyspace.storageOf(group, voter)));
     machines.startAll();
   }
 
@@ -93,7 +95,7 @@ final class SimulatedCluster implements Machines.Processes {
     MachineDisk disk = member(voter).disk();
     if (hosting.isEmpty()) disk.repaired();
     else disk.repairedInPart();
-    if (!disk.isRotten()) invariants.isSound(voter);
+    if (!disk.isRotten()) invariants.isSound(voter.disk());
     machines.count("repaired");
   }
 
@@ -122,7 +124,7 @@ final class SimulatedCluster implements Machines.Processes {
   /** Who leads, as far as anybody outside can say. */
   @Override
   public Optional<SimulatedMachine> primary() {
-    Optional<Voter> leader = invariants.lastLeader();
+    Optional<Voter> leader = invariants.lastLeader().map(Voter::disk);
     for (SimulatedMachine machine : members()) {
       if (leader.filter(machine.voter::equals).isPresent() && machine.isAlive()) {
         return Optional.of(machine);
@@ -229,7 +231,8 @@ final class SimulatedCluster implements Machines.Processes {
   @Override
   public void ended(SimulatedMachine machine) {
     handles.remove(machine.voter);
-    invariants.crashed(machine.voter, (group, voter) -> machine.disk().flushed(group));
+    invariants.crashed(
+        machine.voter, (group, voter) -> machine.disk().flushed(Keyspace.storageOf(group, voter)));
   }
 
   @Override
@@ -258,7 +261,13 @@ final class SimulatedCluster implements Machines.Processes {
     return true;
   }
 
+  /** From now on nothing rots. */
+  void spareDisks() {
+    damagesDisks = false;
+  }
+
   private boolean mayAlsoBeDamaged(SimulatedMachine machine) {
+    if (!damagesDisks) return false;
     long damaged =
         members().stream().filter(each -> each != machine && each.disk().isDamaged()).count();
     int copies = hosting.isPresent() ? Math.min(COPIES, members().size()) : members().size();

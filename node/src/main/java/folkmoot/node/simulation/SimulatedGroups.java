@@ -8,11 +8,14 @@ import folkmoot.node.engine.EngineRouter;
 import folkmoot.node.engine.GroupRedirector;
 import folkmoot.node.engine.GroupStorage;
 import folkmoot.node.engine.UnavailableEngine;
+import folkmoot.node.heartbeat.PeerLiveness;
+import folkmoot.node.raft.LeaderBalancer;
+import folkmoot.node.raft.MembershipSupport;
 import folkmoot.node.raft.RaftGroups;
 import folkmoot.node.raft.RaftReplica;
 import folkmoot.node.raft.RaftSettings;
+import folkmoot.node.raft.SnapshotThrottle;
 import folkmoot.node.transport.Transport;
-import folkmoot.protocol.catalog.CatalogRule;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.client.ClientRequest;
@@ -20,8 +23,8 @@ import folkmoot.protocol.client.Role;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.metrics.Meters;
-import folkmoot.protocol.placement.RemovalRule;
 import folkmoot.protocol.raft.Configuration;
+import folkmoot.protocol.raft.MembershipRules;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.List;
@@ -38,10 +41,14 @@ final class SimulatedGroups {
   /**
    * What it takes to keep groups.
    *
-   * @param rule by which catalogs change and are forgotten by
+   * @param plan has the rules
    * @param judge is told what nodes hear of the catalog, begin and forget
    */
-  record Hosting(CatalogRule rule, CatalogJudge judge) {}
+  record Hosting(
+      GroupsSimulation.Plan plan,
+      SortedSet<Voter> founders,
+      PlacementSettings placement,
+      CatalogJudge judge) {}
 
   /** What the node does for this. */
   interface Actors {
@@ -54,15 +61,19 @@ final class SimulatedGroups {
     /** Where the node is told which groups are closed. */
     ActorRef<Engine.Notice> engineNotices();
 
-    RaftReplica.Dependencies of(RaftSettings settings, ActorRef<RaftReplica.Notice> notices);
+    RaftReplica.Dependencies of(
+        RaftSettings settings, MembershipSupport membership, ActorRef<RaftReplica.Notice> notices);
+
+    PeerLiveness heartbeats();
   }
 
-  private static final Duration PRESENCE = Duration.ofSeconds(5);
+  static final Duration PRESENCE = Duration.ofSeconds(1);
 
   private final SimulatedNode.Parts parts;
   private final SimulatedNode.Handles handles;
   private final Actors actors;
   private final Hosting hosting;
+  private final SnapshotThrottle throttle;
   private final EngineRouter engines;
   private final ActorRef<Engine.Command> groups;
   private final ActorRef<GroupStorage.Command> storage;
@@ -76,6 +87,8 @@ final class SimulatedGroups {
     this.handles = handles;
     this.actors = actors;
     this.hosting = parts.hosting().orElseThrow();
+    this.throttle =
+        new SnapshotThrottle(hosting.placement().bytesPerSecond(), parts.clock()::nanos);
     handles.directory = new KeyspaceCache(new EngineTypes(List.of(RaftStrategy.values())));
     Engine raft = new SimulatedRaft();
     groups = actors.start(raft.create(context(transport)), raft.name());
@@ -118,7 +131,14 @@ final class SimulatedGroups {
     public Behavior<Command> create(EngineContext context) {
       return RaftGroups.create(
           context,
-          new RaftGroups.Dependencies(SimulatedGroups.this::replica, absent(), actors.notices()));
+          new RaftGroups.Dependencies(
+              SimulatedGroups.this::replica,
+              absent(),
+              actors.notices(),
+              hosting
+                  .placement()
+                  .balanceAfter()
+                  .map(after -> new LeaderBalancer(context, actors.heartbeats(), after))));
     }
   }
 
@@ -152,7 +172,7 @@ final class SimulatedGroups {
 
   private SortedSet<Voter> others() {
     SortedSet<Voter> others = new TreeSet<>(parts.voters());
-    others.remove(self());
+    others.removeIf(each -> each.nodeId().equals(self().nodeId()));
     return others;
   }
 
@@ -168,16 +188,16 @@ final class SimulatedGroups {
             Keyspaces.create(
                 new Keyspaces.Dependencies(
                     self(),
-                    parts.voters(),
+                    hosting.founders(),
                     handles.gateway,
                     engines,
                     storage,
                     handles.watches,
                     handles.directory,
                     (level, nodes) -> new TreeSet<>(),
-                    hosting.rule(),
-                    RemovalRule.STRICT,
-                    PlacementSettings.DEFAULT,
+                    hosting.plan().catalog(),
+                    hosting.plan().removal(),
+                    hosting.placement(),
                     PRESENCE,
                     new Random(parts.randomSeed() + 2),
                     catalog -> {})),
@@ -185,20 +205,28 @@ final class SimulatedGroups {
   }
 
   private Behavior<RaftReplica.Command> replica(
-      String group, Configuration configuration, ActorRef<RaftReplica.Notice> notices) {
-    hosting.judge().begins(self(), group, configuration);
+      Keyspace.Group wanted, ActorRef<RaftReplica.Notice> notices) {
+    String group = wanted.id();
+    MembershipRules rules = hosting.plan().membership();
+    Configuration configuration =
+        rules.configuration().initial(wanted.founders(), wanted.members());
+    hosting.judge().begins(wanted.replicaOn(self()), group, Configuration.of(wanted.founders()));
     RaftSettings of = parts.settings();
     RaftSettings settings =
         new RaftSettings(
             group,
-            self(),
+            wanted.replicaOn(self()),
             of.incarnation(),
             configuration,
             of.timing(),
             of.limits(),
             of.memory(),
             of.snapshots());
-    return RaftReplica.create(settings, parts.rules(), actors.of(settings, notices));
+    return RaftReplica.create(
+        settings,
+        parts.rules(),
+        actors.of(
+            settings, new MembershipSupport(rules, throttle, wanted.revision() > 0), notices));
   }
 
   private final class States implements GroupStorage.States {

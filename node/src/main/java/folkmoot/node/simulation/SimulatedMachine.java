@@ -11,9 +11,12 @@ import java.util.Random;
 
 /** One node of a cluster over all its lives: its disk, its clock, and who it is just now. */
 final class SimulatedMachine implements Machines.Ending, Clock {
-  final Voter voter;
+  /** Its node id and its present disk. */
+  Voter voter;
+
   private final String address;
-  private final MachineDisk disk;
+  private final Machines.World world;
+  private MachineDisk disk;
   private final VirtualTime time;
   private final ViolationLog log;
   private final SeededRandom seededRandom;
@@ -46,6 +49,7 @@ final class SimulatedMachine implements Machines.Ending, Clock {
     this.seededRandom = world.lots();
     this.disk = new MachineDisk(voter.nodeId(), world);
     this.machines = machines;
+    this.world = world;
   }
 
   static String addressOf(String nodeId) {
@@ -110,6 +114,13 @@ final class SimulatedMachine implements Machines.Ending, Clock {
   void ends() {
     life.end();
     alive = false;
+  }
+
+  /** It gets an empty disk while it is down. */
+  void wipe() {
+    voter = new Voter(voter.nodeId(), "disk-after-" + incarnation);
+    disk = new MachineDisk(voter.nodeId(), world);
+    lost = false;
   }
 
   void staysDown() {

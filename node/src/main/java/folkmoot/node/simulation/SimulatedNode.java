@@ -11,6 +11,7 @@ import folkmoot.node.heartbeat.HeartbeatTable;
 import folkmoot.node.heartbeat.PeerLiveness;
 import folkmoot.node.journal.Journal;
 import folkmoot.node.journal.JournalSettings;
+import folkmoot.node.raft.MembershipSupport;
 import folkmoot.node.raft.RaftReplica;
 import folkmoot.node.raft.RaftSettings;
 import folkmoot.node.statemachine.StateMachine;
@@ -113,7 +114,10 @@ final class SimulatedNode {
     /** Is told the node id of a peer whose process has ended. */
     Consumer<String> peerDown;
 
-    /** By group. */
+    /** Is told the disk on which a peer is. */
+    Consumer<Voter> peerSeen;
+
+    /** By storage name. */
     final SortedMap<String, StateStore> stores = new TreeMap<>();
 
     /** The store of the only group. */
@@ -205,8 +209,15 @@ final class SimulatedNode {
 
                   @Override
                   public RaftReplica.Dependencies of(
-                      RaftSettings settings, ActorRef<RaftReplica.Notice> notices) {
-                    return surroundings(settings, transport, notices);
+                      RaftSettings settings,
+                      MembershipSupport membership,
+                      ActorRef<RaftReplica.Notice> notices) {
+                    return surroundings(settings, membership, transport, notices);
+                  }
+
+                  @Override
+                  public PeerLiveness heartbeats() {
+                    return heartbeatTable;
                   }
                 }));
     startGateway(transport, parts.gateway().orElseThrow());
@@ -216,7 +227,8 @@ final class SimulatedNode {
   private void keepOne(ActorRef<Transport.Command> transport) {
     ActorRef<RaftReplica.Notice> notices =
         context.messageAdapter(RaftReplica.Notice.class, Told::new);
-    RaftReplica.Dependencies dependencies = surroundings(parts.settings(), transport, notices);
+    RaftReplica.Dependencies dependencies =
+        surroundings(parts.settings(), MembershipSupport.standalone(), transport, notices);
     ActorRef<RaftReplica.Command> replica =
         watched(RaftReplica.create(parts.settings(), parts.rules(), dependencies), "raft-default");
     handles.handOver =
@@ -237,13 +249,14 @@ final class SimulatedNode {
 
   private RaftReplica.Dependencies surroundings(
       RaftSettings settings,
+      MembershipSupport membership,
       ActorRef<Transport.Command> transport,
       ActorRef<RaftReplica.Notice> notices) {
     String group = settings.group();
     return new RaftReplica.Dependencies(
         transport,
         handles.journal,
-        (replica, reportTo) -> spawnStateMachine(group, replica, reportTo),
+        (replica, reportTo) -> spawnStateMachine(settings, replica, reportTo),
         parts.clock(),
         new Random(
             parts.hosting().isPresent()
@@ -255,17 +268,27 @@ final class SimulatedNode {
         parts.invariants().find(group).orElseThrow(),
         Meters.NONE,
         Optional.empty(),
-        parts.decides().failover());
+        parts.decides().failover(),
+        membership);
   }
 
   private void startHeart(ActorRef<Transport.Command> transport) {
     SortedSet<Voter> others = new TreeSet<>(parts.voters());
-    others.remove(parts.settings().self());
-    watched(
+    others.removeIf(each -> each.nodeId().equals(parts.settings().self().nodeId()));
+    ActorRef<HeartbeatSender.Command> heart =
+        watched(
             HeartbeatSender.create(
                 heartbeatTable, parts.settings().timing().heartbeat(), transport),
-            "heart")
-        .tell(new HeartbeatSender.Others(others));
+            "heart");
+    heart.tell(new HeartbeatSender.Others(others));
+    handles.peerSeen =
+        peer -> {
+          if (others.contains(peer)) return;
+          others.removeIf(before -> before.nodeId().equals(peer.nodeId()));
+          others.add(peer);
+          heart.tell(new HeartbeatSender.Others(others));
+          hosted.orElseThrow().groups().tell(new Engine.PeersChanged(others));
+        };
   }
 
   /** What a replica goes by while it rests; all else is for its status. */
@@ -294,15 +317,16 @@ final class SimulatedNode {
   }
 
   private ActorRef<StateMachine.Command> spawnStateMachine(
-      String group,
+      RaftSettings settings,
       ActorContext<RaftReplica.Command> replica,
       ActorRef<StateMachine.Event> reportTo) {
+    String group = settings.group();
     ActorRef<StateMachine.Command> stateMachine =
         replica.spawn(
-            StateMachine.create(() -> openStore(group), stateMachine(group), reportTo),
+            StateMachine.create(() -> openStore(settings.storage()), stateMachine(group), reportTo),
             "state-machine",
             SeededExecutor.USES_DISK);
-    if (parts.watching() == Watching.HERE)
+    if (parts.watching() == Watching.HERE && settings.isFounder())
       handles.watches.tell(new Watches.Serves(group, stateMachine));
     return stateMachine;
   }

@@ -77,7 +77,7 @@ final class SnapshotInvariants {
     checkCommitted(self, base, "opens a log that begins after");
     if (nodes == null) return;
     log.check(
-        rotten.contains(self) || nodes.flushed(self) >= base.index(),
+        rotten.contains(self.disk()) || nodes.flushed(self) >= base.index(),
         "Raft §7: %s opens a log that begins after %s, and its state ends at %s",
         self,
         base,
@@ -90,7 +90,7 @@ final class SnapshotInvariants {
   }
 
   void rebuilt(Voter self) {
-    rotten.remove(self);
+    rotten.remove(self.disk());
   }
 
   /** A life of this node is over, and its state is on its disk up to there. */

@@ -6,6 +6,7 @@ import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StateStore.Versioned;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.once.Outcome;
+import folkmoot.protocol.raft.ConfigurationEntry;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogPosition;
 import folkmoot.protocol.raft.LogTerms;
@@ -173,7 +174,8 @@ public final class StateMachine {
       boolean rebuilding,
       LogTerms lineage,
       long logMillis,
-      BatchEnd lastBatch)
+      BatchEnd lastBatch,
+      Optional<ConfigurationEntry> configuration)
       implements Event {
     public LogPosition applied() {
       return new LogPosition(appliedTerm, appliedIndex);
@@ -272,7 +274,8 @@ public final class StateMachine {
       Optional<StoreCommand.FormCluster> formation,
       LogTerms lineage,
       long logMillis,
-      BatchEnd lastBatch)
+      BatchEnd lastBatch,
+      Optional<ConfigurationEntry> configuration)
       implements Event {}
 
   /** All is flushed and closed; the last word. */

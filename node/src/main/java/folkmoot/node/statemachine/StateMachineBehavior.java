@@ -174,7 +174,7 @@ final class StateMachineBehavior {
     Optional<StoreCommand> command =
         switch (entry.kind()) {
           case NO_OP -> Optional.empty();
-          case COMMAND -> Optional.of(StoreCommandCodec.decode(entry.command()));
+          case COMMAND, CONFIGURATION -> Optional.of(StoreCommandCodec.decode(entry.command()));
         };
     return new Change(entry.index(), entry.term(), entry.timeMillis(), entry.clientId(), command);
   }

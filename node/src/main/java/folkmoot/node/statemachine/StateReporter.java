@@ -69,7 +69,8 @@ final class StateReporter {
             store.isRebuilding(),
             terms(),
             store.logTime(),
-            store.lastBatch()));
+            store.lastBatch(),
+            store.configuration()));
   }
 
   void applied(List<LogEntry> entries, List<Outcome> outcomes) {
@@ -104,7 +105,13 @@ final class StateReporter {
   void installed() {
     LogPosition end = new LogPosition(store.appliedTerm(), store.appliedIndex());
     replica.tell(
-        new Installed(end, store.formation(), terms(), store.logTime(), store.lastBatch()));
+        new Installed(
+            end,
+            store.formation(),
+            terms(),
+            store.logTime(),
+            store.lastBatch(),
+            store.configuration()));
   }
 
   private LogTerms terms() {

@@ -49,6 +49,8 @@ final class Deduplicator {
       return sessions.open(index, asked, logTime);
     if (command instanceof StoreCommand.FormCluster form) records.form(form);
     if (command instanceof StoreCommand.KeepHistory keep) records.keep(keep.bounds());
+    if (command instanceof StoreCommand.Configure configure)
+      records.set(RecordLayout.CONFIGURATION, configure.configuration());
     return Outcome.nothing(index);
   }
 

@@ -50,6 +50,9 @@ final class RecordLayout {
   /** Where the standing formation is kept, as the bytes of its command. */
   static final byte[] FORMATION_KEY = {OWN, 'f'};
 
+  /** The last configuration of a Raft group; absent while its founders vote. */
+  static final byte[] CONFIGURATION = {OWN, 'c'};
+
   /** In front of a term, 8 bytes, whose first index is the value, 8 bytes. */
   static final byte[] TERMS = {OWN, 't'};
 

@@ -4,6 +4,7 @@ import folkmoot.node.store.RecordLayout.Progress;
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.once.Outcome;
+import folkmoot.protocol.raft.ConfigurationEntry;
 import folkmoot.protocol.store.StateRules;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.token.SessionToken;
@@ -276,5 +277,10 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
     closed = true;
     for (RecordSnapshot snapshot : List.copyOf(open)) snapshot.close();
     release();
+  }
+
+  @Override
+  public final Optional<ConfigurationEntry> configuration() {
+    return Optional.ofNullable(value(RecordLayout.CONFIGURATION)).map(ConfigurationEntry::decode);
   }
 }

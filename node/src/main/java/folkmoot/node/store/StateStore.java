@@ -2,6 +2,7 @@ package folkmoot.node.store;
 
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.once.Outcome;
+import folkmoot.protocol.raft.ConfigurationEntry;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.token.SessionToken;
 import folkmoot.protocol.watch.HistoryBounds;
@@ -143,6 +144,9 @@ public interface StateStore extends AutoCloseable {
    * epoch has one founder whatever was proposed twice; one that downs others in it takes its place.
    */
   Optional<StoreCommand.FormCluster> formation();
+
+  /** Returns the last configuration that was applied; empty while the founders vote. */
+  Optional<ConfigurationEntry> configuration();
 
   /** Makes all that is applied durable, and returns when it is. */
   void flush();

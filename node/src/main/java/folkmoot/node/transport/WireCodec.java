@@ -67,6 +67,8 @@ public final class WireCodec {
     register(mapper, 13, SnapshotMessage.SnapshotChunk.class);
     register(mapper, 14, SnapshotMessage.SnapshotRefused.class);
     register(mapper, 15, RaftMessage.Recovering.class);
+    register(mapper, 16, RaftMessage.AddressedVote.class, 5);
+    register(mapper, 17, RaftMessage.LiftThrottle.class, 5);
     register(mapper, 32, Hello.class);
     register(mapper, 33, NodeHeartbeat.class);
     register(mapper, 34, JoinBlocked.class, 2);

@@ -24,7 +24,10 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * one is passed over: so neither a late answer nor one that the network repeats is told twice.
  */
 final class RemoteFeed {
-  sealed interface Command permits Feed.Request, Heard, Late {}
+  sealed interface Command permits Feed.Request, Heard, Late, Moved {}
+
+  /** These other nodes keep the group now. */
+  record Moved(List<String> nodes) implements Command {}
 
   /** Another node has answered. */
   record Heard(WatchMessage.Answer answer) implements Command {}
@@ -55,7 +58,7 @@ final class RemoteFeed {
 
   private final TimerScheduler<Command> timers;
   private final Dependencies dependencies;
-  private final List<String> nodes;
+  private List<String> nodes;
   private final WatchRules rules;
   private final TreeMap<Long, Feed.Request> asked = new TreeMap<>();
 
@@ -87,7 +90,14 @@ final class RemoteFeed {
         .onMessage(Feed.Leave.class, this::onLeave)
         .onMessage(Heard.class, heard -> onHeard(heard.answer()))
         .onMessage(Late.class, this::onLate)
+        .onMessage(Moved.class, this::onMoved)
         .build();
+  }
+
+  private Behavior<Command> onMoved(Moved moved) {
+    turn = Math.max(0, moved.nodes().indexOf(nodes.get(turn)));
+    nodes = moved.nodes();
+    return Behaviors.same();
   }
 
   // ---- asking

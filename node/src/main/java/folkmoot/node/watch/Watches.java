@@ -8,6 +8,7 @@ import folkmoot.protocol.client.WatchRequest;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.watch.WatchMessage;
 import folkmoot.protocol.watch.WatchRules;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -44,6 +45,9 @@ public final class Watches {
 
   /** There is nothing to watch in this group any more: its keyspace was dropped. */
   public record GroupIsGone(String group) implements Command {}
+
+  /** These nodes keep a group now. */
+  public record GroupMoved(String group, SortedSet<String> nodes) implements Command {}
 
   private record Heard(Transport.Received received) implements Command {}
 
@@ -131,6 +135,7 @@ public final class Watches {
         .onMessage(Asked.class, this::onAsked)
         .onMessage(Serves.class, this::onServes)
         .onMessage(ServesMerging.class, this::onServesMerging)
+        .onMessage(GroupMoved.class, this::onMoved)
         .onMessage(GroupIsGone.class, this::onGone)
         .onMessage(Heard.class, heard -> onHeard(heard.received()))
         .onSignal(ChildFailed.class, Watches::onFailed)
@@ -247,6 +252,16 @@ public final class Watches {
 
   private Behavior<Command> onServesMerging(ServesMerging serves) {
     merging = Optional.of(serves.feed());
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onMoved(GroupMoved moved) {
+    ActorRef<RemoteFeed.Command> remote = remotes.get(moved.group());
+    if (remote == null) return Behaviors.same();
+    List<String> others = new ArrayList<>(moved.nodes());
+    others.remove(dependencies.nodeId());
+    if (others.isEmpty()) close(moved.group());
+    else remote.tell(new RemoteFeed.Moved(others));
     return Behaviors.same();
   }
 

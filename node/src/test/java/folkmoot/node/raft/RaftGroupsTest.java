@@ -23,6 +23,7 @@ import folkmoot.protocol.raft.SnapshotMessage;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -72,7 +73,7 @@ class RaftGroupsTest {
 
   private RaftGroups.Dependencies dependencies() {
     return new RaftGroups.Dependencies(
-        (group, configuration, notices) -> replica(group),
+        (group, notices) -> replica(group.id()),
         new RaftGroups.Absent() {
           @Override
           public void elsewhere(ClientRequest request) {
@@ -84,7 +85,8 @@ class RaftGroupsTest {
             lost.getRef().tell(request.group() + ": " + reason);
           }
         },
-        kit.<RaftReplica.Notice>createTestProbe().getRef());
+        kit.<RaftReplica.Notice>createTestProbe().getRef(),
+        Optional.empty());
   }
 
   /** Tells what it is told; ends when it is told to sweep once more, or dies of its readings. */

@@ -7,6 +7,7 @@ import folkmoot.node.store.StateSnapshot;
 import folkmoot.node.store.StateStore;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.once.Outcome;
+import folkmoot.protocol.raft.ConfigurationEntry;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.token.SessionToken;
 import folkmoot.protocol.watch.HistoryBounds;
@@ -156,5 +157,10 @@ final class SlowFlushes implements StateStore {
   @Override
   public void close() {
     store.close();
+  }
+
+  @Override
+  public Optional<ConfigurationEntry> configuration() {
+    return store.configuration();
   }
 }

@@ -57,7 +57,16 @@ class StateMachineTest {
 
   private static final Opened OPENED_EMPTY =
       new Opened(
-          0, 0, 0, Optional.empty(), Optional.empty(), false, LogTerms.EMPTY, 0, BatchEnd.START);
+          0,
+          0,
+          0,
+          Optional.empty(),
+          Optional.empty(),
+          false,
+          LogTerms.EMPTY,
+          0,
+          BatchEnd.START,
+          Optional.empty());
 
   private final SortedMapStateStore.Medium medium = new SortedMapStateStore.Medium();
   private final TestProbe<Event> replica = KIT.createTestProbe();
@@ -86,7 +95,8 @@ class StateMachineTest {
             false,
             LogTerms.EMPTY.append(2).append(3),
             0,
-            BatchEnd.START));
+            BatchEnd.START,
+            Optional.empty()));
   }
 
   @Test
@@ -309,7 +319,8 @@ class StateMachineTest {
             false,
             LogTerms.EMPTY.append(1),
             0,
-            BatchEnd.START));
+            BatchEnd.START,
+            Optional.empty()));
   }
 
   @Test

@@ -34,7 +34,7 @@ class CatalogMutantsTest {
   private static final CatalogRule STRICT = CatalogRule.strict();
 
   /** The rule as it is, to break one part of. */
-  private static class Broken implements CatalogRule {
+  static class Broken implements CatalogRule {
     @Override
     public Catalog with(
         Catalog catalog, String name, KeyspaceSettings settings, List<SortedSet<Voter>> placement) {

@@ -21,6 +21,7 @@ class MutantSeedsTest {
                 MutantsTest.hunts(),
                 JournalMutantsTest.hunts(),
                 CatalogMutantsTest.hunts(),
+                MembershipSimulationTest.hunts(),
                 PbftSimulationTest.hunts(),
                 QuorumSimulationTest.hunts())
             .flatMap(all -> all)

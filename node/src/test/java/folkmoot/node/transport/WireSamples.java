@@ -144,6 +144,8 @@ final class WireSamples {
             group, N1, 4, 5, 80, Integer.MAX_VALUE, new byte[120 << 10], -1, true, -2),
         new SnapshotMessage.SnapshotRefused(group, N1, 4, "größe"),
         recovering(),
+        new RaftMessage.AddressedVote("default", 5, N1, N1.since(7), true),
+        new RaftMessage.LiftThrottle("default", 5, N1, 40),
         timeoutNow(5));
   }
 

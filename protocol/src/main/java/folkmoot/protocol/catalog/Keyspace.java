@@ -98,8 +98,7 @@ public record Keyspace(String name, long number, KeyspaceSettings settings, List
 
     /** Returns the name under which this disk stores its copy: {@code id} or {@code id@7}. */
     public String storageOn(Voter disk) {
-      long revision = replicaOn(disk).addedIn();
-      return revision == 0 ? id : id + "@" + revision;
+      return storageOf(id, replicaOn(disk));
     }
 
     /** Tells whether the copy of this storage name was added in this revision or before. */
@@ -168,6 +167,11 @@ public record Keyspace(String name, long number, KeyspaceSettings settings, List
   public static String nameOf(String group) {
     int dot = group.indexOf('.');
     return dot < 0 ? group : group.substring(0, dot);
+  }
+
+  /** Returns the name under which a copy of a group is stored. */
+  public static String storageOf(String group, Voter replica) {
+    return replica.addedIn() == 0 ? group : group + "@" + replica.addedIn();
   }
 
   /** Returns the id of the group whose copy has this {@linkplain Group#storageOn storage name}. */

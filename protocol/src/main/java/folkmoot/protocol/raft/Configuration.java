@@ -39,6 +39,17 @@ public record Configuration(List<SortedSet<Voter>> majorities) {
     return all;
   }
 
+  public boolean isJoint() {
+    return majorities.size() == 2;
+  }
+
+  /**
+   * Returns the number of voters by which write concerns are counted; in joint mode the smaller.
+   */
+  public int size() {
+    return Math.min(majorities.get(0).size(), majorities.get(majorities.size() - 1).size());
+  }
+
   public boolean isVoter(Voter voter) {
     return majorities.stream().anyMatch(set -> set.contains(voter));
   }

@@ -36,7 +36,9 @@ public record LogEntry(
     /** The barrier at the beginning of a leader's term (Raft §8); its command is empty. */
     NO_OP(0),
     /** A command of the state machine, see {@link folkmoot.protocol.store.StoreCommand}. */
-    COMMAND(1);
+    COMMAND(1),
+    /** A change of the voters, see {@link ConfigurationEntry}. */
+    CONFIGURATION(2);
 
     private final byte code;
 

@@ -60,6 +60,19 @@ public sealed interface RaftMessage extends WireMessage {
   record VoteReply(String group, long term, Voter from, boolean granted) implements RaftMessage {}
 
   /**
+   * A {@link VoteReply} to a candidate that is no founder. Messages go to nodes, and a late vote
+   * for an earlier copy on that node must not count for the present one.
+   */
+  record AddressedVote(String group, long term, Voter from, Voter candidate, boolean granted)
+      implements RaftMessage {}
+
+  /**
+   * The leader cannot keep its log much longer: fetch the snapshot at full speed ({@link
+   * ThrottleRule}).
+   */
+  record LiftThrottle(String group, long term, Voter from, long heldBytes) implements RaftMessage {}
+
+  /**
    * Raft §5.3; without entries, a heartbeat.
    *
    * @param previousIndex index of the entry before {@code entries}, 0 at the start of the log

@@ -140,6 +140,12 @@ public sealed interface StoreCommand {
   record KeepHistory(HistoryBounds bounds) implements StoreCommand {}
 
   /**
+   * Keeps the voters of the group in its state, so that every snapshot has them. The state does not
+   * interpret the bytes.
+   */
+  record Configure(byte[] configuration) implements StoreCommand {}
+
+  /**
    * Forms the Pekko Cluster anew: only the founder, in exactly this incarnation, joins itself;
    * everyone else joins the founder.
    *

@@ -43,6 +43,7 @@ public final class StoreCommandCodec {
   private static final byte KEEP_HISTORY = 13;
   private static final byte END_BATCH = 14;
   private static final byte OPEN_OWNED_SESSION = 15;
+  private static final byte CONFIGURE = 16;
 
   private static final int HAS_TURN = 1;
   private static final int HAS_KEY = 2;
@@ -85,6 +86,8 @@ public final class StoreCommandCodec {
       return TransactionCodec.size(all.transaction());
     if (command instanceof StoreCommand.KeepHistory keep)
       return VarInt.size(keep.bounds().events()) + VarInt.size(keep.bounds().bytes());
+    if (command instanceof StoreCommand.Configure configure)
+      return 4 + configure.configuration().length;
     return size((StoreCommand.FormCluster) command);
   }
 
@@ -151,6 +154,8 @@ public final class StoreCommandCodec {
     } else if (command instanceof StoreCommand.KeepHistory keep) {
       VarInt.put(into.put(KEEP_HISTORY), keep.bounds().events());
       VarInt.put(into, keep.bounds().bytes());
+    } else if (command instanceof StoreCommand.Configure configure) {
+      block(into.put(CONFIGURE), configure.configuration());
     } else {
       StoreCommand.FormCluster form = (StoreCommand.FormCluster) command;
       into.put(form.downed().isEmpty() ? FORM_CLUSTER : DOWN_MEMBERS).putLong(form.epoch());
@@ -232,6 +237,7 @@ public final class StoreCommandCodec {
       case END_BATCH -> new StoreCommand.EndBatch(from.getLong(), readDigest(from));
       case KEEP_HISTORY ->
           new StoreCommand.KeepHistory(new HistoryBounds(VarInt.get(from), VarInt.get(from)));
+      case CONFIGURE -> new StoreCommand.Configure(block(from));
       default -> readChange(kind, from);
     };
   }

@@ -14,6 +14,7 @@
  * <tr><td>OpenSession</td><td>the leader, for a gateway</td>
  *     <td>remember the results of the gateway's writes</td></tr>
  * <tr><td>KeepHistory</td><td>the leader</td><td>set the size of the watch history</td></tr>
+ * <tr><td>Configure</td><td>the leader</td><td>keep the voters of the group</td></tr>
  * <tr><td>EndBatch</td><td>every replica, behind the commands of a batch</td>
  *     <td>keep a hash over what was applied and answered, which replicas compare</td></tr>
  * <tr><td>FormCluster</td><td>Membership, at the leader</td>

@@ -1,0 +1,99 @@
+package folkmoot.node.raft;
+
+import folkmoot.node.engine.EngineContext;
+import folkmoot.node.heartbeat.PeerLiveness;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.engine.raft.RaftStrategy;
+import folkmoot.protocol.placement.LeaderPlan;
+import folkmoot.protocol.raft.Voter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Chooses the group that this node should hand over next, by the {@link LeaderPlan}. */
+public final class LeaderBalancer {
+  /** A node hands over at most one group in this time. */
+  static final Duration INTERVAL = Duration.ofSeconds(2);
+
+  /** Since when one start of a node has answered without a break. */
+  private record Steady(long life, long sinceNanos) {}
+
+  record Transfer(String group, String nodeId) {}
+
+  private final EngineContext engine;
+  private final PeerLiveness heartbeats;
+  private final Duration after;
+  private final SortedSet<String> led = new TreeSet<>();
+  private SortedMap<String, Steady> steady = new TreeMap<>();
+  private List<Keyspace.Group> planned = List.of();
+  private LeaderPlan plan = LeaderPlan.of(planned);
+  private Optional<Transfer> last = Optional.empty();
+
+  /**
+   * @param after how long a node must have answered before it gets a group
+   */
+  public LeaderBalancer(EngineContext engine, PeerLiveness heartbeats, Duration after) {
+    this.engine = engine;
+    this.heartbeats = heartbeats;
+    this.after = after;
+  }
+
+  void leads(String group, boolean isLeader) {
+    if (isLeader) led.add(group);
+    else led.remove(group);
+  }
+
+  /** Is called once in each {@link #INTERVAL}. */
+  Optional<Transfer> next(SortedSet<Voter> others) {
+    // A node that did not take the last group may have a slow or full disk: it waits again.
+    last.filter(failed -> led.contains(failed.group()))
+        .ifPresent(failed -> steady.remove(failed.nodeId()));
+    long now = engine.clock().nanos();
+    observe(others, now);
+    List<Keyspace.Group> groups = groups();
+    if (!groups.equals(planned)) plan = LeaderPlan.of(groups);
+    planned = groups;
+    last =
+        plan.surplus(engine.self().nodeId(), led).stream()
+            .filter(
+                group -> engine.directory().group(group).flatMap(Keyspace.Group::move).isEmpty())
+            .map(group -> new Transfer(group, plan.leaders().get(group)))
+            .filter(
+                transfer ->
+                    steady.containsKey(transfer.nodeId())
+                        && now - steady.get(transfer.nodeId()).sinceNanos() >= after.toNanos())
+            .findFirst();
+    return last;
+  }
+
+  private void observe(SortedSet<Voter> others, long now) {
+    SortedMap<String, Steady> next = new TreeMap<>();
+    for (Voter other : others) {
+      OptionalLong answered = heartbeats.answeredNanos(other);
+      if (answered.isEmpty() || now - answered.getAsLong() > INTERVAL.toNanos()) continue;
+      Steady before = steady.get(other.nodeId());
+      long life = heartbeats.life(other);
+      next.put(
+          other.nodeId(), before != null && before.life() == life ? before : new Steady(life, now));
+    }
+    steady = next;
+  }
+
+  private List<Keyspace.Group> groups() {
+    List<Keyspace.Group> groups = new ArrayList<>();
+    for (Keyspace keyspace : engine.directory().all())
+      if (engine
+          .directory()
+          .types()
+          .of(keyspace)
+          .filter(RaftStrategy.class::isInstance)
+          .isPresent()) groups.addAll(keyspace.groups());
+    return groups;
+  }
+}

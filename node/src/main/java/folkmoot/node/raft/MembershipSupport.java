@@ -1,0 +1,18 @@
+package folkmoot.node.raft;
+
+import folkmoot.protocol.raft.MembershipRules;
+
+/**
+ * What a replica needs to change the members of its group.
+ *
+ * @param throttle is shared by all replicas of a node
+ * @param hasChanged false if the group surely has no other copies than its founders
+ */
+public record MembershipSupport(
+    MembershipRules rules, SnapshotThrottle throttle, boolean hasChanged) {
+  /** Returns that of a replica without a catalog: nobody asks it to change. */
+  public static MembershipSupport standalone() {
+    return new MembershipSupport(
+        MembershipRules.PAPER, new SnapshotThrottle(Long.MAX_VALUE, () -> 0), false);
+  }
+}

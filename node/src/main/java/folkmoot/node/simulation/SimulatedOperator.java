@@ -1,0 +1,210 @@
+package folkmoot.node.simulation;
+
+import folkmoot.node.catalog.Keyspaces;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.NodeEntry;
+import folkmoot.protocol.client.CatalogReply;
+import folkmoot.protocol.client.CatalogRequest;
+import folkmoot.protocol.raft.Configuration;
+import folkmoot.protocol.raft.Voter;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/**
+ * Adds, removes, wipes and replaces nodes while other faults happen. It repeats each request at any
+ * node until it has an answer, and does not wait for moves to end.
+ */
+final class SimulatedOperator {
+  /** The kind of cluster that a seed has. No kind loses more copies than its groups can bear. */
+  enum Scene {
+    /** There are groups of one and two copies, so no disk is lost or damaged. */
+    SMALL,
+    /** Disks are wiped and machines die, one at a time. */
+    LOSSES,
+    /** Disks are damaged, one at a time. */
+    DAMAGE;
+
+    int fewestNodes() {
+      return this == SMALL ? 1 : 3;
+    }
+  }
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+  /** No node, even one that was paused, still counts a machine as alive after this time. */
+  private static final Duration SURELY_SILENT =
+      SimulatedGroups.PRESENCE.plus(TIMEOUT).plusMillis(500);
+
+  private final Machines.World world;
+  private final SimulatedSystem system;
+  private final SimulatedCluster cluster;
+  private final Machines machines;
+  private final CatalogJudge catalogs;
+  private final SortedSet<Voter> founders;
+  private final Scene scene;
+  private final Random chance;
+  private final SortedMap<Voter, Long> aliveNanos = new TreeMap<>();
+
+  /** The disks that have been members. */
+  private final SortedSet<Voter> used = new TreeSet<>();
+
+  private long attempt;
+  private boolean isAsking;
+
+  SimulatedOperator(
+      Machines.World world,
+      SimulatedSystem system,
+      SimulatedCluster cluster,
+      SimulatedGroups.Hosting hosting,
+      Scene scene) {
+    this.world = world;
+    this.system = system;
+    this.cluster = cluster;
+    this.machines = cluster.machines();
+    this.catalogs = hosting.judge();
+    this.founders = hosting.founders();
+    this.scene = scene;
+    this.chance = world.lots().of("operator", 0);
+  }
+
+  void begin() {
+    for (SimulatedMachine machine : machines.members()) {
+      if (machine.isAlive()) aliveNanos.put(machine.voter, world.time().nowNanos());
+      if (catalogs.latest().disks().say(machine.voter) || founders.contains(machine.voter))
+        used.add(machine.voter);
+      // A removed node stops. Its machine can be added again with an empty disk.
+      if (used.contains(machine.voter)
+          && catalogs.latest().disks().isRemoved(machine.voter.nodeId())) machines.wipe(machine);
+    }
+    if (!isAsking && catalogs.latest().find(Keyspace.DEFAULT).isPresent()) act();
+    later(20 + chance.nextInt(chance.nextBoolean() ? 100 : 1000), this::begin);
+  }
+
+  /** Tells whether no request is open, and all members have their disks. */
+  boolean isDone() {
+    return !isAsking && members().stream().noneMatch(this::isGone);
+  }
+
+  private SortedSet<Voter> members() {
+    return catalogs
+        .latest()
+        .topology()
+        .map(nodes -> nodes.disksIn(NodeEntry.State.MEMBER))
+        .orElse(founders);
+  }
+
+  private boolean isGone(Voter copy) {
+    return !machines.member(copy).voter.equals(copy.disk()) || machines.member(copy).isLost();
+  }
+
+  private void act() {
+    Optional<Voter> gone = members().stream().filter(this::isGone).findFirst();
+    if (gone.isPresent() && (machines.isHealed() || chance.nextBoolean())) {
+      repair(machines.member(gone.get()));
+      return;
+    }
+    if (machines.isHealed()) return;
+    SimulatedMachine machine = machines.members().get(chance.nextInt(machines.members().size()));
+    String nodeId = machine.voter.nodeId();
+    if (!members().contains(machine.voter))
+      ask("node_added", replyTo -> new CatalogRequest.AddNode(nodeId, TIMEOUT, replyTo));
+    else if (chance.nextInt(3) == 0) hit(machine);
+    else if (members().size() > scene.fewestNodes()) remove(nodeId);
+  }
+
+  private void hit(SimulatedMachine machine) {
+    if (scene == Scene.SMALL && chance.nextBoolean())
+      machines.crash(machine, 2000 + chance.nextInt(4000));
+    boolean isAnyGone =
+        members().stream().anyMatch(this::isGone)
+            || catalogs.latest().groups().stream()
+                .flatMap(group -> group.copies().stream())
+                .anyMatch(this::isGone);
+    if (scene != Scene.LOSSES || isAnyGone) return;
+    machines.count("disk_lost");
+    machines.crash(machine);
+    machine.staysDown();
+  }
+
+  private void repair(SimulatedMachine machine) {
+    String nodeId = machine.voter.nodeId();
+    if (members().size() > scene.fewestNodes() && chance.nextBoolean()) {
+      remove(nodeId);
+      return;
+    }
+    if (machine.isLost()) machines.wipe(machine);
+    Optional<String> disk = Optional.of(machine.voter.diskId());
+    ask("node_replaced", replyTo -> new CatalogRequest.Replace(nodeId, disk, TIMEOUT, replyTo));
+  }
+
+  private void remove(String nodeId) {
+    ask("node_removed", replyTo -> new CatalogRequest.RemoveNode(nodeId, TIMEOUT, replyTo));
+  }
+
+  private void ask(String kind, Function<ActorRef<CatalogReply>, CatalogRequest> request) {
+    isAsking = true;
+    long number = ++attempt;
+    SimulatedMachine at = machines.members().get(chance.nextInt(machines.members().size()));
+    SortedSet<Voter> before = members();
+    ActorRef<CatalogReply> replyTo =
+        system.spawn(
+            Behaviors.receiveMessage(
+                reply -> {
+                  world.findings().note("the operator is told: %s", reply);
+                  boolean isOpen =
+                      reply instanceof CatalogReply.Unknown
+                          || reply instanceof CatalogReply.Unavailable;
+                  if (number == attempt && !isOpen) onAnswer(kind, reply, at, before);
+                  return Behaviors.same();
+                }),
+            "operator-" + number);
+    CatalogRequest asked = request.apply(replyTo);
+    world.findings().note("the operator asks %s: %s", at, asked);
+    cluster
+        .doorsIfAlive(at)
+        .ifPresent(handles -> handles.keyspaces.tell(new Keyspaces.Asked(asked)));
+    later(
+        at.isAlive() ? (int) TIMEOUT.toMillis() + 100 : 20,
+        () -> {
+          if (isAsking && number == attempt) ask(kind, request);
+        });
+  }
+
+  private void onAnswer(
+      String kind, CatalogReply reply, SimulatedMachine at, SortedSet<Voter> before) {
+    isAsking = false;
+    boolean isAccepted =
+        reply instanceof CatalogReply.Nodes || reply instanceof CatalogReply.Replaced;
+    machines.count(isAccepted ? kind : "request_refused");
+    if (isAccepted
+        && members().size() < before.size()
+        && !at.life().wasHeldWithin(SURELY_SILENT.toNanos())) checkRemoval();
+  }
+
+  /** The keyspace {@code default} is on all members, so a majority of them must be alive. */
+  private void checkRemoval() {
+    long since = world.time().nowNanos() - SURELY_SILENT.plusSeconds(1).toNanos();
+    world
+        .findings()
+        .check(
+            Configuration.of(members())
+                .isQuorum(
+                    disk ->
+                        aliveNanos.getOrDefault(disk, 0L) >= since
+                            || machines.member(disk).isAlive()),
+            "removal: it was accepted, and no majority of %s is alive",
+            members());
+  }
+
+  private void later(int millis, Runnable action) {
+    world.time().laterForNobody(Duration.ofMillis(millis).toNanos(), action);
+  }
+}
