@@ -13,7 +13,6 @@ import folkmoot.node.raft.RaftEngine;
 import folkmoot.node.raft.RaftReplica;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.statemachine.StateMachineSettings;
-import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.pbft.Members;
 import folkmoot.protocol.pbft.PbftRules;
@@ -70,7 +69,7 @@ record Engines(
             starting,
             notices,
             parts.probe(),
-            PlacementSettings.DEFAULT,
+            parts.settings().placement(),
             !parts.crdt().disks().byNode().keySet().stream()
                 .allMatch(parts.self().nodeId()::equals)));
   }

@@ -60,6 +60,12 @@ final class CatalogJudge {
     return new TreeSet<>(opened.getOrDefault(disk, new TreeMap<>()).keySet());
   }
 
+  /** Tells whether this disk is a founder, or was ever added. */
+  boolean wasMember(Voter disk, SortedSet<Voter> founders) {
+    return founders.contains(disk)
+        || heard.values().stream().anyMatch(each -> each.catalog().disks().say(disk));
+  }
+
   /** Every group that any node ever began. */
   SortedMap<String, Configuration> begun() {
     return begun;

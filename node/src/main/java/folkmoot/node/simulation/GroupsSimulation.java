@@ -224,9 +224,11 @@ public final class GroupsSimulation {
     log.note("%s, founded by %s, %s", kind, hosting.founders(), hosting.placement());
     if (kind != SimulatedOperator.Scene.DAMAGE) cluster.spareDisks();
     catalogs.onStep(faults::onStep);
-    new SimulatedHellos(around, cluster).begin();
+
     SimulatedOperator operator = new SimulatedOperator(around, system, cluster, hosting, kind);
     operator.begin();
+    new SimulatedHellos(around, cluster, disk -> !catalogs.wasMember(disk, hosting.founders()))
+        .begin();
     return operator;
   }
 

@@ -2,8 +2,10 @@ package folkmoot.node.simulation;
 
 import folkmoot.node.catalog.Keyspaces;
 import folkmoot.protocol.catalog.NodeLocation;
+import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Tells each node which others it can hear, as their Hellos do in production. */
 final class SimulatedHellos {
@@ -11,8 +13,10 @@ final class SimulatedHellos {
 
   private final Machines.World world;
   private final SimulatedCluster cluster;
+  private final Predicate<Voter> isNew;
 
-  SimulatedHellos(Machines.World world, SimulatedCluster cluster) {
+  SimulatedHellos(Machines.World world, SimulatedCluster cluster, Predicate<Voter> isNew) {
+    this.isNew = isNew;
     this.world = world;
     this.cluster = cluster;
   }
@@ -29,8 +33,9 @@ final class SimulatedHellos {
         continue;
       handles.keyspaces.tell(
           new Keyspaces.Seen(new NodeLocation(from.voter, "", ""), from.address()));
-      // A wiped disk never comes back, so each disk that the catalog does not know is new.
-      handles.keyspaces.tell(new Keyspaces.Heard(from.voter, true, Optional.empty()));
+
+      handles.keyspaces.tell(
+          new Keyspaces.Heard(from.voter, isNew.test(from.voter), Optional.empty()));
       if (from != to) handles.peerSeen.accept(from.voter);
     }
   }

@@ -26,11 +26,13 @@ import folkmoot.node.transport.TransportSettings;
 import folkmoot.node.transport.WireCodec;
 import folkmoot.node.watch.WatchSettings;
 import folkmoot.node.watch.Watches;
+import folkmoot.protocol.Release;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Forward;
 import folkmoot.protocol.data.DataRules;
+import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.once.OnceRules;
 import folkmoot.protocol.raft.RaftRules;
@@ -281,8 +283,16 @@ final class SimulatedNode {
                 heartbeatTable, parts.settings().timing().heartbeat(), transport),
             "heart");
     heart.tell(new HeartbeatSender.Others(others));
+    Speaks speaks =
+        new Speaks(
+            parts.settings().self().diskId(),
+            parts.settings().incarnation(),
+            Release.LEVEL,
+            "simulated",
+            Optional.empty());
     handles.peerSeen =
         peer -> {
+          if (parts.frames()) transport.tell(new Transport.Send(peer.nodeId(), speaks));
           if (others.contains(peer)) return;
           others.removeIf(before -> before.nodeId().equals(peer.nodeId()));
           others.add(peer);

@@ -13,7 +13,6 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -53,9 +52,6 @@ final class SimulatedOperator {
   private final Random chance;
   private final SortedMap<Voter, Long> aliveNanos = new TreeMap<>();
 
-  /** The disks that have been members. */
-  private final SortedSet<Voter> used = new TreeSet<>();
-
   private long attempt;
   private boolean isAsking;
 
@@ -78,10 +74,9 @@ final class SimulatedOperator {
   void begin() {
     for (SimulatedMachine machine : machines.members()) {
       if (machine.isAlive()) aliveNanos.put(machine.voter, world.time().nowNanos());
-      if (catalogs.latest().disks().say(machine.voter) || founders.contains(machine.voter))
-        used.add(machine.voter);
+
       // A removed node stops. Its machine can be added again with an empty disk.
-      if (used.contains(machine.voter)
+      if (catalogs.wasMember(machine.voter, founders)
           && catalogs.latest().disks().isRemoved(machine.voter.nodeId())) machines.wipe(machine);
     }
     if (!isAsking && catalogs.latest().find(Keyspace.DEFAULT).isPresent()) act();
