@@ -4,9 +4,9 @@ import folkmoot.node.journal.Journal;
 import folkmoot.node.pbft.PbftReplica.Command;
 import folkmoot.node.pbft.PbftReplica.Received;
 import folkmoot.node.statemachine.StateMachine;
-import folkmoot.node.transport.Transport;
 import folkmoot.protocol.pbft.Certificate;
 import folkmoot.protocol.pbft.DurabilityRule.Revealed;
+import folkmoot.protocol.pbft.Epoch;
 import folkmoot.protocol.pbft.Hash;
 import folkmoot.protocol.pbft.LogRecord;
 import folkmoot.protocol.pbft.OperationResult;
@@ -17,22 +17,18 @@ import folkmoot.protocol.pbft.PbftMessage.Commit;
 import folkmoot.protocol.pbft.PbftMessage.CommittedBatch;
 import folkmoot.protocol.pbft.PbftMessage.Evidence;
 import folkmoot.protocol.pbft.PbftMessage.FoundBatch;
-import folkmoot.protocol.pbft.PbftMessage.NewView;
 import folkmoot.protocol.pbft.PbftMessage.Prepare;
 import folkmoot.protocol.pbft.PbftMessage.Reply;
 import folkmoot.protocol.pbft.PbftMessage.Request;
 import folkmoot.protocol.pbft.PbftMessage.Resign;
 import folkmoot.protocol.pbft.PbftMessage.StableCheckpoint;
 import folkmoot.protocol.pbft.PbftMessage.Status;
-import folkmoot.protocol.pbft.PbftMessage.ViewChange;
 import folkmoot.protocol.pbft.Signed;
 import folkmoot.protocol.pbft.SignedMessage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -45,7 +41,7 @@ import org.apache.pekko.japi.function.Function;
  * A replica that takes part in its group. It writes down what it accepts and proves, says it to the
  * others when that is durable, and has committed batches executed. {@link Agreement} votes on
  * batches, {@link ViewChanger} decides about the view, {@link Proposer} does the work of the
- * primary, {@link CatchUp} gives and gets what was lost.
+ * primary, {@link CatchUp} gives and gets what was lost, {@link Handover} ends the epoch.
  */
 final class ActiveReplica
     implements Agreement.Listener, BatchExecutor.Listener, ViewChanger.Listener {
@@ -84,15 +80,11 @@ final class ActiveReplica
   private final PhaseReporter reporter;
   private final Agreement agreement;
   private final CatchUp catchUp;
+  private final Handover handover;
   private final ActorRef<Signed<Checkpoint>> checkpoints;
 
   /** Of a view that this replica has not entered yet. */
   private final List<Received> early = new ArrayList<>();
-
-  /** Which batch an operation ends, of those that may not be durable in the state. */
-  private final TreeMap<Long, Long> batchEnds = new TreeMap<>();
-
-  private long flushed;
 
   /** By the time of the batches; known as soon as a batch has changed it. */
   private long nextExpiryMillis = Long.MAX_VALUE;
@@ -109,18 +101,25 @@ final class ActiveReplica
     this.dependencies = dependencies;
     this.promises = opened.promises();
     this.stateMachine = opened.stateMachine();
-    int quorum = dependencies.members().quorum();
-    this.lostLog = new LostLog(dependencies.rules().corruptLog(), quorum, opened.log().damage());
-    this.parts = parts(opened, journalReplies);
+    Epoch epoch = dependencies.epoch();
+    this.lostLog =
+        new LostLog(
+            dependencies.rules().corruptLog(),
+            epoch.members().quorum(),
+            epoch.firstTerm(),
+            opened.log().damage());
+    this.parts =
+        ReplicaParts.of(dependencies, promises, journal(opened, journalReplies), context.getLog());
     this.executor =
         new BatchExecutor(
             promises,
+            parts.rules().exchange(),
             stateMachine,
             stateReplies,
             this,
             opened.state().lastBatch(),
             opened.state().appliedIndex());
-    this.flushed = executor.sent();
+    this.handover = new Handover(parts, executor, peers, stateMachine, dependencies.node());
     this.views = new ViewChanger(parts, peers, this);
     this.catchUp =
         new CatchUp(
@@ -136,50 +135,29 @@ final class ActiveReplica
     this.agreement = new Agreement(context, parts, this);
     this.proposer = new Proposer(parts, executor::sent, this::wanted, agreement::begin);
     this.queries = new ReplicaQueries(parts, stateMachine, stateReplies);
-    this.reporter = new PhaseReporter(parts, executor, peers, lostLog);
+    this.reporter = new PhaseReporter(parts, executor, peers, lostLog, handover);
     this.checkpoints =
         context.spawn(
             CheckpointCollector.create(parts.members(), parts.rules(), context.getSelf()),
             "checkpoints");
   }
 
-  private ReplicaParts parts(Opened opened, ActorRef<Journal.Event> journalReplies) {
-    return new ReplicaParts(
-        dependencies.group(),
-        dependencies.self(),
-        dependencies.members(),
-        dependencies.rules(),
+  private ReplicaJournal journal(Opened opened, ActorRef<Journal.Event> replyTo) {
+    boolean votes =
+        dependencies.rules().exchange().votes(dependencies.epoch().members(), dependencies.self());
+    return new ReplicaJournal(
+        dependencies,
+        () -> !votes || lostLog.isSilent(),
         promises,
-        new ReplicaJournal(
-            dependencies.group(),
-            dependencies.self(),
-            dependencies.observer(),
-            dependencies.rules().durability(),
-            lostLog::isSilent,
-            promises,
-            dependencies.journal(),
-            journalReplies,
-            opened.log().log().end(),
-            opened.bytes()),
-        new MessageSigner(
-            dependencies.group(),
-            dependencies.self(),
-            dependencies.signatures(),
-            dependencies.transport(),
-            dependencies.loopback(),
-            dependencies.adversary(),
-            dependencies.observer()),
-        new RequestTable(),
-        new SettledVotes(),
-        dependencies.clock(),
-        context.getLog(),
-        dependencies.observer());
+        replyTo,
+        opened.log().log().end(),
+        opened.bytes());
   }
 
   Behavior<Command> start() {
     timers.startTimerWithFixedDelay(new PbftReplica.Tick(), TICK);
     dependencies.observer().opened(parts.self(), promises.records(), executor.sent());
-    listen();
+    MessageVerifier.listen(context, dependencies, parts);
     takeUp();
     executed(executor.last().sequence(), Hash.ofDigest(executor.last().history()));
     executor.proceed();
@@ -196,6 +174,7 @@ final class ActiveReplica
         .onMessage(PbftReplica.Execute.class, then(execute -> queries.ask(execute.request())))
         .onMessage(PbftReplica.PeerDown.class, then(down -> views.peerDown(down.nodeId())))
         .onMessage(PbftReplica.Report.class, then(asked -> reporter.report(asked.replyTo())))
+        .onMessage(PbftReplica.Revised.class, then(this::onRevised))
         .onMessage(PbftReplica.Tick.class, then(tick -> look()))
         .onMessage(PbftReplica.Gathered.class, then(gathered -> proposer.propose(true)))
         .onMessage(PbftReplica.Resign.class, then(resign -> resign()))
@@ -212,29 +191,11 @@ final class ActiveReplica
     };
   }
 
-  private void listen() {
-    MessageChecks checks = new MessageChecks(parts.members(), parts.rules(), dependencies.keys());
-    ActorRef<Transport.Received> verifiers =
-        context.spawn(
-            MessageVerifier.pool(
-                () ->
-                    MessageVerifier.create(
-                        parts.group(),
-                        dependencies.keys(),
-                        checks,
-                        parts.settledVotes(),
-                        context.getSelf(),
-                        parts.observer()),
-                dependencies.crypto()),
-            "verifiers");
-    dependencies
-        .transport()
-        .tell(new Transport.Register(SignedMessage.channelOfReplica(parts.group()), verifiers));
-  }
-
   /** Goes on where the log ends. A primary may have proposed more than its log has. */
   private void takeUp() {
     if (!promises.hasView()) {
+      if (promises.epoch() > 0)
+        parts.journal().append(new LogRecord.EpochEntered(promises.epoch()));
       parts.journal().append(new LogRecord.ViewEntered(0, Optional.empty()));
       proposer.entered();
     } else if (!promises.entered()) {
@@ -253,10 +214,16 @@ final class ActiveReplica
   }
 
   private void look() {
-    views.look(catchUp.isBehind());
+    views.look(catchUp.isBehind() || !parts.hasBegun() || executor.isStopped());
     catchUp.look(!parts.requests().isIdle() || promises.lastAccepted() > executor.sent());
     lookWhetherWhole();
     proposer.look();
+    handover.look();
+  }
+
+  private void onRevised(PbftReplica.Revised revised) {
+    parts.roster().become(revised.exchange());
+    if (!parts.roster().isEnding()) peers.forgetJoining();
   }
 
   /** Up to where batches are wanted without requests: keys expire by the time of a batch. */
@@ -296,38 +263,37 @@ final class ActiveReplica
       onCommitted(committed.proof(), received.attachment());
     } else if (message instanceof FoundBatch) {
       onFound(received.attachment());
-    } else if (!onViewMessage(signed)) {
+    } else if (message instanceof PbftMessage.Stopped) {
+      handover.stopped(signed.signer());
+    } else if (message instanceof Evidence evidence) {
+      convict(evidence);
+    } else if (!views.receive(signed)) {
       catchUp.transfer(signed, received.attachment());
     }
   }
 
-  private boolean onViewMessage(Signed<?> signed) {
-    if (signed.message() instanceof ViewChange change)
-      views.changed(new Signed<>(signed.signer(), change, signed.signature()));
-    else if (signed.message() instanceof NewView newView)
-      views.begun(new Signed<>(signed.signer(), newView, signed.signature()));
-    else if (signed.message() instanceof Resign resign) {
-      boolean isPrimary = parts.members().primary(resign.view()).equals(signed.signer());
-      if (isPrimary) views.giveUp(resign.view());
-    } else if (signed.message() instanceof Evidence evidence) {
-      convict(evidence);
-    } else {
-      return false;
-    }
-    return true;
-  }
-
   private void onStatus(String member, Status status) {
+    if (parts.roster().isJoining(member)) handover.joiningAt(status.executed());
+    else if (!parts.members().contains(member)) return;
     catchUp.heard(member, status);
     views.consider();
     proposer.propose(true);
   }
 
-  /** Keeps a message of a view that others have entered already. */
+  /** Keeps a message of a view or an epoch that others have begun already. */
   private boolean isEarly(long view, Received received) {
-    boolean isLater = view > promises.view() || view == promises.view() && !promises.entered();
+    boolean isLater =
+        !parts.hasBegun()
+            || view > promises.view()
+            || view == promises.view() && !promises.entered();
     if (isLater && early.size() < EARLY) early.add(received);
     return isLater;
+  }
+
+  private void receiveEarly() {
+    List<Received> kept = List.copyOf(early);
+    early.clear();
+    kept.forEach(this::onReceived);
   }
 
   // ---- requests
@@ -408,6 +374,7 @@ final class ActiveReplica
   public void answered(Signed<Request> request, long sequence, List<OperationResult> results) {
     parts.observer().answered(parts.self(), results.size());
     parts.requests().ordered(request);
+    if (!parts.isMember()) return;
     Reply reply =
         new Reply(
             promises.view(),
@@ -422,7 +389,7 @@ final class ActiveReplica
   @Override
   public void executed(long sequence, Hash history) {
     dependencies.observer().executed(parts.self(), sequence, history);
-    boolean isCheckpoint = sequence % PbftLimits.CHECKPOINT_INTERVAL == 0;
+    boolean isCheckpoint = sequence % PbftLimits.CHECKPOINT_INTERVAL == 0 || !parts.hasBegun();
     if (!isCheckpoint || sequence <= promises.stable()) return;
     parts
         .journal()
@@ -439,15 +406,17 @@ final class ActiveReplica
   private void onStable(Certificate<Checkpoint> proof) {
     long sequence = proof.message().sequence();
     if (sequence <= promises.stable()) return;
+    boolean begins = !parts.hasBegun();
     parts.journal().append(new LogRecord.Stable(proof));
     agreement.forgetThrough(sequence);
     views.progressed();
-    truncate(false);
+    truncate(begins);
+    if (begins) receiveEarly();
     proposer.propose(false);
   }
 
   private void truncate(boolean now) {
-    long needed = Math.min(flushed, promises.stable());
+    long needed = Math.min(executor.flushed(), promises.stable());
     promises.forget(needed - PbftLimits.WINDOW, needed, dependencies.keptBytes());
     parts.journal().compact(now);
   }
@@ -455,7 +424,6 @@ final class ActiveReplica
   private Behavior<Command> onState(StateMachine.Event event) {
     if (queries.answer(event)) return Behaviors.same();
     if (event instanceof StateMachine.Applied applied) {
-      batchEnds.put(applied.throughIndex(), applied.lastBatch().sequence());
       executor.applied(applied);
     } else if (event instanceof StateMachine.KeyRead read) {
       executor.read(read);
@@ -464,7 +432,8 @@ final class ActiveReplica
     } else if (event instanceof StateMachine.ExpiryKnown known) {
       nextExpiryMillis = known.atMillis();
     } else if (event instanceof StateMachine.Flushed done) {
-      onFlushed(done.flushedIndex());
+      executor.flushedThrough(done.flushedIndex());
+      handover.look();
     } else if (event instanceof StateMachine.SnapshotOpened opened) {
       catchUp.opened(opened);
     } else if (event instanceof StateMachine.Installed installed) {
@@ -475,20 +444,12 @@ final class ActiveReplica
     return Behaviors.same();
   }
 
-  private void onFlushed(long index) {
-    Map.Entry<Long, Long> end = batchEnds.floorEntry(index);
-    if (end == null) return;
-    flushed = end.getValue();
-    batchEnds.headMap(index, true).clear();
-  }
-
   private void onInstalled(StateMachine.Installed installed) {
     executor.installed(installed.lastBatch(), installed.end().index());
-    flushed = executor.sent();
-    dependencies.observer().installed(parts.self(), flushed);
-    batchEnds.clear();
-    parts.log().info("{}: has the state after batch {}", parts.group(), flushed);
-    executed(flushed, Hash.ofDigest(installed.lastBatch().history()));
+    long sequence = executor.sent();
+    dependencies.observer().installed(parts.self(), sequence);
+    parts.log().info("{}: has the state after batch {}", parts.group(), sequence);
+    executed(sequence, Hash.ofDigest(installed.lastBatch().history()));
     proceed();
     catchUp.say();
   }
@@ -514,9 +475,7 @@ final class ActiveReplica
     left();
     proposer.entered();
     promises.accepted().forEach(agreement::begin);
-    List<Received> kept = List.copyOf(early);
-    early.clear();
-    kept.forEach(this::onReceived);
+    receiveEarly();
     executor.proceed();
     proposer.propose(false);
   }

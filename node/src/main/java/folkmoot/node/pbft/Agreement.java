@@ -10,6 +10,7 @@ import folkmoot.protocol.pbft.PbftMessage.Evidence;
 import folkmoot.protocol.pbft.PbftMessage.Prepare;
 import folkmoot.protocol.pbft.Signed;
 import folkmoot.protocol.pbft.SignedMessage;
+import folkmoot.protocol.pbft.StopSign;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -98,7 +99,11 @@ final class Agreement {
       return;
     }
     long timeMillis = MessageCodec.decodeBatch(batch).timeMillis();
-    if (!parts.rules().batchTime().accepts(timeMillis, parts.clock().wallMillis(), false)) return;
+    boolean isDue =
+        prepare.digest().equals(StopSign.DIGEST)
+            ? parts.mayStop(sequence)
+            : parts.rules().batchTime().accepts(timeMillis, parts.clock().wallMillis(), false);
+    if (!isDue) return;
     parts
         .journal()
         .append(

@@ -5,6 +5,7 @@ import folkmoot.node.store.BatchEnd;
 import folkmoot.protocol.pbft.Batch;
 import folkmoot.protocol.pbft.Certificate;
 import folkmoot.protocol.pbft.ClientOperation;
+import folkmoot.protocol.pbft.ExchangeRule;
 import folkmoot.protocol.pbft.Hash;
 import folkmoot.protocol.pbft.LogRecord;
 import folkmoot.protocol.pbft.MessageCodec;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -62,6 +64,7 @@ final class BatchExecutor {
   private record Slot(Run run, int position) {}
 
   private final Promises promises;
+  private final ExchangeRule rule;
   private final ActorRef<StateMachine.Command> stateMachine;
   private final ActorRef<StateMachine.Event> replyTo;
   private final Listener listener;
@@ -71,6 +74,11 @@ final class BatchExecutor {
 
   private final SortedMap<Long, Slot> reads = new TreeMap<>();
   private final SortedMap<Long, Runnable> afterBatch = new TreeMap<>();
+
+  /** Which batch an operation ends, of those that may not be durable in the state. */
+  private final TreeMap<Long, Long> batchEnds = new TreeMap<>();
+
+  private long flushed;
   private long readTokens;
   private long sent;
   private long sentIndex;
@@ -84,12 +92,14 @@ final class BatchExecutor {
    */
   BatchExecutor(
       Promises promises,
+      ExchangeRule rule,
       ActorRef<StateMachine.Command> stateMachine,
       ActorRef<StateMachine.Event> replyTo,
       Listener listener,
       BatchEnd last,
       long index) {
     this.promises = promises;
+    this.rule = rule;
     this.stateMachine = stateMachine;
     this.replyTo = replyTo;
     this.listener = listener;
@@ -100,6 +110,8 @@ final class BatchExecutor {
   void installed(BatchEnd end, long index) {
     last = end;
     sent = end.sequence();
+    flushed = sent;
+    batchEnds.clear();
     sentIndex = index;
     paused = false;
     writes.clear();
@@ -114,6 +126,27 @@ final class BatchExecutor {
   /** The number of the last batch that the state machine was sent. */
   long sent() {
     return sent;
+  }
+
+  /** Returns the number of the last batch that is durable in the state. */
+  long flushed() {
+    return flushed;
+  }
+
+  /** The state up to this operation survives a crash. */
+  void flushedThrough(long index) {
+    Map.Entry<Long, Long> end = batchEnds.floorEntry(index);
+    if (end == null) return;
+    flushed = end.getValue();
+    batchEnds.headMap(index, true).clear();
+  }
+
+  /** Tells whether the next batch is the stop sign: the state is the last one of this epoch. */
+  boolean isStopped() {
+    return promises
+        .committed(sent + 1)
+        .filter(proof -> rule.stopsAt(proof.message().digest()))
+        .isPresent();
   }
 
   BatchEnd last() {
@@ -166,7 +199,7 @@ final class BatchExecutor {
 
   /** Executes all batches that are next and known. */
   void proceed() {
-    while (!paused) {
+    while (!paused && !isStopped()) {
       Optional<Certificate<Commit>> next = promises.committed(sent + 1);
       if (next.isEmpty()) return;
       Hash digest = next.get().message().digest();
@@ -231,6 +264,7 @@ final class BatchExecutor {
     for (StateMachine.Result result : applied.results())
       writes.remove().ifPresent(slot -> fill(slot, new OperationResult.Written(result.outcome())));
     last = applied.lastBatch();
+    batchEnds.put(applied.throughIndex(), last.sequence());
     listener.executed(last.sequence(), Hash.ofDigest(last.history()));
   }
 

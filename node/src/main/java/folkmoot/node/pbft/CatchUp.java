@@ -111,7 +111,9 @@ final class CatchUp {
     }
     boolean isStuck = isBehind() && now - progressedNanos > STUCK.toNanos();
     if (isStuck && fetcher.isEmpty()) fetchState();
-    Duration pause = isBusy || isBehind() || !parts.promises().entered() ? BUSY : IDLE;
+    boolean isChanging = !parts.hasBegun() || parts.roster().exchange().isPresent();
+    Duration pause =
+        isBusy || isChanging || isBehind() || !parts.promises().entered() ? BUSY : IDLE;
     if (now - saidNanos >= pause.toNanos()) say();
   }
 
@@ -140,8 +142,11 @@ final class CatchUp {
 
   /** A member says where it is. */
   void heard(String member, Status status) {
-    boolean isStuck = peers.heard(member, status);
-    if (isStuck || isNext(member) && status.executed() + NUMBERS < executor.executed())
+    boolean isStuck =
+        parts.members().contains(member) ? peers.heard(member, status) : peers.heardJoining(status);
+    // It has just come from the epoch before, and has missed what was sent until now.
+    boolean isNew = !parts.rules().exchange().hasBegun(parts.epoch().number(), status.stable());
+    if (isStuck || isNew || isNext(member) && status.executed() + NUMBERS < executor.executed())
       help(member, status);
   }
 
@@ -152,6 +157,7 @@ final class CatchUp {
   }
 
   private void help(String member, Status theirs) {
+    if (!parts.isMember()) return;
     Promises promises = parts.promises();
     if (theirs.stable() < promises.stable())
       promises.stableProof().ifPresent(proof -> send(member, new StableCheckpoint(proof)));
@@ -233,14 +239,17 @@ final class CatchUp {
 
   /**
    * A number that is divisible by the interval of checkpoints: there, all members stand at some
-   * time. The primary proposes empty batches up to it.
+   * time. The primary proposes empty batches up to it. It cannot between two epochs, or if it lacks
+   * the state itself: so the replica also asks for the state that the others have now.
    */
   private void fetchState() {
     long interval = PbftLimits.CHECKPOINT_INTERVAL;
     long reached = peers.executedBy(parts.members().oneCorrect());
     long next = (reached / interval + 1 + failedFetches) * interval;
     long last = parts.rules().watermark().last(parts.promises().stable());
-    long target = Math.max(reached, Math.min(next, last));
+    boolean mayStandStill =
+        !parts.hasBegun() || parts.roster().isEnding() || failedFetches % 2 == 1;
+    long target = mayStandStill ? reached : Math.max(reached, Math.min(next, last));
     if (target <= executor.sent()) return;
     fetching = target;
     transfers++;

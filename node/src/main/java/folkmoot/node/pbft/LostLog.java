@@ -14,6 +14,7 @@ import java.util.OptionalLong;
 final class LostLog {
   private final CorruptLogRule rule;
   private final int quorum;
+  private final long firstTerm;
   private final Optional<Damage> damage;
   private boolean isSilent;
 
@@ -22,9 +23,11 @@ final class LostLog {
 
   /**
    * @param quorum of the group
+   * @param firstTerm of its epoch
    * @param damage of the log, if it is damaged
    */
-  LostLog(CorruptLogRule rule, int quorum, Optional<Damage> damage) {
+  LostLog(CorruptLogRule rule, int quorum, long firstTerm, Optional<Damage> damage) {
+    this.firstTerm = firstTerm;
     this.rule = rule;
     this.quorum = quorum;
     this.damage = damage;
@@ -53,7 +56,7 @@ final class LostLog {
     if (!isSilent) return false;
     if (begun.isEmpty() && peers.withStableUpTo(stable) >= quorum) begun = OptionalLong.of(stable);
     if (begun.isEmpty()) return false;
-    long lostView = Math.max(0, damage.orElseThrow().latest().term() - 1);
+    long lostView = Math.max(0, damage.orElseThrow().latest().term() - firstTerm);
     isSilent = !rule.mayTakePart(stable, begun.getAsLong(), view, lostView);
     return !isSilent;
   }

@@ -26,24 +26,38 @@ import java.util.TreeSet;
  */
 final class MessageChecks {
   private final Members members;
+  private final Roster roster;
   private final PbftRules rules;
   private final PublicKeys keys;
 
-  MessageChecks(Members members, PbftRules rules, PublicKeys keys) {
+  MessageChecks(Members members, Roster roster, PbftRules rules, PublicKeys keys) {
+    this.roster = roster;
     this.members = members;
     this.rules = rules;
     this.keys = keys;
   }
 
+  /** Tells whether the signer may say this. Any node is a client, and a joining one has no vote. */
+  boolean isHeard(Signed<?> signed) {
+    PbftMessage message = signed.message();
+    if (message instanceof Request || members.contains(signed.signer())) return true;
+    return roster.isJoining(signed.signer())
+        && (message instanceof PbftMessage.Status
+            || message instanceof PbftMessage.FetchState
+            || message instanceof PbftMessage.FetchChunk
+            || message instanceof PbftMessage.Stopped);
+  }
+
   /**
-   * Whether a replica can go by the message. Its own signature is authentic already.
+   * Whether a replica can go by the message. Its own signature is authentic already, and {@link
+   * #isHeard} is true.
    *
    * @param attachment came along
    */
   boolean isSound(Signed<?> signed, byte[] attachment) {
     PbftMessage message = signed.message();
     if (message instanceof Request request) return isSound(signed.signer(), request);
-    if (!members.contains(signed.signer())) return false;
+
     if (message instanceof Prepare prepare)
       return attachment.length == 0
           || members.primary(prepare.view()).equals(signed.signer())

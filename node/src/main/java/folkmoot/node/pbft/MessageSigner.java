@@ -2,6 +2,7 @@ package folkmoot.node.pbft;
 
 import folkmoot.node.crypto.Signatures;
 import folkmoot.node.transport.Transport;
+import folkmoot.protocol.pbft.Epoch;
 import folkmoot.protocol.pbft.MessageCodec;
 import folkmoot.protocol.pbft.PbftMessage;
 import folkmoot.protocol.pbft.PbftMessage.Request;
@@ -18,7 +19,7 @@ final class MessageSigner {
     void deliver(boolean forClient, Signed<?> signed, byte[] attachment);
   }
 
-  private final String group;
+  private final Epoch epoch;
   private final String self;
   private final Signatures signatures;
   private final ActorRef<Transport.Command> transport;
@@ -30,14 +31,14 @@ final class MessageSigner {
    * @param adversary decides what is really sent; {@link Adversary#NONE} at a correct node
    */
   MessageSigner(
-      String group,
+      Epoch epoch,
       String self,
       Signatures signatures,
       ActorRef<Transport.Command> transport,
       Loopback loopback,
       Adversary adversary,
       PbftObserver observer) {
-    this.group = group;
+    this.epoch = epoch;
     this.self = self;
     this.signatures = signatures;
     this.transport = transport;
@@ -48,7 +49,7 @@ final class MessageSigner {
 
   <M extends PbftMessage> Signed<M> sign(M message) {
     observer.signed(self, message);
-    return new Signed<>(self, message, signatures.sign(MessageCodec.encode(group, message)));
+    return new Signed<>(self, message, signatures.sign(MessageCodec.encode(epoch.name(), message)));
   }
 
   /** Sends a message to the replicas of these nodes, but not to that of this one. */
@@ -62,7 +63,7 @@ final class MessageSigner {
 
   /** The same with a message that was signed before, perhaps by another node. */
   void send(List<String> nodeIds, Signed<?> signed, byte[] attachment) {
-    byte[] bytes = MessageCodec.encode(group, signed.message());
+    byte[] bytes = MessageCodec.encode(epoch.name(), signed.message());
     if (signed.signer().equals(self)) observer.sent(self, signed.message());
     for (String nodeId : nodeIds) {
       if (!nodeId.equals(self)) deliver(nodeId, false, signed, bytes, attachment);
@@ -82,7 +83,7 @@ final class MessageSigner {
       loopback.deliver(true, signed, SignedMessage.NOTHING);
       return;
     }
-    byte[] bytes = MessageCodec.encode(group, message);
+    byte[] bytes = MessageCodec.encode(epoch.name(), message);
     deliver(nodeId, true, signed, bytes, SignedMessage.NOTHING);
   }
 
@@ -98,7 +99,7 @@ final class MessageSigner {
         tell(nodeId, forClient, signed, bytes, attachment);
         continue;
       }
-      byte[] altered = MessageCodec.encode(group, real.message());
+      byte[] altered = MessageCodec.encode(epoch.name(), real.message());
       Signed<?> lie = new Signed<>(self, real.message(), signatures.sign(altered));
       tell(nodeId, forClient, lie, altered, real.attachment());
     }
@@ -111,6 +112,6 @@ final class MessageSigner {
         new Transport.Send(
             nodeId,
             new SignedMessage(
-                group, forClient, signed.signer(), bytes, signed.signature(), attachment)));
+                epoch.group(), forClient, signed.signer(), bytes, signed.signature(), attachment)));
   }
 }

@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.slf4j.Logger;
 
@@ -44,12 +45,35 @@ final class MessageVerifier {
     this.log = log;
   }
 
+  /** Starts the verifiers of a replica, and has its messages sent to them. */
+  static void listen(
+      ActorContext<PbftReplica.Command> replica,
+      PbftReplica.Dependencies dependencies,
+      ReplicaParts parts) {
+    PublicKeys keys = dependencies.keys();
+    MessageChecks checks = new MessageChecks(parts.members(), parts.roster(), parts.rules(), keys);
+    Supplier<Behavior<SignedMessage>> verifier =
+        () ->
+            create(
+                parts.epoch().name(),
+                keys,
+                checks,
+                parts.settledVotes(),
+                replica.getSelf(),
+                parts.observer());
+    ActorRef<Transport.Received> verifiers =
+        replica.spawn(pool(verifier, dependencies.crypto()), "verifiers");
+    dependencies
+        .transport()
+        .tell(new Transport.Register(SignedMessage.channelOfReplica(parts.group()), verifiers));
+  }
+
   /**
    * Gives the messages from each node to a verifier of that node.
    *
    * @param crypto where the verifiers run
    */
-  static Behavior<Transport.Received> pool(
+  private static Behavior<Transport.Received> pool(
       Supplier<Behavior<SignedMessage>> verifier, Props crypto) {
     return Behaviors.setup(
         context -> {
@@ -73,7 +97,7 @@ final class MessageVerifier {
    * @param replica gets the messages that prove what they say
    * @param observer is told who has signed another one
    */
-  static Behavior<SignedMessage> create(
+  private static Behavior<SignedMessage> create(
       String group,
       PublicKeys keys,
       MessageChecks checks,
@@ -114,7 +138,8 @@ final class MessageVerifier {
   }
 
   private Optional<Signed<?>> verify(SignedMessage wire) {
-    if (isSettled(wire)) return Optional.empty();
+    // Correct nodes send messages of other epochs while their catalogs differ.
+    if (!MessageCodec.isOf(group, wire.message()) || isSettled(wire)) return Optional.empty();
     if (!keys.verify(wire.signer(), wire.message(), wire.signature())) {
       log.debug("{}: a message that {} has not signed", group, wire.signer());
       return Optional.empty();
@@ -122,6 +147,7 @@ final class MessageVerifier {
     try {
       PbftMessage message = MessageCodec.decode(group, wire.message());
       Signed<?> signed = new Signed<>(wire.signer(), message, wire.signature());
+      if (!checks.isHeard(signed)) return Optional.empty();
       if (checks.isSound(signed, wire.attachment())) return Optional.of(signed);
       refuse(wire.signer(), "proves nothing by " + message);
     } catch (RuntimeException unreadable) {

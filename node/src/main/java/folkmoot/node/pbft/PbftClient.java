@@ -1,8 +1,10 @@
 package folkmoot.node.pbft;
 
+import folkmoot.gateway.KeyspaceCache;
 import folkmoot.node.statemachine.WriteReplies;
 import folkmoot.node.time.Clock;
 import folkmoot.node.transport.Transport;
+import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientReply.Given;
 import folkmoot.protocol.client.ClientReply.Served;
@@ -13,7 +15,7 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.pbft.ClientOperation;
-import folkmoot.protocol.pbft.Members;
+import folkmoot.protocol.pbft.Epoch;
 import folkmoot.protocol.pbft.MessageCodec;
 import folkmoot.protocol.pbft.OperationResult;
 import folkmoot.protocol.pbft.PbftMessage;
@@ -31,6 +33,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -68,30 +71,31 @@ final class PbftClient {
   record Received(SignedMessage message) implements Command {}
 
   /** The replica of this node has answered. */
-  record Replied(Signed<Reply> reply) implements Command {}
+  record Replied(Epoch epoch, Signed<Reply> reply) implements Command {}
 
   private record Tick() implements Command {}
 
   /**
    * The parts of the node that a client uses.
    *
+   * @param group as it is when the client starts
    * @param heard the other nodes that were heard lately
    */
   record Dependencies(
-      String group,
+      Keyspace.Group group,
       String self,
       long incarnation,
-      Members members,
+      KeyspaceCache directory,
       PbftRules rules,
       ActorRef<Transport.Command> transport,
       PublicKeys keys,
-      MessageSigner signer,
+      Function<Epoch, MessageSigner> signers,
       Clock clock,
       Supplier<SortedSet<String>> heard) {}
 
   /** A request that is not answered. */
   private static final class Outstanding {
-    private final Signed<Request> signed;
+    private Signed<Request> signed;
     private final List<PendingOperation> operations;
     private final SortedMap<String, Reply> replies = new TreeMap<>();
     private long sentNanos;
@@ -119,6 +123,9 @@ final class PbftClient {
   private final ClientSession session;
   private final List<PendingOperation> waiting = new ArrayList<>();
   private final SortedMap<Long, Outstanding> outstanding = new TreeMap<>();
+  private long revision;
+  private Epoch epoch;
+  private MessageSigner signer;
   private long numbers;
   private long view;
 
@@ -129,17 +136,17 @@ final class PbftClient {
       ActorContext<Command> context, TimerScheduler<Command> timers, Dependencies dependencies) {
     this.dependencies = dependencies;
     this.timers = timers;
+    this.revision = dependencies.group().revision();
+    this.epoch = Epoch.of(dependencies.group());
+    this.signer = dependencies.signers().apply(epoch);
     this.session =
         new ClientSession(
-            dependencies.group(),
-            dependencies.self(),
-            dependencies.members().quorum(),
-            dependencies.clock());
+            epoch.group(), dependencies.self(), epoch.members().quorum(), dependencies.clock());
     dependencies
         .transport()
         .tell(
             new Transport.Register(
-                SignedMessage.channelOfClient(dependencies.group()),
+                SignedMessage.channelOfClient(epoch.group()),
                 context.messageAdapter(
                     Transport.Received.class,
                     received -> new Received((SignedMessage) received.message()))));
@@ -154,7 +161,7 @@ final class PbftClient {
                   return Behaviors.receive(Command.class)
                       .onMessage(Ask.class, ask -> client.onAsk(ask.request()))
                       .onMessage(Received.class, came -> client.onReceived(came.message()))
-                      .onMessage(Replied.class, came -> client.onReplied(came.reply()))
+                      .onMessage(Replied.class, client::onReplied)
                       .onMessage(Tick.class, tick -> client.onTick())
                       .build();
                 }));
@@ -163,11 +170,12 @@ final class PbftClient {
   // ---- operations of users
 
   private Behavior<Command> onAsk(ClientRequest request) {
+    followCatalog();
     Optional<ClientReply> refusal = refusal(request);
     if (refusal.isPresent()) {
       request.replyTo().tell(refusal.get());
     } else if (request.operation() instanceof Operation.OpenSession) {
-      int quorum = dependencies.members().quorum();
+      int quorum = epoch.members().quorum();
       request
           .replyTo()
           .tell(
@@ -188,8 +196,8 @@ final class PbftClient {
               id,
               "not_offered",
               "A \"pbft\" keyspace does not offer this consistency; offered: strong, eventual"));
-    int members = dependencies.members().nodeIds().size();
-    int quorum = dependencies.members().quorum();
+    int members = epoch.members().nodeIds().size();
+    int quorum = epoch.members().quorum();
     if (request.operation() instanceof Operation.Write write
         && new QuorumSize(write.concern()).among(members) > quorum)
       return Optional.of(
@@ -209,7 +217,7 @@ final class PbftClient {
               "A write of a \"pbft\" keyspace has at most 256 KiB"));
     SortedSet<String> heard = dependencies.heard().get();
     heard.add(dependencies.self());
-    heard.retainAll(dependencies.members().nodeIds());
+    heard.retainAll(epoch.members().nodeIds());
     if (heard.size() < quorum)
       return Optional.of(
           new ClientReply.Unavailable(
@@ -230,7 +238,7 @@ final class PbftClient {
   }
 
   private String primary() {
-    return dependencies.members().primary(view);
+    return epoch.members().primary(view);
   }
 
   private Served served() {
@@ -238,6 +246,28 @@ final class PbftClient {
   }
 
   // ---- requests to the group
+
+  /**
+   * Turns to the members of a new epoch. Open requests keep their places in the session, so those
+   * that the former members have executed are not applied again.
+   */
+  private void followCatalog() {
+    Optional<Keyspace.Group> group = dependencies.directory().group(epoch.group());
+    if (group.isEmpty() || group.get().revision() == revision) return;
+    revision = group.get().revision();
+    Epoch next = Epoch.of(group.get());
+    if (next.equals(epoch)) return;
+    epoch = next;
+    signer = dependencies.signers().apply(next);
+    view = 0;
+    for (Outstanding each : outstanding.values()) {
+      each.signed = signer.sign(each.signed.message());
+      each.replies.clear();
+      each.repeats = 0;
+      each.sentNanos = dependencies.clock().nanos();
+      signer.request(epoch.members().nodeIds(), each.signed);
+    }
+  }
 
   private void send() {
     while (!waiting.isEmpty() && outstanding.size() < REQUESTS) {
@@ -254,14 +284,15 @@ final class PbftClient {
   private void order(List<PendingOperation> operations, List<ClientOperation> signedOperations) {
     long now = dependencies.clock().nanos();
     Request request = new Request(dependencies.incarnation(), ++numbers, signedOperations);
-    Signed<Request> signed = dependencies.signer().sign(request);
+    Signed<Request> signed = signer.sign(request);
     outstanding.put(request.number(), new Outstanding(signed, operations, now));
-    dependencies.signer().request(List.of(primary()), signed);
+    signer.request(List.of(primary()), signed);
     if (!timers.isTimerActive(Tick.class)) timers.startSingleTimer(Tick.class, new Tick(), TICK);
   }
 
   /** Sends again what is late, and forgets what nobody waits for. */
   private Behavior<Command> onTick() {
+    followCatalog();
     long now = dependencies.clock().nanos();
     outstanding
         .values()
@@ -276,7 +307,7 @@ final class PbftClient {
       if (now - each.sentNanos < each.patience().toNanos()) continue;
       each.sentNanos = now;
       each.repeats++;
-      dependencies.signer().request(dependencies.members().nodeIds(), each.signed);
+      signer.request(epoch.members().nodeIds(), each.signed);
     }
     send();
     if (!outstanding.isEmpty() || !waiting.isEmpty())
@@ -286,13 +317,15 @@ final class PbftClient {
 
   // ---- replies
 
-  private Behavior<Command> onReplied(Signed<Reply> reply) {
-    if (isWanted(reply.message())) onReply(reply.signer(), reply.message());
+  private Behavior<Command> onReplied(Replied replied) {
+    Signed<Reply> reply = replied.reply();
+    if (replied.epoch().equals(epoch) && isWanted(reply.message()))
+      onReply(reply.signer(), reply.message());
     return Behaviors.same();
   }
 
   private Behavior<Command> onReceived(SignedMessage wire) {
-    boolean isMember = dependencies.members().contains(wire.signer());
+    boolean isMember = epoch.members().contains(wire.signer());
     if (!isMember || !isWanted(wire)) return Behaviors.same();
     if (dependencies.keys().verify(wire.signer(), wire.message(), wire.signature()))
       onReply(wire.signer(), (Reply) decode(wire).orElseThrow());
@@ -313,7 +346,7 @@ final class PbftClient {
 
   private Optional<PbftMessage> decode(SignedMessage wire) {
     try {
-      return Optional.of(MessageCodec.decode(dependencies.group(), wire.message()));
+      return Optional.of(MessageCodec.decode(epoch.name(), wire.message()));
     } catch (RuntimeException unreadable) {
       // A faulty member can send any bytes.
       return Optional.empty();
@@ -325,7 +358,7 @@ final class PbftClient {
     request.replies.put(member, reply);
     List<Reply> same = request.replies.values().stream().filter(reply::agreesWith).toList();
     boolean fits = reply.results().size() == request.signed.message().operations().size();
-    if (!fits || !dependencies.rules().reply().isTrue(dependencies.members(), same.size())) return;
+    if (!fits || !dependencies.rules().reply().isTrue(epoch.members(), same.size())) return;
     outstanding.remove(reply.number());
     view = same.stream().mapToLong(Reply::view).min().orElse(view);
     if (request.operations.isEmpty()) session.opened(reply.results().get(0));
@@ -352,7 +385,7 @@ final class PbftClient {
       Outcome outcome = ((OperationResult.Written) result).outcome();
       // Of a write without a session nobody knows whether it was applied before: no answer is true.
       if (session.isLost(operation, outcome)) return;
-      int quorum = dependencies.members().quorum();
+      int quorum = epoch.members().quorum();
       reply(request, new WriteReplies(id, false, quorum, at, served()).reply(outcome));
     }
   }

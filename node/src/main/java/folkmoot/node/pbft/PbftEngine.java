@@ -25,7 +25,7 @@ public final class PbftEngine implements Engine {
         String group, ActorContext<?> replica, ActorRef<StateMachine.Event> replyTo);
   }
 
-  /** Chooses who is told the steps of the replica of a group. */
+  /** Chooses who is told the steps of a replica. The group has the members of its epoch. */
   @FunctionalInterface
   public interface Observers {
     PbftObserver of(EngineContext engine, Keyspace.Group group);

@@ -9,10 +9,12 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
-import folkmoot.protocol.pbft.Members;
+import folkmoot.protocol.pbft.Epoch;
+import folkmoot.protocol.pbft.Exchange;
 import folkmoot.protocol.pbft.PbftMessage.Reply;
 import folkmoot.protocol.pbft.Signed;
 import folkmoot.protocol.pbft.SignedMessage;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -38,7 +40,8 @@ final class PbftGroups {
   private final EngineContext engine;
   private final PbftEngine.Dependencies dependencies;
   private final GroupRedirector redirector;
-  private final SortedMap<String, ActorRef<PbftReplica.Command>> replicas = new TreeMap<>();
+  private final LocalReplicas replicas;
+  private final String publicKey;
   private final SortedMap<String, ActorRef<PbftClient.Command>> clients = new TreeMap<>();
   private boolean isStopping;
 
@@ -48,6 +51,9 @@ final class PbftGroups {
       PbftEngine.Dependencies dependencies) {
     this.context = context;
     this.engine = engine;
+    this.publicKey = HexFormat.of().formatHex(engine.signatures().publicKey());
+    this.replicas =
+        new LocalReplicas(engine.self(), group -> watched(replicaOf(group), REPLICA + group.id()));
     this.dependencies = dependencies;
     this.redirector = new GroupRedirector(engine.self(), engine.directory(), dependencies.heard());
   }
@@ -78,9 +84,13 @@ final class PbftGroups {
 
   private Behavior<Engine.Command> onExecute(ClientRequest request) {
     Optional<Keyspace.Group> group = engine.directory().group(request.group());
-    if (group.isEmpty())
+    if (!engine.directory().isKnown()) dependencies.starting().get().answer(request);
+    else if (group.isEmpty())
       new UnavailableEngine(engine.self(), "This node does not know the group").answer(request);
-    else if (isForOneReplica(request.operation())) askReplica(request);
+    else if (isForOneReplica(request.operation())) askReplica(request, group.get());
+    else if (!publicKey.equals(engine.directory().keys().get(engine.self().nodeId())))
+      new UnavailableEngine(engine.self(), "The catalog does not have the key of this node yet")
+          .answer(request);
     else client(group.get()).tell(new PbftClient.Ask(request));
     return Behaviors.same();
   }
@@ -90,10 +100,14 @@ final class PbftGroups {
         || operation instanceof Operation.Query query && query.level() == ReadLevel.EVENTUAL;
   }
 
-  private void askReplica(ClientRequest request) {
-    ActorRef<PbftReplica.Command> replica = replicas.get(request.group());
-    if (replica != null) replica.tell(new PbftReplica.Execute(request));
-    else redirector.answer(request, dependencies.starting().get());
+  private void askReplica(ClientRequest request, Keyspace.Group group) {
+    if (!replicas.ask(request)) redirector.toMember(request, settled(group));
+  }
+
+  /** Returns a group with the members of its present epoch alone. */
+  private static Keyspace.Group settled(Keyspace.Group group) {
+    return new Keyspace.Group(
+        group.id(), group.founders(), group.revision(), group.settled(), Optional.empty());
   }
 
   private ActorRef<PbftClient.Command> client(Keyspace.Group group) {
@@ -110,21 +124,22 @@ final class PbftGroups {
     String self = engine.self().nodeId();
     return PbftClient.create(
         new PbftClient.Dependencies(
-            group.id(),
+            group,
             self,
-            engine.incarnation(),
-            Members.of(group.nodes()),
+            incarnation(),
+            engine.directory(),
             dependencies.rules(),
             engine.transport(),
             keys(group.id()),
-            new MessageSigner(
-                group.id(),
-                self,
-                engine.signatures(),
-                engine.transport(),
-                loopback(group.id()),
-                dependencies.adversary(),
-                PbftObserver.NONE),
+            epoch ->
+                new MessageSigner(
+                    epoch,
+                    self,
+                    engine.signatures(),
+                    engine.transport(),
+                    loopback(epoch),
+                    dependencies.adversary(),
+                    PbftObserver.NONE),
             engine.clock(),
             () -> {
               TreeSet<String> heard = new TreeSet<>();
@@ -133,32 +148,39 @@ final class PbftGroups {
             }));
   }
 
+  /**
+   * A new disk counts its starts from 1 again, and members must not take it for an earlier life.
+   */
+  private long incarnation() {
+    long lostDisks = PublicKeys.former(engine.directory().keys(), engine.self().nodeId()).size();
+    return (lostDisks << Integer.SIZE) + engine.incarnation();
+  }
+
   private PublicKeys keys(String group) {
     return new PublicKeys(group, engine.signatures(), engine.directory());
   }
 
   /** A node trusts itself: nothing is verified again. */
-  private MessageSigner.Loopback loopback(String group) {
+  private MessageSigner.Loopback loopback(Epoch epoch) {
     ActorRef<Engine.Command> groups = context.getSelf();
     return (forClient, signed, attachment) ->
-        groups.tell(new Looped(group, forClient, signed, attachment));
+        groups.tell(new Looped(epoch, forClient, signed, attachment));
   }
 
   /** A message from the client to the replica of this node, or back. */
-  private record Looped(String group, boolean forClient, Signed<?> signed, byte[] attachment)
+  private record Looped(Epoch epoch, boolean forClient, Signed<?> signed, byte[] attachment)
       implements Engine.Command {}
 
   private Behavior<Engine.Command> onLooped(Looped looped) {
     if (looped.forClient()) {
-      ActorRef<PbftClient.Command> client = clients.get(looped.group());
+      ActorRef<PbftClient.Command> client = clients.get(looped.epoch().group());
       if (client != null && looped.signed().message() instanceof Reply reply)
         client.tell(
             new PbftClient.Replied(
+                looped.epoch(),
                 new Signed<>(looped.signed().signer(), reply, looped.signed().signature())));
     } else {
-      ActorRef<PbftReplica.Command> replica = replicas.get(looped.group());
-      if (replica != null)
-        replica.tell(new PbftReplica.Received(looped.signed(), looped.attachment()));
+      replicas.tell(looped.epoch(), new PbftReplica.Received(looped.signed(), looped.attachment()));
     }
     return Behaviors.same();
   }
@@ -166,46 +188,46 @@ final class PbftGroups {
   // ---- which groups
 
   private Behavior<Engine.Command> onSetGroups(Engine.SetGroups wanted) {
-    for (String group : new TreeSet<>(replicas.keySet())) {
-      if (!wanted.groups().containsKey(group)) replicas.remove(group).tell(new PbftReplica.Close());
-    }
+    if (isStopping) return Behaviors.same();
     for (String group : new TreeSet<>(clients.keySet())) {
       if (engine.directory().group(group).isEmpty()) context.stop(clients.remove(group));
     }
-    wanted
-        .groups()
-        .forEach(
-            (id, group) ->
-                replicas.computeIfAbsent(id, first -> watched(replicaOf(group), REPLICA + id)));
+    replicas.set(wanted.groups());
     return Behaviors.same();
   }
 
   private Behavior<PbftReplica.Command> replicaOf(Keyspace.Group group) {
+    Epoch epoch = Epoch.of(group);
+    String storage = group.storageOn(engine.self());
     return PbftReplica.create(
         new PbftReplica.Dependencies(
-            group.id(),
+            epoch,
+            new Roster(epoch.members(), Exchange.of(group)),
+            storage,
             engine.self().nodeId(),
-            Members.of(group.nodes()),
+            engine.node(),
             dependencies.rules(),
             engine.transport(),
             engine.journal(),
-            (replica, replyTo) -> dependencies.stateMachine().start(group.id(), replica, replyTo),
+            (replica, replyTo) -> dependencies.stateMachine().start(storage, replica, replyTo),
             engine.signatures(),
-            keys(group.id()),
-            loopback(group.id()),
+            keys(epoch.name()),
+            loopback(epoch),
             dependencies.adversary(),
             engine.clock(),
             dependencies.crypto(),
             dependencies.disk(),
             dependencies.keptBytes(),
-            dependencies.observers().of(engine, group)));
+            dependencies.observers().of(engine, settled(group))));
   }
 
   private Behavior<Engine.Command> onStopped(Terminated stopped) {
     String name = stopped.getRef().path().name();
     if (!name.startsWith(REPLICA)) return Behaviors.same();
     String group = name.substring(REPLICA.length());
+    replicas.stopped(group).forEach(this::onExecute);
     if (isStopping) return stopIfDone();
+    if (replicas.has(group)) return Behaviors.same();
     engine
         .transport()
         .tell(
@@ -219,18 +241,18 @@ final class PbftGroups {
   // ---- the node
 
   private Behavior<Engine.Command> onReport(Engine.Report report) {
-    replicas.values().forEach(replica -> replica.tell(new PbftReplica.Report(report.replyTo())));
+    replicas.tellAll(new PbftReplica.Report(report.replyTo()));
     return Behaviors.same();
   }
 
   private Behavior<Engine.Command> onPeerDown(Engine.PeerDown down) {
     PbftReplica.PeerDown told = new PbftReplica.PeerDown(down.nodeId());
-    replicas.values().forEach(replica -> replica.tell(told));
+    replicas.tellAll(told);
     return Behaviors.same();
   }
 
   private Behavior<Engine.Command> onPrepareStop(Engine.PrepareStop stop) {
-    replicas.values().forEach(replica -> replica.tell(new PbftReplica.Resign()));
+    replicas.tellAll(new PbftReplica.Resign());
     stop.replyTo().tell(new Engine.ReadyToStop());
     return Behaviors.same();
   }
@@ -238,14 +260,12 @@ final class PbftGroups {
   private Behavior<Engine.Command> onStop() {
     isStopping = true;
     clients.values().forEach(context::stop);
-    replicas.values().forEach(replica -> replica.tell(new PbftReplica.Close()));
+    replicas.set(new TreeMap<>());
     return stopIfDone();
   }
 
   private Behavior<Engine.Command> stopIfDone() {
-    boolean isDone =
-        context.getChildren().stream().noneMatch(child -> child.path().name().startsWith(REPLICA));
-    return isDone ? Behaviors.stopped() : Behaviors.same();
+    return replicas.isEmpty() ? Behaviors.stopped() : Behaviors.same();
   }
 
   private Behavior<Engine.Command> onFailed(ChildFailed failed) {

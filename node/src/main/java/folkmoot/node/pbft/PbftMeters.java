@@ -70,6 +70,8 @@ public final class PbftMeters implements PbftObserver {
   @Override
   public void opened(String self, List<LogRecord> records, long sequence) {
     executed = sequence;
+    // The gauge outlives the replica, and each epoch begins with view 0.
+    viewGauge.set(view);
     for (LogRecord record : records) {
       if (record instanceof LogRecord.ViewLeft left) isIn(left.view(), false);
       if (record instanceof LogRecord.ViewEntered next) isIn(next.view(), true);

@@ -1,6 +1,7 @@
 package folkmoot.node.pbft;
 
 import folkmoot.node.crypto.Signatures;
+import folkmoot.node.engine.Engine;
 import folkmoot.node.journal.Journal;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.time.Clock;
@@ -8,10 +9,12 @@ import folkmoot.node.transport.Transport;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.monitor.EngineReport;
 import folkmoot.protocol.pbft.Certificate;
-import folkmoot.protocol.pbft.Members;
+import folkmoot.protocol.pbft.Epoch;
+import folkmoot.protocol.pbft.Exchange;
 import folkmoot.protocol.pbft.PbftMessage.Checkpoint;
 import folkmoot.protocol.pbft.PbftRules;
 import folkmoot.protocol.pbft.Signed;
+import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
@@ -33,6 +36,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
  *     <td>the state of another member is staged, or cannot be had</td></tr>
  * <tr><td>Execute</td><td>PbftGroups</td>
  *     <td>a client wants the state of this very replica</td></tr>
+ * <tr><td>Revised</td><td>PbftGroups</td><td>an exchange begins, goes on or is undone</td></tr>
  * <tr><td>PeerDown</td><td>PbftGroups</td><td>the process of a node has ended</td></tr>
  * <tr><td>Resign, Close</td><td>PbftGroups</td><td>graceful stop</td></tr>
  * <tr><td>Tick, Gathered</td><td>itself</td><td>time has passed</td></tr>
@@ -64,6 +68,9 @@ final class PbftReplica {
   /** Read the state of this replica, or tell its status. */
   record Execute(ClientRequest request) implements Command {}
 
+  /** The catalog has another revision of the group, in the same epoch. */
+  record Revised(Optional<Exchange> exchange) implements Command {}
+
   record PeerDown(String nodeId) implements Command {}
 
   /** Leave the work of the primary to another member. */
@@ -84,6 +91,8 @@ final class PbftReplica {
   /**
    * The parts of the node that a replica uses.
    *
+   * @param storage the name of its log
+   * @param node is told when a step of an exchange is done
    * @param stateMachine starts the state machine as a child of the replica
    * @param crypto where signatures are verified: it takes a thread for long
    * @param disk where snapshots are read
@@ -91,9 +100,11 @@ final class PbftReplica {
    * @param observer is told each step
    */
   record Dependencies(
-      String group,
+      Epoch epoch,
+      Roster roster,
+      String storage,
       String self,
-      Members members,
+      ActorRef<Engine.Notice> node,
       PbftRules rules,
       ActorRef<Transport.Command> transport,
       ActorRef<Journal.Command> journal,

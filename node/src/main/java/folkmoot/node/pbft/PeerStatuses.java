@@ -9,6 +9,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Keeps the latest STATUS of each other member. */
 final class PeerStatuses {
@@ -16,6 +17,9 @@ final class PeerStatuses {
 
   /** The highest view in which each member was seen. */
   private final SortedMap<String, Long> views = new TreeMap<>();
+
+  /** The joining node is kept apart, since it counts for no quorum. */
+  private Optional<Status> joining = Optional.empty();
 
   /**
    * A member has said where it is.
@@ -26,6 +30,21 @@ final class PeerStatuses {
     seenIn(member, status.view());
     Status before = latest.put(member, status);
     return status.equals(before);
+  }
+
+  /** Does the same as {@link #heard} for the joining node. */
+  boolean heardJoining(Status status) {
+    boolean isSame = joining.equals(Optional.of(status));
+    joining = Optional.of(status);
+    return isSame;
+  }
+
+  Optional<Status> joining() {
+    return joining;
+  }
+
+  void forgetJoining() {
+    joining = Optional.empty();
   }
 
   void seenIn(String member, long view) {
@@ -70,7 +89,10 @@ final class PeerStatuses {
 
   /** The highest number that a member wants to be reached. */
   long wanted() {
-    return latest.values().stream().mapToLong(Status::wanted).max().orElse(0);
+    return Stream.concat(latest.values().stream(), joining.stream())
+        .mapToLong(Status::wanted)
+        .max()
+        .orElse(0);
   }
 
   /** The number of members whose latest stable checkpoint is not after this one. */

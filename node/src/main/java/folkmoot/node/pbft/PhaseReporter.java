@@ -20,9 +20,16 @@ final class PhaseReporter {
   private final BatchExecutor executor;
   private final PeerStatuses peers;
   private final LostLog lostLog;
+  private final Handover handover;
   private final LagClock lagClock = new LagClock();
 
-  PhaseReporter(ReplicaParts parts, BatchExecutor executor, PeerStatuses peers, LostLog lostLog) {
+  PhaseReporter(
+      ReplicaParts parts,
+      BatchExecutor executor,
+      PeerStatuses peers,
+      LostLog lostLog,
+      Handover handover) {
+    this.handover = handover;
     this.parts = parts;
     this.executor = executor;
     this.peers = peers;
@@ -32,16 +39,20 @@ final class PhaseReporter {
   void report(ActorRef<EngineReport> monitor) {
     Latencies latencies = parts.observer().takeLatencies();
     if (latencies.count() > 0) monitor.tell(new EngineReport.Commits(latencies));
+    handover.progress().ifPresent(monitor::tell);
     long view = parts.promises().view();
     Optional<String> primary =
-        parts.promises().entered() ? Optional.of(parts.members().primary(view)) : Optional.empty();
+        parts.promises().entered() && parts.hasBegun()
+            ? Optional.of(parts.members().primary(view))
+            : Optional.empty();
     monitor.tell(
         new ReplicaReport(parts.group(), role(), view, primary, phases(), List.of(), lags()));
   }
 
   private Role role() {
+    if (!parts.isMember()) return Role.LEARNER;
     if (lostLog.isSilent()) return Role.RECOVERING;
-    if (!parts.promises().entered()) return Role.CANDIDATE;
+    if (!parts.promises().entered() || !parts.hasBegun()) return Role.CANDIDATE;
     return parts.isPrimary() ? Role.LEADER : Role.FOLLOWER;
   }
 
@@ -61,7 +72,7 @@ final class PhaseReporter {
 
   private List<ReplicaReport.Peer> lags() {
     SortedMap<String, Long> executed = new TreeMap<>();
-    for (String member : parts.all())
+    for (String member : parts.members().nodeIds())
       peers.of(member).ifPresent(status -> executed.put(member, status.executed()));
     return lagClock.peers(
         executor.sent(), executed, CatchUp.IDLE.plus(ActiveReplica.TICK), parts.clock().nanos());

@@ -9,6 +9,7 @@ import folkmoot.protocol.pbft.PbftMessage.Commit;
 import folkmoot.protocol.pbft.PbftMessage.NewView;
 import folkmoot.protocol.pbft.PbftMessage.Prepare;
 import folkmoot.protocol.pbft.Signed;
+import folkmoot.protocol.pbft.StopSign;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -23,6 +24,7 @@ import java.util.TreeMap;
  */
 final class Promises {
   private final CertificateRule rule;
+  private long epoch;
   private long view;
   private boolean entered = true;
 
@@ -46,7 +48,9 @@ final class Promises {
   }
 
   void apply(LogRecord record) {
-    if (record instanceof LogRecord.ViewLeft left) {
+    if (record instanceof LogRecord.EpochEntered next) {
+      if (next.epoch() != epoch) enter(next.epoch());
+    } else if (record instanceof LogRecord.ViewLeft left) {
       change(left.view(), false, Optional.empty());
     } else if (record instanceof LogRecord.ViewEntered next) {
       change(next.view(), true, next.newView());
@@ -66,6 +70,16 @@ final class Promises {
       accepted.headMap(stable(), true).clear();
       prepared.headMap(stable(), true).clear();
     }
+  }
+
+  private void enter(long next) {
+    epoch = next;
+    change(0, true, Optional.empty());
+    hasView = false;
+    stable = Optional.empty();
+    prepared.clear();
+    committed.clear();
+    batches.clear();
   }
 
   private void change(long next, boolean enters, Optional<Signed<NewView>> begun) {
@@ -90,6 +104,10 @@ final class Promises {
   /** False while the replica waits for the NEW-VIEW. */
   boolean entered() {
     return entered;
+  }
+
+  long epoch() {
+    return epoch;
   }
 
   boolean hasView() {
@@ -139,6 +157,7 @@ final class Promises {
 
   /** The bytes of a batch; the null batch has none. */
   Optional<byte[]> batch(long sequence, Hash digest) {
+    if (digest.equals(StopSign.DIGEST)) return Optional.of(StopSign.bytes());
     SortedMap<Hash, byte[]> known = batches.get(sequence);
     return known == null ? Optional.empty() : Optional.ofNullable(known.get(digest));
   }
@@ -174,6 +193,7 @@ final class Promises {
   /** Records that say all of this again, in an order in which they can be applied. */
   List<LogRecord> records() {
     List<LogRecord> records = new ArrayList<>();
+    if (epoch > 0) records.add(new LogRecord.EpochEntered(epoch));
     stable.ifPresent(proof -> records.add(new LogRecord.Stable(proof)));
     if (hasView)
       records.add(

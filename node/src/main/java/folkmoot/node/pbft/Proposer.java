@@ -8,6 +8,7 @@ import folkmoot.protocol.pbft.PbftLimits;
 import folkmoot.protocol.pbft.PbftMessage.Prepare;
 import folkmoot.protocol.pbft.PbftMessage.Request;
 import folkmoot.protocol.pbft.Signed;
+import folkmoot.protocol.pbft.StopSign;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -58,6 +59,7 @@ final class Proposer {
   boolean isActive() {
     return parts.promises().entered()
         && parts.isPrimary()
+        && parts.hasBegun()
         && parts.rules().primaryRestart().mayPropose(enteredInThisLife)
         && parts.journal().viewIsDurable();
   }
@@ -80,7 +82,11 @@ final class Proposer {
    */
   void propose(boolean hasGathered) {
     last = Math.max(last, parts.promises().stable());
-    while (isActive() && mayPropose()) {
+    while (isActive() && mayPropose() && !hasStopped()) {
+      if (parts.roster().isEnding()) {
+        propose(parts.mayStop(last + 1) ? StopSign.bytes() : batch());
+        continue;
+      }
       boolean hasRequests = parts.requests().hasToPropose();
       boolean isFree = underWay() == 0;
       boolean isWanted = isFree && fillers > 0 && wanted.getAsLong() > last;
@@ -88,8 +94,20 @@ final class Proposer {
         if (!isWanted) return;
         fillers--;
       }
-      propose(take());
+      propose(batch());
     }
+  }
+
+  private boolean hasStopped() {
+    return parts
+        .promises()
+        .accepted(last)
+        .filter(proposal -> proposal.message().digest().equals(StopSign.DIGEST))
+        .isPresent();
+  }
+
+  private byte[] batch() {
+    return MessageCodec.encode(new Batch(parts.clock().wallMillis(), take()));
   }
 
   private boolean mayPropose() {
@@ -110,8 +128,7 @@ final class Proposer {
   }
 
   /** The batch is sent while it is written: a primary that restarts proposes nothing more. */
-  private void propose(List<Signed<Request>> requests) {
-    byte[] batch = MessageCodec.encode(new Batch(parts.clock().wallMillis(), requests));
+  private void propose(byte[] batch) {
     Prepare prepare = new Prepare(parts.promises().view(), ++last, Hash.of(batch));
     Signed<Prepare> proposal = parts.signer().sign(prepare);
     parts

@@ -6,9 +6,10 @@ import folkmoot.protocol.pbft.Certificate;
 import folkmoot.protocol.pbft.Hash;
 import folkmoot.protocol.pbft.MessageCodec;
 import folkmoot.protocol.pbft.Signed;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.Map;
-import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Verifies signatures with the public keys that the catalog has. For any thread. */
@@ -41,12 +42,25 @@ final class PublicKeys {
         .allMatch(each -> verify(each.getKey(), message, each.getValue()));
   }
 
-  /** False also for a node whose key is not known. */
+  /**
+   * Returns false also for a node whose key is not known. The keys of its lost disks count, too:
+   * the proofs that a view change needs may bear their signatures.
+   */
   boolean verify(String nodeId, byte[] message, byte[] signature) {
-    return Optional.ofNullable(directory.keys().get(nodeId))
-        .map(key -> decoded.computeIfAbsent(key, HexFormat.of()::parseHex))
-        .filter(key -> verify(key, message, signature))
-        .isPresent();
+    SortedMap<String, String> keys = directory.keys();
+    // The name of a former key is no node id.
+    if (!keys.containsKey(nodeId) || nodeId.contains("/")) return false;
+    return verify(decode(keys.get(nodeId)), message, signature)
+        || former(keys, nodeId).stream().anyMatch(key -> verify(decode(key), message, signature));
+  }
+
+  /** Returns the keys that a node had on other disks. The catalog has them as {@code node/disk}. */
+  static Collection<String> former(SortedMap<String, String> keys, String nodeId) {
+    return keys.subMap(nodeId + "/", nodeId + "/" + Character.MAX_VALUE).values();
+  }
+
+  private byte[] decode(String key) {
+    return decoded.computeIfAbsent(key, HexFormat.of()::parseHex);
   }
 
   private boolean verify(byte[] key, byte[] message, byte[] signature) {

@@ -21,8 +21,8 @@ import org.apache.pekko.actor.typed.ActorRef;
  * nodes more than is durable.
  *
  * <p>Each record is an entry of the replica's own log. The term of an entry is the view of the
- * replica plus one, and the journal keeps the highest term apart: a replica that has lost a part of
- * its log still knows which view it may have left.
+ * replica plus the first term of its epoch, and the journal keeps the highest term apart: a replica
+ * that has lost a part of its log still knows which view it may have left.
  */
 final class ReplicaJournal {
   /** A log that is smaller is not worth a new beginning. */
@@ -31,7 +31,8 @@ final class ReplicaJournal {
   /** What waits for a write. */
   private record Held(long write, Runnable action) {}
 
-  private final String group;
+  private final String storage;
+  private final long firstTerm;
   private final DurabilityRule rule;
   private final Promises promises;
   private final BooleanSupplier isSilent;
@@ -54,29 +55,27 @@ final class ReplicaJournal {
   private long bytesAtBegin;
 
   /**
-   * @param isSilent true while the replica may promise nothing: it has lost a part of its log
+   * @param isSilent true while the replica may promise nothing: it is joining, or has lost a part
+   *     of its log
    * @param promises what the log says up to {@code last}
    * @param last entry of the log
    * @param bytes of the log
    */
   ReplicaJournal(
-      String group,
-      String self,
-      PbftObserver observer,
-      DurabilityRule rule,
+      PbftReplica.Dependencies dependencies,
       BooleanSupplier isSilent,
       Promises promises,
-      ActorRef<Journal.Command> journal,
       ActorRef<Journal.Event> replyTo,
       LogPosition last,
       long bytes) {
-    this.group = group;
-    this.self = self;
-    this.observer = observer;
-    this.rule = rule;
+    this.storage = dependencies.storage();
+    this.firstTerm = dependencies.epoch().firstTerm();
+    this.self = dependencies.self();
+    this.observer = dependencies.observer();
+    this.rule = dependencies.rules().durability();
     this.isSilent = isSilent;
     this.promises = promises;
-    this.journal = journal;
+    this.journal = dependencies.journal();
     this.replyTo = replyTo;
     this.lastIndex = last.index();
     this.lastTerm = last.term();
@@ -107,7 +106,7 @@ final class ReplicaJournal {
   }
 
   private void write(List<LogRecord> records, boolean withTerm, Optional<LogPosition> base) {
-    long term = promises.view() + 1;
+    long term = firstTerm + promises.view();
     List<LogEntry> entries = new ArrayList<>();
     for (LogRecord record : records) {
       byte[] encoded = LogRecordCodec.encode(record);
@@ -119,12 +118,12 @@ final class ReplicaJournal {
     Optional<HardState> state =
         withTerm ? Optional.of(new HardState(term, Optional.empty())) : Optional.empty();
     observer.written(self, writes, records);
-    journal.tell(new Journal.Write(group, writes, state, base, 0, entries, replyTo));
+    journal.tell(new Journal.Write(storage, writes, state, base, 0, entries, replyTo));
   }
 
   /** What was lost of this log does not matter any more. */
   void madeWhole() {
-    journal.tell(new Journal.Whole(group, replyTo));
+    journal.tell(new Journal.Whole(storage, replyTo));
   }
 
   /** The journal reports that all writes up to this one are durable. */

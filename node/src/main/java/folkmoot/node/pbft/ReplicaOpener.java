@@ -5,8 +5,13 @@ import folkmoot.node.pbft.PbftReplica.Command;
 import folkmoot.node.pbft.PbftReplica.JournalSaid;
 import folkmoot.node.pbft.PbftReplica.StateSaid;
 import folkmoot.node.statemachine.StateMachine;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.ClientRequest;
+import folkmoot.protocol.client.Role;
+import folkmoot.protocol.pbft.LogRecord;
 import folkmoot.protocol.pbft.LogRecordCodec;
 import folkmoot.protocol.raft.LogEntry;
+import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -61,7 +66,7 @@ final class ReplicaOpener {
   private Behavior<Command> open() {
     // The first signature of a process takes up to a second: no request should wait for that.
     dependencies.signatures().sign(new byte[0]);
-    dependencies.journal().tell(new Journal.Open(dependencies.group(), journalReplies));
+    dependencies.journal().tell(new Journal.Open(dependencies.storage(), journalReplies));
     stateMachine = dependencies.stateMachine().start(context, stateReplies);
     return Behaviors.receive(Command.class)
         .onMessage(JournalSaid.class, said -> onJournal(said.event()))
@@ -98,7 +103,7 @@ final class ReplicaOpener {
         .journal()
         .tell(
             new Journal.Read(
-                dependencies.group(), readThrough + 1, READ_BYTES, readThrough, journalReplies));
+                dependencies.storage(), readThrough + 1, READ_BYTES, readThrough, journalReplies));
     return Behaviors.same();
   }
 
@@ -110,10 +115,42 @@ final class ReplicaOpener {
   private Behavior<Command> startIfReady() {
     boolean isReady = log != null && state != null && readThrough >= log.log().lastIndex();
     if (!isReady) return Behaviors.same();
+    long epoch = dependencies.epoch().number();
+    if (!dependencies.rules().exchange().mayRun(epoch, promises.epoch()))
+      return stash.unstashAll(awaitingCatalog());
+    promises.apply(new LogRecord.EpochEntered(epoch));
     ActiveReplica.Opened opened =
         new ActiveReplica.Opened(promises, log, bytes, state, stateMachine);
     ActiveReplica replica =
         new ActiveReplica(context, timers, dependencies, opened, journalReplies, stateReplies);
     return stash.unstashAll(replica.start());
+  }
+
+  /** The log is of a later epoch. The replica is opened again when the catalog has caught up. */
+  private Behavior<Command> awaitingCatalog() {
+    context
+        .getLog()
+        .info(
+            "{}: waits for the catalog of epoch {}",
+            dependencies.epoch().group(),
+            promises.epoch());
+    return Behaviors.receive(Command.class)
+        .onMessage(PbftReplica.Execute.class, execute -> refuse(execute.request()))
+        .onMessage(PbftReplica.Close.class, close -> Behaviors.stopped())
+        .onAnyMessage(other -> Behaviors.same())
+        .build();
+  }
+
+  private Behavior<Command> refuse(ClientRequest request) {
+    ClientReply.Served served =
+        new ClientReply.Served(dependencies.self(), Role.RECOVERING, Optional.empty());
+    request
+        .replyTo()
+        .tell(
+            new ClientReply.Unavailable(
+                request.requestId(),
+                "This node does not know the present members of the group yet",
+                served));
+    return Behaviors.same();
   }
 }

@@ -1,6 +1,7 @@
 package folkmoot.node.pbft;
 
 import folkmoot.node.time.Clock;
+import folkmoot.protocol.pbft.Epoch;
 import folkmoot.protocol.pbft.Members;
 import folkmoot.protocol.pbft.PbftRules;
 import java.util.List;
@@ -12,9 +13,9 @@ import org.slf4j.Logger;
  * @param self the node id
  */
 record ReplicaParts(
-    String group,
+    Epoch epoch,
+    Roster roster,
     String self,
-    Members members,
     PbftRules rules,
     Promises promises,
     ReplicaJournal journal,
@@ -25,8 +26,58 @@ record ReplicaParts(
     Logger log,
     PbftObserver observer) {
 
+  static ReplicaParts of(
+      PbftReplica.Dependencies dependencies,
+      Promises promises,
+      ReplicaJournal journal,
+      Logger log) {
+    return new ReplicaParts(
+        dependencies.epoch(),
+        dependencies.roster(),
+        dependencies.self(),
+        dependencies.rules(),
+        promises,
+        journal,
+        new MessageSigner(
+            dependencies.epoch(),
+            dependencies.self(),
+            dependencies.signatures(),
+            dependencies.transport(),
+            dependencies.loopback(),
+            dependencies.adversary(),
+            dependencies.observer()),
+        new RequestTable(),
+        new SettledVotes(),
+        dependencies.clock(),
+        log,
+        dependencies.observer());
+  }
+
+  String group() {
+    return epoch.group();
+  }
+
+  Members members() {
+    return epoch.members();
+  }
+
+  /** Returns false for a copy that is joining. */
+  boolean isMember() {
+    return members().contains(self);
+  }
+
+  /** Tells whether the replica knows after which number the batches of its epoch begin. */
+  boolean hasBegun() {
+    return rules.exchange().hasBegun(epoch.number(), promises.stable());
+  }
+
+  /** Tells whether the stop sign may have this number. */
+  boolean mayStop(long sequence) {
+    return rules.exchange().mayStop(roster.isEnding(), sequence);
+  }
+
   boolean isPrimary() {
-    return members.primary(promises.view()).equals(self);
+    return members().primary(promises.view()).equals(self);
   }
 
   /** Whether the replica takes part in this view now. */
@@ -34,8 +85,8 @@ record ReplicaParts(
     return promises.entered() && promises.view() == view;
   }
 
-  /** All members; a message to them all is not sent to this one. */
+  /** Returns the members and a joining node; a message to them all is not sent to this one. */
   List<String> all() {
-    return members.nodeIds();
+    return roster.all();
   }
 }

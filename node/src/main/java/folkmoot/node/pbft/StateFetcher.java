@@ -95,7 +95,7 @@ final class StateFetcher {
   }
 
   private Behavior<Command> ask() {
-    parts.signer().send(parts.all(), new FetchState(transfer, sequence));
+    parts.signer().send(parts.members().nodeIds(), new FetchState(transfer, sequence));
     timers.startSingleTimer(new Late(), PATIENCE);
     return Behaviors.receive(Command.class)
         .onMessage(Offered.class, offered -> onOffer(offered.offer()))

@@ -6,6 +6,7 @@ import folkmoot.protocol.pbft.LogRecord;
 import folkmoot.protocol.pbft.Members;
 import folkmoot.protocol.pbft.MessageCodec;
 import folkmoot.protocol.pbft.NewViewRule;
+import folkmoot.protocol.pbft.PbftMessage;
 import folkmoot.protocol.pbft.PbftMessage.Checkpoint;
 import folkmoot.protocol.pbft.PbftMessage.NewView;
 import folkmoot.protocol.pbft.PbftMessage.Prepare;
@@ -15,6 +16,7 @@ import folkmoot.protocol.pbft.SignedMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -48,6 +50,9 @@ final class ViewChanger {
   /** Since when a quorum waits for the NEW-VIEW; 0 while there is none. */
   private long waitingSince;
 
+  /** Since when the primary of this view owes the stop sign. */
+  private OptionalLong endingSince = OptionalLong.empty();
+
   ViewChanger(ReplicaParts parts, PeerStatuses peers, Listener listener) {
     this.parts = parts;
     this.peers = peers;
@@ -64,8 +69,12 @@ final class ViewChanger {
     failedViews = 0;
   }
 
-  /** Time has passed. */
-  void look(boolean isBehind) {
+  /**
+   * Time has passed.
+   *
+   * @param isExcused the primary is not to blame if nothing is executed here
+   */
+  void look(boolean isExcused) {
     long now = parts.clock().nanos();
     long patience = parts.rules().timeout().patience(failedViews).toNanos();
     boolean entered = parts.promises().entered();
@@ -77,8 +86,11 @@ final class ViewChanger {
       else if (waitingSince == 0) waitingSince = now;
       else if (now - waitingSince > patience) suspect();
     }
-    boolean runs = parts.rules().timeout().runs(entered) && !isBehind;
-    if (runs && parts.requests().oldestNanos(now) > patience) suspect();
+    boolean runs = parts.rules().timeout().runs(entered) && !isExcused;
+    if (!runs || !parts.roster().isEnding()) endingSince = OptionalLong.empty();
+    else if (endingSince.isEmpty()) endingSince = OptionalLong.of(now);
+    long waited = Math.max(parts.requests().oldestNanos(now), now - endingSince.orElse(now));
+    if (runs && waited > patience) suspect();
   }
 
   /** The process of a node has ended. */
@@ -91,7 +103,7 @@ final class ViewChanger {
   }
 
   private void suspect() {
-    if (suspects) return;
+    if (suspects || !parts.isMember()) return;
     suspects = true;
     listener.statusChanged();
     consider();
@@ -156,8 +168,22 @@ final class ViewChanger {
         .filter(own -> !parts.promises().entered());
   }
 
+  /** Handles a message about views, and returns false for any other. */
+  boolean receive(Signed<?> signed) {
+    if (signed.message() instanceof ViewChange change) {
+      changed(new Signed<>(signed.signer(), change, signed.signature()));
+    } else if (signed.message() instanceof NewView newView) {
+      begun(new Signed<>(signed.signer(), newView, signed.signature()));
+    } else if (signed.message() instanceof PbftMessage.Resign resign) {
+      if (isPrimary(signed.signer(), resign.view())) giveUp(resign.view());
+    } else {
+      return false;
+    }
+    return true;
+  }
+
   /** A member has left the views before this one. */
-  void changed(Signed<ViewChange> change) {
+  private void changed(Signed<ViewChange> change) {
     long view = change.message().view();
     peers.seenIn(change.signer(), view);
     Signed<ViewChange> known = received.get(change.signer());
@@ -191,7 +217,7 @@ final class ViewChanger {
   }
 
   /** The primary of a view begins it. */
-  void begun(Signed<NewView> begun) {
+  private void begun(Signed<NewView> begun) {
     NewView newView = begun.message();
     Promises promises = parts.promises();
     boolean isNews =
@@ -227,6 +253,7 @@ final class ViewChanger {
     parts.journal().append(records.toArray(LogRecord[]::new));
     suspects = false;
     waitingSince = 0;
+    endingSince = OptionalLong.empty();
     parts.requests().newPrimary(parts.clock().nanos());
     parts.log().info("{}: enters view {}", parts.group(), newView.view());
     listener.entered();

@@ -19,5 +19,8 @@
  * <p>{@code Promises} is all that a replica has said or proven. It changes only by records that are
  * written to the journal, so a restarted replica knows what it knew. {@code ReplicaJournal} holds
  * messages back until what they show is durable.
+ *
+ * <p>A replica lives for one {@link folkmoot.protocol.pbft.Epoch}. {@code Handover} ends the epoch
+ * when a member is exchanged, and {@code LocalReplicas} starts the replica of the next one.
  */
 package folkmoot.node.pbft;

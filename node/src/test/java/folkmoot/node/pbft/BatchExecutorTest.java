@@ -7,6 +7,7 @@ import folkmoot.node.store.BatchEnd;
 import folkmoot.protocol.pbft.Batch;
 import folkmoot.protocol.pbft.Certificate;
 import folkmoot.protocol.pbft.CertificateRule;
+import folkmoot.protocol.pbft.ExchangeRule;
 import folkmoot.protocol.pbft.Hash;
 import folkmoot.protocol.pbft.LogRecord;
 import folkmoot.protocol.pbft.MessageCodec;
@@ -26,6 +27,7 @@ class BatchExecutorTest {
   private final BatchExecutor executor =
       new BatchExecutor(
           promises,
+          ExchangeRule.standard(),
           TestInbox.<StateMachine.Command>create().getRef(),
           TestInbox.<StateMachine.Event>create().getRef(),
           new NoListener(),

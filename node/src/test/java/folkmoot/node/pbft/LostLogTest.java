@@ -22,6 +22,7 @@ class LostLogTest {
       new LostLog(
           CorruptLogRule.silent(),
           3,
+          1,
           Optional.of(new Damage(new HardState(1, Optional.empty()), false, OptionalLong.empty())));
 
   private void hear(String... members) {

@@ -39,4 +39,7 @@ public sealed interface LogRecord {
 
   /** A checkpoint is stable. */
   record Stable(Certificate<Checkpoint> proof) implements LogRecord {}
+
+  /** The replica is in this {@link Epoch}, which is not the first. Records of others are void. */
+  record EpochEntered(long epoch) implements LogRecord {}
 }

@@ -4,6 +4,7 @@ import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
 import folkmoot.protocol.pbft.LogRecord.Accepted;
 import folkmoot.protocol.pbft.LogRecord.Committed;
+import folkmoot.protocol.pbft.LogRecord.EpochEntered;
 import folkmoot.protocol.pbft.LogRecord.Prepared;
 import folkmoot.protocol.pbft.LogRecord.Stable;
 import folkmoot.protocol.pbft.LogRecord.Stored;
@@ -25,6 +26,7 @@ public final class LogRecordCodec {
   private static final int PREPARED = 5;
   private static final int COMMITTED = 6;
   private static final int STABLE = 7;
+  private static final int EPOCH_ENTERED = 8;
 
   private LogRecordCodec() {}
 
@@ -46,6 +48,8 @@ public final class LogRecordCodec {
       MessageCodec.write(prepared.proof(), into.code(PREPARED));
     } else if (record instanceof Committed committed) {
       MessageCodec.write(committed.proof(), into.code(COMMITTED));
+    } else if (record instanceof EpochEntered entered) {
+      into.code(EPOCH_ENTERED).number(entered.epoch());
     } else {
       MessageCodec.write(((Stable) record).proof(), into.code(STABLE));
     }
@@ -77,6 +81,7 @@ public final class LogRecordCodec {
       case PREPARED -> new Prepared(MessageCodec.certificate(from, Prepare.class));
       case COMMITTED -> new Committed(MessageCodec.certificate(from, Commit.class));
       case STABLE -> new Stable(MessageCodec.certificate(from, Checkpoint.class));
+      case EPOCH_ENTERED -> new EpochEntered(from.number());
       default -> throw new IllegalArgumentException("a PBFT log record of kind " + kind);
     };
   }

@@ -20,6 +20,7 @@ import folkmoot.protocol.pbft.PbftMessage.Resign;
 import folkmoot.protocol.pbft.PbftMessage.StableCheckpoint;
 import folkmoot.protocol.pbft.PbftMessage.StateChunk;
 import folkmoot.protocol.pbft.PbftMessage.Status;
+import folkmoot.protocol.pbft.PbftMessage.Stopped;
 import folkmoot.protocol.pbft.PbftMessage.ViewChange;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -30,9 +31,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Encodes messages as the bytes that are signed: a version byte, the group, a byte for the kind,
- * and the fields. One message has one encoding. Batches and log records use the same encoding for
- * the messages in them.
+ * Encodes messages as the bytes that are signed: a version byte, the {@linkplain Epoch#name group
+ * with its epoch}, a byte for the kind, and the fields. One message has one encoding. Batches and
+ * log records use the same encoding for the messages in them.
  */
 public final class MessageCodec {
   private static final int VERSION = 1;
@@ -54,6 +55,7 @@ public final class MessageCodec {
   private static final int FETCH_CHUNK = 15;
   private static final int STATE_CHUNK = 16;
   private static final int EVIDENCE = 17;
+  private static final int STOPPED = 18;
 
   private static final int WRITE = 1;
   private static final int READ = 2;
@@ -85,6 +87,13 @@ public final class MessageCodec {
     if (!Arrays.equals(encode(group, message), bytes))
       throw new IllegalArgumentException("the bytes are not the encoding of the message in them");
     return message;
+  }
+
+  /** Tells whether these bytes begin as the messages of this group do. */
+  public static boolean isOf(String group, byte[] bytes) {
+    byte[] head = new ByteWriter().code(VERSION).text(group).toBytes();
+    return bytes.length >= head.length
+        && Arrays.equals(head, 0, head.length, bytes, 0, head.length);
   }
 
   private static PbftMessage read(String group, ByteReader from) {
@@ -169,6 +178,8 @@ public final class MessageCodec {
       write(committed.proof(), into.code(COMMITTED_BATCH));
     } else if (message instanceof FoundBatch) {
       into.code(FOUND_BATCH);
+    } else if (message instanceof Stopped) {
+      into.code(STOPPED);
     } else if (message instanceof FetchState fetch) {
       into.code(FETCH_STATE).number(fetch.transfer()).number(fetch.sequence());
     } else if (message instanceof OfferState offer) {
@@ -225,6 +236,7 @@ public final class MessageCodec {
           new Evidence(readSigned(from, Prepare.class), readSigned(from, Prepare.class));
       case STABLE_CHECKPOINT -> new StableCheckpoint(certificate(from, Checkpoint.class));
       case COMMITTED_BATCH -> new CommittedBatch(certificate(from, Commit.class));
+      case STOPPED -> new Stopped();
       case FOUND_BATCH -> new FoundBatch();
       case FETCH_STATE -> new FetchState(from.number(), from.number());
       case OFFER_STATE ->

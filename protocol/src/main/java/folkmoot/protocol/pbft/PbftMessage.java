@@ -160,4 +160,10 @@ public sealed interface PbftMessage {
    * @param isLast nothing follows them
    */
   record StateChunk(long transfer, long offset, boolean isLast) implements PbftMessage {}
+
+  /**
+   * STOPPED: the sender has executed all batches before the {@link StopSign}, and flushed its
+   * state.
+   */
+  record Stopped() implements PbftMessage {}
 }

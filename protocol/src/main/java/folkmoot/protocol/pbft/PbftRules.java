@@ -23,7 +23,8 @@ public record PbftRules(
     StateTransferRule stateTransfer,
     ReplyRule reply,
     RequestRule request,
-    CorruptLogRule corruptLog) {
+    CorruptLogRule corruptLog,
+    ExchangeRule exchange) {
 
   /** The rules of the paper, and what others have learned since. */
   public static PbftRules paper() {
@@ -44,7 +45,8 @@ public record PbftRules(
         StateTransferRule.proven(),
         ReplyRule.paper(),
         RequestRule.strict(),
-        CorruptLogRule.silent());
+        CorruptLogRule.silent(),
+        ExchangeRule.standard());
   }
 
   /**

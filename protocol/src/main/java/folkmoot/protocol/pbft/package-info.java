@@ -25,6 +25,8 @@
  *     <td>member</td><td>members</td><td>get what was lost</td></tr>
  * <tr><td>FetchState → OfferState, FetchChunk → StateChunk</td><td>member</td><td>members</td>
  *     <td>get the state, if the batches are gone</td></tr>
+ * <tr><td>Stopped</td><td>member of the next epoch</td><td>all copies</td>
+ *     <td>the last state of this epoch is stored</td></tr>
  * </table>
  */
 package folkmoot.protocol.pbft;

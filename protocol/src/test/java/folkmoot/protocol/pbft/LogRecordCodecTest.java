@@ -32,6 +32,7 @@ class LogRecordCodecTest {
     String signature = " 03 050607 ";
     assertThat(records().map(record -> HexFormat.of().formatHex(LogRecordCodec.encode(record))))
         .containsExactly(
+            Samples.bytes("01 08 07"),
             Samples.bytes("01 01 04"),
             Samples.bytes("01 02 00 00"),
             Samples.bytes(

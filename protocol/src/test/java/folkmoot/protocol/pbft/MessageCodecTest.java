@@ -66,6 +66,7 @@ class MessageCodecTest {
     "StableCheckpoint, 0a 05 20 O 03 026e30 020809 026e31 020809 026e32 020809",
     "CommittedBatch,   0b 03 03 ac02 D 03 026e30 020809 026e31 020809 026e32 020809",
     "FoundBatch,       0c",
+    "Stopped,          12",
     "FetchState,       0d 01 40",
     "OfferState,       0e 01 40 01 D",
     "FetchChunk,       0f 01 808004",

@@ -120,6 +120,7 @@ final class Samples {
         new StableCheckpoint(proof(CHECKPOINT, "n0", "n1", "n2")),
         new CommittedBatch(proof(COMMIT, "n0", "n1", "n2")),
         new FoundBatch(),
+        new PbftMessage.Stopped(),
         new FetchState(1, 64),
         new OfferState(1, 64, Optional.of(DIGEST)),
         new OfferState(1, 64, Optional.empty()),
@@ -129,6 +130,7 @@ final class Samples {
 
   static List<LogRecord> records() {
     return List.of(
+        new LogRecord.EpochEntered(7),
         new LogRecord.ViewLeft(4),
         new LogRecord.ViewEntered(0, Optional.empty()),
         new LogRecord.ViewEntered(4, Optional.of(signed("n0", NEW_VIEW))),

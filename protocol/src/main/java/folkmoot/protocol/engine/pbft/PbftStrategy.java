@@ -1,6 +1,7 @@
 package folkmoot.protocol.engine.pbft;
 
 import folkmoot.protocol.catalog.InvalidSetting;
+import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceRule;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.catalog.NodeLocation;
@@ -10,6 +11,7 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.engine.Feature;
 import folkmoot.protocol.engine.Guarantees;
+import folkmoot.protocol.engine.Mobility;
 import folkmoot.protocol.raft.Voter;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -145,5 +147,26 @@ public enum PbftStrategy implements EngineType {
   @Override
   public boolean replacesLeaderOnRequest() {
     return true;
+  }
+
+  @Override
+  public Mobility mobility() {
+    return Mobility.BY_NODE;
+  }
+
+  @Override
+  public int minReplicas(KeyspaceSettings settings) {
+    return settings.replicas();
+  }
+
+  /** After the first step the members may have stopped, and only the next members can go on. */
+  @Override
+  public boolean canRedirect(Keyspace.Group group) {
+    return group.move().filter(move -> move.step() > 0).isEmpty();
+  }
+
+  @Override
+  public boolean canMove(KeyspaceSettings settings, int copies, int answering) {
+    return answering >= copies - maxFaultyNodes(settings);
   }
 }
