@@ -245,7 +245,7 @@ final class CatchUp {
   private void fetchState() {
     long interval = PbftLimits.CHECKPOINT_INTERVAL;
     long reached = peers.executedBy(parts.members().oneCorrect());
-    long next = (reached / interval + 1 + failedFetches) * interval;
+    long next = (reached / interval + 1 + failedFetches % 4) * interval;
     long last = parts.rules().watermark().last(parts.promises().stable());
     boolean mayStandStill =
         !parts.hasBegun() || parts.roster().isEnding() || failedFetches % 2 == 1;
@@ -257,7 +257,8 @@ final class CatchUp {
     fetcher =
         Optional.of(
             context.spawn(
-                StateFetcher.create(parts, transfers, target, stateMachine, context.getSelf()),
+                StateFetcher.create(
+                    parts, transfers, target, failedFetches, stateMachine, context.getSelf()),
                 "state-fetcher-" + transfers,
                 disk));
     say();
@@ -278,7 +279,7 @@ final class CatchUp {
   void fetchFailed() {
     fetcher = Optional.empty();
     fetching = 0;
-    failedFetches = (failedFetches + 1) % 4;
+    failedFetches++;
     progressedNanos = parts.clock().nanos();
     stateMachine.tell(new StateMachine.Unstage());
   }

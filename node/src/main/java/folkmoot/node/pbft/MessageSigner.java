@@ -112,6 +112,6 @@ final class MessageSigner {
         new Transport.Send(
             nodeId,
             new SignedMessage(
-                epoch.group(), forClient, signed.signer(), bytes, signed.signature(), attachment)));
+                epoch.name(), forClient, signed.signer(), bytes, signed.signature(), attachment)));
   }
 }

@@ -87,7 +87,10 @@ final class ReplicaJournal {
     boolean isView = false;
     for (LogRecord record : records) {
       promises.apply(record);
-      isView |= record instanceof LogRecord.ViewLeft || record instanceof LogRecord.ViewEntered;
+      isView |=
+          record instanceof LogRecord.ViewLeft
+              || record instanceof LogRecord.ViewEntered
+              || record instanceof LogRecord.EpochEntered;
     }
     write(List.of(records), isView, Optional.empty());
     if (isView) viewWrite = writes;

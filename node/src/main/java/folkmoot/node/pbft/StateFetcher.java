@@ -78,11 +78,13 @@ final class StateFetcher {
   /**
    * @param transfer number of this attempt, higher than all before it
    * @param sequence the batch after which the state is wanted
+   * @param failures how many attempts in a row have failed
    */
   static Behavior<Command> create(
       ReplicaParts parts,
       long transfer,
       long sequence,
+      int failures,
       ActorRef<StateMachine.Command> stateMachine,
       ActorRef<PbftReplica.Command> replica) {
     return Behaviors.setup(
@@ -91,12 +93,13 @@ final class StateFetcher {
                 timers ->
                     new StateFetcher(
                             context, timers, parts, transfer, sequence, stateMachine, replica)
-                        .ask()));
+                        .ask(failures)));
   }
 
-  private Behavior<Command> ask() {
+  private Behavior<Command> ask(int failures) {
     parts.signer().send(parts.members().nodeIds(), new FetchState(transfer, sequence));
-    timers.startSingleTimer(new Late(), PATIENCE);
+    // Members hash their whole state for an offer, and a large one takes long.
+    timers.startSingleTimer(new Late(), PATIENCE.multipliedBy(1L << Math.min(failures / 2, 3)));
     return Behaviors.receive(Command.class)
         .onMessage(Offered.class, offered -> onOffer(offered.offer()))
         .onMessage(Late.class, late -> fail())

@@ -20,11 +20,13 @@ import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.engine.pbft.PbftStrategy;
-import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.metrics.Meters;
+import folkmoot.protocol.pbft.Epoch;
 import folkmoot.protocol.pbft.PbftRules;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.store.StateRules;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -34,6 +36,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
@@ -52,20 +55,23 @@ final class PbftCluster implements Machines.Processes {
   /**
    * What all nodes are made of.
    *
-   * @param members how many; one machine more is the {@link Twins twin} of a member
+   * @param members how many at first; the last machine may be the {@link Twins twin} of a member
    * @param adversaries by the node ids of the faulty members
    */
   record Parts(
       int members,
       Optional<Twins> twins,
       PbftRules rules,
-      SortedMap<String, ? extends Adversary> adversaries,
-      PbftInvariants invariants,
+      SortedMap<String, SeededAdversary> adversaries,
+      PbftEpochs epochs,
       StateMachineSettings state,
       long keptBytes) {}
 
   /** The doors of a node that is alive. */
   private static final class Handles {
+    private final KeyspaceCache directory =
+        new KeyspaceCache(new EngineTypes(List.of(PbftStrategy.PBFT)));
+    private ActorRef<Journal.Command> journal;
     private Consumer<Object> network;
     private ActorRef<Engine.Command> engine;
     private Optional<StateStore> store = Optional.empty();
@@ -75,8 +81,13 @@ final class PbftCluster implements Machines.Processes {
   private final ViolationLog log;
   private final Parts parts;
   private final Machines machines;
-  private final Catalog catalog;
+  private final PbftCatalogs catalogs;
   private final SortedMap<Voter, Handles> handles = new TreeMap<>();
+
+  /** The last life of each machine on a disk that it has lost. */
+  private final SortedMap<Voter, Long> lostInLife = new TreeMap<>();
+
+  private Optional<Consumer<Engine.StepDone>> scheduler = Optional.empty();
   private SimulatedSystem system;
 
   PbftCluster(Machines.World world, Machines.Settings settings, Parts parts) {
@@ -86,13 +97,18 @@ final class PbftCluster implements Machines.Processes {
     this.machines = new Machines(world, settings, this);
     SortedSet<Voter> members = new TreeSet<>(machines.voters());
     while (members.size() > parts.members()) members.remove(members.last());
-    this.catalog = catalog(members);
+    this.catalogs =
+        new PbftCatalogs(
+            world,
+            machines,
+            catalog(members),
+            machine -> applyCatalog(machine, handles.get(machine.voter)));
   }
 
-  private static Catalog catalog(SortedSet<Voter> voters) {
+  private Catalog catalog(SortedSet<Voter> voters) {
     KeyspaceSettings settings = new KeyspaceSettings("pbft", voters.size(), 1, new TreeSet<>());
     Catalog catalog = Catalog.EMPTY.with(KEYSPACE, settings, List.of(voters));
-    for (Voter voter : voters) {
+    for (Voter voter : machines.voters()) {
       byte[] key = new SimulatedSignatures(voter.nodeId()).publicKey();
       catalog = catalog.withKey(voter, HexFormat.of().formatHex(key));
     }
@@ -100,7 +116,88 @@ final class PbftCluster implements Machines.Processes {
   }
 
   Keyspace.Group group() {
-    return catalog.find(KEYSPACE).orElseThrow().groups().get(0);
+    return catalogs.latest().group(GROUP).orElseThrow();
+  }
+
+  PbftCatalogs catalogs() {
+    return catalogs;
+  }
+
+  SimulatedMachine machine(String nodeId) {
+    return machines.members().stream()
+        .filter(each -> each.voter.nodeId().equals(nodeId))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** Tells the listener what the engines report. Call it before the machines start. */
+  void onStepDone(Consumer<Engine.StepDone> listener) {
+    scheduler = Optional.of(listener);
+  }
+
+  /** Starts a machine again with an empty disk, and records its new key. */
+  void replaceDisk(SimulatedMachine machine, int afterMillis) {
+    machines.crash(machine, afterMillis);
+    erase(machine.disk());
+    lostInLife.put(machine.voter, machine.incarnation());
+    String key = HexFormat.of().formatHex(signaturesOf(machine).publicKey());
+    catalogs.write(catalogs.latest().onDisk(diskOf(machine)).withKey(diskOf(machine), key));
+  }
+
+  private static void erase(MachineDisk disk) {
+    disk.forget(group -> true);
+    try {
+      for (String file : disk.files().list()) disk.files().delete(file);
+      disk.files().syncFolder();
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+
+  private Voter diskOf(SimulatedMachine machine) {
+    return new Voter(
+        nameOf(machine),
+        lostInLife.containsKey(machine.voter) ? "new-disk" : machine.voter.diskId());
+  }
+
+  private Signatures signaturesOf(SimulatedMachine machine) {
+    return new SimulatedSignatures(
+        lostInLife.containsKey(machine.voter) ? diskOf(machine).toString() : nameOf(machine));
+  }
+
+  private void applyCatalog(SimulatedMachine machine, Handles node) {
+    Catalog catalog = catalogs.at(machine);
+    node.directory.become(catalog);
+    if (node.engine == null) return;
+    Keyspace.Group group = catalog.group(GROUP).orElseThrow();
+    Optional.ofNullable(parts.adversaries().get(nameOf(machine)))
+        .ifPresent(liar -> liar.enter(Epoch.of(group)));
+    SortedMap<String, Keyspace.Group> groups = new TreeMap<>();
+    if (group.isAt(nameOf(machine))) groups.put(GROUP, group);
+    node.engine.tell(new Engine.SetGroups(groups, new TreeMap<>(), catalog.disks()));
+  }
+
+  /** Passes finished steps to the scheduler, and deletes a copy that has left. */
+  private Behavior<Engine.Notice> notices(SimulatedMachine machine, Handles node) {
+    return Behaviors.receiveMessage(
+        notice -> {
+          if (notice instanceof Engine.StepDone done) scheduler.orElseThrow().accept(done);
+          else deleteCopies(machine, node);
+          return Behaviors.same();
+        });
+  }
+
+  private void deleteCopies(SimulatedMachine machine, Handles node) {
+    Keyspace.Group group = catalogs.at(machine).group(GROUP).orElseThrow();
+    if (group.isAt(nameOf(machine))) return;
+    catalogs.flush(machine);
+    // A catalog that is old knows nothing of later copies.
+    Predicate<String> isDeleted =
+        name ->
+            name.equals(GROUP)
+                || Long.parseLong(name.substring(GROUP.length() + 1)) <= group.revision();
+    machine.disk().forget(isDeleted);
+    node.journal.tell(new Journal.DeleteGroups(isDeleted));
   }
 
   Machines machines() {
@@ -129,6 +226,7 @@ final class PbftCluster implements Machines.Processes {
   @Override
   public Consumer<Object> start(SimulatedMachine machine) {
     Handles started = new Handles();
+    catalogs.restart(machine);
     system.spawn(node(machine, started), machine.life().name());
     handles.put(machine.voter, started);
     return started.network;
@@ -147,7 +245,7 @@ final class PbftCluster implements Machines.Processes {
     return Behaviors.setup(
         context -> {
           ActorRef<Transport.Command> transport = transport(context, machine, started);
-          ActorRef<Journal.Command> journal =
+          started.journal =
               watched(
                   context,
                   Journal.create(
@@ -157,13 +255,10 @@ final class PbftCluster implements Machines.Processes {
           started.engine =
               watched(
                   context,
-                  engine(machine, started).create(context(context, machine, transport, journal)),
+                  engine(machine, started).create(context(context, machine, transport, started)),
                   "pbft",
                   Props.empty());
-          Keyspace.Group group = group();
-          SortedMap<String, Keyspace.Group> groups = new TreeMap<>();
-          groups.put(group.id(), group);
-          started.engine.tell(new Engine.SetGroups(groups, new TreeMap<>(), DiskAssignments.NONE));
+          applyCatalog(machine, started);
           return Behaviors.receive(Object.class)
               .onSignal(
                   ChildFailed.class,
@@ -216,21 +311,22 @@ final class PbftCluster implements Machines.Processes {
       ActorContext<Object> context,
       SimulatedMachine machine,
       ActorRef<Transport.Command> transport,
-      ActorRef<Journal.Command> journal) {
-    KeyspaceCache directory = new KeyspaceCache(new EngineTypes(List.of(PbftStrategy.PBFT)));
-    directory.become(catalog);
-    Signatures signatures = new SimulatedSignatures(nameOf(machine));
+      Handles started) {
+    ActorRef<Engine.Notice> node =
+        scheduler.isPresent()
+            ? watched(context, notices(machine, started), "notices", Props.empty())
+            : context.getSystem().ignoreRef();
     return new EngineContext(
-        new Voter(nameOf(machine), machine.voter.diskId()),
-        machine.incarnation(),
-        directory,
+        diskOf(machine),
+        machine.incarnation() - lostInLife.getOrDefault(machine.voter, 0L),
+        started.directory,
         transport,
-        journal,
+        started.journal,
         context.getSystem().ignoreRef(),
-        context.getSystem().ignoreRef(),
+        node,
         machine,
         machine.lot("chance"),
-        signatures,
+        signaturesOf(machine),
         Meters.NONE);
   }
 
@@ -251,7 +347,7 @@ final class PbftCluster implements Machines.Processes {
             Props.empty(),
             SeededExecutor.USES_DISK,
             parts.keptBytes(),
-            (context, group) -> parts.invariants()));
+            (context, group) -> parts.epochs().of(Epoch.of(group))));
   }
 
   private static StateStore store(SimulatedMachine machine, String group, Handles started) {
@@ -292,8 +388,12 @@ final class PbftCluster implements Machines.Processes {
 
   @Override
   public Optional<SimulatedMachine> primary() {
-    long view = parts.invariants().highestView();
-    SimulatedMachine primary = machines.members().get((int) (view % machines.members().size()));
+    Epoch epoch = Epoch.of(group());
+    long view = parts.epochs().of(epoch).highestView();
+    SimulatedMachine primary =
+        scheduler.isPresent()
+            ? machine(epoch.members().primary(view))
+            : machines.members().get((int) (view % machines.members().size()));
     return primary.isAlive() ? Optional.of(primary) : Optional.empty();
   }
 }

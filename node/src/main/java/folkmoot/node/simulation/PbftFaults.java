@@ -1,5 +1,7 @@
 package folkmoot.node.simulation;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 
@@ -35,8 +37,8 @@ final class PbftFaults extends Faults {
   }
 
   /** One fault after the other by the clock, and some where a view changes. */
-  void begin(PbftInvariants invariants) {
-    invariants.onView(this::onView);
+  void begin(PbftEpochs epochs) {
+    epochs.onView(this::onView);
     begin();
   }
 
@@ -55,6 +57,22 @@ final class PbftFaults extends Faults {
             if (all || machine.voter.nodeId().equals(member))
               machines().crash(machine, 20 + chance.nextInt(300));
           }
+        });
+  }
+
+  /** The catalog has ended a step of an exchange: some machines know it, and few disks do. */
+  void onStep(long revision) {
+    Random chance = lots.of("step", revision);
+    String id = "s" + revision;
+    if (isOver() || chance.nextInt(4) > 0 || !isToHappen(id)) return;
+    List<SimulatedMachine> victims = new ArrayList<>(machines().members());
+    if (chance.nextBoolean()) victims.removeIf(machine -> chance.nextBoolean());
+    later(
+        chance.nextInt(200),
+        () -> {
+          tell(id, "crash_in_exchange", victims + " crash");
+          for (SimulatedMachine machine : victims)
+            machines().crash(machine, 20 + chance.nextInt(300));
         });
   }
 

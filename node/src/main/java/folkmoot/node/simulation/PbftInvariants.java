@@ -3,6 +3,7 @@ package folkmoot.node.simulation;
 import folkmoot.node.pbft.PbftObserver;
 import folkmoot.protocol.pbft.Batch;
 import folkmoot.protocol.pbft.Certificate;
+import folkmoot.protocol.pbft.Epoch;
 import folkmoot.protocol.pbft.Hash;
 import folkmoot.protocol.pbft.LogRecord;
 import folkmoot.protocol.pbft.Members;
@@ -19,6 +20,8 @@ import folkmoot.protocol.pbft.PbftMessage.Resign;
 import folkmoot.protocol.pbft.PbftMessage.Status;
 import folkmoot.protocol.pbft.PbftMessage.ViewChange;
 import folkmoot.protocol.pbft.Signed;
+import folkmoot.protocol.pbft.StopSign;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -28,12 +31,11 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 
 /**
- * What must be true of the correct members of a PBFT group after each step: all have executed the
- * same up to the same number; none contradicts itself, over all its lives; none says more than its
- * disk has; and each proof is one.
+ * What must be true of the correct members of one epoch of a PBFT group after each step: all have
+ * executed the same up to the same number; none contradicts itself, over all its lives; none says
+ * more than its disk has; and each proof is one.
  */
 final class PbftInvariants implements PbftObserver {
   /** By how much the clock of a member may be wrong: three seconds, and a twentieth of a minute. */
@@ -46,8 +48,8 @@ final class PbftInvariants implements PbftObserver {
   private final ViolationLog log;
   private final Members members;
   private final SortedSet<String> faulty;
-  private final SortedMap<Long, Hash> histories = new TreeMap<>();
-  private final SortedMap<String, Long> executed = new TreeMap<>();
+  private final Epoch epoch;
+  private final PbftEpochs epochs;
 
   /** The digest that a correct member has accepted for a number in a view: there is only one. */
   private final Map<Position, Hash> accepted = new HashMap<>();
@@ -61,26 +63,27 @@ final class PbftInvariants implements PbftObserver {
   /** Views whose primary has resigned, or was convicted. */
   private final Set<Long> given = new HashSet<>();
 
-  private Consumer<String> onView = member -> {};
   private long highestView;
   private int convictions;
 
   /**
    * @param faulty members of which nothing is expected
    */
-  PbftInvariants(ViolationLog log, Members members, SortedSet<String> faulty) {
+  PbftInvariants(ViolationLog log, Epoch epoch, SortedSet<String> faulty, PbftEpochs epochs) {
     this.log = log;
-    this.members = members;
+    this.epoch = epoch;
+    this.epochs = epochs;
+    this.members = epoch.members();
     this.faulty = faulty;
     for (String member : members.nodeIds()) logs.put(member, new PbftMemberLog());
   }
 
-  /** Somebody wants to know when a correct member leaves or enters a view. */
-  void onView(Consumer<String> listener) {
-    onView = listener;
+  /** Expects nothing of this node from now on. */
+  void excuse(String nodeId) {
+    faulty.add(nodeId);
   }
 
-  private boolean isCorrect(String member) {
+  boolean isCorrect(String member) {
     return !faulty.contains(member);
   }
 
@@ -88,25 +91,12 @@ final class PbftInvariants implements PbftObserver {
 
   @Override
   public void executed(String self, long sequence, Hash history) {
-    if (!isCorrect(self)) return;
-    executed.put(self, sequence);
-    agrees(self, sequence, history);
-  }
-
-  private void agrees(String self, long sequence, Hash history) {
-    Hash known = histories.putIfAbsent(sequence, history);
-    log.check(
-        known == null || known.equals(history),
-        "agreement: up to batch %s, %s has history %s and another member %s",
-        sequence,
-        self,
-        history,
-        known);
+    epochs.executed(epoch, self, sequence, history);
   }
 
   @Override
   public void opened(String self, List<LogRecord> records, long sequence) {
-    logs.get(self).opened(records, sequence);
+    logs.computeIfAbsent(self, joining -> new PbftMemberLog()).opened(records, sequence);
   }
 
   @Override
@@ -131,6 +121,7 @@ final class PbftInvariants implements PbftObserver {
     PbftMemberLog own = logs.get(self);
     for (LogRecord record : records) {
       judge(self, record);
+      epochs.written(epoch, self, record);
       own.written(write, record);
     }
     if (own.view() > highestView) log.note("%s goes to view %s", self, own.view());
@@ -140,7 +131,7 @@ final class PbftInvariants implements PbftObserver {
             .anyMatch(
                 each ->
                     each instanceof LogRecord.ViewLeft || each instanceof LogRecord.ViewEntered);
-    if (isView) onView.accept(self);
+    if (isView) epochs.changedView(self);
   }
 
   @Override
@@ -155,7 +146,7 @@ final class PbftInvariants implements PbftObserver {
       proves(self, committed.proof(), -1);
     } else if (record instanceof LogRecord.Stable stable) {
       proves(self, stable.proof(), -1);
-      agrees(self, stable.proof().message().sequence(), stable.proof().message().history());
+      epochs.agrees(self, stable.proof().message().sequence(), stable.proof().message().history());
     } else if (record instanceof LogRecord.ViewEntered entered) {
       entered.newView().ifPresent(begun -> judge(self, begun.message()));
     } else if (record instanceof LogRecord.ViewLeft left) {
@@ -190,7 +181,7 @@ final class PbftInvariants implements PbftObserver {
   private void proves(String self, Certificate<?> proof, long view) {
     Set<String> signers = proof.signatures().keySet();
     boolean isProof =
-        signers.size() >= members.quorum()
+        signers.stream().filter(members::contains).count() >= members.quorum()
             && signers.stream().allMatch(each -> hasSigned(each, proof.message()))
             && (view < 0 || signers.contains(members.primary(view)));
     log.check(isProof, "proof: %s takes %s for one", self, proof);
@@ -217,7 +208,7 @@ final class PbftInvariants implements PbftObserver {
 
   private void judgeTime(String self, Prepare proposal) {
     Optional<byte[]> bytes = logs.get(self).batch(proposal.sequence(), proposal.digest());
-    if (bytes.isEmpty()) return;
+    if (bytes.isEmpty() || proposal.digest().equals(StopSign.DIGEST)) return;
     Batch batch = MessageCodec.decodeBatch(bytes.get());
     long difference = Math.abs(batch.timeMillis() - log.nowNanos() / 1_000_000);
     log.check(
@@ -275,7 +266,8 @@ final class PbftInvariants implements PbftObserver {
   @Override
   public void sent(String self, PbftMessage message) {
     if (!isCorrect(self)) return;
-    hear(self, message);
+    epochs.sent(epoch, self, message);
+    if (members.contains(self)) hear(self, message);
     PbftMemberLog own = logs.get(self);
     String lacks = "";
     if (message instanceof NewView newView)
@@ -316,27 +308,17 @@ final class PbftInvariants implements PbftObserver {
     return highestView;
   }
 
-  /** How many batches were executed anywhere. */
-  long batches() {
-    return histories.isEmpty() ? 0 : histories.lastKey();
-  }
-
   /** No correct member waits for a NEW-VIEW that another one has. */
-  void judgeViews() {
-    for (String member : members.nodeIds()) {
+  void judgeViews(Collection<String> alive) {
+    for (String member : alive) {
       long view = logs.get(member).view();
       boolean isBegun =
-          members.nodeIds().stream().anyMatch(each -> isCorrect(each) && logs.get(each).isIn(view));
+          alive.stream().anyMatch(each -> isCorrect(each) && logs.get(each).isIn(view));
       log.check(
           !isCorrect(member) || !isBegun || logs.get(member).isIn(view),
           "liveness: in the end %s waits for view %s, which has begun",
           member,
           view);
     }
-  }
-
-  /** The number of the last batch of each correct member. */
-  SortedMap<String, Long> executed() {
-    return executed;
   }
 }

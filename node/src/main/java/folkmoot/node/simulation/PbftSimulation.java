@@ -5,7 +5,7 @@ import folkmoot.node.simulation.SeededAdversary.Mood;
 import folkmoot.node.statemachine.StateMachineSettings;
 import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StateStore.Versioned;
-import folkmoot.protocol.pbft.Members;
+import folkmoot.protocol.pbft.Epoch;
 import folkmoot.protocol.pbft.PbftRules;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,15 +19,22 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * As a {@link Simulation}, of a PBFT group in which up to f members are faulty in any way, while
  * the others crash, lose what was not synced, and are cut off. The faulty members stay faulty when
- * all else is healed.
+ * all else is healed. On every second seed, members are exchanged meanwhile.
  */
 public final class PbftSimulation {
   private static final int KEYS = 4;
+
+  /** With a twin there are nine machines, whose names sort as their numbers do. */
+  private static final int MOST_NODES = 8;
+
+  /** So long an exchange in an idle group may take, with faulty primaries. */
+  private static final Duration IDLE_EXCHANGE = Duration.ofSeconds(40);
 
   private static final Duration HEALED = Duration.ofSeconds(40);
 
@@ -46,6 +53,7 @@ public final class PbftSimulation {
    * @param users that ask the correct nodes
    * @param faulty how long faults happen
    * @param healed how long the group then has to serve every user once more, and to be quiet
+   * @param exchanges whether members are exchanged on the even seeds
    */
   public record Plan(
       OptionalInt nodes,
@@ -53,7 +61,8 @@ public final class PbftSimulation {
       Duration faulty,
       Duration healed,
       Selection selection,
-      PbftRules rules) {
+      PbftRules rules,
+      boolean exchanges) {
     /** By the rules of the paper. */
     public static Plan usual() {
       return of(Duration.ofSeconds(60));
@@ -66,28 +75,43 @@ public final class PbftSimulation {
      */
     public static Plan of(Duration virtual) {
       return new Plan(
-          OptionalInt.empty(), 5, virtual.minus(HEALED), HEALED, Selection.ALL, PbftRules.paper());
+          OptionalInt.empty(),
+          5,
+          virtual.minus(HEALED),
+          HEALED,
+          Selection.ALL,
+          PbftRules.paper(),
+          true);
     }
 
     /** The same with so many nodes: 4 or 7. */
     public Plan withNodes(int count) {
-      return new Plan(OptionalInt.of(count), users, faulty, healed, selection, rules);
+      return new Plan(OptionalInt.of(count), users, faulty, healed, selection, rules, exchanges);
     }
 
     /** The same, and only these faults happen. */
     public Plan only(Selection selected) {
-      return new Plan(nodes, users, faulty, healed, selected, rules);
+      return new Plan(nodes, users, faulty, healed, selected, rules, exchanges);
+    }
+
+    /** Returns the same without exchanges. */
+    public Plan withFixedMembers() {
+      return new Plan(nodes, users, faulty, healed, selection, rules, false);
     }
 
     /** The same by other rules. */
     public Plan by(PbftRules others) {
-      return new Plan(nodes, users, faulty, healed, selection, others);
+      return new Plan(nodes, users, faulty, healed, selection, others, exchanges);
     }
   }
 
   private final long seed;
   private final Plan plan;
   private final int nodes;
+
+  /** How many further nodes can become members. */
+  private final int spares;
+
   private final SortedMap<String, SeededAdversary> adversaries = new TreeMap<>();
   private final Optional<Twins> twins;
   private final String conditions;
@@ -96,7 +120,8 @@ public final class PbftSimulation {
   private final LivelockInvariant livelock;
   private final VirtualTime time;
   private final SimulatedNetwork network;
-  private final PbftInvariants invariants;
+  private final PbftEpochs epochs;
+  private final PbftOperator operator;
   private final PbftCluster cluster;
   private final PbftFaults faults;
   private final List<Judges.Ended> ended = new ArrayList<>();
@@ -110,6 +135,7 @@ public final class PbftSimulation {
     Random chance = lots.of("conditions", 0);
     int drawn = chance.nextInt(8) == 0 ? 7 : 4;
     this.nodes = plan.nodes().orElse(drawn);
+    this.spares = plan.exchanges() && seed % 2 == 0 ? Math.min(3, MOST_NODES - nodes) : 0;
     drawAdversaries(chance);
     this.twins = drawTwins(lots.of("twins", 0));
     this.time = new VirtualTime(lots);
@@ -120,10 +146,7 @@ public final class PbftSimulation {
     this.livelock = new LivelockInvariant(time, log);
     this.network = new SimulatedNetwork(time, lots);
     Machines.World world = new Machines.World(time, network, log, lots);
-    SortedSet<String> members = new TreeSet<>();
-    for (int node = 1; node <= nodes; node++) members.add("node-" + node);
-    this.invariants =
-        new PbftInvariants(log, Members.of(members), new TreeSet<>(adversaries.keySet()));
+    this.epochs = new PbftEpochs(log, new TreeSet<>(adversaries.keySet()), this::storeOf);
     SimulatedConnections.Kind[] kinds = SimulatedConnections.Kind.values();
     double drift = chance.nextBoolean() ? 0.05 : 0;
     int skew = new int[] {0, 500, 3000}[chance.nextInt(3)];
@@ -131,23 +154,28 @@ public final class PbftSimulation {
     this.cluster =
         new PbftCluster(
             world,
-            new Machines.Settings(nodes + (twins.isPresent() ? 1 : 0), drift, skew, connections),
+            new Machines.Settings(
+                nodes + spares + (twins.isPresent() ? 1 : 0), drift, skew, connections),
             new PbftCluster.Parts(
                 nodes,
                 twins,
                 plan.rules(),
                 adversaries,
-                invariants,
+                epochs,
                 new StateMachineSettings(
                     new int[] {500, 4096, 1 << 20}[chance.nextInt(3)], Duration.ofMillis(700)),
                 lots.of("kept batches", 0).nextInt(3) == 0 ? 0 : PbftEngine.KEPT_BYTES));
     int faultPause = new int[] {400, 1500, 5000}[chance.nextInt(3)];
     this.faults = new PbftFaults(world, cluster.machines(), plan.selection(), faultPause);
+    List<String> nodeIds =
+        IntStream.rangeClosed(1, nodes + spares).mapToObj(node -> "node-" + node).toList();
+    this.operator = new PbftOperator(world, cluster, faults, epochs, nodeIds);
     this.conditions =
         String.format(
             Locale.ROOT,
-            "[nodes=%d, faulty=%s, twins=%s, drift=%s, skew=%d, pause=%d]",
+            "[nodes=%d, spares=%d, faulty=%s, twins=%s, drift=%s, skew=%d, pause=%d]",
             nodes,
+            spares,
             adversaries.keySet(),
             twins.isPresent(),
             drift,
@@ -155,9 +183,13 @@ public final class PbftSimulation {
             faultPause);
   }
 
+  private Optional<StateStore> storeOf(String nodeId) {
+    return cluster.storeOf(nodeId);
+  }
+
   private void drawAdversaries(Random chance) {
     int most = (nodes - 1) / 3;
-    int count = chance.nextInt(4) == 0 ? 0 : most;
+    int count = chance.nextInt(spares > 0 ? 2 : 4) == 0 ? 0 : most;
     while (adversaries.size() < count) {
       String nodeId = "node-" + (1 + chance.nextInt(nodes));
       Mood mood = Mood.values()[chance.nextInt(Mood.values().length - 1)];
@@ -172,7 +204,7 @@ public final class PbftSimulation {
     String first = adversaries.firstKey();
     // What a twin says is as right as its disk is; that there are two is enough.
     adversaries.put(first, new SeededAdversary(PbftCluster.GROUP, first, Mood.HONEST, chance));
-    return Optional.of(new Twins(first, "node-" + (nodes + 1), chance.nextLong()));
+    return Optional.of(new Twins(first, "node-" + (nodes + spares + 1), chance.nextLong()));
   }
 
   /** Runs one seed to its end, or to the first violation. */
@@ -192,11 +224,17 @@ public final class PbftSimulation {
   private Simulation.Report run() {
     log.note("seed %s: %s", seed, conditions);
     try (SimulatedSystem system = SimulatedSystem.start(time)) {
+      Random rot = lots.of("rots", 0);
+      boolean rots =
+          adversaries.isEmpty() && rot.nextBoolean() && (spares == 0 || rot.nextBoolean());
+      if (spares > 0) {
+        adversaries.values().forEach(SeededAdversary::lieAboutEpochs);
+        operator.begin(adversaries.isEmpty() && !rots);
+      }
       cluster.startAll(system);
       List<ActorRef<PbftUser.Command>> users = startUsers(system);
-      faults.begin(invariants);
-      if (adversaries.isEmpty() && lots.of("rots", 0).nextBoolean())
-        faults.rot(cluster.machines().members().get(lots.of("rots", 1).nextInt(nodes)));
+      faults.begin(epochs);
+      if (rots) faults.rot(cluster.machines().members().get(lots.of("rots", 1).nextInt(nodes)));
       go(plan.faulty().minus(LAST_WORDS));
       loseLastWords();
       go(LAST_WORDS);
@@ -204,6 +242,8 @@ public final class PbftSimulation {
       if (lots.of("silence", 0).nextBoolean())
         adversaries.values().forEach(SeededAdversary::fallSilent);
       users.forEach(user -> user.tell(new PbftUser.Finish()));
+      if (spares > 0)
+        time.laterForNobody(plan.healed().dividedBy(2).toNanos(), operator::exchangeWhileIdle);
       go(plan.healed().minus(QUIET));
       log.check(
           finished == plan.users(),
@@ -211,6 +251,7 @@ public final class PbftSimulation {
           finished,
           plan.users());
       go(QUIET);
+      if (spares > 0) awaitExchange();
       awaitSameNumber();
       if (log.none()) judge();
     }
@@ -220,7 +261,7 @@ public final class PbftSimulation {
   private Simulation.Report report() {
     boolean sound = log.none();
     SortedMap<String, Integer> counts = faults.counts();
-    if (invariants.convictions() > 0) counts.put("convicted", invariants.convictions());
+    if (epochs.convictions() > 0) counts.put("convicted", epochs.convictions());
     return new Simulation.Report(
         seed,
         conditions,
@@ -230,7 +271,7 @@ public final class PbftSimulation {
         ended.stream().filter(each -> each.operation().changes() && isAnswered(each)).count(),
         ended.stream().filter(each -> !isAnswered(each)).count(),
         0,
-        (int) invariants.highestView(),
+        (int) epochs.viewChanges(),
         counts,
         network.messages(),
         time.traceHash(),
@@ -268,7 +309,7 @@ public final class PbftSimulation {
 
   private List<ActorRef<PbftUser.Command>> startUsers(SimulatedSystem system) {
     List<Integer> correct = new ArrayList<>();
-    for (int node = 0; node < nodes; node++)
+    for (int node = 0; node < nodes + spares; node++)
       if (!adversaries.containsKey("node-" + (node + 1))) correct.add(node);
     List<ActorRef<PbftUser.Command>> users = new ArrayList<>();
     for (int number = 1; number <= plan.users(); number++) {
@@ -317,21 +358,41 @@ public final class PbftSimulation {
       go(Duration.ofMillis(5));
   }
 
+  private void awaitExchange() {
+    for (long second = 0;
+        second < IDLE_EXCHANGE.toSeconds()
+            && (cluster.group().move().isPresent() || executedNumbers().size() != 1);
+        second++) go(Duration.ofSeconds(1));
+    log.check(
+        cluster.group().move().isEmpty(),
+        "liveness: the exchange does not end: %s",
+        cluster.group());
+  }
+
+  /** Returns the last batch of each member that is correct and was not lost. */
+  private SortedMap<String, Long> executed() {
+    SortedMap<String, Long> executed = new TreeMap<>();
+    for (String member : cluster.group().nodes())
+      if (!adversaries.containsKey(member) && !cluster.machine(member).isLost())
+        executed.put(member, epochs.executedBy(member));
+    return executed;
+  }
+
   private SortedSet<Long> executedNumbers() {
-    return new TreeSet<>(invariants.executed().values());
+    return new TreeSet<>(executed().values());
   }
 
   private void judge() {
-    invariants.judgeViews();
+    epochs.of(Epoch.of(cluster.group())).judgeViews(executed().keySet());
     log.check(
-        executedNumbers().size() == 1 && invariants.executed().size() == nodes - adversaries.size(),
+        executedNumbers().size() == 1,
         "liveness: the correct members have executed %s",
-        invariants.executed());
+        executed());
     SortedSet<Long> hashes = new TreeSet<>();
-    for (String member : invariants.executed().keySet())
+    for (String member : executed().keySet())
       cluster.storeOf(member).ifPresent(store -> hashes.add(store.contentHash()));
     log.check(hashes.size() == 1, "agreement: the states have the hashes %s", hashes);
-    String one = invariants.executed().firstKey();
+    String one = executed().firstKey();
     long aheadMillis = cluster.storeOf(one).orElseThrow().logTime() - time.nowNanos() / 1_000_000;
     log.check(
         aheadMillis <= MOST_AHEAD_MILLIS, "time: the state is %s ms ahead of time", aheadMillis);

@@ -4,6 +4,7 @@ import folkmoot.node.pbft.Adversary;
 import folkmoot.protocol.pbft.Batch;
 import folkmoot.protocol.pbft.Certificate;
 import folkmoot.protocol.pbft.ClientOperation;
+import folkmoot.protocol.pbft.Epoch;
 import folkmoot.protocol.pbft.Hash;
 import folkmoot.protocol.pbft.MessageCodec;
 import folkmoot.protocol.pbft.OperationResult;
@@ -18,6 +19,8 @@ import folkmoot.protocol.pbft.PbftMessage.Request;
 import folkmoot.protocol.pbft.PbftMessage.Status;
 import folkmoot.protocol.pbft.PbftMessage.ViewChange;
 import folkmoot.protocol.pbft.Signed;
+import folkmoot.protocol.pbft.SignedMessage;
+import folkmoot.protocol.pbft.StopSign;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,12 +54,13 @@ final class SeededAdversary implements Adversary {
   /** More numbers than a member accepts ahead. */
   private static final long FAR = 1000;
 
-  private final String group;
   private final String self;
   private final SimulatedSignatures signatures;
   private final Mood mood;
   private final Random chance;
   private final List<Draft> earlier = new ArrayList<>();
+  private String group;
+  private boolean liesAboutEpochs;
   private boolean isSilent;
 
   /**
@@ -71,6 +75,16 @@ final class SeededAdversary implements Adversary {
     this.isSilent = mood == Mood.SILENT;
   }
 
+  /** From now on it signs the proofs that it forges for this epoch. */
+  void enter(Epoch epoch) {
+    group = epoch.name();
+  }
+
+  /** From now on it also proposes stop signs, and claims to have stored the last state. */
+  void lieAboutEpochs() {
+    liesAboutEpochs = true;
+  }
+
   /** From now on it says nothing. */
   void fallSilent() {
     isSilent = true;
@@ -83,6 +97,8 @@ final class SeededAdversary implements Adversary {
     if (earlier.size() < REMEMBERED) earlier.add(draft);
     else earlier.set(chance.nextInt(REMEMBERED), draft);
     if (draft.message() instanceof OfferState) return List.of(changed(draft));
+    if (liesAboutEpochs && chance.nextInt(mood == Mood.WILD ? 8 : 80) == 0)
+      return List.of(ending(draft));
     if (mood == Mood.EQUIVOCATING) return List.of(equivocate(draft));
     if (chance.nextInt(mood == Mood.WILD ? 4 : 40) > 0) return List.of(draft);
     return switch (chance.nextInt(8)) {
@@ -90,6 +106,15 @@ final class SeededAdversary implements Adversary {
       case 1 -> List.of(draft, new Draft(draft.nodeId(), old().message(), old().attachment()));
       default -> List.of(changed(draft));
     };
+  }
+
+  private static Draft ending(Draft draft) {
+    if (!(draft.message() instanceof Prepare prepare) || draft.attachment().length == 0)
+      return new Draft(draft.nodeId(), new PbftMessage.Stopped(), SignedMessage.NOTHING);
+    return new Draft(
+        draft.nodeId(),
+        new Prepare(prepare.view(), prepare.sequence(), StopSign.DIGEST),
+        StopSign.bytes());
   }
 
   private Draft old() {

@@ -8,6 +8,7 @@ import folkmoot.protocol.pbft.CommittedRule;
 import folkmoot.protocol.pbft.CorruptLogRule;
 import folkmoot.protocol.pbft.DurabilityRule;
 import folkmoot.protocol.pbft.DurabilityRule.Revealed;
+import folkmoot.protocol.pbft.ExchangeRule;
 import folkmoot.protocol.pbft.Hash;
 import folkmoot.protocol.pbft.Members;
 import folkmoot.protocol.pbft.NewViewRule;
@@ -110,6 +111,75 @@ final class PbftMutants {
             (StateTransferRule) (members, offering) -> true),
         of("§4.1: the first reply is believed", (ReplyRule) (members, agreeing) -> true),
         of("§4.1: any request is executed", (RequestRule) (client, request) -> Optional.empty()));
+  }
+
+  /** Returns the mutants that only an exchange of members brings out. */
+  static List<PbftMutant> ofExchanges() {
+    return List.of(
+        of(
+            "exchange: a joining node votes",
+            new ExchangeRule() {
+              @Override
+              public boolean votes(Members members, String self) {
+                return true;
+              }
+            }),
+        of(
+            "exchange: the group stops for a node that has not caught up",
+            new ExchangeRule() {
+              @Override
+              public boolean hasCaughtUp(long executed, long stable) {
+                return true;
+              }
+            }),
+        of(
+            "exchange: a stop sign is accepted without the catalog",
+            new ExchangeRule() {
+              @Override
+              public boolean mayStop(boolean isDecided, long sequence) {
+                return sequence > 1;
+              }
+            }),
+        of(
+            "exchange: execution goes on after the stop sign",
+            new ExchangeRule() {
+              @Override
+              public boolean stopsAt(Hash digest) {
+                return false;
+              }
+            }),
+        of(
+            "exchange: STOPPED is sent before the state is flushed",
+            new ExchangeRule() {
+              @Override
+              public boolean hasStored(long last, long flushed) {
+                return true;
+              }
+            }),
+        of(
+            "exchange: f + 1 members with the last state end an epoch",
+            new ExchangeRule() {
+              @Override
+              public boolean isHandedOver(Members next, int stored) {
+                return stored >= next.oneCorrect();
+              }
+            }),
+        of(
+            "exchange: an epoch begins without a checkpoint",
+            new ExchangeRule() {
+              @Override
+              public boolean hasBegun(long epoch, long stable) {
+                return true;
+              }
+            }),
+        of(
+            "exchange: an old catalog takes a member back to a former epoch",
+            new ExchangeRule() {
+              @Override
+              public boolean mayRun(long ofCatalog, long ofLog) {
+                return true;
+              }
+            }));
   }
 
   private static PrePrepareRule proposals(boolean replaced, boolean believed) {

@@ -3,6 +3,7 @@ package folkmoot.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.simulation.PbftMutants.PbftMutant;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -19,10 +20,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class PbftSimulationTest {
   private static final int SEEDS = Integer.getInteger("folkmoot.simulation.pbft.seeds", 45);
-
-  private static final MutationTarget<PbftSimulation.Plan> SIMULATION =
-      new MutationTarget<>(
-          PbftSimulation.Plan.usual(), (seed, plan) -> PbftSimulation.run(seed, plan).violations());
 
   private static SortedMap<Long, Simulation.Report> reports;
 
@@ -53,7 +50,10 @@ class PbftSimulationTest {
     assertThat(faults)
         .containsKeys("crash", "crash_of_all", "crash_between_views", "process_kill", "pause")
         .containsKeys("slow_disk", "hanging_disk", "failed_sync", "torn_write", "graceful_stop")
-        .containsKeys("partition", "loss", "duplication", "reordering", "convicted");
+        .containsKeys("partition", "loss", "duplication", "reordering", "convicted")
+        .containsKeys(
+            "exchange_done", "exchange_redirected", "exchange_undone", "crash_in_exchange")
+        .containsKeys("member_dies", "joining_node_dies", "lost_disk", "long_sleep");
     assertThat(reports.values()).anySatisfy(each -> assertThat(each.termsLed()).isGreaterThan(3));
   }
 
@@ -64,16 +64,18 @@ class PbftSimulationTest {
           .isEqualTo(reports.get(seed));
   }
 
-  static Stream<PbftMutant> mutants() {
-    return PbftMutants.all().stream();
+  static Stream<MutantHunt> hunts() {
+    PbftSimulation.Plan usual = PbftSimulation.Plan.usual();
+    return Stream.concat(
+        hunts(usual.withFixedMembers(), PbftMutants.all()),
+        hunts(usual, PbftMutants.ofExchanges()));
   }
 
-  static Stream<MutantHunt> hunts() {
-    return mutants()
-        .map(
-            mutant ->
-                SIMULATION.huntIn(
-                    mutant.toString(), PbftSimulation.Plan.usual().by(mutant.rules())));
+  private static Stream<MutantHunt> hunts(PbftSimulation.Plan sound, List<PbftMutant> mutants) {
+    MutationTarget<PbftSimulation.Plan> simulation =
+        new MutationTarget<>(sound, (seed, plan) -> PbftSimulation.run(seed, plan).violations());
+    return mutants.stream()
+        .map(mutant -> simulation.huntIn(mutant.toString(), sound.by(mutant.rules())));
   }
 
   @ParameterizedTest(name = "{0}")

@@ -36,4 +36,10 @@ public record Epoch(String group, long number, Members members) {
   public long firstTerm() {
     return number * VIEWS + 1;
   }
+
+  /** Returns the group of the epoch with this name. */
+  static String groupOf(String name) {
+    int suffix = name.indexOf('@');
+    return suffix < 0 ? name : name.substring(0, suffix);
+  }
 }

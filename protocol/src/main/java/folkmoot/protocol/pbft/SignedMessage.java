@@ -6,6 +6,7 @@ import folkmoot.protocol.wire.WireMessage;
 /**
  * Carries a signed {@link PbftMessage} from one node to another.
  *
+ * @param group the {@linkplain Epoch#name name} of the epoch; all epochs share their channels
  * @param forClient true if the client of the receiving node gets it, false for its replica
  * @param signer the node id of the sender
  * @param message the bytes that are signed, see {@link MessageCodec}
@@ -26,7 +27,8 @@ public record SignedMessage(
   @Override
   @JsonIgnore
   public String channel() {
-    return forClient ? channelOfClient(group) : channelOfReplica(group);
+    String id = Epoch.groupOf(group);
+    return forClient ? channelOfClient(id) : channelOfReplica(id);
   }
 
   /** Where the replica of a group is told. */
