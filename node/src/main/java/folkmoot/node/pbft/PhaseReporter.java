@@ -46,7 +46,14 @@ final class PhaseReporter {
             ? Optional.of(parts.members().primary(view))
             : Optional.empty();
     monitor.tell(
-        new ReplicaReport(parts.group(), role(), view, primary, phases(), List.of(), lags()));
+        new ReplicaReport(
+            parts.group(),
+            role(),
+            parts.epoch().overall(view),
+            primary,
+            phases(),
+            List.of(),
+            lags()));
   }
 
   private Role role() {

@@ -64,9 +64,15 @@ final class PbftFaults extends Faults {
   void onStep(long revision) {
     Random chance = lots.of("step", revision);
     String id = "s" + revision;
-    if (isOver() || chance.nextInt(4) > 0 || !isToHappen(id)) return;
+    if (isOver() || chance.nextInt(3) > 0 || !isToHappen(id)) return;
     List<SimulatedMachine> victims = new ArrayList<>(machines().members());
     if (chance.nextBoolean()) victims.removeIf(machine -> chance.nextBoolean());
+    if (chance.nextInt(3) == 0) {
+      tell(id, "late_flush", "the disks of " + victims + " hang");
+      for (SimulatedMachine machine : victims)
+        later(chance.nextInt(200), () -> machines().hangDisk(machine, chance.nextInt(2500)));
+      return;
+    }
     later(
         chance.nextInt(200),
         () -> {

@@ -11,8 +11,8 @@ import java.util.SortedSet;
  * @param number the revision in which its youngest member was added; 0 for the founders
  */
 public record Epoch(String group, long number, Members members) {
-  /** The terms of an epoch in the journal leave room for so many views. */
-  private static final long VIEWS = 1L << 32;
+  /** The numbers of two epochs leave room for so many views. */
+  private static final long VIEWS = 1_000_000_000;
 
   /** Returns the epoch of a group. The next one begins when the catalog ends a move. */
   public static Epoch of(Keyspace.Group group) {
@@ -34,7 +34,12 @@ public record Epoch(String group, long number, Members members) {
 
   /** Returns the term in the journal of view 0. It is above all terms of earlier epochs. */
   public long firstTerm() {
-    return number * VIEWS + 1;
+    return overall(0) + 1;
+  }
+
+  /** Returns a number for a view that no view of another epoch has. */
+  public long overall(long view) {
+    return number * VIEWS + view;
   }
 
   /** Returns the group of the epoch with this name. */

@@ -56,4 +56,11 @@ class EpochTest {
     assertThat(PbftStrategy.PBFT.canRedirect(MOVING)).isTrue();
     assertThat(PbftStrategy.PBFT.canRedirect(MOVING.nextStep())).isFalse();
   }
+
+  /** The monitor takes two primaries with one number for a split brain. */
+  @Test
+  void viewsOfLaterEpochsHaveHigherNumbers() {
+    assertThat(Epoch.of(FOUNDED).overall(5)).isEqualTo(5);
+    assertThat(Epoch.of(MOVING.nextStep().moved()).overall(2)).isEqualTo(1_000_000_002);
+  }
 }
