@@ -926,6 +926,35 @@ paths:
         "415": { $ref: "#/components/responses/OtherForm" }
         "503": { $ref: "#/components/responses/CatalogAway" }
         "504": { $ref: "#/components/responses/CatalogUnknown" }
+  /v1/cluster/recovery:
+    parameters:
+      - $ref: "#/components/parameters/timeout"
+    post:
+      summary: Let each group that has lost its majority go on from its best surviving copy.
+      description: Acknowledged writes that only the lost disks had are gone. The lost nodes are removed. The request can be repeated.
+      operationId: recover
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [lost]
+              properties:
+                lost: { type: array, items: { type: string }, description: The nodes that will never come back. Nodes that run on an empty disk are not named. }
+                preview: { type: boolean, default: false, description: Change nothing and answer with 200. }
+      responses:
+        "200": { $ref: "#/components/responses/Recovered" }
+        "202": { $ref: "#/components/responses/Recovered" }
+        "400": { $ref: "#/components/responses/Refused" }
+        "403": { $ref: "#/components/responses/OtherPage" }
+        "408": { $ref: "#/components/responses/TooSlow" }
+        "409": { $ref: "#/components/responses/NodeRefused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/OtherForm" }
+        "503": { $ref: "#/components/responses/CatalogAway" }
+        "504": { $ref: "#/components/responses/CatalogUnknown" }
   /v1/cluster/nodes/{id}:
     parameters:
       - { name: id, in: path, required: true, schema: { type: string, minLength: 1 } }
@@ -1402,6 +1431,25 @@ components:
                     add: { type: array, items: { type: string } }
                     remove: { type: array, items: { type: string }, description: A node in both lists has a new disk. }
                     phase: { enum: [waiting, moving, lost], description: A lost move lacks the copies or nodes to end. }
+    Recovered:
+      description: The groups that have lost their majority.
+      content:
+        application/json:
+          schema:
+            type: object
+            additionalProperties: false
+            required: [groups]
+            properties:
+              groups:
+                type: array
+                items:
+                  type: object
+                  additionalProperties: false
+                  required: [group, survivor, lastIndex]
+                  properties:
+                    group: { type: string }
+                    survivor: { type: [string, "null"], description: The node whose copy goes on. Null if the group cannot be recovered. }
+                    lastIndex: { type: integer, description: The last entry of that copy. }
     NodeRefused:
       description: The node cannot be added or removed; `error` says what to do. Only `node_not_heard` is a 404.
       content:
@@ -1411,7 +1459,7 @@ components:
             required: [error, code, outcome]
             properties:
               error: { type: string }
-              code: { enum: [node_not_heard, another_disk, node_leaving, not_all_updated, last_node, too_few_nodes, would_lose_majority] }
+              code: { enum: [node_not_heard, another_disk, node_leaving, not_all_updated, last_node, too_few_nodes, would_lose_majority, recovery_refused] }
               outcome: { const: not_applied }
     OnAnotherDisk:
       description: >-

@@ -91,6 +91,13 @@ public final class FakeCatalog {
     if (request instanceof CatalogRequest.Create create) return create(create);
     if (request instanceof CatalogRequest.Drop drop) return drop(drop.name());
     if (request instanceof CatalogRequest.Replace replace) return replace(replace);
+    if (request instanceof CatalogRequest.Recover recover)
+      return recover.lost().isEmpty()
+          ? new CatalogReply.Recovered(
+              List.of(
+                  new CatalogReply.Survivor("system", Optional.of(SITES.first().voter()), 7),
+                  new CatalogReply.Survivor("cache.2.0", Optional.empty(), 0)))
+          : change(recover.lost().first(), false);
     if (request instanceof CatalogRequest.ShowNodes) return nodes(List.of());
     if (request instanceof CatalogRequest.AddNode add) return change(add.nodeId(), true);
     if (request instanceof CatalogRequest.RemoveNode remove) return change(remove.nodeId(), false);

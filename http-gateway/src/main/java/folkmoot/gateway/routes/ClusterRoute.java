@@ -13,9 +13,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
-/** Shows, adds and removes the nodes of the cluster, and replaces their disks. */
+/**
+ * Shows, adds and removes the nodes of the cluster, replaces their disks, and recovers from their
+ * loss.
+ */
 final class ClusterRoute {
   private static final int MOST_BYTES = 1024;
+  private static final int MOST_RECOVERY_BYTES = 16 << 10;
 
   private final GatewaySettings settings;
   private final CatalogAsker catalog;
@@ -68,6 +72,23 @@ final class ClusterRoute {
     return catalog
         .ask(timeout, to -> new CatalogRequest.Replace(nodeId, diskId, timeout, to))
         .thenApply(reply -> answer(request, reply));
+  }
+
+  /** Recovers the groups that have lost their majority: POST. */
+  CompletionStage<HttpResponse> recover(RequestInfo request, Body body) throws BadRequest {
+    if (!request.method().equals("POST")) throw BadRequest.method(Route.RECOVERY.methods());
+    Duration timeout = catalog.timeout(request, "a recovery");
+    RecoveryBody asked =
+        new RecoveryBody(
+            body.bytes(MOST_RECOVERY_BYTES, "Recovery"), settings.limits().maxJsonDepth());
+    return catalog
+        .ask(
+            timeout, to -> new CatalogRequest.Recover(asked.lost(), asked.isPreview(), timeout, to))
+        .thenApply(
+            reply ->
+                reply instanceof CatalogReply.Recovered done
+                    ? responses.json(request, asked.isPreview() ? 200 : 202, shown(done))
+                    : answer(request, reply));
   }
 
   private HttpResponse answer(RequestInfo request, CatalogReply reply) {
@@ -142,5 +163,17 @@ final class ClusterRoute {
         .list("add", List.copyOf(move.add()))
         .list("remove", List.copyOf(move.remove()))
         .field("phase", move.phase());
+  }
+
+  private static JsonWriter shown(CatalogReply.Recovered done) {
+    return new JsonWriter(1024)
+        .objects("groups", done.groups().stream().map(ClusterRoute::shown).toList());
+  }
+
+  private static JsonWriter shown(CatalogReply.Survivor each) {
+    return new JsonWriter(120)
+        .field("group", each.group())
+        .field("survivor", each.replica().map(copy -> copy.nodeId()).orElse(null))
+        .field("lastIndex", each.lastIndex());
   }
 }

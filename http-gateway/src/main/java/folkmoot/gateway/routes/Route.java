@@ -31,6 +31,7 @@ enum Route {
   NODES("/v1/cluster/nodes", "GET, HEAD, POST, OPTIONS"),
   NODE("/v1/cluster/nodes/{id}", "DELETE, OPTIONS"),
   DISK("/v1/cluster/nodes/{id}/disk", "PUT, OPTIONS"),
+  RECOVERY("/v1/cluster/recovery", "POST, OPTIONS"),
   FAULTS("/v1/faults", "GET, HEAD, POST, DELETE, OPTIONS"),
   FAULT("/v1/faults/{id}", "GET, HEAD, DELETE, OPTIONS"),
   LIVE("/health/live", "GET, HEAD, OPTIONS"),
@@ -76,7 +77,7 @@ enum Route {
   /** True of what operates the cluster, which not every web page may do. */
   boolean operatesCluster() {
     return switch (this) {
-      case NODES, NODE, DISK, FAULTS, FAULT, RUNBOOK -> true;
+      case NODES, NODE, DISK, RECOVERY, FAULTS, FAULT, RUNBOOK -> true;
       case STATUS,
           KEY,
           KEYSPACE_KEY,
@@ -124,6 +125,7 @@ enum Route {
       case "/" -> PAGE;
       case "/v1/cluster" -> CLUSTER;
       case "/v1/cluster/nodes" -> NODES;
+      case "/v1/cluster/recovery" -> RECOVERY;
       case "/v1/events" -> EVENTS;
       case "/v1/alerts" -> ALERTS;
       case "/v1/checks" -> CHECKS;

@@ -89,6 +89,7 @@ final class Routes {
       case NODE -> cluster.remove(request, Route.after(Route.NODES_PREFIX, path));
       case DISK ->
           cluster.disk(request, text, Route.firstSegment(Route.after(Route.NODES_PREFIX, path)));
+      case RECOVERY -> cluster.recover(request, text);
       case FAULTS -> faults.serve(request, text, Optional.empty());
       case FAULT ->
           faults.serve(request, text, Optional.of(Route.after(Route.FAULTS_PREFIX, path)));

@@ -33,6 +33,7 @@ class ContractTest {
   private static final String TXN = "/v1/keyspaces/{keyspace}/txn";
   private static final String WATCH = "/v1/keyspaces/{keyspace}/watch";
   private static final String RUNBOOK = "/v1/runbooks/{name}";
+  private static final String RECOVERY = "/v1/cluster/recovery";
   private static final String NODES = "/v1/cluster/nodes";
   private static final String NODE = "/v1/cluster/nodes/{id}";
   private static final String DISK = "/v1/cluster/nodes/{id}/disk";
@@ -55,6 +56,7 @@ class ContractTest {
               "POST " + KEYSPACES + " 408",
               "PUT " + DISK + " 408",
               "POST " + NODES + " 408",
+              "POST " + RECOVERY + " 408",
               "GET " + NODES + " 503",
               "GET " + KEYSPACES + " 503",
               "GET " + REPLICAS + " 429",
@@ -282,6 +284,11 @@ class ContractTest {
   }
 
   private void nodes() {
+    for (String rest : new String[] {"[]", "[],\"preview\":true", "[1]"})
+      probe(door, "POST", RECOVERY, RECOVERY, "{\"lost\":" + rest + "}");
+    for (String node :
+        new String[] {"RECOVERY_REFUSED", "unavailable", "unknown", "x".repeat(20_000)})
+      probe(door, "POST", RECOVERY, RECOVERY, "{\"lost\":[\"" + node + "\"]}");
     probe(door, "GET", NODES, NODES, "");
     probe(door, "GET", NODES, NODES + "?w=1", "");
     for (String node :

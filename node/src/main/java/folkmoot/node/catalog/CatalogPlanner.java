@@ -60,6 +60,10 @@ record CatalogPlanner(NodePlanner membership, boolean hasListened, Supplier<Stri
       return membership.remove(remove.nodeId(), catalog, hasListened);
     if (request instanceof CatalogRequest.Advance advance)
       return membership.advance(advance.steps(), catalog);
+    if (request instanceof CatalogRequest.RecordRecovery recovery)
+      return new Write(
+          new RecoveryPlanner(membership, recovery.lost(), catalog)
+              .recovered(recovery.survivors()));
     if (request instanceof CatalogRequest.ShowNodes) return new Unchanged();
     if (request instanceof CatalogRequest.RecordKeys) return recordKeys(catalog);
     return create((CatalogRequest.Create) request, catalog);

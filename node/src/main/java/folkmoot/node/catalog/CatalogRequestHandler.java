@@ -221,6 +221,8 @@ final class CatalogRequestHandler {
       return end(new CatalogReply.Replaced(replace.nodeId(), disk));
     }
     if (request instanceof CatalogRequest.RecordKeys) return end(new CatalogReply.KeysRecorded());
+    if (request instanceof CatalogRequest.RecordRecovery recovery)
+      return end(new CatalogReply.Recovered(recovery.survivors()));
     if (request instanceof CatalogRequest.Advance) return end(new CatalogReply.Advanced());
     if (!(request instanceof CatalogRequest.Create create))
       return end(planner.membership().show(known.catalog()));
@@ -304,7 +306,14 @@ final class CatalogRequestHandler {
   }
 
   private Behavior<Command> end(CatalogReply reply) {
-    request.replyTo().tell(reply);
+    // A recovery has changed the groups before it comes to the catalog.
+    request
+        .replyTo()
+        .tell(
+            request instanceof CatalogRequest.RecordRecovery
+                    && reply instanceof CatalogReply.Unavailable no
+                ? new CatalogReply.Unknown(no.reason())
+                : reply);
     return Behaviors.stopped();
   }
 

@@ -17,6 +17,7 @@ import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.placement.PlacementRule;
 import folkmoot.protocol.placement.RemovalRule;
+import folkmoot.protocol.raft.SurvivorRule;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -229,9 +230,10 @@ public final class Keyspaces {
         Optional<Keyspace.Group> now = catalog.group(group.id());
         if (now.isPresent() && now.get().revision() != group.revision())
           dependencies.watches().tell(new Watches.GroupMoved(group.id(), now.get().nodes()));
-        if (now.isPresent()) continue;
-        dependencies.gateway().tell(new Gateway.GroupIsGone(group.id()));
-        dependencies.watches().tell(new Watches.GroupIsGone(group.id()));
+        // After a recovery, the log may lack the session and the writes that the gateway knows of.
+        if (now.isEmpty() || now.get().revision() - group.revision() >= SurvivorRule.LEAP)
+          dependencies.gateway().tell(new Gateway.GroupIsGone(group.id()));
+        if (now.isEmpty()) dependencies.watches().tell(new Watches.GroupIsGone(group.id()));
       }
     }
   }
@@ -263,8 +265,21 @@ public final class Keyspaces {
   // ---- what is asked
 
   private Behavior<Command> onAsked(Asked asked) {
-    inquire(asked.request());
+    if (asked.request() instanceof CatalogRequest.Recover request) recover(request);
+    else inquire(asked.request());
     return Behaviors.same();
+  }
+
+  private void recover(CatalogRequest.Recover request) {
+    CatalogPlanner planner = planner();
+    if (planner.hasListened())
+      context.spawnAnonymous(
+          RecoveryHandler.create(
+              request,
+              new RecoveryPlanner(planner.membership(), request.lost(), catalog),
+              dependencies.gateway(),
+              context.getSelf()));
+    else request.replyTo().tell(NodePlanner.JUST_STARTED);
   }
 
   private void inquire(CatalogRequest request) {

@@ -27,6 +27,10 @@ import java.util.TreeSet;
  */
 record NodePlanner(
     KnownNodes nodes, Keyspaces.Levels levels, PlacementRule placement, RemovalRule removal) {
+  static final CatalogReply JUST_STARTED =
+      new CatalogReply.Unavailable(
+          "This node has just started, and does not know yet which nodes answer");
+
   private static final int MAX_NAMES = 10;
 
   Plan add(String nodeId, Catalog catalog) {
@@ -75,10 +79,7 @@ record NodePlanner(
     boolean answers = nodes.live().contains(member.disk());
     NodeEntry.State state = answers ? NodeEntry.State.LEAVING : NodeEntry.State.LOST;
     if (member.state() == state || member.state() == NodeEntry.State.LOST) return new Unchanged();
-    if (!answers && !hasListened)
-      return new AwaitNews(
-          new CatalogReply.Unavailable(
-              "This node has just started, and does not know yet which nodes answer"));
+    if (!answers && !hasListened) return new AwaitNews(JUST_STARTED);
     Topology without = topology.with(member.in(state));
     if (without.sites().isEmpty())
       return new Refuse(

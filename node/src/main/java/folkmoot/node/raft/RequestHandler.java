@@ -34,6 +34,9 @@ final class RequestHandler {
       replica.role().onWrite(request, write);
     } else if (request.operation() instanceof Operation.Describe describe) {
       replica.stats().describe(request, describe.keys());
+    } else if (request.operation() instanceof Operation.EngineCall call
+        && TakeOverHandler.takes(call)) {
+      new TakeOverHandler(replica).answer(request, call);
     } else {
       request.replyTo().tell(notOffered(request));
     }

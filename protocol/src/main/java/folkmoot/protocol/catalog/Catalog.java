@@ -97,7 +97,11 @@ public record Catalog(
 
   /** With the word that this node is on this disk, and all others that it had are gone. */
   public Catalog onDisk(Voter node) {
-    return new Catalog(created, seal, disks.with(node), level, keys, keyspaces, topology);
+    return withDisks(disks.with(node));
+  }
+
+  public Catalog withDisks(DiskAssignments next) {
+    return new Catalog(created, seal, next, level, keys, keyspaces, topology);
   }
 
   /** With a keyspace that needs this level. */

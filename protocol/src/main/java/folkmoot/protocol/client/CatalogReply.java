@@ -3,6 +3,7 @@ package folkmoot.protocol.client;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.PlannedMove;
 import folkmoot.protocol.catalog.Topology;
+import folkmoot.protocol.raft.Voter;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -77,10 +78,17 @@ public sealed interface CatalogReply {
       NOT_ALL_UPDATED,
       LAST_NODE,
       TOO_FEW_NODES,
-      WOULD_LOSE_MAJORITY
+      WOULD_LOSE_MAJORITY,
+      RECOVERY_REFUSED
     }
   }
 
   /** The catalog has the finished steps or the next moves, and this node knows of it. */
   record Advanced() implements CatalogReply {}
+
+  /** The groups that had lost their majority. */
+  record Recovered(List<Survivor> groups) implements CatalogReply {}
+
+  /** The copy from which a group goes on, and the end of its log; no copy if the group is lost. */
+  record Survivor(String group, Optional<Voter> replica, long lastIndex) {}
 }

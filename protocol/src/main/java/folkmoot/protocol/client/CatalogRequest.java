@@ -4,6 +4,7 @@ import folkmoot.protocol.catalog.KeyspaceSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -64,4 +65,22 @@ public sealed interface CatalogRequest {
 
   /** A moving group has done what this revision asks for. The last step ends the move. */
   record Step(String group, long revision, boolean isLast) {}
+
+  /**
+   * Let the groups that have lost their majority go on from their best surviving copies.
+   *
+   * @param lost the ids of the nodes that will never come back
+   * @param preview true to change nothing
+   */
+  record Recover(
+      SortedSet<String> lost, boolean preview, Duration timeLeft, ActorRef<CatalogReply> replyTo)
+      implements CatalogRequest {}
+
+  /** Record that these copies have taken over: the last part of {@link Recover}. */
+  record RecordRecovery(
+      SortedSet<String> lost,
+      List<CatalogReply.Survivor> survivors,
+      Duration timeLeft,
+      ActorRef<CatalogReply> replyTo)
+      implements CatalogRequest {}
 }

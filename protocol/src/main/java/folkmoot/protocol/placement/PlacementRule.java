@@ -47,6 +47,16 @@ public record PlacementRule(EngineTypes types, CatalogRule rule, int moves) {
     return pending;
   }
 
+  /** Returns the groups that have lost too many copies to move. */
+  public static List<Keyspace.Group> lost(Catalog catalog, EngineTypes types) {
+    SortedSet<Voter> existing =
+        catalog.topology().orElseThrow().disksIn(NodeEntry.State.MEMBER, NodeEntry.State.LEAVING);
+    return Target.all(catalog, types).stream()
+        .filter(target -> isLost(target, existing))
+        .map(Target::group)
+        .toList();
+  }
+
   /** A group with a leader needs a quorum of its copies to move. Others move with what is left. */
   private static boolean isLost(Target target, SortedSet<Voter> existing) {
     SortedSet<Voter> settled = target.group().settled();

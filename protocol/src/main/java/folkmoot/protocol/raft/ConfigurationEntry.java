@@ -19,13 +19,17 @@ import java.util.TreeSet;
 public record ConfigurationEntry(long revision, Configuration configuration) {
   /** Returns the command of the log entry. */
   public byte[] command() {
+    return StoreCommandCodec.encode(new StoreCommand.Configure(encode()));
+  }
+
+  byte[] encode() {
     ByteWriter into = new ByteWriter().number(revision);
     into.list(
         configuration.majorities(),
         voters ->
             into.list(
                 List.copyOf(voters), voter -> into.text(voter.nodeId()).text(voter.diskId())));
-    return StoreCommandCodec.encode(new StoreCommand.Configure(into.toBytes()));
+    return into.toBytes();
   }
 
   public static ConfigurationEntry of(LogEntry entry) {

@@ -1,0 +1,209 @@
+package folkmoot.node.catalog;
+
+import folkmoot.gateway.Answer;
+import folkmoot.gateway.Gateway;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.CatalogReply;
+import folkmoot.protocol.client.CatalogRequest;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.raft.Configuration;
+import folkmoot.protocol.raft.LogStatus;
+import folkmoot.protocol.raft.SurvivorRule;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/**
+ * Handles one request to recover from a lost majority. It inspects all groups first, then has the
+ * chosen copies take over, and at last has the catalog written. It answers once, and stops. A
+ * request that was interrupted can be repeated.
+ */
+final class RecoveryHandler {
+  sealed interface Command {}
+
+  private record Answered(String nodeId, Answer answer) implements Command {}
+
+  private record Deadline() implements Command {}
+
+  private record Choice(String group, SurvivorRule.TakeOver takeOver) {}
+
+  private final ActorContext<Command> context;
+  private final CatalogRequest.Recover request;
+  private final RecoveryPlanner planner;
+  private final ActorRef<Gateway.Command> gateway;
+  private final ActorRef<Keyspaces.Command> keyspaces;
+  private final Deque<Keyspace.Group> suspects;
+  private final Deque<Choice> choices = new ArrayDeque<>();
+  private final List<CatalogReply.Survivor> survivors = new ArrayList<>();
+
+  private RecoveryHandler(
+      ActorContext<Command> context,
+      CatalogRequest.Recover request,
+      RecoveryPlanner planner,
+      ActorRef<Gateway.Command> gateway,
+      ActorRef<Keyspaces.Command> keyspaces) {
+    this.context = context;
+    this.request = request;
+    this.planner = planner;
+    this.gateway = gateway;
+    this.keyspaces = keyspaces;
+    this.suspects = new ArrayDeque<>(planner.suspects());
+  }
+
+  static Behavior<Command> create(
+      CatalogRequest.Recover request,
+      RecoveryPlanner planner,
+      ActorRef<Gateway.Command> gateway,
+      ActorRef<Keyspaces.Command> keyspaces) {
+    return Behaviors.setup(
+        context ->
+            Behaviors.withTimers(
+                timers -> {
+                  RecoveryHandler handler =
+                      new RecoveryHandler(context, request, planner, gateway, keyspaces);
+                  timers.startSingleTimer(new Deadline(), handler.halfTime());
+                  return planner.objection().map(handler::refuse).orElseGet(handler::inspectNext);
+                }));
+  }
+
+  /** One half of the time is for the groups, the other for the catalog. */
+  private Duration halfTime() {
+    return request.timeLeft().dividedBy(2);
+  }
+
+  private Behavior<Command> inspectNext() {
+    while (!suspects.isEmpty()) {
+      Keyspace.Group group = suspects.poll();
+      SortedSet<String> nodeIds = planner.survivors();
+      if (!group.id().equals(Keyspace.SYSTEM)) nodeIds.retainAll(group.nodes());
+      if (!nodeIds.isEmpty()) return inspect(group, nodeIds);
+      nothingLeft(group.id());
+    }
+    planner.beyondRecovery().forEach(this::nothingLeft);
+    return request.preview() ? end(new CatalogReply.Recovered(survivors)) : takeOverNext();
+  }
+
+  private Behavior<Command> inspect(Keyspace.Group group, SortedSet<String> awaited) {
+    awaited.forEach(nodeId -> call(group.id(), nodeId, LogStatus.INSPECT, "", new byte[0]));
+    List<LogStatus> copies = new ArrayList<>();
+    return Behaviors.receive(Command.class)
+        .onMessage(
+            Answered.class,
+            told -> {
+              // A node without a copy says so. One that is silent may have the best copy.
+              if (told.answer() instanceof Answer.Timeout
+                  || told.answer() instanceof Answer.TooMany) return silent(group, awaited);
+              status(told).ifPresent(copies::add);
+              awaited.remove(told.nodeId());
+              return awaited.isEmpty() ? decide(group, copies) : Behaviors.same();
+            })
+        .onMessage(Deadline.class, over -> silent(group, awaited))
+        .build();
+  }
+
+  private Behavior<Command> silent(Keyspace.Group group, SortedSet<String> nodeIds) {
+    return end(
+        new CatalogReply.Unavailable(
+            NodePlanner.names(nodeIds)
+                + " did not report on "
+                + group.id()
+                + " within the timeout"));
+  }
+
+  private Behavior<Command> decide(Keyspace.Group group, List<LogStatus> copies) {
+    SurvivorRule.Decision decision = SurvivorRule.decide(copies, planner::isGone);
+    if (decision instanceof SurvivorRule.Refuse refuse)
+      return refuse(group.id() + " is not recovered: " + refuse.reason());
+    if (decision instanceof SurvivorRule.TakeOver takeOver) {
+      choices.add(new Choice(group.id(), takeOver));
+      survives(group, takeOver.survivor());
+    } else if (decision instanceof SurvivorRule.HasMajority able) {
+      // An earlier request has recovered it, and was interrupted.
+      if (!Configuration.of(group.settled()).isQuorum(copy -> !planner.isGone(copy)))
+        survives(group, able.best());
+    } else {
+      nothingLeft(group.id());
+    }
+    return inspectNext();
+  }
+
+  private void survives(Keyspace.Group group, LogStatus copy) {
+    survivors.add(
+        new CatalogReply.Survivor(group.id(), Optional.of(copy.replica()), copy.log().lastIndex()));
+  }
+
+  private void nothingLeft(String group) {
+    survivors.add(new CatalogReply.Survivor(group, Optional.empty(), 0));
+  }
+
+  private Behavior<Command> takeOverNext() {
+    if (choices.isEmpty()) {
+      keyspaces.tell(
+          new Keyspaces.Asked(
+              new CatalogRequest.RecordRecovery(
+                  request.lost(), survivors, halfTime(), request.replyTo())));
+      return Behaviors.stopped();
+    }
+    Choice choice = choices.poll();
+    LogStatus survivor = choice.takeOver().survivor();
+    long term = choice.takeOver().term();
+    call(
+        choice.group(),
+        survivor.replica().nodeId(),
+        LogStatus.TAKE_OVER,
+        Long.toString(term),
+        survivor.encode());
+    CatalogReply unfinished =
+        new CatalogReply.Unknown(
+            "The recovery has stopped at " + choice.group() + ": repeat the request");
+    return Behaviors.receive(Command.class)
+        .onMessage(
+            Answered.class,
+            told ->
+                status(told).filter(now -> now.log().end().term() >= term).isPresent()
+                    ? takeOverNext()
+                    : end(unfinished))
+        .onMessage(Deadline.class, over -> end(unfinished))
+        .build();
+  }
+
+  private void call(String group, String nodeId, String verb, String key, byte[] body) {
+    ActorRef<Command> self = context.getSelf();
+    gateway.tell(
+        new Gateway.SubmitAt(
+            group,
+            nodeId,
+            new Operation.EngineCall(verb, key, new TreeMap<>(), body, false),
+            halfTime(),
+            answer -> self.tell(new Answered(nodeId, answer))));
+  }
+
+  /** The gateway may ask this node instead of one that cannot serve, so the sender is checked. */
+  private static Optional<LogStatus> status(Answered told) {
+    return told.answer() instanceof Answer.Replied replied
+            && replied.reply() instanceof ClientReply.EngineAnswer answer
+            && answer.served().nodeId().equals(told.nodeId())
+        ? Optional.of(LogStatus.decode(answer.json()))
+        : Optional.empty();
+  }
+
+  private Behavior<Command> refuse(String reason) {
+    return end(
+        new CatalogReply.NodeRefused(CatalogReply.NodeRefused.Cause.RECOVERY_REFUSED, reason));
+  }
+
+  private Behavior<Command> end(CatalogReply reply) {
+    request.replyTo().tell(reply);
+    return Behaviors.stopped();
+  }
+}

@@ -1,0 +1,89 @@
+package folkmoot.node.raft;
+
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.ClientRequest;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.raft.Configuration;
+import folkmoot.protocol.raft.ConfigurationEntry;
+import folkmoot.protocol.raft.LogEntry;
+import folkmoot.protocol.raft.LogStatus;
+import folkmoot.protocol.raft.RevealRule.Revealed;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Answers the calls by which a group goes on after it has lost its majority, see {@link
+ * SurvivorRule}.
+ */
+final class TakeOverHandler {
+  private final Replica replica;
+
+  TakeOverHandler(Replica replica) {
+    this.replica = replica;
+  }
+
+  static boolean takes(Operation.EngineCall call) {
+    return call.verb().equals(LogStatus.INSPECT) || call.verb().equals(LogStatus.TAKE_OVER);
+  }
+
+  void answer(ClientRequest request, Operation.EngineCall call) {
+    // A copy that has changed since it was chosen does nothing. So neither does a repeated call.
+    if (call.verb().equals(LogStatus.TAKE_OVER) && LogStatus.decode(call.body()).equals(status()))
+      takeOver(Long.parseLong(call.key()));
+    ClientReply reply =
+        new ClientReply.EngineAnswer(
+            request.requestId(),
+            200,
+            new TreeMap<>(),
+            status().encode(),
+            replica.clients().served());
+    replica.log().whenDurable(Revealed.LOG, () -> request.replyTo().tell(reply));
+  }
+
+  private LogStatus status() {
+    boolean isSound =
+        replica.configurations().isKnown()
+            && !replica.recovery().isUnderWay()
+            && !replica.rebuild().lacks();
+    return new LogStatus(
+        replica.self(),
+        replica.term(),
+        replica.log().terms(),
+        replica.commitIndex(),
+        replica.configuration(),
+        replica.role().hearsLeader(),
+        isSound);
+  }
+
+  /**
+   * The election that follows waits for the disk, so the entry is durable before anybody sees it.
+   */
+  private void takeOver(long term) {
+    replica
+        .context()
+        .getLog()
+        .warn(
+            "{}: a majority was declared lost; this copy goes on alone after {}",
+            replica.settings().group(),
+            replica.log().terms().end());
+    replica.transitions().adopt(term);
+    ConfigurationEntry alone =
+        new ConfigurationEntry(
+            replica.configurations().latest().revision(),
+            Configuration.of(new TreeSet<>(List.of(replica.self()))));
+    replica
+        .replicatedLog()
+        .append(
+            0,
+            List.of(
+                LogEntry.of(
+                    term,
+                    replica.log().lastIndex() + 1,
+                    replica.logClock().millis(),
+                    LogEntry.Kind.CONFIGURATION,
+                    "",
+                    0,
+                    alone.command())));
+  }
+}

@@ -1,0 +1,64 @@
+package folkmoot.protocol.raft;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Chooses the copy from which a group goes on after it has lost a majority of its voters for good.
+ * This is outside of Raft: entries that only the lost disks had are gone.
+ */
+public final class SurvivorRule {
+  /** Terms and revisions leap by so much, past all that a lost disk may have seen. */
+  public static final long LEAP = 1_000_000;
+
+  private SurvivorRule() {}
+
+  public sealed interface Decision {}
+
+  /** The voters that are left can elect a leader. */
+  public record HasMajority(LogStatus best) implements Decision {}
+
+  /** This copy becomes the only voter, in this term. */
+  public record TakeOver(LogStatus survivor, long term) implements Decision {}
+
+  /** No copy with any entry is left. */
+  public record NothingLeft() implements Decision {}
+
+  /** It is not safe to choose now. */
+  public record Refuse(String reason) implements Decision {}
+
+  /**
+   * @param copies of all nodes that run, learners included
+   * @param isGone whether the disk of a voter is lost
+   */
+  public static Decision decide(List<LogStatus> copies, Predicate<Voter> isGone) {
+    if (copies.stream()
+        .allMatch(
+            copy -> copy.log().lastIndex() == 0 && !copy.configuration().isVoter(copy.replica())))
+      return new NothingLeft();
+    LogPosition committed = Collections.max(copies.stream().map(LogStatus::committed).toList());
+    // Within a minority, the most up-to-date log may lack an entry that another copy has applied.
+    Optional<LogStatus> best =
+        copies.stream()
+            .filter(LogStatus::isSound)
+            .filter(copy -> copy.log().has(committed))
+            .max(
+                Comparator.comparing((LogStatus copy) -> copy.log().end())
+                    .thenComparing(copy -> copy.configuration().isVoter(copy.replica()))
+                    .thenComparing(LogStatus::replica));
+    if (best.isEmpty())
+      return new Refuse("its most complete copy is damaged, or is installing a snapshot");
+    Configuration voters = best.get().configuration();
+    if (voters.isQuorum(isGone.negate())) return new HasMajority(best.get());
+    if (copies.stream().anyMatch(LogStatus::hearsLeader)) return new Refuse("it has a leader");
+    for (Voter voter : voters.voters()) {
+      if (!isGone.test(voter) && copies.stream().noneMatch(copy -> copy.replica().equals(voter)))
+        return new Refuse("its copy on " + voter.nodeId() + " does not answer");
+    }
+    return new TakeOver(
+        best.get(), copies.stream().mapToLong(LogStatus::term).max().orElseThrow() + LEAP);
+  }
+}

@@ -1,0 +1,66 @@
+package folkmoot.protocol.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class SurvivorRuleTest {
+  private static final List<Voter> ALL =
+      Stream.of("a", "b", "c", "d", "e").map(node -> new Voter(node, "disk")).toList();
+  private static final Configuration FIVE = Configuration.of(new TreeSet<>(ALL));
+  private static final Predicate<Voter> THREE_LOST = ALL.subList(2, 5)::contains;
+
+  private static LogStatus copy(int node, long commitIndex, long... terms) {
+    LogTerms log = LogTerms.EMPTY;
+    for (long term : terms) log = log.append(term);
+    return new LogStatus(ALL.get(node), 7 + node, log, commitIndex, FIVE, false, true);
+  }
+
+  private static SurvivorRule.Decision decide(LogStatus... copies) {
+    return SurvivorRule.decide(List.of(copies), THREE_LOST);
+  }
+
+  @Test
+  void theMostUpToDateLogGoesOnInATermAboveAll() {
+    LogStatus later = copy(0, 1, 1, 3);
+    assertThat(decide(later, copy(1, 1, 1, 2, 2)))
+        .isEqualTo(new SurvivorRule.TakeOver(later, 8 + SurvivorRule.LEAP));
+    assertThat(LogStatus.decode(later.encode())).isEqualTo(later);
+  }
+
+  /** Raft Figure 8: a leader of term 4 has committed the entry of term 2. */
+  @Test
+  void aLogThatLacksAnAppliedEntryIsNotChosen() {
+    LogStatus applied = copy(1, 2, 1, 2);
+    assertThat(decide(copy(0, 1, 1, 3), applied))
+        .isEqualTo(new SurvivorRule.TakeOver(applied, 8 + SurvivorRule.LEAP));
+  }
+
+  @Test
+  void aGroupWithAMajorityIsLeftAlone() {
+    assertThat(SurvivorRule.decide(List.of(copy(0, 1, 1)), ALL.subList(3, 5)::contains))
+        .isInstanceOf(SurvivorRule.HasMajority.class);
+  }
+
+  @Test
+  void aSilentVoterALeaderAndDamageEachPreventIt() {
+    LogTerms longer = LogTerms.EMPTY.append(1, 2);
+    assertThat(decide(copy(0, 1, 1)))
+        .isEqualTo(new SurvivorRule.Refuse("its copy on b does not answer"));
+    assertThat(decide(copy(0, 1, 1), new LogStatus(ALL.get(1), 1, longer, 2, FIVE, true, true)))
+        .isEqualTo(new SurvivorRule.Refuse("it has a leader"));
+    assertThat(decide(copy(0, 1, 1), new LogStatus(ALL.get(1), 1, longer, 2, FIVE, false, false)))
+        .isInstanceOf(SurvivorRule.Refuse.class);
+  }
+
+  @Test
+  void anEmptyDiskIsNoSurvivor() {
+    assertThat(
+            decide(new LogStatus(new Voter("c", "empty"), 0, LogTerms.EMPTY, 0, FIVE, false, true)))
+        .isEqualTo(new SurvivorRule.NothingLeft());
+  }
+}
