@@ -12,8 +12,15 @@ final class IncarnationFilter {
   /** How many former node and disk pairs of one address are remembered. */
   private static final int REMEMBERED = 16;
 
+  /**
+   * A late frame of a lost disk looks like a new life, too. The life that really runs is heard
+   * again after so many frames in a row.
+   */
+  static final int FRAMES_TO_RETURN = 20;
+
   private final LinkedHashMap<Voter, Long> incarnations = new LinkedHashMap<>();
   private Voter current;
+  private int contradictions;
 
   enum Verdict {
     /** Of the life that was heard last. */
@@ -26,8 +33,13 @@ final class IncarnationFilter {
 
   Verdict hear(Voter from, long incarnation) {
     long known = incarnations.getOrDefault(from, 0L);
-    if (from.equals(current) && incarnation == known) return Verdict.SAME;
-    if (incarnation <= known) return Verdict.STALE;
+    if (from.equals(current) && incarnation == known) {
+      contradictions = 0;
+      return Verdict.SAME;
+    }
+    if (incarnation < known || incarnation == known && ++contradictions < FRAMES_TO_RETURN)
+      return Verdict.STALE;
+    contradictions = 0;
     incarnations.remove(from);
     incarnations.put(from, incarnation);
     if (incarnations.size() > REMEMBERED) {

@@ -30,4 +30,14 @@ class PeerLivesTest {
     assertThat(lives.hear(DISK_B, 1)).isEqualTo(SAME);
     assertThat(lives.hear(DISK_A, 8)).isEqualTo(NEW);
   }
+
+  @Test
+  void aLateFrameOfTheLostDiskDoesNotShutOutTheNewOne() {
+    lives.hear(DISK_B, 1);
+    assertThat(lives.hear(DISK_A, 7)).isEqualTo(NEW);
+    for (int frame = 1; frame < IncarnationFilter.FRAMES_TO_RETURN; frame++)
+      assertThat(lives.hear(DISK_B, 1)).isEqualTo(STALE);
+    assertThat(lives.hear(DISK_B, 1)).isEqualTo(NEW);
+    assertThat(lives.hear(DISK_A, 7)).isEqualTo(STALE);
+  }
 }
