@@ -22,16 +22,6 @@ public record Asked(
     String faults,
     String operations) {
 
-  /** Whether the nodes are members of a PBFT group; else they keep a Raft group. */
-  boolean isPbft() {
-    return strategy.equals("pbft");
-  }
-
-  /** Whether the nodes keep a quorum keyspace. */
-  boolean isQuorum() {
-    return strategy.equals("quorum");
-  }
-
   /** What the runs were made of, apart from the seeds. */
   List<String> options() {
     List<String> words = planOptions();
@@ -43,7 +33,7 @@ public record Asked(
   /** The same without what is to happen. */
   List<String> planOptions() {
     List<String> words = new ArrayList<>();
-    if (isPbft() || isQuorum()) add(words, "--strategy", strategy);
+    if (!strategy.equals("raft")) add(words, "--strategy", strategy);
     if (shortPlan) words.add("--short");
     add(words, "--nodes", nodes);
     add(words, "--seconds", seconds);

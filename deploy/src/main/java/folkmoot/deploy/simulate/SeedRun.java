@@ -4,6 +4,7 @@ import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Interruption;
 import folkmoot.deploy.terminal.Terminal;
+import folkmoot.node.simulation.GroupsSimulation;
 import folkmoot.node.simulation.PbftSimulation;
 import folkmoot.node.simulation.QuorumSimulation;
 import folkmoot.node.simulation.SeedRunner;
@@ -60,9 +61,16 @@ public final class SeedRun {
     if (asked.shortPlan() && asked.seconds() != null) {
       throw Failure.usage("--short, --seconds: one or the other; the short plan has 18 s");
     }
-    if (!List.of("raft", "pbft", "quorum").contains(asked.strategy()))
-      throw Failure.usage("--strategy " + asked.strategy() + ": raft, pbft or quorum");
-    SeedRunner.Run run = asked.isPbft() ? pbft() : asked.isQuorum() ? quorum() : raft(plan());
+    SeedRunner.Run run =
+        switch (asked.strategy()) {
+          case "raft" -> raft(plan());
+          case "pbft" -> pbft();
+          case "quorum" -> quorum();
+          case "membership" -> groups(GroupsSimulation.Plan.withMembershipChanges());
+          default ->
+              throw Failure.usage(
+                  "--strategy " + asked.strategy() + ": raft, pbft, quorum or membership");
+        };
     int cores = Runtime.getRuntime().availableProcessors();
     int atOnce = asked.threads() == null ? cores : number("--threads", asked.threads(), 1, 256);
     return Quiet.during(() -> simulate(range, run, atOnce, terminal));
@@ -109,6 +117,14 @@ public final class SeedRun {
         trace.isPresent()
             ? QuorumSimulation.run(seed, whole, trace.get())
             : QuorumSimulation.run(seed, whole);
+  }
+
+  private SeedRunner.Run groups(GroupsSimulation.Plan plan) {
+    requireOnlyCommon();
+    requireRaft("--nodes", asked.nodes() != null);
+    requireRaft("--seconds", asked.seconds() != null);
+    requireRaft("--faults", asked.faults() != null);
+    return (seed, trace) -> GroupsSimulation.run(seed, plan, trace);
   }
 
   /** Refuses what only the simulation of Raft has. */

@@ -9,7 +9,11 @@
  * <tr><th>message</th><th>sender</th><th>receiver</th><th>purpose</th></tr>
  * <tr><td>CatalogRequest → CatalogReply</td><td>HTTP routes</td><td>Keyspaces, then a
  *     CatalogRequestHandler</td>
- *     <td>show, create or drop a keyspace; assign a node to another disk</td></tr>
+ *     <td>show, create or drop a keyspace; add, remove or replace a node</td></tr>
+ * <tr><td>CatalogRequest.Recover</td><td>HTTP routes</td><td>Keyspaces, then a RecoveryHandler</td>
+ *     <td>go on after a lost majority</td></tr>
+ * <tr><td>FromEngine</td><td>engines, through the node</td><td>Keyspaces</td>
+ *     <td>a group is closed, or has finished a step of its move</td></tr>
  * <tr><td>Announced, CaughtUp, Flushed</td><td>replica of {@code system}, through the node</td>
  *     <td>Keyspaces</td>
  *     <td>a new catalog; it is as new as the one that this disk had; it is on disk</td></tr>

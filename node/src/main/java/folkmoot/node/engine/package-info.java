@@ -12,6 +12,8 @@
  *     <td>execute an operation of a client</td></tr>
  * <tr><td>SetGroups → GroupClosed</td><td>Keyspaces</td><td>engine</td>
  *     <td>the groups to serve</td></tr>
+ * <tr><td>StepDone</td><td>engine</td><td>Keyspaces</td>
+ *     <td>a moving group has done what its revision asks for</td></tr>
  * <tr><td>DeleteGroups</td><td>Keyspaces</td><td>engine</td>
  *     <td>delete the data of dropped groups</td></tr>
  * <tr><td>CatalogRecovered, Delete</td><td>Keyspaces</td><td>GroupStorage</td>

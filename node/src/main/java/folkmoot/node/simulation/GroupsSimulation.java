@@ -14,10 +14,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.SortedMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -197,6 +199,53 @@ public final class GroupsSimulation {
    */
   public static Report run(long seed, Plan plan, Consumer<String> listener) {
     return new GroupsSimulation(seed, plan, Optional.of(listener)).run();
+  }
+
+  /** The same, with the report that {@code moot simulate} shows. */
+  public static Simulation.Report run(long seed, Plan plan, Optional<Consumer<String>> listener) {
+    GroupsSimulation simulation = new GroupsSimulation(seed, plan, listener);
+    return simulation.summary(simulation.run());
+  }
+
+  private Simulation.Report summary(Report report) {
+    long unknown = world.histories().values().stream().mapToLong(History::unknown).sum();
+    int termsLed = invariants.all().values().stream().mapToInt(RaftInvariants::termsLed).sum();
+    return new Simulation.Report(
+        seed,
+        report.conditions(),
+        report.steps(),
+        Duration.ofNanos(time.nowNanos()),
+        report.operations(),
+        report.acknowledged(),
+        unknown,
+        lost(),
+        termsLed,
+        report.faults(),
+        network.messages(),
+        report.traceHash(),
+        report.undecided(),
+        report.violations(),
+        report.trace(),
+        log.none() ? List.of() : faults.happened(),
+        List.of(),
+        new TreeSet<>());
+  }
+
+  /** Counts the acknowledged writes that are not in the committed logs. */
+  private long lost() {
+    long lost = 0;
+    for (Map.Entry<String, History> group : world.histories().entrySet()) {
+      Optional<KeyTimeline> timeline =
+          invariants.find(group.getKey()).map(of -> new KeyTimeline(of.committed(), of::outcome));
+      for (History.Acknowledged write : group.getValue().acknowledgedWrites())
+        if (timeline
+            .filter(
+                all ->
+                    History.isThere(
+                        all, write.index(), write.client(), write.requestId(), write.operation()))
+            .isEmpty()) lost++;
+    }
+    return lost;
   }
 
   private Report run() {

@@ -42,6 +42,10 @@
  * <tr><td>SnapshotChunk, SnapshotRefused</td><td>that replica</td><td>the sender of
  *     FetchSnapshot</td>
  *     <td>a chunk with its checksums, or why there is none</td><td>Raft §7</td></tr>
+ * <tr><td>AddressedVote</td><td>any replica</td><td>a candidate that is no founder</td>
+ *     <td>a vote that names its candidate</td></tr>
+ * <tr><td>LiftThrottle</td><td>leader</td><td>a new copy that fetches a snapshot</td>
+ *     <td>fetch it at full speed</td></tr>
  * <tr><td>TimeoutNow</td><td>leader that transfers leadership</td><td>a voter with the complete
  *     log</td>
  *     <td>start an election at once</td><td>thesis §3.10</td></tr>
