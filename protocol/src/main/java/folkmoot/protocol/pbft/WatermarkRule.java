@@ -12,7 +12,10 @@ public interface WatermarkRule {
   /** The last number for which a primary proposes. */
   long last(long stable);
 
-  /** A window after the checkpoint; the primary uses the first half of it. */
+  /**
+   * A window after the checkpoint; the primary uses the first half of it. It stops at the number of
+   * a checkpoint, which members can sign again after a restart.
+   */
   static WatermarkRule paper() {
     return new WatermarkRule() {
       @Override
@@ -22,7 +25,7 @@ public interface WatermarkRule {
 
       @Override
       public long last(long stable) {
-        return stable + PbftLimits.PROPOSED;
+        return stable - stable % PbftLimits.CHECKPOINT_INTERVAL + PbftLimits.PROPOSED;
       }
     };
   }

@@ -31,4 +31,10 @@ class WatermarkRuleTest {
     assertThat(rule.last(0)).isEqualTo(64);
     assertThat(rule.last(32)).isEqualTo(96);
   }
+
+  /** An epoch begins at any number. Between two checkpoints, restarted members would sign none. */
+  @Test
+  void thePrimaryStopsAtACheckpoint() {
+    assertThat(rule.last(210)).isEqualTo(256);
+  }
 }
