@@ -2,6 +2,7 @@ package folkmoot.node.quorum;
 
 import folkmoot.node.store.RowStore;
 import folkmoot.protocol.quorum.KeyState;
+import folkmoot.protocol.quorum.SeenWrites;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -26,5 +27,13 @@ public final class PartitionContent {
         .progress()
         .filter(Progress::isComplete)
         .isPresent();
+  }
+
+  /** Returns the writes that the replica has seen. */
+  public static SeenWrites seen(String group, RowStore store) {
+    return new PartitionReader(store, new Rows(group))
+        .progress()
+        .map(Progress::seen)
+        .orElse(SeenWrites.NONE);
   }
 }

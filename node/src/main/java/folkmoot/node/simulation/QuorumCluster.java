@@ -19,13 +19,13 @@ import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.quorum.ConflictPolicy;
 import folkmoot.protocol.quorum.KeyState;
 import folkmoot.protocol.quorum.QuorumRules;
+import folkmoot.protocol.quorum.SeenWrites;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Random;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -38,14 +38,10 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Nodes with the production engine of quorum keyspaces, as processes of {@link Machines}. */
-final class QuorumCluster implements Machines.Processes {
-  private static final String KEYSPACE = "stock";
+final class QuorumCluster implements Machines.Processes, QuorumCatalog.Listener {
 
   /** The only group: the first partition of the first keyspace. */
   static final String GROUP = "stock.1.0";
-
-  /** Longest time until a node learns that another one is on another disk. */
-  private static final int NEWS_MILLIS = 700;
 
   /**
    * What all nodes are made of.
@@ -72,42 +68,37 @@ final class QuorumCluster implements Machines.Processes {
   private final ViolationLog log;
   private final Parts parts;
   private final Machines machines;
-  private final Random chance;
+  private final QuorumCatalog catalog;
   private final SortedMap<Voter, Handles> handles = new TreeMap<>();
 
-  /** The disks on which the machines are, by node id. */
-  private final SortedMap<String, Voter> disks = new TreeMap<>();
-
-  /** What each node knows of the catalog, by node id. */
-  private final SortedMap<String, Catalog> known = new TreeMap<>();
-
-  private Catalog catalog;
   private SimulatedSystem system;
 
-  QuorumCluster(Machines.World world, Machines.Settings settings, Parts parts) {
+  /**
+   * @param copies so many of the machines keep the keyspace at first
+   */
+  QuorumCluster(Machines.World world, Machines.Settings settings, int copies, Parts parts) {
     this.time = world.time();
     this.network = world.network();
     this.log = world.findings();
     this.parts = parts;
     this.machines = new Machines(world, settings, this);
-    this.chance = world.lots().of("news of disks", 0);
-    this.catalog = catalog();
-    for (Voter voter : machines.voters()) {
-      disks.put(voter.nodeId(), voter);
-      known.put(voter.nodeId(), catalog);
-    }
+    this.catalog = new QuorumCatalog(world, machines, copies, parts.policy(), this);
   }
 
-  private Catalog catalog() {
-    SortedMap<String, String> options = new TreeMap<>();
-    options.put(QuorumStrategy.READ_LEVEL, "quorum");
-    options.put(QuorumStrategy.POLICY, parts.policy().name().toLowerCase(Locale.ROOT));
-    KeyspaceSettings settings =
-        new KeyspaceSettings(
-            "quorum", machines.voters().size(), 1, new TreeSet<>(), Optional.of("quorum"), options);
-    return Catalog.EMPTY
-        .with(KEYSPACE, settings, List.of(machines.voters()))
-        .sealed("5ea1".repeat(16));
+  QuorumCatalog catalog() {
+    return catalog;
+  }
+
+  /** Returns the machines that have a copy by the latest catalog. */
+  List<SimulatedMachine> keepers() {
+    return machinesOf(catalog.group().copies());
+  }
+
+  List<SimulatedMachine> machinesOf(SortedSet<Voter> copies) {
+    List<String> nodeIds = copies.stream().map(Voter::nodeId).toList();
+    return machines.members().stream()
+        .filter(machine -> nodeIds.contains(machine.voter.nodeId()))
+        .toList();
   }
 
   Machines machines() {
@@ -126,50 +117,66 @@ final class QuorumCluster implements Machines.Processes {
   }
 
   private RowStore store(SimulatedMachine machine) {
-    return machine.disk().rows(disks.get(machine.voter.nodeId()).diskId());
+    return machine.disk().rows(catalog.diskOf(machine).diskId());
   }
 
   /** What a node has on its disk. */
   SortedMap<String, KeyState> content(SimulatedMachine machine) {
-    return PartitionContent.of(GROUP, store(machine));
+    return PartitionContent.of(catalog.group().storageOn(machine.voter), store(machine));
+  }
+
+  SeenWrites seen(SimulatedMachine machine) {
+    return PartitionContent.seen(catalog.group().storageOn(machine.voter), store(machine));
   }
 
   // ---- lost disks
 
   /** Whether all members have all data: only then a further disk may be lost. */
   boolean isComplete() {
-    return machines.members().stream()
-        .allMatch(machine -> PartitionContent.isComplete(GROUP, store(machine)));
+    Keyspace.Group group = catalog.group();
+    boolean isCopying = group.move().filter(move -> move.step() == 0).isPresent();
+    SortedSet<Voter> needed = new TreeSet<>(group.settled());
+    if (!isCopying) needed.addAll(group.members());
+    return machinesOf(needed).stream().allMatch(this::isComplete);
+  }
+
+  boolean isComplete(SimulatedMachine machine) {
+    return PartitionContent.isComplete(catalog.group().storageOn(machine.voter), store(machine));
   }
 
   /** A machine comes back with an empty disk, and the nodes learn of it one after the other. */
   void replaceDisk(SimulatedMachine machine, int afterMillis) {
     machines.crash(machine);
-    String nodeId = machine.voter.nodeId();
-    Voter empty = new Voter(nodeId, disks.get(nodeId).diskId() + "'");
-    disks.put(nodeId, empty);
-    catalog = catalog.onDisk(empty);
-    known.put(nodeId, catalog);
-    for (SimulatedMachine each : machines.members()) learnLater(each);
+    catalog.replaceDisk(machine);
     time.laterForNobody(Duration.ofMillis(afterMillis).toNanos(), () -> machines.start(machine));
   }
 
-  private void learnLater(SimulatedMachine machine) {
-    time.laterForNobody(
-        Duration.ofMillis(chance.nextInt(NEWS_MILLIS)).toNanos(),
-        () -> {
-          known.put(machine.voter.nodeId(), catalog);
-          Handles here = handles.get(machine.voter);
-          if (here != null) tellGroups(machine, here);
-        });
+  // ---- the catalog
+
+  @Override
+  public void learned(SimulatedMachine machine) {
+    Handles here = handles.get(machine.voter);
+    if (here != null) tellGroups(machine, here);
+  }
+
+  @Override
+  public void flushed(SimulatedMachine machine, Keyspace.Group group) {
+    Handles here = handles.get(machine.voter);
+    if (here == null) return;
+    SortedSet<String> gone = new TreeSet<>(List.of(GROUP));
+    for (long revision = 1; revision <= group.revision(); revision++)
+      gone.add(GROUP + "@" + revision);
+    if (group.isAt(machine.voter.nodeId())) gone.remove(group.storageOn(machine.voter));
+    here.engine.tell(new Engine.DeleteGroups(gone::contains));
   }
 
   private void tellGroups(SimulatedMachine machine, Handles here) {
-    Catalog now = known.get(machine.voter.nodeId());
-    Keyspace keyspace = now.find(KEYSPACE).orElseThrow();
+    Catalog now = catalog.knownAt(machine);
+    Keyspace keyspace = QuorumCatalog.keyspaceIn(now);
     SortedMap<String, Keyspace.Group> groups = new TreeMap<>();
     SortedMap<String, KeyspaceSettings> settings = new TreeMap<>();
-    groups.put(GROUP, keyspace.groups().get(0));
+    Keyspace.Group group = keyspace.groups().get(0);
+    if (group.isAt(machine.voter.nodeId())) groups.put(GROUP, group);
     settings.put(GROUP, keyspace.settings());
     here.directory.become(now);
     here.engine.tell(new Engine.SetGroups(groups, settings, now.disks()));
@@ -203,6 +210,7 @@ final class QuorumCluster implements Machines.Processes {
                   "quorum");
           tellGroups(machine, started);
           return Behaviors.receive(Object.class)
+              .onMessage(Engine.Notice.class, this::onNotice)
               .onSignal(
                   ChildFailed.class,
                   failed -> {
@@ -219,6 +227,11 @@ final class QuorumCluster implements Machines.Processes {
         });
   }
 
+  private Behavior<Object> onNotice(Engine.Notice notice) {
+    if (notice instanceof Engine.StepDone done) catalog.stepDone(done);
+    return Behaviors.same();
+  }
+
   private static <T> ActorRef<T> watched(
       ActorContext<Object> context, Behavior<T> behavior, String name) {
     ActorRef<T> child = context.spawn(behavior, name);
@@ -232,13 +245,13 @@ final class QuorumCluster implements Machines.Processes {
       ActorRef<Transport.Command> transport,
       KeyspaceCache directory) {
     return new EngineContext(
-        disks.get(machine.voter.nodeId()),
+        catalog.diskOf(machine),
         machine.incarnation(),
         directory,
         transport,
         context.getSystem().ignoreRef(),
         context.getSystem().ignoreRef(),
-        context.getSystem().ignoreRef(),
+        context.getSelf().narrow(),
         clock(machine),
         machine.lot("chance"),
         new SimulatedSignatures(machine.voter.nodeId()),
@@ -289,6 +302,7 @@ final class QuorumCluster implements Machines.Processes {
   @Override
   public void ended(SimulatedMachine machine) {
     handles.remove(machine.voter);
+    catalog.ended(machine);
   }
 
   @Override

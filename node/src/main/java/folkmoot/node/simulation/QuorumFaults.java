@@ -1,5 +1,7 @@
 package folkmoot.node.simulation;
 
+import folkmoot.protocol.catalog.Keyspace;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
 
@@ -27,25 +29,69 @@ final class QuorumFaults extends Faults {
 
   private final QuorumCluster cluster;
   private final boolean losesDisks;
+  private final Optional<QuorumOperator> operator;
+  private final SeededRandom lots;
 
   /**
    * @param losesDisks whether disks are lost, one at a time
+   * @param operator is present if the group moves; then whole nodes are lost, too
    */
   QuorumFaults(
       Machines.World world,
       QuorumCluster cluster,
       Selection selection,
       int pauseMillis,
-      boolean losesDisks) {
+      boolean losesDisks,
+      Optional<QuorumOperator> operator) {
     super(world, cluster.machines(), selection, pauseMillis);
     this.cluster = cluster;
     this.losesDisks = losesDisks;
+    this.operator = operator;
+    this.lots = world.lots();
+    cluster.catalog().onRevision(this::strikeMove);
+  }
+
+  /** A step of a move is short, so faults by the clock would seldom hit it. */
+  private void strikeMove(Keyspace.Group group) {
+    String id = "v" + group.revision();
+    Random chance = lots.of("fault in a move", group.revision());
+    int lot = chance.nextInt(6);
+    if (isOver() || lot > 3 || !isToHappen(id)) return;
+    later(
+        chance.nextInt(600),
+        () -> {
+          if (lot == 0) strike(id, chance);
+          else if (lot == 1 && mayLose()) lose(id, chance);
+          else if (lot == 2)
+            new Partitions(id, chance, this).cutOff(any(chance), 200 + chance.nextInt(4000));
+          else new Partitions(id, chance, this).split();
+        });
+  }
+
+  private boolean mayLose() {
+    return losesDisks
+        && operator.filter(QuorumOperator::isRemovingLostNode).isEmpty()
+        && cluster.isComplete();
+  }
+
+  private void lose(String id, Random chance) {
+    if (operator.isPresent() && chance.nextBoolean()) loseNode(id, chance);
+    else loseDisk(id, chance);
+  }
+
+  /** A node that was given up may still wake up before it is removed. */
+  private void loseNode(String id, Random chance) {
+    SimulatedMachine machine = any(chance);
+    tell(id, "lost_node", machine + " dies and is removed");
+    if (chance.nextBoolean()) machines().crash(machine);
+    else machines().crash(machine, chance.nextInt(5000));
+    operator.orElseThrow().lose(machine);
   }
 
   @Override
   void strike(String id, Random chance) {
     int lot = chance.nextInt(6);
-    if (lot == 0 && losesDisks && cluster.isComplete()) loseDisk(id, chance);
+    if (lot == 0 && mayLose()) lose(id, chance);
     else if (lot == 1) releaseLateFrames(id, chance);
     else ANY.draw(chance).accept(new Fault(id, chance, this, 64 << 10));
   }
@@ -57,7 +103,7 @@ final class QuorumFaults extends Faults {
   }
 
   private SimulatedMachine any(Random chance) {
-    return machines().members().get(chance.nextInt(machines().members().size()));
+    return cluster.keepers().get(chance.nextInt(cluster.keepers().size()));
   }
 
   private void loseDisk(String id, Random chance) {

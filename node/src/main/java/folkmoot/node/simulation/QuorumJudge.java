@@ -22,6 +22,9 @@ final class QuorumJudge implements QuorumObserver {
   /** The write of each name that another member was told of. */
   private final SortedMap<Dot, String> told = new TreeMap<>();
 
+  /** The name of each write, by its node, key and time. */
+  private final SortedMap<String, Dot> names = new TreeMap<>();
+
   QuorumJudge(ViolationLog log) {
     this.log = log;
   }
@@ -29,6 +32,11 @@ final class QuorumJudge implements QuorumObserver {
   @Override
   public void coordinated(Dot dot, String key, long timeMicros) {
     made.put(dot, key + " at " + timeMicros);
+    names.put(dot.writer().nodeId() + " " + key + " " + timeMicros, dot);
+  }
+
+  Dot nameOf(String nodeId, String key, long timeMicros) {
+    return names.get(nodeId + " " + key + " " + timeMicros);
   }
 
   @Override

@@ -1,10 +1,12 @@
 package folkmoot.node.simulation;
 
+import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.quorum.ConflictPolicy;
 import folkmoot.protocol.quorum.Dot;
 import folkmoot.protocol.quorum.KeyState;
 import folkmoot.protocol.quorum.KeyState.Latest;
 import folkmoot.protocol.quorum.KeyState.Siblings;
+import folkmoot.protocol.quorum.Level;
 import folkmoot.protocol.quorum.QuorumRules;
 import folkmoot.protocol.quorum.Version;
 import folkmoot.protocol.quorum.check.KnownWrites;
@@ -25,10 +27,14 @@ import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * As a {@link Simulation}, of a quorum keyspace: its members crash, are cut off, and lose their
- * disks with all data. In the end all must show the same, and exactly what no user has replaced.
+ * disks with all data. On some seeds its copies move meanwhile. In the end all must show the same,
+ * and exactly what no user has replaced.
  */
 public final class QuorumSimulation {
   private static final int USERS = 5;
+
+  /** Machines without a copy at first, on seeds with moves. */
+  private static final int SPARE = 2;
 
   /** How long all members must then be quiet, and forget what was deleted. */
   private static final Duration HEALED = Duration.ofSeconds(50);
@@ -38,8 +44,14 @@ public final class QuorumSimulation {
    *
    * @param nodes 3 to 5; empty for what the seed draws
    * @param faulty how long faults happen
+   * @param moves whether copies move; empty for what the seed draws
    */
-  public record Plan(OptionalInt nodes, Duration faulty, Selection selection, QuorumRules rules) {
+  public record Plan(
+      OptionalInt nodes,
+      Duration faulty,
+      Selection selection,
+      QuorumRules rules,
+      Optional<Boolean> moves) {
     public static Plan usual() {
       return of(Duration.ofSeconds(80));
     }
@@ -49,22 +61,31 @@ public final class QuorumSimulation {
      */
     public static Plan of(Duration virtual) {
       return new Plan(
-          OptionalInt.empty(), virtual.minus(HEALED), Selection.ALL, QuorumRules.standard());
+          OptionalInt.empty(),
+          virtual.minus(HEALED),
+          Selection.ALL,
+          QuorumRules.standard(),
+          Optional.empty());
     }
 
     /** The same with so many nodes. */
     public Plan withNodes(int count) {
-      return new Plan(OptionalInt.of(count), faulty, selection, rules);
+      return new Plan(OptionalInt.of(count), faulty, selection, rules, moves);
     }
 
     /** The same, and only these faults happen. */
     public Plan only(Selection selected) {
-      return new Plan(nodes, faulty, selected, rules);
+      return new Plan(nodes, faulty, selected, rules, moves);
+    }
+
+    /** The same with moves on every seed, or on none. */
+    public Plan withMoves(boolean always) {
+      return new Plan(nodes, faulty, selection, rules, Optional.of(always));
     }
 
     /** The same by other rules. */
     public Plan by(QuorumRules others) {
-      return new Plan(nodes, faulty, selection, others);
+      return new Plan(nodes, faulty, selection, others, moves);
     }
   }
 
@@ -83,7 +104,11 @@ public final class QuorumSimulation {
   private final SimulatedNetwork network;
   private final KnownWrites writes;
   private final QuorumCluster cluster;
+  private final QuorumJudge names;
+  private final OverlapInvariant overlap;
   private final QuorumFaults faults;
+  private final Optional<QuorumOperator> operator;
+  private final QuorumUser.SafeLevels levels;
   private final QuorumUser.OperationCounts operations = new QuorumUser.OperationCounts();
   private int finished;
 
@@ -98,6 +123,12 @@ public final class QuorumSimulation {
     this.losesDisks = chance.nextInt(3) == 0;
     this.keys = new int[] {1, 2, 6, 20}[chance.nextInt(4)];
     this.userPause = new int[] {20, 200, 1000}[chance.nextInt(3)];
+    Random ofMoves = lots.of("moves", 0);
+    boolean moves = plan.moves().orElse(ofMoves.nextBoolean());
+    this.levels =
+        moves && !losesDisks
+            ? QuorumUser.SafeLevels.draw(ofMoves)
+            : QuorumUser.SafeLevels.MAJORITIES;
     this.time = new VirtualTime(lots);
     this.log =
         listener
@@ -110,29 +141,40 @@ public final class QuorumSimulation {
     SimulatedConnections.Kind[] kinds = SimulatedConnections.Kind.values();
     double drift = chance.nextBoolean() ? 0.05 : 0;
     int skew = new int[] {0, 500, 5000}[chance.nextInt(3)];
+    this.names = new QuorumJudge(log);
     this.cluster =
         new QuorumCluster(
             world,
-            new Machines.Settings(nodes, drift, skew, kinds[chance.nextInt(kinds.length)]),
+            new Machines.Settings(
+                moves ? nodes + SPARE : nodes, drift, skew, kinds[chance.nextInt(kinds.length)]),
+            nodes,
             new QuorumCluster.Parts(
                 policy,
                 plan.rules(),
                 chance.nextBoolean() ? 1 : 2000,
                 chance.nextBoolean() ? 10 : 1 << 20,
-                new QuorumJudge(log)));
+                names));
+    this.overlap = new OverlapInvariant(cluster, Level.parse(levels.read()), log);
     int faultPause = new int[] {400, 1500, 6000}[chance.nextInt(3)];
-    this.faults = new QuorumFaults(world, cluster, plan.selection(), faultPause, losesDisks);
+    this.operator =
+        moves
+            ? Optional.of(new QuorumOperator(world, cluster, losesDisks ? 2 : 1))
+            : Optional.empty();
+    this.faults =
+        new QuorumFaults(world, cluster, plan.selection(), faultPause, losesDisks, operator);
     this.conditions =
         String.format(
             Locale.ROOT,
-            "[nodes=%d, %s, keys=%d, losesDisks=%s, drift=%s, skew=%d, pause=%d]",
+            "[nodes=%d, %s, keys=%d, losesDisks=%s, drift=%s, skew=%d, pause=%d, moves=%s, %s]",
             nodes,
             policy,
             keys,
             losesDisks,
             drift,
             skew,
-            faultPause);
+            faultPause,
+            moves,
+            levels);
   }
 
   /** Runs one seed to its end, or to the first violation. */
@@ -155,10 +197,13 @@ public final class QuorumSimulation {
       cluster.startAll(system);
       List<ActorRef<QuorumUser.Command>> users = startUsers(system);
       faults.begin();
+      operator.ifPresent(QuorumOperator::begin);
       go(plan.faulty());
       faults.heal();
       users.forEach(user -> user.tell(new QuorumUser.Finish()));
       go(HEALED);
+      Keyspace.Group group = cluster.catalog().group();
+      log.check(group.move().isEmpty(), "liveness: the move of %s has not ended", group);
       log.check(
           finished == USERS,
           "liveness: %s of %s users were served after all was healed",
@@ -180,12 +225,15 @@ public final class QuorumSimulation {
           new QuorumUser.World(
               number,
               keys,
-              nodes,
+              cluster.machines().members().size(),
               userPause,
               losesDisks,
+              levels,
               cluster::engineOf,
               time::nowNanos,
               writes,
+              (nodeId, key, timeMicros) ->
+                  overlap.acknowledged(names.nameOf(nodeId, key, timeMicros)),
               operations,
               () -> finished++,
               log);
@@ -196,7 +244,7 @@ public final class QuorumSimulation {
 
   private void judge() {
     List<SortedMap<String, KeyState>> contents =
-        cluster.machines().members().stream().map(cluster::content).toList();
+        cluster.keepers().stream().map(cluster::content).toList();
     SortedMap<String, KeyState> first = contents.get(0);
     for (SortedMap<String, KeyState> content : contents)
       log.check(shown(content).equals(shown(first)), "convergence: %s and %s", first, content);

@@ -41,6 +41,29 @@ final class QuorumUser {
   /** Stop after one last write that succeeds. */
   record Finish() implements Command {}
 
+  /** A read at the one level must see each earlier write at the other. */
+  record SafeLevels(String read, String write) {
+    static final SafeLevels MAJORITIES = new SafeLevels("quorum", "quorum");
+
+    static SafeLevels draw(Random chance) {
+      return switch (chance.nextInt(4)) {
+        case 0 -> new SafeLevels("one", "all");
+        case 1 -> new SafeLevels("all", "one");
+        default -> MAJORITIES;
+      };
+    }
+
+    @Override
+    public String toString() {
+      return "r=" + read + ", w=" + write;
+    }
+  }
+
+  /** Is told each write that was acknowledged at the safe level. */
+  interface SafeWrites {
+    void acknowledged(String nodeId, String key, long timeMicros);
+  }
+
   /** Counts the operations of all users. */
   static final class OperationCounts {
     long answered;
@@ -52,7 +75,7 @@ final class QuorumUser {
    * What it stands among.
    *
    * @param keys how many there are
-   * @param isSafe whether it always asks a majority
+   * @param isSafe whether it always uses these levels
    * @param finished is told once, when its last write is done
    */
   record World(
@@ -61,9 +84,11 @@ final class QuorumUser {
       int nodes,
       int pauseMillis,
       boolean isSafe,
+      SafeLevels levels,
       IntFunction<Optional<ActorRef<Engine.Command>>> engineOf,
       LongSupplier nowNanos,
       KnownWrites writes,
+      SafeWrites safeWrites,
       OperationCounts counts,
       Runnable finished,
       ViolationLog log) {}
@@ -138,9 +163,9 @@ final class QuorumUser {
     SortedMap<String, String> parameters = new TreeMap<>();
     int write = -1;
     if (verb.equals("read")) {
-      parameters.put("consistency", isSafe ? "quorum" : "one");
+      parameters.put("consistency", isSafe ? world.levels().read() : "one");
     } else {
-      parameters.put("w", isSafe ? "quorum" : "one");
+      parameters.put("w", isSafe ? world.levels().write() : "one");
       parameters.put("x-causal-context", read.token());
       write = world.writes().begin(key, verb.equals("delete"), read.known(), now);
     }
@@ -199,6 +224,8 @@ final class QuorumUser {
               version,
               was.read().version());
       world.counts().acknowledgedWrites++;
+      if (was.isSafe())
+        world.safeWrites().acknowledged(answer.served().nodeId(), was.key(), version);
       world.writes().done(was.write(), was.isSafe(), version, now);
       return true;
     }
@@ -207,11 +234,7 @@ final class QuorumUser {
     if (fields.containsKey("siblings"))
       for (JsonValue value : ((JsonValue.Items) fields.get("siblings")).values())
         values.add((int) number(value));
-    if (was.isSafe())
-      world
-          .writes()
-          .read(was.key(), values, version, was.nanos(), now)
-          .ifPresent(wrong -> world.log().violated("freshness: %s", wrong));
+    if (was.isSafe()) judge(was, values, version, now);
     // The context of a key without a value may cover writes of which this user knows nothing.
     reads.put(
         was.key(),
@@ -220,6 +243,15 @@ final class QuorumUser {
             : new Read(
                 answer.headers().get("X-Causal-Context"), world.writes().known(values), version));
     return true;
+  }
+
+  /** A read of one copy may show a write that the next read does not. */
+  private void judge(Asked was, List<Integer> values, long version, long now) {
+    Optional<KnownWrites.Violation> violation =
+        world.levels().read().equals("one")
+            ? world.writes().missed(was.key(), values, version, was.nanos(), now)
+            : world.writes().read(was.key(), values, version, was.nanos(), now);
+    violation.ifPresent(wrong -> world.log().violated("freshness: %s", wrong));
   }
 
   private static long number(JsonValue value) {

@@ -15,6 +15,7 @@ import folkmoot.protocol.quorum.Writer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -57,10 +58,30 @@ class QuorumNodesTest {
       this(
           seed,
           skewMillis,
+          3,
           new QuorumCluster.Parts(ConflictPolicy.SIBLINGS, rules, 1, PART_BYTES, observer));
     }
 
-    Nodes(long seed, int skewMillis, QuorumCluster.Parts parts) {
+    /** Adds a fourth node without a copy, and writes 30 keys. */
+    static Nodes withSpare() {
+      Nodes nodes =
+          new Nodes(
+              1,
+              0,
+              4,
+              new QuorumCluster.Parts(
+                  ConflictPolicy.SIBLINGS,
+                  QuorumRules.standard(),
+                  1,
+                  PART_BYTES,
+                  QuorumObserver.NONE));
+      for (int key = 0; key < 30; key++) nodes.put(0, "k" + key, "all");
+      nodes.go(PATIENCE);
+      nodes.replies.clear();
+      return nodes;
+    }
+
+    Nodes(long seed, int skewMillis, int machines, QuorumCluster.Parts parts) {
       SeededRandom lots = new SeededRandom(seed);
       time = new VirtualTime(lots);
       log = new ViolationLog(time::nowNanos);
@@ -68,7 +89,8 @@ class QuorumNodesTest {
       cluster =
           new QuorumCluster(
               new Machines.World(time, network, log, lots),
-              new Machines.Settings(3, 0, skewMillis, SimulatedConnections.Kind.SILENT),
+              new Machines.Settings(machines, 0, skewMillis, SimulatedConnections.Kind.SILENT),
+              3,
               parts);
       system = SimulatedSystem.start(time);
       cluster.startAll(system);
@@ -90,6 +112,24 @@ class QuorumNodesTest {
       assertThat(log.none()).isTrue();
     }
 
+    SimulatedMachine machine(int node) {
+      return cluster.machines().members().get(node);
+    }
+
+    List<String> ids(int... some) {
+      return Arrays.stream(some).mapToObj(node -> machine(node).voter.nodeId()).toList();
+    }
+
+    void crash(int node) {
+      cluster.machines().crash(machine(node));
+    }
+
+    /** Gives a move enough time, and tells whether it has ended. */
+    boolean moveEnds() {
+      go(PATIENCE.multipliedBy(3));
+      return cluster.catalog().group().move().isEmpty();
+    }
+
     String address(int node) {
       return cluster.machines().members().get(node).address();
     }
@@ -105,7 +145,26 @@ class QuorumNodesTest {
     }
 
     void put(int node, String key, String level) {
-      SortedMap<String, String> parameters = new TreeMap<>(Map.of("w", level));
+      call(node, "put", key, level);
+    }
+
+    /** Returns the answer to one call. */
+    ClientReply ask(int node, String verb, String key, String level) {
+      replies.clear();
+      call(node, verb, key, level);
+      go(Duration.ofSeconds(1));
+      assertThat(replies).hasSize(1);
+      return replies.get(0);
+    }
+
+    int status(int node, String verb, String key, String level) {
+      ask(node, verb, key, level);
+      return status();
+    }
+
+    private void call(int node, String verb, String key, String level) {
+      boolean writes = !verb.equals("read");
+      SortedMap<String, String> parameters = new TreeMap<>(Map.of(writes ? "w" : "r", level));
       byte[] value = ("\"" + "x".repeat(100) + "\"").getBytes(StandardCharsets.UTF_8);
       cluster
           .engineOf(node)
@@ -116,7 +175,7 @@ class QuorumNodesTest {
                       "client",
                       replies.size() + 1,
                       QuorumCluster.GROUP,
-                      new Operation.EngineCall("put", key, parameters, value, true),
+                      new Operation.EngineCall(verb, key, parameters, value, writes),
                       PATIENCE,
                       client)));
     }
@@ -160,6 +219,7 @@ class QuorumNodesTest {
         new Nodes(
             1,
             0,
+            3,
             new QuorumCluster.Parts(
                 ConflictPolicy.SIBLINGS, QuorumRules.standard(), 1, partBytes, fetches))) {
       nodes.network.cutOff(nodes.address(2));
@@ -192,5 +252,92 @@ class QuorumNodesTest {
       }
     }
     throw new AssertionError("no clock is far ahead");
+  }
+
+  @Test
+  void aDeadBystanderDoesNotBlockAMove() {
+    try (Nodes nodes = Nodes.withSpare()) {
+      nodes.crash(0);
+      nodes.cluster.catalog().moveTo(nodes.ids(0, 1, 3));
+      assertThat(nodes.moveEnds()).isTrue();
+      assertThat(nodes.status(3, "read", "k7", "quorum")).isEqualTo(200);
+      assertThat(nodes.status(1, "put", "k", "quorum")).isEqualTo(200);
+      assertThat(nodes.cluster.content(nodes.machine(3))).hasSize(31);
+      assertThat(nodes.cluster.content(nodes.machine(2))).isEmpty();
+    }
+  }
+
+  @Test
+  void aMoveWaitsForAWriteThatOnlyTheLeavingCopyHas() {
+    try (Nodes nodes = Nodes.withSpare()) {
+      nodes.network.cutOff(nodes.address(2));
+      nodes.cluster.catalog().moveTo(nodes.ids(0, 1, 3));
+      assertThat(nodes.moveEnds()).isFalse();
+      assertThat(nodes.status(2, "put", "k", "one")).isEqualTo(200);
+      nodes.network.rejoin(nodes.address(2));
+      assertThat(nodes.moveEnds()).isTrue();
+      assertThat(nodes.status(3, "read", "k", "one")).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void aCopyThatIsBeingFilledPassesReadsOn() {
+    try (Nodes nodes = Nodes.withSpare()) {
+      nodes.network.cutOff(nodes.address(3));
+      nodes.cluster.catalog().moveTo(nodes.ids(0, 1, 3));
+      assertThat(nodes.moveEnds()).isFalse();
+      assertThat(nodes.ask(3, "read", "k7", "one"))
+          .isInstanceOfSatisfying(
+              ClientReply.NotLeader.class,
+              reply ->
+                  assertThat(reply.served().leaderId().orElseThrow()).isIn(nodes.ids(0, 1, 2)));
+    }
+  }
+
+  @Test
+  void aDeadJoiningNodeStopsNoWriteAndCanBeGivenUp() {
+    try (Nodes nodes = Nodes.withSpare()) {
+      nodes.crash(3);
+      nodes.cluster.catalog().moveTo(nodes.ids(0, 1, 3));
+      assertThat(nodes.moveEnds()).isFalse();
+      assertThat(nodes.status(2, "put", "k", "all")).isEqualTo(200);
+      nodes.cluster.catalog().declareLost(nodes.ids(3));
+      assertThat(nodes.moveEnds()).isTrue();
+      assertThat(nodes.status(0, "read", "k", "quorum")).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void aMoveEndsWithWhatTheOnlySurvivorHas() {
+    try (Nodes nodes = Nodes.withSpare()) {
+      nodes.crash(1);
+      nodes.crash(2);
+      nodes.cluster.catalog().moveTo(nodes.ids(0, 1, 3));
+      nodes.cluster.catalog().declareLost(nodes.ids(2));
+      assertThat(nodes.moveEnds()).isFalse();
+      nodes.cluster.catalog().declareLost(nodes.ids(1, 2));
+      assertThat(nodes.moveEnds()).isTrue();
+      nodes.cluster.catalog().moveTo(nodes.ids(0, 3));
+      nodes.cluster.catalog().declareLost(nodes.ids(1));
+      assertThat(nodes.moveEnds()).isTrue();
+      assertThat(nodes.status(3, "read", "k7", "all")).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void catchUpLeavesAMemberThatDoesNotAnswer() {
+    try (Nodes nodes = Nodes.withSpare()) {
+      // The third node hears what the first has, but cannot fetch it.
+      nodes.network.cutOff(nodes.address(2));
+      nodes.put(0, "k", "quorum");
+      nodes.go(Duration.ofMillis(500));
+      nodes.network.rejoin(nodes.address(2));
+      nodes.network.cut(nodes.address(2), nodes.address(0));
+      nodes.go(Duration.ofSeconds(3));
+      nodes.crash(0);
+      assertThat(nodes.cluster.content(nodes.machine(2))).doesNotContainKey("k");
+      nodes.go(PATIENCE);
+      assertThat(nodes.status(2, "read", "k", "one")).isEqualTo(200);
+    }
   }
 }

@@ -3,6 +3,7 @@ package folkmoot.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.simulation.QuorumMutants.QuorumMutant;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -16,11 +17,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class QuorumSimulationTest {
   private static final int SEEDS = Integer.getInteger("folkmoot.simulation.quorum.seeds", 40);
-
-  private static final MutationTarget<QuorumSimulation.Plan> SIMULATION =
-      new MutationTarget<>(
-          QuorumSimulation.Plan.usual(),
-          (seed, plan) -> QuorumSimulation.run(seed, plan).violations());
 
   private static SortedMap<Long, Simulation.Report> reports;
 
@@ -58,6 +54,8 @@ class QuorumSimulationTest {
     assertThat(faults)
         .containsKeys("crash", "crash_of_all", "process_kill", "pause", "lost_disk", "late_frame")
         .containsKeys("slow_disk", "hanging_disk", "full_disk", "graceful_stop")
+        .containsKeys("copy_added", "copy_removed", "copy_exchanged", "lost_node")
+        .containsKeys("move_ended", "move_undone", "move_redirected")
         .containsKeys("partition", "loss", "duplication", "reordering");
   }
 
@@ -69,11 +67,15 @@ class QuorumSimulationTest {
   }
 
   static Stream<MutantHunt> hunts() {
-    return QuorumMutants.all().stream().map(QuorumSimulationTest::hunt);
+    return Stream.concat(hunts(QuorumMutants.all(), false), hunts(QuorumMoveMutants.all(), true));
   }
 
-  private static MutantHunt hunt(QuorumMutant mutant) {
-    return SIMULATION.huntIn(mutant.toString(), QuorumSimulation.Plan.usual().by(mutant.rules()));
+  private static Stream<MutantHunt> hunts(List<QuorumMutant> mutants, boolean moves) {
+    QuorumSimulation.Plan sound = QuorumSimulation.Plan.usual().withMoves(moves);
+    MutationTarget<QuorumSimulation.Plan> target =
+        new MutationTarget<>(sound, (seed, plan) -> QuorumSimulation.run(seed, plan).violations());
+    return mutants.stream()
+        .map(mutant -> target.huntIn(mutant.toString(), sound.by(mutant.rules())));
   }
 
   @ParameterizedTest(name = "{0}")

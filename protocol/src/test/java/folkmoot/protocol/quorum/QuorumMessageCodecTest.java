@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,12 +48,24 @@ class QuorumMessageCodecTest {
             new Change("b", List.of(), deleted),
             new Change("c", List.of(), new Nothing(PAST)));
     Roster roster = new Roster(3, new TreeMap<>(Map.of("node-1", ONE, "größe", TWO)));
+    Transition move =
+        new Transition(
+            2,
+            true,
+            new TreeSet<>(List.of("node-1")),
+            new TreeSet<>(roster.members().keySet()),
+            new TreeSet<>(List.of("größe")));
     return Stream.of(
         new Store(1, changes),
         new Stored(2, true),
         new Fetched(3, false, Optional.of(siblings)),
         new Fetched(4, true, Optional.empty()),
         new Have(new Report(ONE, 7, 8, SEEN, 3), roster, true, 9),
+        new Have(
+            new Report(ONE, 7, 8, SEEN, 3),
+            new Roster(3, roster.members(), Optional.of(move)),
+            false,
+            9),
         new FetchWrites(5, SEEN),
         new Writes(6, changes, true),
         new FetchKeys(7, Optional.of("größe")),

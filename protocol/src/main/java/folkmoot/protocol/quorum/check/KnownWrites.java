@@ -124,27 +124,33 @@ public final class KnownWrites {
    */
   public Optional<Violation> read(
       String key, List<Integer> values, long version, long invoked, long now) {
-    Optional<Write> missed =
-        of(key).stream()
-            .filter(write -> write.safe < invoked && isMissed(key, write, values, version, now))
-            .findFirst();
+    Optional<Violation> missed = missed(key, values, version, invoked, now);
     // Whoever reads later must see it, too.
     for (int number : values) {
       Write write = all.get(number);
       write.safe = Math.min(write.safe, now);
       if (policy == ConflictPolicy.LWW) write.version = version;
     }
-    return missed.map(
-        write ->
-            new Violation(
-                write.number,
-                String.format(
-                    Locale.ROOT,
-                    "a read of %s shows %s at %d, and not the write %d that was there before",
-                    key,
-                    values,
-                    version,
-                    write.number)));
+    return missed;
+  }
+
+  /** Judges a read as {@link #read} does, but later reads need not see what this one shows. */
+  public Optional<Violation> missed(
+      String key, List<Integer> values, long version, long invoked, long now) {
+    return of(key).stream()
+        .filter(write -> write.safe < invoked && isMissed(key, write, values, version, now))
+        .findFirst()
+        .map(
+            write ->
+                new Violation(
+                    write.number,
+                    String.format(
+                        Locale.ROOT,
+                        "a read of %s shows %s at %d, and not the write %d that was there before",
+                        key,
+                        values,
+                        version,
+                        write.number)));
   }
 
   private boolean isMissed(String key, Write write, List<Integer> values, long version, long now) {
