@@ -173,7 +173,7 @@ final class ClusterRoute {
   private static JsonWriter shown(CatalogReply.Survivor each) {
     return new JsonWriter(120)
         .field("group", each.group())
-        .field("survivor", each.replica().map(copy -> copy.nodeId()).orElse(null))
+        .field("survivor", each.nodeId().orElse(null))
         .field("lastIndex", each.lastIndex());
   }
 }

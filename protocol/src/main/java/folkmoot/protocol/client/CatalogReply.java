@@ -90,5 +90,9 @@ public sealed interface CatalogReply {
   record Recovered(List<Survivor> groups) implements CatalogReply {}
 
   /** The copy from which a group goes on, and the end of its log; no copy if the group is lost. */
-  record Survivor(String group, Optional<Voter> replica, long lastIndex) {}
+  record Survivor(String group, Optional<Voter> replica, long lastIndex) {
+    public Optional<String> nodeId() {
+      return replica.map(Voter::nodeId);
+    }
+  }
 }
