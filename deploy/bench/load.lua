@@ -79,6 +79,12 @@ end
 
 local random, floor = math.random, math.floor
 
+-- With BENCH_PAUSE_MS a connection waits so long on average before each request; wrk takes whole milliseconds.
+local PAUSE_MS = tonumber(env('BENCH_PAUSE_MS') or '')
+if PAUSE_MS then
+  function delay() return floor(PAUSE_MS + random()) end
+end
+
 function request()
   local key = random(KEYS) - 1
   return head .. first[floor(key / 1000000)] .. rest[floor(key / 1000) % 1000]
