@@ -136,10 +136,11 @@
           <excludes>
             <!-- Takes over a minute, for data that only the first release writes: -Dit.test names it. -->
             <exclude>**/LostDiskUpgradeIT.java</exclude>
-            <!-- These take about seven minutes together: the profile `long` runs them. -->
+            <!-- These take about ten minutes together: the profile `long` runs them. -->
             <exclude>**/AbsentIT.java</exclude>
             <exclude>**/BrokenPromiseIT.java</exclude>
             <exclude>**/DashboardIT.java</exclude>
+            <exclude>**/MembershipIT.java</exclude>
             <exclude>**/NothingLostIT.java</exclude>
             <exclude>**/UpgradeIT.java</exclude>
           </excludes>

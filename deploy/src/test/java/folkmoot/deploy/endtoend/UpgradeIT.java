@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.KeyPath;
+import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,7 +21,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /**
  * Three nodes of the first released version are restarted with this version, one by one, while
  * clients write and read at all of them. The leader is always the next. The first one goes back to
- * the released version for a while: that is allowed until all nodes have the new one.
+ * the released version for a while: that is allowed until all nodes have the new one. Only then can
+ * nodes be added and removed.
  */
 class UpgradeIT {
   /** It wrote format 1. */
@@ -34,13 +36,12 @@ class UpgradeIT {
   private static final int WORK = 25;
 
   @RegisterExtension
-  static final LocalClusterExtension ground = LocalClusterExtension.forNodes(NODES);
+  static final LocalClusterExtension ground = LocalClusterExtension.forNodes(NODES + 2);
 
   private static Path released;
 
   private final WriteLedger writeLedger = new WriteLedger();
-  private final List<Integer> ports =
-      IntStream.rangeClosed(1, NODES).mapToObj(ground::port).toList();
+  private List<Integer> ports = IntStream.rangeClosed(1, NODES).mapToObj(ground::port).toList();
   private final List<String> keys = IntStream.range(0, 20).mapToObj(k -> "key-" + k).toList();
   private int visits;
 
@@ -64,6 +65,7 @@ class UpgradeIT {
       String first = leader();
       requireSuccess(ground.moot("restart", first));
       work();
+      membershipCannotChangeYet(first);
       requireSuccess(ground.mootOfVersion(released, "restart", first));
       work();
       SortedSet<String> old = new TreeSet<>(List.of("node-1", "node-2", "node-3"));
@@ -74,6 +76,11 @@ class UpgradeIT {
         old.remove(next);
         work();
       }
+      requireSuccess(ground.moot("node", "add"));
+      work();
+      requireSuccess(ground.moot("node", "remove", "n1"));
+      ports = ground.cluster().nodes().stream().map(ClusterNode::port).toList();
+      work();
     }
     assertThat(writeLedger.violations()).isEmpty();
     for (int port : ports) {
@@ -92,6 +99,16 @@ class UpgradeIT {
       }
     }
     assertThat(writeLedger.violations()).isEmpty();
+  }
+
+  private static void membershipCannotChangeYet(String upgraded) {
+    Said refused = ground.moot("node", "add", "--node", upgraded, "--json");
+    assertThat(refused.json().path("code").asText())
+        .as(refused.toString())
+        .isEqualTo("not_all_updated");
+    assertThat(refused.json().path("status").asInt()).isEqualTo(409);
+    assertThat(ground.cluster().nodes()).hasSize(NODES);
+    requireSuccess(ground.moot("node", "replace", upgraded, "--node", upgraded));
   }
 
   private static String order(int number) {

@@ -1,0 +1,106 @@
+package folkmoot.deploy.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import folkmoot.deploy.client.HttpAnswer;
+import folkmoot.deploy.client.KeyPath;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * Writes new keys to a keyspace of any strategy until it is closed. After each write it reads an
+ * acknowledged key at some node, which must not be missing.
+ */
+final class KeyWriter implements AutoCloseable {
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  private final String keyspace;
+  private final String strategy;
+  private final List<Integer> ports;
+  private final List<Integer> acknowledged = new CopyOnWriteArrayList<>();
+  private final List<String> violations = new CopyOnWriteArrayList<>();
+  private final CompletableFuture<Void> running;
+  private volatile boolean closed;
+
+  KeyWriter(String keyspace, String strategy, List<Integer> ports) {
+    this.keyspace = keyspace;
+    this.strategy = strategy;
+    this.ports = ports;
+    this.running =
+        CompletableFuture.runAsync(this::run, task -> new Thread(task, keyspace).start());
+  }
+
+  private void run() {
+    Random random = new Random(keyspace.hashCode());
+    for (int number = 1; !closed; number++) {
+      if (write(ports.get(random.nextInt(ports.size())), number)
+          .filter(HttpAnswer::ok)
+          .isPresent()) {
+        acknowledged.add(number);
+        int earlier = acknowledged.get(random.nextInt(acknowledged.size()));
+        read(ports.get(random.nextInt(ports.size())), random.nextBoolean() ? number : earlier);
+      }
+      Poll.pause();
+    }
+  }
+
+  private Optional<HttpAnswer> write(int port, int number) {
+    return strategy.equals("crdt")
+        ? send(
+            port,
+            "POST",
+            path(number) + "/ops?w=majority&timeout=2000",
+            "{\"type\":\"g_counter\",\"op\":\"increment\",\"by\":" + number + "}")
+        : send(port, "PUT", path(number) + "?timeout=2000", Integer.toString(number));
+  }
+
+  /** Returns false if the node could not answer. */
+  private boolean read(int port, int number) {
+    String level = strategy.equals("crdt") || strategy.equals("quorum") ? "majority" : "strong";
+    Optional<HttpAnswer> answer =
+        send(port, "GET", path(number) + "?timeout=2000&consistency=" + level, "")
+            .filter(got -> !List.of(429, 503, 504).contains(got.status()));
+    answer
+        .filter(got -> got.json().path("value").asInt() != number)
+        .ifPresent(got -> violations.add("%s at %d: %s".formatted(path(number), port, got.text())));
+    return answer.isPresent();
+  }
+
+  private String path(int number) {
+    return KeyPath.ofKeyspace(keyspace, "k" + number);
+  }
+
+  private static Optional<HttpAnswer> send(int port, String method, String target, String body) {
+    try {
+      return Optional.of(Http.exchange(port, method, target, body, Duration.ofSeconds(5)));
+    } catch (IOException noNode) {
+      return Optional.empty();
+    }
+  }
+
+  void awaitMoreWrites() {
+    int before = acknowledged.size();
+    Poll.until("more writes to " + keyspace, PATIENCE, () -> acknowledged.size() > before + 1);
+    assertThat(violations).isEmpty();
+  }
+
+  /** Reads every acknowledged key at one of these nodes. */
+  void assertNothingLost(List<Integer> at) {
+    for (int number : acknowledged) {
+      int port = at.get(number % at.size());
+      Poll.until(path(number) + " at " + port, PATIENCE, () -> read(port, number));
+    }
+    assertThat(violations).isEmpty();
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    running.join();
+  }
+}
