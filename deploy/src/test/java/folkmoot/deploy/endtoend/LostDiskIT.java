@@ -35,6 +35,8 @@ class LostDiskIT extends CrdtNodes {
     HttpAnswer said = send(0, "PUT", DISK, "");
     assertThat(said.status()).as(said.text()).isEqualTo(200);
     assertThat(said.json().get("nodeId").asText()).isEqualTo("node-3");
+    Poll.until(nodes.get(LOST)::toString, PATIENCE, nodes.get(LOST)::isReady);
+    assertThat(nodes.get(LOST).role()).as("the new disk votes").isNotEqualTo("learner");
     done(LOST, "views", "g_counter", "increment", ",'by':1");
     done(LOST, "songs", "or_set", "add", ",'value':'second'");
     done(LOST, "letter", "text", "insert", ",'position':4,'text':', bread'");
