@@ -127,12 +127,20 @@ public final class Startup {
           settled.nodes().forEach(node -> seen.put(node, Readiness.of(node)));
           boolean ready = seen.values().stream().allMatch(r -> r.phase() == Readiness.Phase.READY);
           terminal.progress(ready ? "all ready, looking for the leader" : stage(seen), elapsed());
-          if (ready) survey[0] = ClusterSnapshot.of(settled);
+          if (ready) survey[0] = survey(settled);
           return ready && survey[0].agreed();
         },
         () -> overdue(seen));
     terminal.clear();
     return survey[0];
+  }
+
+  /** A node that is being added or removed may be the one that leads. */
+  private ClusterSnapshot survey(Cluster settled) {
+    return new ClusterSnapshot(
+        ClusterSnapshot.of(cluster).findings().stream()
+            .filter(found -> found.leads() || settled.nodes().contains(found.node()))
+            .toList());
   }
 
   private void await(BooleanSupplier done, java.util.function.Supplier<String> complaint) {
