@@ -125,6 +125,7 @@ final class Leader extends ReplicaRole {
   @Override
   void onMembers() {
     replicators.adjust();
+    reconfiguration.onChange();
     wakeUp();
   }
 
@@ -152,7 +153,7 @@ final class Leader extends ReplicaRole {
   private void reconfigure() {
     if (replica.candidacy().isRemoved()) {
       replica.observer().removed(replica.self());
-      handOver(replica.context().getSystem().ignoreRef(), true);
+      handOver(replica.context().getSystem().ignoreRef(), true, reconfiguration.successor());
       return;
     }
     Optional<ConfigurationEntry> next = reconfiguration.next();

@@ -9,6 +9,7 @@ import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,7 @@ final class Reconfiguration {
   private final Deque<Commit> recent = new ArrayDeque<>();
 
   private long nextReportNanos;
+  private long changedNanos;
 
   Reconfiguration(Replica replica, FollowerTable followers, QuorumContact contact) {
     this.replica = replica;
@@ -41,6 +43,11 @@ final class Reconfiguration {
     this.followers = followers;
     this.contact = contact;
     this.nextReportNanos = replica.clock().nanos();
+  }
+
+  /** The voters or the wanted members have changed. */
+  void onChange() {
+    changedNanos = replica.clock().nanos();
   }
 
   boolean isUnderWay() {
@@ -80,9 +87,21 @@ final class Reconfiguration {
     return recent.peek().index();
   }
 
-  /** A new leader assumes that all answer; a change needs more than that. */
+  /**
+   * A node is often removed because it has just died. So only an answer to a message that was sent
+   * after the last change counts.
+   */
   private boolean answers(Voter voter) {
-    return followers.echoed(voter) > 0 && contact.answers(voter);
+    return voter.equals(replica.self())
+        || followers.heard(voter, replica.clock().nanos()) - changedNanos > 0
+            && contact.answers(voter);
+  }
+
+  /** Returns the voter to which a removed leader hands over. Several would split the vote. */
+  Optional<Voter> successor() {
+    return replica.configuration().voters().stream()
+        .filter(contact::answers)
+        .max(Comparator.comparingLong(followers::durable));
   }
 
   private void report(Keyspace.Group reached) {

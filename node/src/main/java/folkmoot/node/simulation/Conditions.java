@@ -128,6 +128,30 @@ record Conditions(
     return kinds[chance.nextInt(kinds.length)];
   }
 
+  Conditions with(RaftSettings.Snapshots other) {
+    return new Conditions(
+        nodes,
+        frames,
+        limits,
+        journal,
+        other,
+        workload,
+        rate,
+        clientPauseMillis,
+        faultPauseMillis,
+        maxDrift,
+        wallSkewMillis,
+        rots,
+        mood,
+        memory,
+        tasks,
+        watchers,
+        asks,
+        batchMillis,
+        gateways,
+        connections);
+  }
+
   RaftSettings.Timing timing() {
     return new RaftSettings.Timing(
         TIMING.heartbeat(),

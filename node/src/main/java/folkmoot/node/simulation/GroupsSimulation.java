@@ -1,6 +1,7 @@
 package folkmoot.node.simulation;
 
 import folkmoot.node.journal.JournalRule;
+import folkmoot.node.raft.RaftSettings;
 import folkmoot.protocol.catalog.CatalogRule;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.PlacementSettings;
@@ -37,6 +38,10 @@ public final class GroupsSimulation {
 
   /** All moves must have ended so many seconds after all was healed. */
   private static final int MOVE_SECONDS = 60;
+
+  /** A throttled snapshot takes longer than so little log lasts. */
+  private static final RaftSettings.Snapshots LITTLE_LOG =
+      new RaftSettings.Snapshots(0, 1, 1024, 256, 1, 2, Duration.ofSeconds(2));
 
   /**
    * What is run.
@@ -184,7 +189,9 @@ public final class GroupsSimulation {
             Selection.ALL,
             plan.rules(),
             plan.journal());
-    return Conditions.draw(seededRandom, alike);
+    Conditions drawn = Conditions.draw(seededRandom, alike);
+    boolean holdsLittle = plan.changesNodes() && seededRandom.of("held log", 0).nextInt(3) == 0;
+    return holdsLittle ? drawn.with(LITTLE_LOG) : drawn;
   }
 
   /** Runs one seed to its end, or to the first violation. */

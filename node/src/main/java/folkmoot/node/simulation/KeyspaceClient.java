@@ -113,7 +113,9 @@ final class KeyspaceClient {
 
   private Behavior<Command> onNext() {
     node = chance.nextInt(world.conditions().nodes());
-    String keyspace = finishing ? Keyspace.DEFAULT : NAMES.get(chance.nextInt(NAMES.size()));
+    // While nodes change, the last keyspace is left alone: groups must also move while they rest.
+    int busyNames = NAMES.size() - (world.changesNodes() ? 1 : 0);
+    String keyspace = finishing ? Keyspace.DEFAULT : NAMES.get(chance.nextInt(busyNames));
     String key = (isCausal() ? "c" : "k") + chance.nextInt(KEYS);
     Optional<Keyspace.Group> group =
         world.directoryOf(node).flatMap(names -> names.find(keyspace)).map(at -> at.groupOf(key));

@@ -40,6 +40,8 @@ final class ReconfigurationInvariants {
   private final SortedMap<Voter, Round> moving = new TreeMap<>();
 
   private final SortedSet<Voter> unthrottled = new TreeSet<>();
+  private final SortedMap<Voter, Long> learnedNanos = new TreeMap<>();
+  private final SortedMap<Voter, Long> spokeNanos = new TreeMap<>();
   private final Consumer<Voter> onStep;
 
   /**
@@ -125,7 +127,21 @@ final class ReconfigurationInvariants {
         next);
     if (next.configuration().isJoint())
       checkStep(next.configuration(), logs.entry(entry.term(), firstOfTerm).orElseThrow());
+    if (next.configuration().isJoint()) checkAlive(self, next.configuration().majorities().get(1));
     onStep.accept(self);
+  }
+
+  /** A majority of the new voters has spoken since the leader learned of the move. */
+  private void checkAlive(Voter leader, SortedSet<Voter> voters) {
+    findings.check(
+        Configuration.of(voters)
+            .isQuorum(
+                voter ->
+                    voter.equals(leader)
+                        || spokeNanos.getOrDefault(voter, 0L) >= learnedNanos.get(leader)),
+        "step: %s relies on %s, and most of them were silent since the move began",
+        leader,
+        voters);
   }
 
   private void checkStep(Configuration joint, LogEntry firstOfTerm) {
@@ -171,6 +187,7 @@ final class ReconfigurationInvariants {
   }
 
   void moving(Voter self, boolean isMoving) {
+    learnedNanos.put(self, findings.nowNanos());
     if (isMoving) moving.put(self, new Round(0, 0));
     else moving.remove(self);
   }
@@ -184,6 +201,7 @@ final class ReconfigurationInvariants {
   }
 
   void sent(Voter to, RaftMessage message) {
+    spokeNanos.put(message.from(), findings.nowNanos());
     if (message instanceof RaftMessage.LiftThrottle) unthrottled.add(to);
   }
 

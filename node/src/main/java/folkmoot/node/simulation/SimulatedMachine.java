@@ -26,6 +26,7 @@ final class SimulatedMachine implements Machines.Ending, Clock {
   private long incarnation;
   private VirtualTime.Life life;
   private boolean alive;
+  private long endedNanos;
   private boolean closing;
   private boolean lost;
 
@@ -114,6 +115,12 @@ final class SimulatedMachine implements Machines.Ending, Clock {
   void ends() {
     life.end();
     alive = false;
+    endedNanos = time.nowNanos();
+  }
+
+  /** Returns when its last life has ended, in the time of the simulation. */
+  long endedNanos() {
+    return endedNanos;
   }
 
   /** It gets an empty disk while it is down. */

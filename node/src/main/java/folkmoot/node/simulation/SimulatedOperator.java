@@ -10,9 +10,7 @@ import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;
-import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -50,7 +48,6 @@ final class SimulatedOperator {
   private final SortedSet<Voter> founders;
   private final Scene scene;
   private final Random chance;
-  private final SortedMap<Voter, Long> aliveNanos = new TreeMap<>();
 
   private long attempt;
   private boolean isAsking;
@@ -73,7 +70,6 @@ final class SimulatedOperator {
 
   void begin() {
     for (SimulatedMachine machine : machines.members()) {
-      if (machine.isAlive()) aliveNanos.put(machine.voter, world.time().nowNanos());
 
       // A removed node stops. Its machine can be added again with an empty disk.
       if (catalogs.wasMember(machine.voter, founders)
@@ -116,8 +112,19 @@ final class SimulatedOperator {
   }
 
   private void hit(SimulatedMachine machine) {
-    if (scene == Scene.SMALL && chance.nextBoolean())
-      machines.crash(machine, 2000 + chance.nextInt(4000));
+    if (scene == Scene.SMALL && chance.nextBoolean()) {
+      machines.crash(machine, 4000 + chance.nextInt(2000));
+      // The operator waits, and then removes the wrong node.
+      isAsking = true;
+      attempt++;
+      later(
+          (int) SURELY_SILENT.plusMillis(200).toMillis(),
+          () ->
+              remove(
+                  machine.voter.equals(members().first())
+                      ? members().last().nodeId()
+                      : members().first().nodeId()));
+    }
     boolean isAnyGone =
         members().stream().anyMatch(this::isGone)
             || catalogs.latest().groups().stream()
@@ -186,14 +193,14 @@ final class SimulatedOperator {
 
   /** The keyspace {@code default} is on all members, so a majority of them must be alive. */
   private void checkRemoval() {
-    long since = world.time().nowNanos() - SURELY_SILENT.plusSeconds(1).toNanos();
+    long since = world.time().nowNanos() - SURELY_SILENT.toNanos();
     world
         .findings()
         .check(
             Configuration.of(members())
                 .isQuorum(
                     disk ->
-                        aliveNanos.getOrDefault(disk, 0L) >= since
+                        machines.member(disk).endedNanos() >= since
                             || machines.member(disk).isAlive()),
             "removal: it was accepted, and no majority of %s is alive",
             members());
