@@ -37,7 +37,7 @@ record NodePlanner(
     Topology topology = nodes.topology(catalog);
     NodeEntry member = topology.nodes().get(nodeId);
     Keyspaces.Heard heard = nodes.heard().get(nodeId);
-    if (member != null) {
+    if (member != null && !mayReturn(member, heard, catalog)) {
       if (member.state() != NodeEntry.State.MEMBER)
         return new Refuse(
             refusal(
@@ -164,6 +164,23 @@ record NodePlanner(
         nodes.topology(catalog), PlacementRule.pending(catalog, placement.types()));
   }
 
+  /**
+   * A lost node stays listed while a keyspace cannot do without it, for example one whose {@code
+   * members} name it. It comes back on an empty disk, once no engine moves a group without it.
+   */
+  private static boolean mayReturn(NodeEntry node, Keyspaces.Heard heard, Catalog catalog) {
+    String nodeId = node.disk().nodeId();
+    boolean isMovedAway =
+        catalog.groups().stream()
+            .flatMap(group -> group.move().stream())
+            .anyMatch(
+                move -> move.leaving().stream().anyMatch(copy -> copy.nodeId().equals(nodeId)));
+    return node.state() == NodeEntry.State.LOST
+        && catalog.disks().isRemoved(nodeId)
+        && heard != null
+        && !isMovedAway;
+  }
+
   private static Plan planOf(Catalog next, Catalog catalog) {
     return next.equals(catalog) ? new Unchanged() : new Write(next);
   }
@@ -179,7 +196,8 @@ record NodePlanner(
     return new AwaitNews(
         refusal(
             Cause.NOT_ALL_UPDATED,
-            "The membership can change once all nodes run a release that supports it: upgrade or start %s",
+            "The membership can change once all nodes run a release that supports it: upgrade or start %s;"
+                + " if several are gone for good, use \"moot recover\"",
             names(behind)));
   }
 

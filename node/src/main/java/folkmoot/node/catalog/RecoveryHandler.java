@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -43,6 +44,7 @@ final class RecoveryHandler {
   private final ActorRef<Gateway.Command> gateway;
   private final ActorRef<Keyspaces.Command> keyspaces;
   private final Deque<Keyspace.Group> suspects;
+  private final SortedSet<String> asked;
   private final Deque<Choice> choices = new ArrayDeque<>();
   private final List<CatalogReply.Survivor> survivors = new ArrayList<>();
 
@@ -57,6 +59,7 @@ final class RecoveryHandler {
     this.planner = planner;
     this.gateway = gateway;
     this.keyspaces = keyspaces;
+    this.asked = planner.survivors();
     this.suspects = new ArrayDeque<>(planner.suspects());
   }
 
@@ -84,7 +87,7 @@ final class RecoveryHandler {
   private Behavior<Command> inspectNext() {
     while (!suspects.isEmpty()) {
       Keyspace.Group group = suspects.poll();
-      SortedSet<String> nodeIds = planner.survivors();
+      SortedSet<String> nodeIds = new TreeSet<>(asked);
       if (!group.id().equals(Keyspace.SYSTEM)) nodeIds.retainAll(group.nodes());
       if (!nodeIds.isEmpty()) return inspect(group, nodeIds);
       nothingLeft(group.id());
@@ -121,18 +124,22 @@ final class RecoveryHandler {
   }
 
   private Behavior<Command> decide(Keyspace.Group group, List<LogStatus> copies) {
+    boolean isSystem = group.id().equals(Keyspace.SYSTEM);
+    // A node without a catalog has no other copy, and would hold up each further question.
+    if (isSystem)
+      for (LogStatus copy : copies)
+        if (copy.log().lastIndex() == 0) asked.remove(copy.replica().nodeId());
     SurvivorRule.Decision decision = SurvivorRule.decide(copies, planner::isGone);
     if (decision instanceof SurvivorRule.Refuse refuse)
       return refuse(group.id() + " is not recovered: " + refuse.reason());
     if (decision instanceof SurvivorRule.TakeOver takeOver) {
       choices.add(new Choice(group.id(), takeOver));
       survives(group, takeOver.survivor());
-    } else if (decision instanceof SurvivorRule.HasMajority able) {
-      // An earlier request has recovered it, and was interrupted.
-      if (!Configuration.of(group.settled()).isQuorum(copy -> !planner.isGone(copy)))
-        survives(group, able.best());
-    } else {
-      nothingLeft(group.id());
+    } else if (!Configuration.of(group.settled()).isQuorum(copy -> !planner.isGone(copy))) {
+      // If it has a majority all the same, an earlier request has recovered it and was interrupted.
+      if (decision instanceof SurvivorRule.HasMajority able) survives(group, able.best());
+      else if (isSystem) return refuse("No sound copy of the catalog is left");
+      else nothingLeft(group.id());
     }
     return inspectNext();
   }

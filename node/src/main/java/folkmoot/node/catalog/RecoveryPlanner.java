@@ -146,7 +146,13 @@ record RecoveryPlanner(NodePlanner membership, SortedSet<String> lost, Catalog c
   }
 
   /** Each Raft group moves, if only to where it is: its log may have followed a lost catalog. */
-  private static Keyspace.Group restarted(Keyspace.Group group, Optional<Voter> survivor) {
+  private static Keyspace.Group restarted(Keyspace.Group group, Optional<Voter> chosen) {
+    // The copy was chosen by an older catalog. If it has moved away since, it is deleted.
+    Optional<Voter> survivor =
+        chosen.filter(
+            copy ->
+                group.id().equals(Keyspace.SYSTEM)
+                    || group.isAt(copy.nodeId()) && group.replicaOn(copy.disk()).equals(copy));
     SortedSet<Voter> from =
         survivor.isPresent() ? new TreeSet<>(List.of(survivor.get())) : group.settled();
     SortedSet<Voter> leaving = new TreeSet<>(group.copies());

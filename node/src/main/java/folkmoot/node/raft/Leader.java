@@ -359,9 +359,14 @@ final class Leader extends ReplicaRole {
   /** Returns whose copies count for a write: the voters of its time, and the present ones. */
   private Configuration holdersOf(long index, AckRequirement required) {
     if (required.local()) return Configuration.of(replica.peers().localVoters());
-    if (index >= replica.configurations().latestIndex()) return configuration();
-    SortedSet<Voter> voters = configuration().voters();
-    replica.configurations().at(index).ifPresent(then -> voters.addAll(then.voters()));
+    Configuration now = configuration();
+    if (!now.isJoint() && index >= replica.configurations().latestIndex()) return now;
+    Configuration then = replica.configurations().at(index).orElse(now);
+    // Copies that are about to be deleted do not count towards more than a majority.
+    if (required.copies() > Configuration.majority(then.size())
+        && required.copies() <= now.staying().size()) return Configuration.of(now.staying());
+    SortedSet<Voter> voters = now.voters();
+    voters.addAll(then.voters());
     return Configuration.of(voters);
   }
 

@@ -53,8 +53,7 @@ final class Peers {
   SortedSet<Voter> localVoters() {
     String here = replica.facts().placeOf(replica.self().nodeId());
     SortedSet<Voter> local = new TreeSet<>(List.of(replica.self()));
-    List<SortedSet<Voter>> sets = replica.configuration().majorities();
-    for (Voter voter : sets.get(sets.size() - 1)) {
+    for (Voter voter : replica.configuration().staying()) {
       boolean isHere = replica.facts().placeOf(voter.nodeId()).equals(here);
       if (isHere) local.add(voter);
     }

@@ -53,7 +53,8 @@ final class TakeOverHandler {
         replica.commitIndex(),
         replica.configuration(),
         replica.role().hearsLeader(),
-        isSound);
+        isSound,
+        !replica.recovery().isUnderWay());
   }
 
   /**

@@ -67,8 +67,7 @@ final class ReconfigurationInvariants {
 
   /** Returns the voters of which a majority has a committed entry: in joint mode the new ones. */
   SortedSet<Voter> votersAt(long index) {
-    List<SortedSet<Voter>> sets = committed.floorEntry(index).getValue().majorities();
-    return sets.get(sets.size() - 1);
+    return committed.floorEntry(index).getValue().staying();
   }
 
   int changes() {

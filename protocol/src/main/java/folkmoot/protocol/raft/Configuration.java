@@ -39,6 +39,11 @@ public record Configuration(List<SortedSet<Voter>> majorities) {
     return all;
   }
 
+  /** Returns the voters after the present change. */
+  public SortedSet<Voter> staying() {
+    return majorities.get(majorities.size() - 1);
+  }
+
   public boolean isJoint() {
     return majorities.size() == 2;
   }
@@ -47,7 +52,7 @@ public record Configuration(List<SortedSet<Voter>> majorities) {
    * Returns the number of voters by which write concerns are counted; in joint mode the smaller.
    */
   public int size() {
-    return Math.min(majorities.get(0).size(), majorities.get(majorities.size() - 1).size());
+    return Math.min(majorities.get(0).size(), staying().size());
   }
 
   public boolean isVoter(Voter voter) {

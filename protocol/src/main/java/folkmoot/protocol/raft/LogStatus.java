@@ -9,6 +9,7 @@ import folkmoot.protocol.ByteWriter;
  * @param configuration the last one in its log
  * @param hearsLeader true if it leads, or has heard a leader just now
  * @param isSound false while its log or its state is being repaired or replaced
+ * @param votes false while its log is being repaired, which takes a leader
  */
 public record LogStatus(
     Voter replica,
@@ -17,7 +18,8 @@ public record LogStatus(
     long commitIndex,
     Configuration configuration,
     boolean hearsLeader,
-    boolean isSound) {
+    boolean isSound,
+    boolean votes) {
   /** The verb of the engine call that is answered with a status. No route offers it. */
   public static final String INSPECT = "inspect_log";
 
@@ -39,7 +41,7 @@ public record LogStatus(
     into.number(log.lastIndex())
         .number(commitIndex)
         .block(new ConfigurationEntry(0, configuration).encode());
-    return into.flag(hearsLeader).flag(isSound).toBytes();
+    return into.flag(hearsLeader).flag(isSound).flag(votes).toBytes();
   }
 
   public static LogStatus decode(byte[] bytes) {
@@ -55,6 +57,7 @@ public record LogStatus(
                     from.number()),
                 from.number(),
                 ConfigurationEntry.decode(from.block()).configuration(),
+                from.flag(),
                 from.flag(),
                 from.flag()));
   }

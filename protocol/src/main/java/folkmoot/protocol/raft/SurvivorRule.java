@@ -24,7 +24,7 @@ public final class SurvivorRule {
   /** This copy becomes the only voter, in this term. */
   public record TakeOver(LogStatus survivor, long term) implements Decision {}
 
-  /** No copy with any entry is left. */
+  /** No copy with any entry is left, or the most complete one is damaged. */
   public record NothingLeft() implements Decision {}
 
   /** It is not safe to choose now. */
@@ -49,11 +49,17 @@ public final class SurvivorRule {
                 Comparator.comparing((LogStatus copy) -> copy.log().end())
                     .thenComparing(copy -> copy.configuration().isVoter(copy.replica()))
                     .thenComparing(LogStatus::replica));
-    if (best.isEmpty())
-      return new Refuse("its most complete copy is damaged, or is installing a snapshot");
+    if (best.isEmpty()) return new NothingLeft();
     Configuration voters = best.get().configuration();
-    if (voters.isQuorum(isGone.negate())) return new HasMajority(best.get());
-    if (copies.stream().anyMatch(LogStatus::hearsLeader)) return new Refuse("it has a leader");
+    boolean hasLeader = copies.stream().anyMatch(LogStatus::hearsLeader);
+    List<Voter> mute =
+        copies.stream()
+            .filter(copy -> !hasLeader && !copy.votes())
+            .map(LogStatus::replica)
+            .toList();
+    if (voters.isQuorum(voter -> !isGone.test(voter) && !mute.contains(voter)))
+      return new HasMajority(best.get());
+    if (hasLeader) return new Refuse("it has a leader");
     for (Voter voter : voters.voters()) {
       if (!isGone.test(voter) && copies.stream().noneMatch(copy -> copy.replica().equals(voter)))
         return new Refuse("its copy on " + voter.nodeId() + " does not answer");

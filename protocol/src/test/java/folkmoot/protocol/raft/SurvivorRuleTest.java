@@ -17,7 +17,7 @@ class SurvivorRuleTest {
   private static LogStatus copy(int node, long commitIndex, long... terms) {
     LogTerms log = LogTerms.EMPTY;
     for (long term : terms) log = log.append(term);
-    return new LogStatus(ALL.get(node), 7 + node, log, commitIndex, FIVE, false, true);
+    return new LogStatus(ALL.get(node), 7 + node, log, commitIndex, FIVE, false, true, true);
   }
 
   private static SurvivorRule.Decision decide(LogStatus... copies) {
@@ -51,16 +51,30 @@ class SurvivorRuleTest {
     LogTerms longer = LogTerms.EMPTY.append(1, 2);
     assertThat(decide(copy(0, 1, 1)))
         .isEqualTo(new SurvivorRule.Refuse("its copy on b does not answer"));
-    assertThat(decide(copy(0, 1, 1), new LogStatus(ALL.get(1), 1, longer, 2, FIVE, true, true)))
+    assertThat(
+            decide(copy(0, 1, 1), new LogStatus(ALL.get(1), 1, longer, 2, FIVE, true, true, true)))
         .isEqualTo(new SurvivorRule.Refuse("it has a leader"));
-    assertThat(decide(copy(0, 1, 1), new LogStatus(ALL.get(1), 1, longer, 2, FIVE, false, false)))
-        .isInstanceOf(SurvivorRule.Refuse.class);
+    assertThat(
+            decide(
+                copy(0, 1, 1), new LogStatus(ALL.get(1), 1, longer, 2, FIVE, false, false, true)))
+        .isInstanceOf(SurvivorRule.NothingLeft.class);
   }
 
   @Test
   void anEmptyDiskIsNoSurvivor() {
     assertThat(
-            decide(new LogStatus(new Voter("c", "empty"), 0, LogTerms.EMPTY, 0, FIVE, false, true)))
+            decide(
+                new LogStatus(
+                    new Voter("c", "empty"), 0, LogTerms.EMPTY, 0, FIVE, false, true, true)))
         .isEqualTo(new SurvivorRule.NothingLeft());
+  }
+
+  @Test
+  void aVoterWithADamagedLogIsInNoMajority() {
+    LogStatus damaged = new LogStatus(ALL.get(2), 1, LogTerms.EMPTY, 0, FIVE, false, false, false);
+    assertThat(
+            SurvivorRule.decide(
+                List.of(copy(0, 1, 1), copy(1, 1, 1), damaged), ALL.subList(3, 5)::contains))
+        .isInstanceOf(SurvivorRule.TakeOver.class);
   }
 }
