@@ -255,8 +255,6 @@ final class PbftInvariants implements PbftObserver {
     if (message instanceof Status status && (status.suspects() || !status.entered()))
       against(self, status.suspects() ? status.view() : status.view() - 1);
     else if (message instanceof ViewChange change) against(self, change.view() - 1);
-    else if (message instanceof Resign resign) given.add(resign.view());
-    else if (message instanceof Evidence evidence) given.add(evidence.one().message().view());
   }
 
   private void against(String self, long view) {
@@ -265,6 +263,9 @@ final class PbftInvariants implements PbftObserver {
 
   @Override
   public void sent(String self, PbftMessage message) {
+    // These end a view at once, also if their sender is faulty.
+    if (message instanceof Resign resign) given.add(resign.view());
+    if (message instanceof Evidence evidence) given.add(evidence.one().message().view());
     if (!isCorrect(self)) return;
     epochs.sent(epoch, self, message);
     if (members.contains(self)) hear(self, message);

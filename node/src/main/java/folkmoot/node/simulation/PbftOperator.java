@@ -78,7 +78,7 @@ final class PbftOperator {
     else if (lot < 6 && mayLose && joining().isPresent()) kill(id, joining().get(), chance);
     else if (lot == 6) sleep(id, any(group.nodes(), chance), chance);
     else if (group.move().isEmpty()) exchange(id, chance);
-    else if (lot < 9) redirect(id, chance);
+    else if (lot >= 21) redirect(id, chance);
   }
 
   /** Exchanges one more member, when no user asks any more. */
