@@ -29,7 +29,7 @@ class WatchedTextsTest {
     List<String> news = new ArrayList<>();
     WatchedTexts texts =
         new WatchedTexts(
-            new ReplicatorClient(replicator.getRef(), replicator.getRef()),
+            new ReplicatorClient(replicator.getRef(), replicator.getRef(), replicator.getRef()),
             (group, text) -> List.of(name),
             (group, text) -> news.add(text));
     texts.listen("group", "note");
