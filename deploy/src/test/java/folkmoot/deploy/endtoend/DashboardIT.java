@@ -319,4 +319,26 @@ class DashboardIT {
     expect(proxied, ".good").hasCount(0);
     Chromium.inspect(page, "killed");
   }
+
+  @Test
+  @Order(8)
+  void theRemovalOfTheDeadNodeShowsItsMoves() {
+    Page page = desktop().newPage();
+    page.navigate(url(2));
+    expect(page, "#reach").containsText("4 of 5");
+    expect(page, "#moves").hasCount(0);
+    Poll.until(
+        "the removal is accepted",
+        PATIENCE,
+        () -> status(2, "DELETE", "/v1/cluster/nodes/node-1", "") == 202);
+    expect(page, "#moves").containsText("node-1 is lost");
+    expect(page, "#moves table").containsText("node-1");
+    Chromium.inspect(page, "moves");
+
+    expect(page, "#reach").containsText("4 of 4");
+    expect(page, "#moves").hasCount(0);
+    expect(page, "#nodes tbody tr").hasCount(4);
+    page.locator("#events button").click();
+    expect(page, "#events").containsText("node-1 was removed.");
+  }
 }
