@@ -7,6 +7,7 @@ import folkmoot.protocol.client.FaultReply;
 import folkmoot.protocol.monitor.ConflictReport;
 import folkmoot.protocol.monitor.EngineReport;
 import folkmoot.protocol.monitor.Latencies;
+import folkmoot.protocol.monitor.MoveView;
 import folkmoot.protocol.monitor.NodeReport;
 import folkmoot.protocol.monitor.ReplicaReport;
 import java.util.ArrayList;
@@ -61,7 +62,15 @@ final class ReportBuilder {
     if (node.keyspaces().isKnown()) awaitedGroups.add(Keyspace.SYSTEM);
     for (Keyspace keyspace : node.keyspaces().all())
       for (Keyspace.Group group : keyspace.groups())
-        if (group.isAt(node.self().nodeId())) awaitedGroups.add(group.id());
+        if (group.isAt(node.self().nodeId())) await(group);
+  }
+
+  /**
+   * A report names each of its groups that moves, so that its readers know when it is out of date.
+   */
+  private void await(Keyspace.Group group) {
+    awaitedGroups.add(group.id());
+    if (group.move().isPresent()) moving.put(group.id(), MoveView.withoutProgress(group.id()));
   }
 
   void add(EngineReport report) {

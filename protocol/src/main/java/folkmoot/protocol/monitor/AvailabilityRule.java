@@ -189,15 +189,21 @@ public final class AvailabilityRule {
       NodeView known = seen.nodes().get(member.nodeId());
       places.put(member.nodeId(), known == null ? "" : known.place());
       if (!side.contains(member.nodeId())) continue;
-      // A leaving copy gives up its vote a moment before the catalog counts its successor.
-      boolean isLeaving = !group.members().contains(member);
-      boolean votes =
-          replica(member.nodeId(), group)
-              .map(copy -> copy.votes() || isLeaving && copy.role() == Role.LEARNER)
-              .orElse(true);
-      if (votes && isOnItsDisk(member, known, type)) counted.add(member.nodeId());
+      if (votes(member, group) && isOnItsDisk(member, known, type)) counted.add(member.nodeId());
     }
     return new Reach(places, counted, seen.nodes().get(node).place());
+  }
+
+  /**
+   * The catalog and the reports tell of the end of a move at different times. A leaving copy may
+   * have passed its vote on already, and the report of a new one may be from before it got its
+   * vote.
+   */
+  private boolean votes(Voter member, Keyspace.Group group) {
+    Optional<ReplicaReport> copy = replica(member.nodeId(), group);
+    if (copy.isEmpty() || copy.get().votes()) return true;
+    if (group.move().isEmpty()) return reports.get(member.nodeId()).groups().isMoving(group.id());
+    return !group.members().contains(member) && copy.get().role() == Role.LEARNER;
   }
 
   /**

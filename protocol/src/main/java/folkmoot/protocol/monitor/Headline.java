@@ -64,7 +64,7 @@ public record Headline(State state, String text) {
       return new Headline(
           State.UNKNOWN,
           seen.observer()
-              + " serves everything, but reports are missing from  "
+              + " serves everything, but reports are missing from "
               + Phrases.list(seen.missing())
               + ".");
     return new Headline(

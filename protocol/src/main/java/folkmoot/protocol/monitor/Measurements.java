@@ -77,7 +77,7 @@ final class Measurements {
     if (!isLocal)
       return missing.isEmpty()
           ? Optional.empty()
-          : Optional.of("Reports are missing from  " + Phrases.list(missing) + ".");
+          : Optional.of("Reports are missing from " + Phrases.list(missing) + ".");
     List<String> unknown =
         Availability.names(
             keyspaces,

@@ -21,6 +21,11 @@ public record MoveView(
     SortedSet<String> remove,
     String phase,
     Optional<Long> lag) {
+  /** Stands in a report for a moving copy whose engine has told no progress. */
+  public static EngineReport.Moving withoutProgress(String group) {
+    return new EngineReport.Moving(group, "moving", 0);
+  }
+
   /** Returns all moves of an observation: the lost ones first, the waiting ones last. */
   static List<MoveView> of(Observation seen) {
     SortedMap<String, NodeReport> reports = seen.reports();
@@ -43,6 +48,7 @@ public record MoveView(
               if (each.group().equals(move.group()))
                 told.add(move.add().contains(node) ? 0 : told.size(), each);
           });
+    told.removeIf(withoutProgress(move.group())::equals);
     Optional<EngineReport.Moving> slowest =
         told.stream().reduce((one, next) -> next.lag() > one.lag() ? next : one);
     return new MoveView(

@@ -116,6 +116,10 @@ public record NodeReport(
       return leads.orElseGet(() -> leaders(replicas));
     }
 
+    boolean isMoving(String group) {
+      return moving.orElse(List.of()).stream().anyMatch(each -> each.group().equals(group));
+    }
+
     private static int leaders(SortedMap<String, ReplicaReport> replicas) {
       return (int) replicas.values().stream().filter(each -> each.role() == Role.LEADER).count();
     }

@@ -72,6 +72,16 @@ class MovesTest {
   }
 
   @Test
+  void aReportFromBeforeTheEndOfTheMoveCostsNoVote() {
+    beginMove();
+    cluster.node(4).moving = List.of(MoveView.withoutProgress(GROUP));
+    cluster.change(Keyspace.Group::moved);
+    assertThat(availability().canLose()).isEqualTo(1);
+    cluster.node(4).moving = List.of();
+    assertThat(availability().canLose()).isZero();
+  }
+
+  @Test
   void theQuorumFollowsTheNumberOfCopies() {
     cluster.change(group -> group.movingTo(copies(3)).moved());
     assertThat(availability().writes()).isEqualTo(Availability.State.AVAILABLE);
