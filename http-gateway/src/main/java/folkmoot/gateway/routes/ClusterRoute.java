@@ -149,8 +149,8 @@ final class ClusterRoute {
 
   private static JsonWriter shown(NodeEntry node) {
     return new JsonWriter(200)
-        .field("id", node.disk().nodeId())
-        .field("disk", node.disk().diskId())
+        .field("id", node.nodeId())
+        .field("disk", node.diskId())
         .field("state", node.state().label())
         .field("address", node.address())
         .field("region", node.location().region())

@@ -26,6 +26,14 @@ public record NodeEntry(NodeLocation location, String address, State state) {
     return location.voter();
   }
 
+  public String nodeId() {
+    return disk().nodeId();
+  }
+
+  public String diskId() {
+    return disk().diskId();
+  }
+
   public NodeEntry in(State next) {
     return new NodeEntry(location, address, next);
   }

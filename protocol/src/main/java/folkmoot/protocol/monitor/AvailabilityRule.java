@@ -134,7 +134,7 @@ public final class AvailabilityRule {
     return new Availability(
         keyspace.name(),
         settings.strategy(),
-        settings.replicas(),
+        keyspace.groups().get(0).settled().size(),
         settings.partitions(),
         states.get(0),
         states.get(1),

@@ -84,6 +84,7 @@ class MovesTest {
   @Test
   void theQuorumFollowsTheNumberOfCopies() {
     cluster.change(group -> group.movingTo(copies(3)).moved());
+    assertThat(availability().replicas()).isEqualTo(1);
     assertThat(availability().writes()).isEqualTo(Availability.State.AVAILABLE);
   }
 
