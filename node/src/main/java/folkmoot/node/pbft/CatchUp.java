@@ -244,7 +244,9 @@ final class CatchUp {
    */
   private void fetchState() {
     long interval = PbftLimits.CHECKPOINT_INTERVAL;
-    long reached = peers.executedBy(parts.members().oneCorrect());
+    // In a busy group the stable checkpoint is later than what the members have last said.
+    long reached =
+        Math.max(parts.promises().stable(), peers.executedBy(parts.members().oneCorrect()));
     long next = (reached / interval + 1 + failedFetches % 4) * interval;
     long last = parts.rules().watermark().last(parts.promises().stable());
     boolean mayStandStill =

@@ -31,6 +31,11 @@ final class StateFetcher {
   /** A member that does not answer for so long is not asked again. */
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
+  /**
+   * Members may hash for so long. It has a limit, since a faulty one can claim to hash for ever.
+   */
+  private static final Duration HASHING = Duration.ofSeconds(30);
+
   sealed interface Command {}
 
   record Offered(Signed<OfferState> offer) implements Command {}
@@ -44,6 +49,8 @@ final class StateFetcher {
   private final ReplicaParts parts;
   private final long transfer;
   private final long sequence;
+  private final Duration patience;
+  private final long hashingEndsNanos;
   private final ActorRef<StateMachine.Command> stateMachine;
   private final ActorRef<PbftReplica.Command> replica;
   private final TimerScheduler<Command> timers;
@@ -64,12 +71,16 @@ final class StateFetcher {
       ReplicaParts parts,
       long transfer,
       long sequence,
+      int failures,
       ActorRef<StateMachine.Command> stateMachine,
       ActorRef<PbftReplica.Command> replica) {
     this.timers = timers;
     this.parts = parts;
     this.transfer = transfer;
     this.sequence = sequence;
+    // Failures lengthen both times, so that a large state comes from slow members, too.
+    this.patience = PATIENCE.multipliedBy(1L << Math.min(failures / 2, 3));
+    this.hashingEndsNanos = parts.clock().nanos() + HASHING.multipliedBy(1L + failures).toNanos();
     this.stateMachine = stateMachine;
     this.replica = replica;
     this.stored = context.messageAdapter(StateMachine.Event.class, Stored::new);
@@ -92,19 +103,33 @@ final class StateFetcher {
             Behaviors.withTimers(
                 timers ->
                     new StateFetcher(
-                            context, timers, parts, transfer, sequence, stateMachine, replica)
-                        .ask(failures)));
+                            context,
+                            timers,
+                            parts,
+                            transfer,
+                            sequence,
+                            failures,
+                            stateMachine,
+                            replica)
+                        .ask()));
   }
 
-  private Behavior<Command> ask(int failures) {
+  private Behavior<Command> ask() {
     parts.signer().send(parts.members().nodeIds(), new FetchState(transfer, sequence));
-    // Members hash their whole state for an offer, and a large one takes long.
-    timers.startSingleTimer(new Late(), PATIENCE.multipliedBy(1L << Math.min(failures / 2, 3)));
+    timers.startSingleTimer(new Late(), patience);
     return Behaviors.receive(Command.class)
         .onMessage(Offered.class, offered -> onOffer(offered.offer()))
+        .onMessage(ChunkCame.class, came -> awaitHash(came.chunk().message()))
         .onMessage(Late.class, late -> fail())
         .onAnyMessage(other -> Behaviors.same())
         .build();
+  }
+
+  private Behavior<Command> awaitHash(StateChunk sign) {
+    if (sign.equals(StateChunk.stillHashing(transfer))
+        && parts.clock().nanos() - hashingEndsNanos < 0)
+      timers.startSingleTimer(new Late(), patience);
+    return Behaviors.same();
   }
 
   private Behavior<Command> onOffer(Signed<OfferState> signed) {
@@ -143,7 +168,7 @@ final class StateFetcher {
 
   private void fetch() {
     parts.signer().send(List.of(sources.peek()), new FetchChunk(transfer, offset));
-    timers.startSingleTimer(new Late(), PATIENCE);
+    timers.startSingleTimer(new Late(), patience);
   }
 
   private Behavior<Command> leaveSource() {
@@ -165,7 +190,7 @@ final class StateFetcher {
     digest.update(bytes);
     offset += bytes.length;
     isLast = chunk.isLast();
-    timers.startSingleTimer(new Late(), PATIENCE);
+    timers.startSingleTimer(new Late(), patience);
     if (isLast && !Hash.ofDigest(digest.digest()).equals(content)) return leaveSource();
     if (bytes.length > 0) stateMachine.tell(new StateMachine.Stage(stage(), bytes, stored));
     else stateMachine.tell(new StateMachine.Complete(stage(), stored));

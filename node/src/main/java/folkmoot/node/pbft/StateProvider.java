@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -28,6 +29,9 @@ final class StateProvider {
   /** A receiver that asks for nothing for so long is forgotten. */
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
+  /** So many chunks are hashed at a time. In between, a later request can replace this one. */
+  static final int SLICE_CHUNKS = 16;
+
   sealed interface Command {}
 
   /**
@@ -42,12 +46,15 @@ final class StateProvider {
 
   record ChunkAsked(String member, FetchChunk fetch) implements Command {}
 
+  private record HashOn(Transfer transfer) implements Command {}
+
   private record Silent(String member) implements Command {}
 
   /** What one member gets. */
   private static final class Transfer {
     private final Asked asked;
-    private boolean isOffered;
+    private final MessageDigest digest = Hash.sha256();
+    private StateSnapshot hashed;
     private StateSnapshot snapshot;
     private long offset;
     private byte[] latest = SignedMessage.NOTHING;
@@ -57,27 +64,34 @@ final class StateProvider {
     }
   }
 
+  private final ActorRef<Command> self;
   private final MessageSigner signer;
   private final TimerScheduler<Command> timers;
   private final SortedMap<String, Transfer> transfers = new TreeMap<>();
 
-  private StateProvider(MessageSigner signer, TimerScheduler<Command> timers) {
+  private StateProvider(
+      ActorRef<Command> self, MessageSigner signer, TimerScheduler<Command> timers) {
+    this.self = self;
     this.signer = signer;
     this.timers = timers;
   }
 
   static Behavior<Command> create(MessageSigner signer) {
-    return Behaviors.withTimers(
-        timers -> {
-          StateProvider provider = new StateProvider(signer, timers);
-          return Behaviors.receive(Command.class)
-              .onMessage(Asked.class, provider::onAsked)
-              .onMessage(Opened.class, provider::onOpened)
-              .onMessage(ChunkAsked.class, provider::onChunkAsked)
-              .onMessage(Silent.class, silent -> provider.forget(silent.member()))
-              .onSignal(PostStop.class, stopped -> provider.closeAll())
-              .build();
-        });
+    return Behaviors.setup(
+        context ->
+            Behaviors.withTimers(
+                timers -> new StateProvider(context.getSelf(), signer, timers).serving()));
+  }
+
+  private Behavior<Command> serving() {
+    return Behaviors.receive(Command.class)
+        .onMessage(Asked.class, this::onAsked)
+        .onMessage(Opened.class, this::onOpened)
+        .onMessage(ChunkAsked.class, this::onChunkAsked)
+        .onMessage(HashOn.class, next -> hashSlice(next.transfer()))
+        .onMessage(Silent.class, silent -> forget(silent.member()))
+        .onSignal(PostStop.class, stopped -> closeAll())
+        .build();
   }
 
   private Behavior<Command> onAsked(Asked asked) {
@@ -100,30 +114,33 @@ final class StateProvider {
             && transfer.snapshot == null;
     if (!isWanted) {
       snapshot.close();
-    } else if (transfer.isOffered) {
+    } else if (transfer.hashed != null) {
       transfer.snapshot = snapshot;
     } else {
-      transfer.isOffered = true;
-      offer(transfer.asked, snapshot);
+      transfer.hashed = snapshot;
+      hashSlice(transfer);
     }
     return Behaviors.same();
   }
 
-  private void offer(Asked asked, StateSnapshot snapshot) {
-    Optional<Hash> content = hash(snapshot);
-    snapshot.close();
-    signer.send(
-        List.of(asked.member()), new OfferState(asked.transfer(), asked.sequence(), content));
-  }
-
-  private static Optional<Hash> hash(StateSnapshot snapshot) {
-    MessageDigest digest = Hash.sha256();
-    while (true) {
-      Optional<byte[]> next = snapshot.read(CHUNK_BYTES);
-      if (next.isEmpty()) return Optional.empty();
-      if (next.get().length == 0) return Optional.of(Hash.ofDigest(digest.digest()));
-      digest.update(next.get());
+  private Behavior<Command> hashSlice(Transfer transfer) {
+    Asked asked = transfer.asked;
+    if (transfers.get(asked.member()) != transfer) return Behaviors.same();
+    for (int chunk = 0; chunk < SLICE_CHUNKS; chunk++) {
+      Optional<byte[]> next = transfer.hashed.read(CHUNK_BYTES);
+      if (next.isEmpty() || next.get().length == 0) {
+        transfer.hashed.close();
+        Optional<Hash> content = next.map(end -> Hash.ofDigest(transfer.digest.digest()));
+        signer.send(
+            List.of(asked.member()), new OfferState(asked.transfer(), asked.sequence(), content));
+        return Behaviors.same();
+      }
+      transfer.digest.update(next.get());
     }
+    signer.send(List.of(asked.member()), StateChunk.stillHashing(asked.transfer()));
+    awaitNext(asked.member());
+    self.tell(new HashOn(transfer));
+    return Behaviors.same();
   }
 
   private Behavior<Command> onChunkAsked(ChunkAsked asked) {
@@ -155,6 +172,7 @@ final class StateProvider {
   private Behavior<Command> forget(String member) {
     Transfer transfer = transfers.remove(member);
     if (transfer != null && transfer.snapshot != null) transfer.snapshot.close();
+    if (transfer != null && transfer.hashed != null) transfer.hashed.close();
     timers.cancel(member);
     return Behaviors.same();
   }

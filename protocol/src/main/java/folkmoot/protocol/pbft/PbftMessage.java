@@ -159,7 +159,15 @@ public sealed interface PbftMessage {
    *
    * @param isLast nothing follows them
    */
-  record StateChunk(long transfer, long offset, boolean isLast) implements PbftMessage {}
+  record StateChunk(long transfer, long offset, boolean isLast) implements PbftMessage {
+    /**
+     * Asks the receiver to wait for an offer. Nobody fetches this offset, so all releases can get
+     * it.
+     */
+    public static StateChunk stillHashing(long transfer) {
+      return new StateChunk(transfer, Long.MAX_VALUE, false);
+    }
+  }
 
   /**
    * STOPPED: the sender has executed all batches before the {@link StopSign}, and flushed its
