@@ -188,6 +188,10 @@ final class ArchitectureRules {
                         // The API of CRDT keyspaces has routes of its own.
                         "folkmoot.protocol.engine.crdt",
                         "folkmoot.protocol.faults",
+                        "folkmoot.protocol.call",
+                        "folkmoot.protocol.lock",
+                        "folkmoot.protocol.saga",
+                        "folkmoot.protocol.stream",
                         "folkmoot.protocol.merge",
                         "folkmoot.protocol.once",
                         "folkmoot.protocol.metrics",

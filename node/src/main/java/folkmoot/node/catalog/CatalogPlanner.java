@@ -8,8 +8,10 @@ import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.catalog.NodeLocation;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
+import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.engine.EngineTypes;
+import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.raft.Voter;
 import java.util.List;
 import java.util.Locale;
@@ -64,14 +66,16 @@ record CatalogPlanner(NodePlanner membership, boolean hasListened, Supplier<Stri
       return new Write(
           new RecoveryPlanner(membership, recovery.lost(), catalog)
               .recovered(recovery.survivors()));
+    if (request instanceof CatalogRequest.EnableSteps enable)
+      return enableSteps(enable.withServices(), catalog);
     if (request instanceof CatalogRequest.ShowNodes) return new Unchanged();
     if (request instanceof CatalogRequest.RecordKeys) return recordKeys(catalog);
     return create((CatalogRequest.Create) request, catalog);
   }
 
   private static Plan drop(String name, Catalog catalog) {
-    if (name.equals(Keyspace.DEFAULT))
-      return new Refuse(new CatalogReply.Refused("name", "\"default\" cannot be dropped"));
+    if (name.equals(Keyspace.DEFAULT) || name.equals(Keyspace.SERVICES))
+      return new Refuse(new CatalogReply.Refused("name", "\"" + name + "\" cannot be dropped"));
     if (catalog.find(name).isEmpty()) return new Refuse(new CatalogReply.NoKeyspace(name));
     return new Write(catalog.without(name));
   }
@@ -88,16 +92,9 @@ record CatalogPlanner(NodePlanner membership, boolean hasListened, Supplier<Stri
             .or(() -> catalog.check(settings));
     if (invalid.isPresent())
       return new Refuse(new CatalogReply.Refused(invalid.get().field(), invalid.get().reason()));
-    if (type.level() > catalog.level()) {
-      SortedSet<String> behind =
-          membership
-              .levels()
-              .below(
-                  type.level(),
-                  new TreeSet<>(membership.nodes().topology(catalog).nodes().keySet()));
-      if (!behind.isEmpty())
-        return new AwaitNews(new CatalogReply.NotAllUpdated(type.strategy(), behind));
-    }
+    SortedSet<String> behind = below(type.level(), catalog);
+    if (!behind.isEmpty())
+      return new AwaitNews(new CatalogReply.NotAllUpdated(type.strategy(), behind));
     List<SortedSet<Voter>> placement = type.place(name, settings, sites);
     Catalog before = catalog;
     if (type.needsKeys()) {
@@ -107,6 +104,30 @@ record CatalogPlanner(NodePlanner membership, boolean hasListened, Supplier<Stri
     }
     Catalog next = membership.placement().rule().with(before, name, settings, placement);
     return new Write(next.atLevel(type.level()).sealed(seals.get()));
+  }
+
+  private Plan enableSteps(boolean withServices, Catalog catalog) {
+    RaftStrategy raft = RaftStrategy.RAFT;
+    SortedSet<String> behind = below(Transaction.NEW_STEPS_LEVEL, catalog);
+    if (!behind.isEmpty())
+      return new AwaitNews(new CatalogReply.NotAllUpdated(raft.strategy(), behind));
+    Catalog next = catalog.atLevel(Transaction.NEW_STEPS_LEVEL).sealed(seals.get());
+    if (withServices && catalog.find(Keyspace.SERVICES).isEmpty()) {
+      SortedSet<NodeLocation> sites = membership.nodes().sites(catalog);
+      KeyspaceSettings settings =
+          new KeyspaceSettings(raft.strategy(), sites.size(), 1, new TreeSet<>())
+              .withConcern("majority");
+      next = next.with(Keyspace.SERVICES, settings, raft.place(Keyspace.SERVICES, settings, sites));
+    }
+    return next.equals(catalog) ? new Unchanged() : new Write(next);
+  }
+
+  /** Returns the members that may not have reached a level. */
+  private SortedSet<String> below(int level, Catalog catalog) {
+    if (level <= catalog.level()) return new TreeSet<>();
+    return membership
+        .levels()
+        .below(level, new TreeSet<>(membership.nodes().topology(catalog).nodes().keySet()));
   }
 
   private static CatalogReply keysUnknown(SortedSet<String> nodeIds) {

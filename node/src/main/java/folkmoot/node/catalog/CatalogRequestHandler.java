@@ -223,6 +223,8 @@ final class CatalogRequestHandler {
     if (request instanceof CatalogRequest.RecordKeys) return end(new CatalogReply.KeysRecorded());
     if (request instanceof CatalogRequest.RecordRecovery recovery)
       return end(new CatalogReply.Recovered(recovery.survivors()));
+    if (request instanceof CatalogRequest.EnableSteps)
+      return end(new CatalogReply.Shown(List.of()));
     if (request instanceof CatalogRequest.Advance) return end(new CatalogReply.Advanced());
     if (!(request instanceof CatalogRequest.Create create))
       return end(planner.membership().show(known.catalog()));

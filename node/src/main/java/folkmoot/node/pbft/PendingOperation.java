@@ -35,8 +35,10 @@ record PendingOperation(ClientRequest request, long deadlineNanos) {
       bytes += comparison.value().map(value -> value.length).orElse(0);
     for (List<Transaction.Step> steps :
         List.of(transact.transaction().then(), transact.transaction().otherwise())) {
-      for (Transaction.Step step : steps)
+      for (Transaction.Step step : steps) {
         if (step instanceof Transaction.Step.Put put) bytes += put.value().length;
+        if (step instanceof Transaction.Step.PutFor put) bytes += put.value().length;
+      }
     }
     return bytes;
   }

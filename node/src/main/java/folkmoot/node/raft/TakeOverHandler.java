@@ -1,13 +1,18 @@
 package folkmoot.node.raft;
 
+import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.lock.LockRule;
 import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.ConfigurationEntry;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogStatus;
 import folkmoot.protocol.raft.RevealRule.Revealed;
+import folkmoot.protocol.store.StoreCommand;
+import folkmoot.protocol.store.StoreCommandCodec;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -73,18 +78,23 @@ final class TakeOverHandler {
         new ConfigurationEntry(
             replica.configurations().latest().revision(),
             Configuration.of(new TreeSet<>(List.of(replica.self()))));
-    replica
-        .replicatedLog()
-        .append(
-            0,
-            List.of(
-                LogEntry.of(
-                    term,
-                    replica.log().lastIndex() + 1,
-                    replica.logClock().millis(),
-                    LogEntry.Kind.CONFIGURATION,
-                    "",
-                    0,
-                    alone.command())));
+    long millis = replica.logClock().millis();
+    long index = replica.log().lastIndex();
+    List<LogEntry> entries = new ArrayList<>();
+    if (Keyspace.nameOf(replica.settings().group()).equals(Keyspace.SERVICES)) {
+      // The indices of lost entries are used again, and fencing tokens must still rise.
+      entries.add(
+          LogEntry.of(
+              term,
+              ++index,
+              millis,
+              LogEntry.Kind.COMMAND,
+              "",
+              0,
+              StoreCommandCodec.encode(new StoreCommand.Increment(LockRule.GENERATION, 1))));
+    }
+    entries.add(
+        LogEntry.of(term, ++index, millis, LogEntry.Kind.CONFIGURATION, "", 0, alone.command()));
+    replica.replicatedLog().append(0, entries);
   }
 }

@@ -23,6 +23,9 @@ import java.util.Optional;
  *   <li>3: expiry times: 8 bytes of log time and the UTF-8 bytes of the key, without a value.
  *   <li>4: the latest changes, in pages: index and number of the first change, 12 bytes, as in
  *       {@code HistoryPage}.
+ *   <li>5: markers of saga steps: the byte 255 and a name. The value is like that of a key that
+ *       expires, and its version is the number of the marker. No UTF-8 has that byte, so expiry
+ *       times tell markers from keys.
  * </ul>
  *
  * <p>Other first bytes are free for later use.
@@ -34,6 +37,7 @@ final class RecordLayout {
   private static final byte COMMANDS = 2;
   private static final byte EXPIRIES = 3;
   private static final byte CHANGES = 4;
+  private static final byte[] MARKERS = {5, (byte) 0xff};
   static final int VERSION_BYTES = Long.BYTES;
 
   /** As much of a user's value as says when it expires. */
@@ -121,6 +125,11 @@ final class RecordLayout {
     stored[0] = USER;
     System.arraycopy(text, 0, stored, 1, text.length);
     return stored;
+  }
+
+  static byte[] marker(String name) {
+    byte[] text = name.getBytes(StandardCharsets.UTF_8);
+    return behind(MARKERS, text.length).put(text).array();
   }
 
   static boolean isUserKey(byte[] stored) {
@@ -219,10 +228,10 @@ final class RecordLayout {
     return ByteBuffer.wrap(expiry).getLong(1);
   }
 
-  /** The user's key that expires, as it is stored. */
+  /** The user's key or the marker that expires, as it is stored. */
   static byte[] expiring(byte[] expiry) {
     byte[] stored = Arrays.copyOfRange(expiry, Long.BYTES, expiry.length);
-    stored[0] = USER;
+    stored[0] = stored.length > 1 && stored[1] == MARKERS[1] ? MARKERS[0] : USER;
     return stored;
   }
 

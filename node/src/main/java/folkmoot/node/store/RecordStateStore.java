@@ -229,7 +229,8 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
       while (records.next() && RecordLayout.isExpiry(records.key())) {
         long until = RecordLayout.expiresAt(records.key());
         if (!rules.data().expiry().isOver(until, logTime)) break;
-        byte[] head = head(RecordLayout.expiring(records.key()));
+        byte[] stored = RecordLayout.expiring(records.key());
+        byte[] head = RecordLayout.isUserKey(stored) ? head(stored) : null;
         if (head != null && RecordLayout.until(head) == until) count++;
       }
     }

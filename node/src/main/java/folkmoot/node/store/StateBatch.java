@@ -171,7 +171,41 @@ final class StateBatch {
     byte[] head = head(stored);
     history.note(was(head), Deed.PUT, stored, value, this);
     if (head == null) keys++;
-    else forgetExpiry(stored, head);
+    setUntil(stored, value, version, until);
+  }
+
+  void putFor(String key, byte[] value, long version, long ttlMillis) {
+    put(key, value, version, logTime + ttlMillis);
+  }
+
+  /** Changes only when a key expires, and returns its version; 0 if there is none. */
+  long extend(String key, long ttlMillis) {
+    Optional<StateStore.Versioned> found = user(key);
+    found.ifPresent(
+        old ->
+            setUntil(RecordLayout.userKey(key), old.value(), old.version(), logTime + ttlMillis));
+    return found.map(StateStore.Versioned::version).orElse(0L);
+  }
+
+  /** Returns the number of a marker; 0 if there is none. */
+  long marker(String name) {
+    return value(RecordLayout.marker(name))
+        .filter(this::isAlive)
+        .map(RecordLayout::version)
+        .orElse(0L);
+  }
+
+  void mark(String name, long number, long ttlMillis) {
+    setUntil(RecordLayout.marker(name), NOTHING, number, logTime + ttlMillis);
+  }
+
+  long logTime() {
+    return logTime;
+  }
+
+  private void setUntil(byte[] stored, byte[] value, long version, long until) {
+    byte[] head = head(stored);
+    if (head != null) forgetExpiry(stored, head);
     set(stored, RecordLayout.value(version, until, value));
     byte[] expiry = RecordLayout.expiry(until, stored);
     set(expiry, NOTHING);
@@ -223,8 +257,10 @@ final class StateBatch {
     byte[] stored = RecordLayout.expiring(expiry);
     byte[] head = head(stored);
     if (head == null || RecordLayout.until(head) != RecordLayout.expiresAt(expiry)) return;
-    history.note(EventRule.Before.AN_EXPIRED_VALUE, Deed.EXPIRE, stored, NOTHING, this);
-    keys--;
+    if (RecordLayout.isUserKey(stored)) {
+      history.note(EventRule.Before.AN_EXPIRED_VALUE, Deed.EXPIRE, stored, NOTHING, this);
+      keys--;
+    }
     remove(stored);
   }
 

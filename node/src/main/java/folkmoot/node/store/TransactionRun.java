@@ -1,16 +1,26 @@
 package folkmoot.node.store;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import folkmoot.node.store.StateStore.Versioned;
 import folkmoot.protocol.data.Comparison;
+import folkmoot.protocol.data.Counters;
 import folkmoot.protocol.data.DataRules;
+import folkmoot.protocol.data.IncrementRule;
 import folkmoot.protocol.data.StepResult;
 import folkmoot.protocol.data.Told;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.once.Outcome;
+import folkmoot.protocol.store.StoreCommand;
+import folkmoot.protocol.stream.StreamEvent;
+import folkmoot.protocol.stream.StreamKeys;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** One transaction on its way through the records: whether it may run is known before it begins. */
 final class TransactionRun {
@@ -25,17 +35,24 @@ final class TransactionRun {
   }
 
   Outcome run(Transaction transaction) {
+    if (!transaction.then().isEmpty() && transaction.then().get(0) instanceof Step.Marker marker) {
+      long present = records.marker(marker.key());
+      if (present != marker.expected()) return skip(marker, present);
+    }
     Optional<Boolean> succeeded = judge(transaction.compare());
     if (succeeded.isEmpty()) return Outcome.refused(Outcome.Kind.NOT_COMPARABLE, index);
     List<Step> steps = transaction.steps(succeeded.get());
-    if (readBytes(steps) > transaction.mostResultBytes())
-      return Outcome.refused(Outcome.Kind.RESULTS_TOO_LARGE, index);
+    Optional<Outcome.Kind> refusal = rehearse(steps, transaction.mostResultBytes());
+    if (refusal.isPresent()) return Outcome.refused(refusal.get(), index);
     int changes = 0;
     List<StepResult> results = new ArrayList<>(steps.size());
     for (Step step : steps) {
       StepResult result = take(step);
       results.add(result);
-      if (step instanceof Step.Put || (step instanceof Step.Delete && result.found())) changes++;
+      if (step instanceof Step.Put
+          || step instanceof Step.PutFor
+          || step instanceof Step.Increment
+          || (step instanceof Step.Delete && result.found())) changes++;
     }
     Outcome.Kind kind = succeeded.get() ? Outcome.Kind.SUCCEEDED : Outcome.Kind.OTHERWISE;
     return Outcome.telling(kind, index, changes, Told.steps(results));
@@ -55,22 +72,57 @@ final class TransactionRun {
     return Optional.of(all);
   }
 
-  /** Bytes that the steps will read, those of values that they put before included. */
-  private long readBytes(List<Step> steps) {
-    long bytes = 0;
-    for (int at = 0; at < steps.size(); at++) {
-      if (steps.get(at) instanceof Step.Get get) bytes += length(get.key(), steps.subList(0, at));
-    }
-    return bytes;
+  private Outcome skip(Step.Marker marker, long present) {
+    if (present == 0) records.mark(marker.key(), marker.ifAbsent(), marker.ttlMillis());
+    return Outcome.telling(
+        Outcome.Kind.OTHERWISE,
+        index,
+        0,
+        Told.steps(List.of(StepResult.of(present != 0, present))));
   }
 
-  private int length(String key, List<Step> before) {
-    for (int at = before.size() - 1; at >= 0; at--) {
-      Step step = before.get(at);
-      if (!step.key().equals(key) || step instanceof Step.Get) continue;
-      return step instanceof Step.Put put ? put.value().length : 0;
+  /** Returns why the steps cannot run. There is no rollback, so this tries them on an overlay. */
+  private Optional<Outcome.Kind> rehearse(List<Step> steps, int mostResultBytes) {
+    Map<String, Optional<byte[]>> overlay = new HashMap<>();
+    Function<String, Optional<byte[]>> value =
+        key -> overlay.containsKey(key) ? overlay.get(key) : value(key);
+    long bytes = 0;
+    for (Step step : steps) {
+      if (step instanceof Step.Get)
+        bytes += value.apply(step.key()).map(read -> read.length).orElse(0);
+      if (step instanceof Step.Put put) overlay.put(put.key(), Optional.of(put.value()));
+      if (step instanceof Step.PutFor put) overlay.put(put.key(), Optional.of(put.value()));
+      if (step instanceof Step.Delete) overlay.put(step.key(), Optional.empty());
+      if (step instanceof Step.Increment add) {
+        IncrementRule.Sum sum = rules.increment().add(value.apply(add.key()), add.by());
+        if (!(sum instanceof IncrementRule.Sum.Is is))
+          return Optional.of(
+              sum == IncrementRule.Sum.None.NOT_AN_INTEGER
+                  ? Outcome.Kind.NOT_AN_INTEGER
+                  : Outcome.Kind.OUT_OF_RANGE);
+        overlay.put(add.key(), Optional.of(Counters.encode(is.value())));
+      }
     }
-    return records.user(key).map(found -> found.value().length).orElse(0);
+    return bytes > mostResultBytes ? Optional.of(Outcome.Kind.RESULTS_TOO_LARGE) : Optional.empty();
+  }
+
+  private Optional<byte[]> value(String key) {
+    return records.user(key).map(Versioned::value);
+  }
+
+  private StepResult append(Step.Append append) {
+    String versionKey = StreamKeys.version(append.key());
+    long before = value(versionKey).map(Counters::decode).orElse(0L);
+    long version = before;
+    long position = value(StreamKeys.LAST_POSITION).map(Counters::decode).orElse(0L);
+    for (byte[] event : append.events()) {
+      String key = StreamKeys.event(append.key(), ++version);
+      records.put(key, StreamEvent.stored(++position, records.logTime(), event), index);
+      records.put(StreamKeys.position(position), key.getBytes(UTF_8), index);
+    }
+    records.put(versionKey, Counters.encode(version), index);
+    records.put(StreamKeys.LAST_POSITION, Counters.encode(position), index);
+    return new StepResult(before > 0, index, Counters.encode(version));
   }
 
   private StepResult take(Step step) {
@@ -79,6 +131,25 @@ final class TransactionRun {
       records.put(put.key(), put.value(), index);
       return StepResult.of(found, index);
     }
+    if (step instanceof Step.PutFor put) {
+      boolean found = records.version(put.key()) != 0;
+      records.putFor(put.key(), put.value(), index, put.ttlMillis());
+      return StepResult.of(found, index);
+    }
+    if (step instanceof Step.Extend extend) {
+      long version = records.extend(extend.key(), extend.ttlMillis());
+      return StepResult.of(version != 0, version);
+    }
+    if (step instanceof Step.Increment add) {
+      boolean found = records.version(add.key()) != 0;
+      records.add(new StoreCommand.Increment(add.key(), add.by()), index);
+      return new StepResult(found, index, value(add.key()).orElseThrow());
+    }
+    if (step instanceof Step.Marker marker) {
+      records.mark(marker.key(), marker.next(), marker.ttlMillis());
+      return StepResult.of(true, marker.next());
+    }
+    if (step instanceof Step.Append append) return append(append);
     if (step instanceof Step.Delete delete) return StepResult.of(records.delete(delete.key()), 0);
     return records
         .user(step.key())

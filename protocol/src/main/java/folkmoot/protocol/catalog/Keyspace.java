@@ -22,6 +22,9 @@ public record Keyspace(String name, long number, KeyspaceSettings settings, List
   /** The keyspace of the store's original contract. */
   public static final String DEFAULT = "default";
 
+  /** The keyspace of locks, streams and sagas. Users can neither create nor drop it. */
+  public static final String SERVICES = "_services";
+
   public Keyspace {
     groups = List.copyOf(groups);
     Invariants.check(

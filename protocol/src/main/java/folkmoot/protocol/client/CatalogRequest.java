@@ -83,4 +83,13 @@ public sealed interface CatalogRequest {
       Duration timeLeft,
       ActorRef<CatalogReply> replyTo)
       implements CatalogRequest {}
+
+  /**
+   * Allow the new steps of transactions, if all nodes can apply them. It is answered by {@code
+   * Shown} without keyspaces once this node knows of it, or by {@code NotAllUpdated}.
+   *
+   * @param withServices true also creates the keyspace {@code _services}, unless it is there
+   */
+  record EnableSteps(boolean withServices, Duration timeLeft, ActorRef<CatalogReply> replyTo)
+      implements CatalogRequest {}
 }

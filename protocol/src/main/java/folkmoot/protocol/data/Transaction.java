@@ -2,9 +2,11 @@ package folkmoot.protocol.data;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import java.time.Duration;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Several steps, all or none, by what several keys are: if all comparisons hold, which are made of
@@ -22,7 +24,12 @@ public record Transaction(
   @JsonSubTypes({
     @JsonSubTypes.Type(value = Step.Put.class, name = "put"),
     @JsonSubTypes.Type(value = Step.Delete.class, name = "delete"),
-    @JsonSubTypes.Type(value = Step.Get.class, name = "get")
+    @JsonSubTypes.Type(value = Step.Get.class, name = "get"),
+    @JsonSubTypes.Type(value = Step.PutFor.class, name = "put-for"),
+    @JsonSubTypes.Type(value = Step.Extend.class, name = "extend"),
+    @JsonSubTypes.Type(value = Step.Increment.class, name = "increment"),
+    @JsonSubTypes.Type(value = Step.Append.class, name = "append"),
+    @JsonSubTypes.Type(value = Step.Marker.class, name = "marker")
   })
   public sealed interface Step {
     String key();
@@ -35,6 +42,74 @@ public record Transaction(
 
     /** Reads a key. */
     record Get(String key) implements Step {}
+
+    /** Sets a key for so long, in log time. */
+    record PutFor(String key, byte[] value, long ttlMillis) implements Step {
+      public PutFor {
+        requireTtl(ttlMillis);
+      }
+    }
+
+    /**
+     * Lets a key live for so long from now. Its value and version stay, and watchers see nothing.
+     */
+    record Extend(String key, long ttlMillis) implements Step {
+      public Extend {
+        requireTtl(ttlMillis);
+      }
+    }
+
+    /** Adds to a key. If that is impossible, the whole transaction changes nothing. */
+    record Increment(String key, long by) implements Step {}
+
+    /**
+     * Appends events to a stream, and numbers them when it is applied. Its result has the new
+     * version of the stream. Only the services use it.
+     *
+     * @param key the name of the stream
+     */
+    record Append(String key, List<byte[]> events) implements Step {
+      public Append {
+        events = List.copyOf(events);
+      }
+    }
+
+    /**
+     * As the first step of {@code then}, lets the transaction run only if a hidden record has the
+     * expected number; 0 stands for no record. Otherwise the transaction fails, and its only result
+     * has the present number as its version. Only sagas use it.
+     *
+     * @param key the name of the record, which is no key of a user
+     * @param next is stored if the transaction succeeds
+     * @param ifAbsent is stored if a record was expected and there is none
+     */
+    record Marker(String key, long expected, long next, long ifAbsent, long ttlMillis)
+        implements Step {
+      public Marker {
+        requireTtl(ttlMillis);
+      }
+    }
+
+    private static void requireTtl(long millis) {
+      if (millis < 1 || millis > MAX_TTL_MILLIS)
+        throw new IllegalArgumentException("a TTL of " + millis + " ms");
+    }
+  }
+
+  /** The level of the first release with other steps than put, delete and get. */
+  public static final int NEW_STEPS_LEVEL = 6;
+
+  /** Ten years. */
+  public static final long MAX_TTL_MILLIS = Duration.ofDays(3650).toMillis();
+
+  /** Tells whether all nodes must have {@link #NEW_STEPS_LEVEL} to apply it. */
+  public boolean hasNewSteps() {
+    return !Stream.concat(then.stream(), otherwise.stream())
+        .allMatch(
+            step ->
+                step instanceof Step.Put
+                    || step instanceof Step.Delete
+                    || step instanceof Step.Get);
   }
 
   public Transaction {

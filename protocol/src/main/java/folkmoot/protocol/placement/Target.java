@@ -49,7 +49,9 @@ record Target(
   }
 
   static boolean isOnEveryNode(Keyspace keyspace, EngineType type) {
-    return keyspace.name().equals(Keyspace.DEFAULT) || type.mobility() == Mobility.EVERY_DISK;
+    return keyspace.name().equals(Keyspace.DEFAULT)
+        || keyspace.name().equals(Keyspace.SERVICES)
+        || type.mobility() == Mobility.EVERY_DISK;
   }
 
   /** Chooses an odd number of voters, over all datacenters. Present voters are preferred. */

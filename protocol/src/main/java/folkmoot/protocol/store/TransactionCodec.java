@@ -1,5 +1,7 @@
 package folkmoot.protocol.store;
 
+import folkmoot.protocol.ByteReader;
+import folkmoot.protocol.ByteWriter;
 import folkmoot.protocol.VarInt;
 import folkmoot.protocol.data.Comparison;
 import folkmoot.protocol.data.Comparison.Relation;
@@ -9,11 +11,13 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The bytes of a {@link Transaction}: the most bytes it may read; how many comparisons, each with
  * its key, a byte for the relation, one for what it compares with, and that; then the two lists of
  * steps, each with its length, a byte for the kind of each step, its key, and the value of a put.
+ * Later kinds of steps have one block with their other fields, as a {@link ByteWriter} writes them.
  */
 final class TransactionCodec {
   private static final byte NO_OPERAND = 0;
@@ -23,6 +27,11 @@ final class TransactionCodec {
   private static final byte PUT = 1;
   private static final byte DELETE = 2;
   private static final byte GET = 3;
+  private static final byte PUT_FOR = 4;
+  private static final byte EXTEND = 5;
+  private static final byte INCREMENT = 6;
+  private static final byte APPEND = 7;
+  private static final byte MARKER = 8;
 
   private TransactionCodec() {}
 
@@ -42,6 +51,7 @@ final class TransactionCodec {
     for (Step step : steps) {
       size += 5 + StoreCommandCodec.utf8Length(step.key());
       if (step instanceof Step.Put put) size += 4 + put.value().length;
+      if (kind(step) > GET) size += 4 + fields(step).length;
     }
     return size;
   }
@@ -69,10 +79,35 @@ final class TransactionCodec {
   private static void write(List<Step> steps, ByteBuffer into) {
     VarInt.put(into, steps.size());
     for (Step step : steps) {
-      into.put(step instanceof Step.Put ? PUT : step instanceof Step.Delete ? DELETE : GET);
+      into.put(kind(step));
       StoreCommandCodec.block(into, StoreCommandCodec.utf8(step.key()));
       if (step instanceof Step.Put put) StoreCommandCodec.block(into, put.value());
+      if (kind(step) > GET) StoreCommandCodec.block(into, fields(step));
     }
+  }
+
+  private static byte kind(Step step) {
+    if (step instanceof Step.Put) return PUT;
+    if (step instanceof Step.Delete) return DELETE;
+    if (step instanceof Step.Get) return GET;
+    if (step instanceof Step.PutFor) return PUT_FOR;
+    if (step instanceof Step.Extend) return EXTEND;
+    if (step instanceof Step.Increment) return INCREMENT;
+    return step instanceof Step.Append ? APPEND : MARKER;
+  }
+
+  private static byte[] fields(Step step) {
+    ByteWriter into = new ByteWriter();
+    if (step instanceof Step.PutFor put) into.block(put.value()).number(put.ttlMillis());
+    if (step instanceof Step.Extend extend) into.number(extend.ttlMillis());
+    if (step instanceof Step.Increment increment) into.bits(increment.by());
+    if (step instanceof Step.Append append) into.list(append.events(), into::block);
+    if (step instanceof Step.Marker marker)
+      into.number(marker.expected())
+          .number(marker.next())
+          .number(marker.ifAbsent())
+          .number(marker.ttlMillis());
+    return into.toBytes();
   }
 
   static Transaction read(ByteBuffer from) {
@@ -109,7 +144,18 @@ final class TransactionCodec {
       case PUT -> new Step.Put(key, StoreCommandCodec.block(from));
       case DELETE -> new Step.Delete(key);
       case GET -> new Step.Get(key);
+      case PUT_FOR -> fields(from, in -> new Step.PutFor(key, in.block(), in.number()));
+      case EXTEND -> fields(from, in -> new Step.Extend(key, in.number()));
+      case INCREMENT -> fields(from, in -> new Step.Increment(key, in.bits()));
+      case APPEND -> fields(from, in -> new Step.Append(key, in.list(in::block)));
+      case MARKER ->
+          fields(
+              from, in -> new Step.Marker(key, in.number(), in.number(), in.number(), in.number()));
       default -> throw new IllegalArgumentException("unknown step of a transaction: " + kind);
     };
+  }
+
+  private static Step fields(ByteBuffer from, Function<ByteReader, Step> reader) {
+    return ByteReader.readAll(StoreCommandCodec.block(from), reader);
   }
 }

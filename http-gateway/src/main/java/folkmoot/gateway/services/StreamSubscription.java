@@ -1,0 +1,190 @@
+package folkmoot.gateway.services;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.stream.StreamEvent;
+import folkmoot.protocol.stream.StreamKeys;
+import folkmoot.protocol.stream.SubscriptionRule;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+
+/**
+ * Reads the events of one stream, or of all, for one subscriber, as {@link SubscriptionRule} has
+ * it. It reads only when it is asked, so a slow subscriber costs no memory.
+ */
+public final class StreamSubscription {
+  public sealed interface Command {}
+
+  /** Asks for the next events; one at a time. It is answered within {@link #HEARTBEAT}. */
+  public record Next(ActorRef<Batch> replyTo) implements Command {}
+
+  /** The subscriber is gone. */
+  public record Close() implements Command {}
+
+  /** The next events in order; none if none has come. */
+  public record Batch(List<StreamEvent> events) {}
+
+  private record Scanned(Optional<ClientReply> reply, Consumer<ClientReply.Page> then)
+      implements Command {}
+
+  private record Woken(ChangeSignal.Changes changes) implements Command {}
+
+  private record Heartbeat() implements Command {}
+
+  public static final Duration HEARTBEAT = Duration.ofSeconds(2);
+
+  private static final Duration PAUSE = Duration.ofMillis(200);
+  private static final int PAGE_EVENTS = 256;
+  private static final int PAGE_BYTES = 64 << 10;
+
+  private final ActorContext<Command> context;
+  private final TimerScheduler<Command> timers;
+  private final ServiceClient client;
+  private final SubscriptionRule rule;
+  private final Optional<String> stream;
+  private final String prefix;
+
+  /** Of all streams: the positions that were scanned, and whose events were not delivered yet. */
+  private final Deque<ScanRange.Item> positions = new ArrayDeque<>();
+
+  private Optional<ActorRef<Batch>> subscriber = Optional.empty();
+  private long delivered;
+  private long index;
+  private boolean isBusy;
+
+  private StreamSubscription(
+      ActorContext<Command> context,
+      TimerScheduler<Command> timers,
+      ServiceClient client,
+      SubscriptionRule rule,
+      Optional<String> stream,
+      long after) {
+    this.context = context;
+    this.timers = timers;
+    this.client = client;
+    this.rule = rule;
+    this.stream = stream;
+    this.delivered = after;
+    this.prefix = stream.map(StreamKeys::events).orElse(StreamKeys.POSITIONS);
+  }
+
+  /**
+   * @param stream empty for all streams
+   * @param after the last version that the subscriber has; of all streams, the last position
+   */
+  public static Behavior<Command> create(
+      ServiceClient client, SubscriptionRule rule, Optional<String> stream, long after) {
+    return Behaviors.setup(
+        context ->
+            Behaviors.withTimers(
+                timers ->
+                    Behaviors.receiveMessage(
+                        new StreamSubscription(context, timers, client, rule, stream, after)
+                            ::onMessage)));
+  }
+
+  private Behavior<Command> onMessage(Command command) {
+    if (command instanceof Close) return Behaviors.stopped();
+    if (command instanceof Next next) {
+      subscriber = Optional.of(next.replyTo());
+      timers.startSingleTimer(new Heartbeat(), HEARTBEAT);
+    } else if (command instanceof Scanned scanned) {
+      onScanned(scanned);
+    } else if (command instanceof Woken woken) {
+      delivered = rule.scanAfter(delivered, woken.changes().events());
+      isBusy = false;
+    } else {
+      deliver(List.of());
+    }
+    if (subscriber.isPresent() && !isBusy) read();
+    return Behaviors.same();
+  }
+
+  private void read() {
+    if (positions.isEmpty()) {
+      scan(StreamKeys.after(prefix, delivered, PAGE_EVENTS, PAGE_BYTES), this::onPage);
+      return;
+    }
+    String first = eventKey(positions.peek());
+    String events = StreamKeys.events(StreamKeys.streamOf(first));
+    List<ScanRange.Item> run =
+        positions.stream().takeWhile(each -> eventKey(each).startsWith(events)).toList();
+    long last = StreamKeys.numberOf(run.get(run.size() - 1).key());
+    scan(
+        StreamKeys.after(events, StreamKeys.numberOf(first) - 1, run.size(), PAGE_BYTES),
+        page -> onRun(page, last));
+  }
+
+  private static String eventKey(ScanRange.Item position) {
+    return new String(position.value(), UTF_8);
+  }
+
+  private void scan(ScanRange range, Consumer<ClientReply.Page> then) {
+    isBusy = true;
+    ActorRef<Command> self = context.getSelf();
+    client.submit(
+        new Operation.Scan(range, ReadLevel.EVENTUAL).notBefore(index),
+        reply -> self.tell(new Scanned(reply, then)));
+  }
+
+  private void onScanned(Scanned scanned) {
+    if (scanned.reply().orElse(null) instanceof ClientReply.Page page) {
+      isBusy = false;
+      index = page.index();
+      if (subscriber.isPresent()) scanned.then().accept(page);
+    } else {
+      timers.startSingleTimer(
+          new Woken(new ChangeSignal.Changes(List.of(), Optional.empty())), PAUSE);
+    }
+  }
+
+  private void onPage(ClientReply.Page page) {
+    if (page.items().isEmpty()) {
+      isBusy = true;
+      context.spawnAnonymous(
+          ChangeSignal.create(
+              client,
+              prefix,
+              rule.watchAfter(index),
+              context.messageAdapter(ChangeSignal.Changes.class, Woken::new)));
+    } else if (stream.isEmpty()) {
+      positions.addAll(page.items());
+    } else {
+      List<StreamEvent> events = page.items().stream().map(StreamEvent::of).toList();
+      delivered = events.get(events.size() - 1).version();
+      deliver(events);
+    }
+  }
+
+  /** Takes the events of neighbouring positions of one stream. Some may have been deleted since. */
+  private void onRun(ClientReply.Page page, long lastPosition) {
+    List<StreamEvent> events =
+        page.items().stream()
+            .map(StreamEvent::of)
+            .filter(event -> event.position() <= lastPosition)
+            .toList();
+    delivered = events.isEmpty() ? lastPosition : events.get(events.size() - 1).position();
+    while (!positions.isEmpty() && StreamKeys.numberOf(positions.peek().key()) <= delivered)
+      positions.poll();
+    if (!events.isEmpty()) deliver(events);
+  }
+
+  private void deliver(List<StreamEvent> events) {
+    timers.cancel(new Heartbeat());
+    subscriber.ifPresent(waiting -> waiting.tell(new Batch(events)));
+    subscriber = Optional.empty();
+  }
+}

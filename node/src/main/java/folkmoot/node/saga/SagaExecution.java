@@ -1,0 +1,165 @@
+package folkmoot.node.saga;
+
+import folkmoot.gateway.services.ServiceClient;
+import folkmoot.protocol.call.Backoff;
+import folkmoot.protocol.call.CallResult;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.saga.Saga;
+import folkmoot.protocol.saga.SagaCodec;
+import folkmoot.protocol.saga.SagaStep;
+import folkmoot.protocol.saga.SagaStore;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/**
+ * Executes one saga until it ends or has to wait. It reads the record, makes one attempt at the
+ * step that the record names, and writes the next record if nobody else has changed it.
+ */
+final class SagaExecution {
+  sealed interface Command {}
+
+  private record Replied(Optional<ClientReply> reply) implements Command {}
+
+  private record Attempted(CallResult result) implements Command {}
+
+  /** While a participant or a keyspace cannot be asked. */
+  private static final Backoff WAITING = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
+
+  private final ActorContext<Command> context;
+  private final String id;
+  private final int idleRuns;
+  private final SagaCoordinator.Dependencies dependencies;
+  private final ActorRef<SagaScheduler.Command> scheduler;
+  private List<SagaStep> steps;
+  private Saga saga;
+  private long version;
+
+  private SagaExecution(
+      ActorContext<Command> context,
+      String id,
+      int idleRuns,
+      SagaCoordinator.Dependencies dependencies,
+      ActorRef<SagaScheduler.Command> scheduler) {
+    this.context = context;
+    this.id = id;
+    this.idleRuns = idleRuns;
+    this.dependencies = dependencies;
+    this.scheduler = scheduler;
+  }
+
+  /**
+   * @param idleRuns how many executions before this one have got no further
+   */
+  static Behavior<Command> create(
+      String id,
+      int idleRuns,
+      SagaCoordinator.Dependencies dependencies,
+      ActorRef<SagaScheduler.Command> scheduler) {
+    return Behaviors.setup(
+        context -> new SagaExecution(context, id, idleRuns, dependencies, scheduler).readRecord());
+  }
+
+  private Behavior<Command> readRecord() {
+    return ask(new Operation.Read(SagaStore.SAGAS + id, ReadLevel.STRONG, 0), this::onRecord);
+  }
+
+  private Behavior<Command> onRecord(ClientReply reply) {
+    if (reply instanceof ClientReply.Absent) return pause(Optional.empty());
+    if (!(reply instanceof ClientReply.Found found)) return tryLater();
+    saga = SagaCodec.saga(found.value());
+    version = found.version();
+    return ask(
+        new Operation.Read(SagaStore.STEPS + id, ReadLevel.EVENTUAL, version), this::onSteps);
+  }
+
+  private Behavior<Command> onSteps(ClientReply reply) {
+    if (!(reply instanceof ClientReply.Found found)) return tryLater();
+    steps = SagaCodec.steps(found.value());
+    return attempt();
+  }
+
+  private Behavior<Command> attempt() {
+    if (!saga.state().isActive()) return pause(Optional.empty());
+    if (millisLeft() <= 0)
+      return write(
+          dependencies.rules().states().abort(saga, "the deadline has passed"), this::attempt);
+    ActorRef<Command> self = context.getSelf();
+    new StepAttempt(saga, steps.get(saga.step()), dependencies)
+        .run(result -> self.tell(new Attempted(result)));
+    return Behaviors.receive(Command.class)
+        .onMessage(Attempted.class, told -> onResult(told.result()))
+        .build();
+  }
+
+  /** Compensations have no deadline. */
+  private long millisLeft() {
+    return saga.state() == Saga.State.RUNNING
+        ? saga.header().deadlineMillis() - dependencies.clock().wallMillis()
+        : Long.MAX_VALUE;
+  }
+
+  private Behavior<Command> onResult(CallResult result) {
+    Saga next = dependencies.rules().states().after(saga, steps.get(saga.step()), result);
+    if (next.state() != saga.state() || next.step() != saga.step())
+      return write(next, this::attempt);
+    return next.equals(saga) ? waitAfter(result) : write(next, () -> waitAfter(result));
+  }
+
+  private Behavior<Command> waitAfter(CallResult result) {
+    double jitter = dependencies.random().nextDouble();
+    Backoff backoff = saga.state() == Saga.State.RUNNING ? Backoff.ACTION : Backoff.COMPENSATION;
+    long millis =
+        result instanceof CallResult.Failed failed
+            ? Math.max(
+                failed.retryAfter().toMillis(), backoff.after(saga.failures(), jitter).toMillis())
+            : ((CallResult.Waits) result)
+                .retryAfter()
+                .plus(WAITING.after(idleRuns + 1, jitter))
+                .toMillis();
+    return pause(Optional.of(Duration.ofMillis(Math.max(1, Math.min(millis, millisLeft())))));
+  }
+
+  private Behavior<Command> write(Saga next, Supplier<Behavior<Command>> then) {
+    return ask(
+        ServiceClient.write(dependencies.rules().store().update(next, version)),
+        reply -> {
+          if (!(reply instanceof ClientReply.Ran ran)) return tryLater();
+          if (!ran.succeeded()) return readRecord();
+          saga = next;
+          version = ran.version();
+          dependencies.meters().entered(next.state());
+          if (next.state() == Saga.State.STUCK)
+            context
+                .getLog()
+                .warn("saga {} is stuck: its step {} cannot be compensated", id, next.step());
+          return then.get();
+        });
+  }
+
+  private Behavior<Command> ask(
+      Operation operation, Function<ClientReply, Behavior<Command>> then) {
+    ActorRef<Command> self = context.getSelf();
+    dependencies.client().submit(operation, reply -> self.tell(new Replied(reply)));
+    return Behaviors.receive(Command.class)
+        .onMessage(Replied.class, told -> told.reply().map(then).orElseGet(this::tryLater))
+        .build();
+  }
+
+  private Behavior<Command> tryLater() {
+    return pause(Optional.of(WAITING.after(idleRuns + 1, dependencies.random().nextDouble())));
+  }
+
+  private Behavior<Command> pause(Optional<Duration> delay) {
+    scheduler.tell(new SagaScheduler.Paused(id, version, delay));
+    return Behaviors.stopped();
+  }
+}

@@ -1,0 +1,219 @@
+package folkmoot.node.saga;
+
+import folkmoot.gateway.services.ChangeSignal;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.client.WatchReply;
+import folkmoot.protocol.saga.Saga;
+import folkmoot.protocol.saga.SagaCodec;
+import folkmoot.protocol.saga.SagaStore;
+import folkmoot.protocol.watch.ChangeEvent;
+import folkmoot.protocol.watch.Position;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.ChildFailed;
+import org.apache.pekko.actor.typed.Terminated;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+
+/**
+ * Finds the unfinished sagas, and starts a {@link SagaExecution} for each when it is due. It scans
+ * them once and then follows their changes. A saga that waits has no actor, only a timer.
+ */
+final class SagaScheduler {
+  sealed interface Command {}
+
+  record Stop() implements Command {}
+
+  /**
+   * An execution has ended.
+   *
+   * @param version of the record as it has seen it last
+   * @param delay until the next attempt; empty if the saga is not active
+   */
+  record Paused(String id, long version, Optional<Duration> delay) implements Command {}
+
+  private record Scan() implements Command {}
+
+  private record Scanned(Optional<ClientReply> reply) implements Command {}
+
+  private record Changed(ChangeSignal.Changes changes) implements Command {}
+
+  private record Due(String id) implements Command {}
+
+  private static final int MAX_EXECUTIONS = 128;
+  private static final Duration PAUSE = Duration.ofMillis(200);
+
+  /** What is known of an active saga. */
+  private static final class Active {
+    long version;
+
+    /** How many executions in a row have not changed its record. */
+    int idleRuns;
+  }
+
+  private final ActorContext<Command> context;
+  private final TimerScheduler<Command> timers;
+  private final SagaCoordinator.Dependencies dependencies;
+  private final SortedMap<String, Active> active = new TreeMap<>();
+  private final SortedSet<String> stuck = new TreeSet<>();
+  private final Set<String> due = new LinkedHashSet<>();
+  private final SortedMap<String, ActorRef<SagaExecution.Command>> running = new TreeMap<>();
+
+  /** The index of the first page of the scan. The watch shows all changes after it. */
+  private long scanIndex;
+
+  private Optional<ActorRef<WatchReply>> signal = Optional.empty();
+
+  private SagaScheduler(
+      ActorContext<Command> context,
+      TimerScheduler<Command> timers,
+      SagaCoordinator.Dependencies dependencies) {
+    this.context = context;
+    this.timers = timers;
+    this.dependencies = dependencies;
+  }
+
+  static Behavior<Command> create(SagaCoordinator.Dependencies dependencies) {
+    return Behaviors.setup(
+        context ->
+            Behaviors.withTimers(
+                timers -> {
+                  context.getSelf().tell(new Scan());
+                  return Behaviors.receive(Command.class)
+                      .onAnyMessage(new SagaScheduler(context, timers, dependencies)::onMessage)
+                      .onSignal(
+                          ChildFailed.class,
+                          failed -> {
+                            throw new IllegalStateException("a saga failed", failed.cause());
+                          })
+                      .onSignal(Terminated.class, ended -> Behaviors.same())
+                      .build();
+                }));
+  }
+
+  private Behavior<Command> onMessage(Command command) {
+    if (command instanceof Stop) return stop();
+    if (command instanceof Scan) scanAll();
+    if (command instanceof Scanned scanned) onScanned(scanned.reply());
+    if (command instanceof Changed changed) onChanged(changed.changes());
+    if (command instanceof Paused paused) onPaused(paused);
+    if (command instanceof Due saga) due.add(saga.id());
+    startDue();
+    dependencies.meters().set(active.size(), stuck.size());
+    return Behaviors.same();
+  }
+
+  /** Stops the children one by one: Pekko would do so in an order that no seed repeats. */
+  private Behavior<Command> stop() {
+    context.getChildren().forEach(context::unwatch);
+    running.values().forEach(context::stop);
+    signal.ifPresent(context::stop);
+    dependencies.meters().set(0, 0);
+    return Behaviors.stopped();
+  }
+
+  private void scanAll() {
+    scanIndex = 0;
+    if (dependencies.client().keyspaces().find(Keyspace.SERVICES).isPresent())
+      scan(Optional.empty());
+    else timers.startSingleTimer(new Scan(), PAUSE);
+  }
+
+  private void scan(Optional<String> afterKey) {
+    ActorRef<Command> self = context.getSelf();
+    dependencies
+        .client()
+        .submit(
+            new Operation.Scan(dependencies.rules().store().unfinished(afterKey), ReadLevel.STRONG),
+            reply -> self.tell(new Scanned(reply)));
+  }
+
+  private void onScanned(Optional<ClientReply> reply) {
+    if (!(reply.orElse(null) instanceof ClientReply.Page page)) {
+      timers.startSingleTimer(new Scan(), PAUSE);
+      return;
+    }
+    if (scanIndex == 0) {
+      scanIndex = page.index();
+      stuck.clear();
+    }
+    page.items().forEach(item -> learn(SagaCodec.saga(item.value()), item.version()));
+    if (page.more()) scan(Optional.of(page.items().get(page.items().size() - 1).key()));
+    else watch(Position.behind(scanIndex));
+  }
+
+  private void watch(Position after) {
+    signal =
+        Optional.of(
+            context.spawnAnonymous(
+                ChangeSignal.create(
+                    dependencies.client(),
+                    SagaStore.UNFINISHED,
+                    Optional.of(after),
+                    context.messageAdapter(ChangeSignal.Changes.class, Changed::new))));
+  }
+
+  private void onChanged(ChangeSignal.Changes changes) {
+    for (ChangeEvent event : changes.events()) {
+      if (event.kind() == ChangeEvent.Kind.PUT)
+        learn(SagaCodec.saga(event.value()), event.position().index());
+      else stuck.remove(event.key().substring(SagaStore.UNFINISHED.length()));
+    }
+    changes.through().ifPresentOrElse(this::watch, this::scanAll);
+  }
+
+  /** A change that no execution here has made, such as a cancellation, ends the wait of a saga. */
+  private void learn(Saga saga, long version) {
+    String id = saga.id();
+    if (saga.state() == Saga.State.STUCK) {
+      stuck.add(id);
+      return;
+    }
+    stuck.remove(id);
+    Active known = active.computeIfAbsent(id, first -> new Active());
+    if (version <= known.version) return;
+    known.version = version;
+    known.idleRuns = 0;
+    if (!running.containsKey(id)) due.add(id);
+  }
+
+  private void startDue() {
+    for (Iterator<String> ids = due.iterator();
+        ids.hasNext() && running.size() < MAX_EXECUTIONS; ) {
+      String id = ids.next();
+      ids.remove();
+      timers.cancel(new Due(id));
+      ActorRef<SagaExecution.Command> execution =
+          context.spawnAnonymous(
+              SagaExecution.create(id, active.get(id).idleRuns++, dependencies, context.getSelf()));
+      context.watch(execution);
+      running.put(id, execution);
+    }
+  }
+
+  private void onPaused(Paused paused) {
+    String id = paused.id();
+    running.remove(id);
+    Active known = active.get(id);
+    if (paused.version() > 0 && paused.version() < known.version) due.add(id);
+    else if (paused.delay().isPresent()) timers.startSingleTimer(new Due(id), paused.delay().get());
+    else active.remove(id);
+    if (paused.version() > known.version) {
+      known.version = paused.version();
+      known.idleRuns = 0;
+    }
+  }
+}

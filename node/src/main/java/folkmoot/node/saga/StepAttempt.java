@@ -1,0 +1,84 @@
+package folkmoot.node.saga;
+
+import folkmoot.gateway.services.ServiceClient;
+import folkmoot.protocol.call.CallRequest;
+import folkmoot.protocol.call.CallResult;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.saga.Saga;
+import folkmoot.protocol.saga.SagaStep;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Makes one attempt at the action or the compensation that a saga names. */
+record StepAttempt(Saga saga, SagaStep step, SagaCoordinator.Dependencies dependencies) {
+  private static final Transaction NOTHING = new Transaction(List.of(), List.of(), List.of(), 0);
+
+  /** Tells the result exactly once, on any thread. */
+  void run(Consumer<CallResult> result) {
+    Optional<SagaStep.Task> task =
+        saga.state() == Saga.State.RUNNING ? Optional.of(step.action()) : step.compensation();
+    if (task.isPresent() && task.get() instanceof SagaStep.Call call) {
+      dependencies
+          .participants()
+          .call(
+              new CallRequest(
+                  call.participant(),
+                  call.method(),
+                  call.path(),
+                  call.body(),
+                  dependencies.rules().states().idempotencyKey(saga),
+                  saga.stepKey(),
+                  step.timeout()),
+              result);
+    } else if (task.isPresent()) {
+      transact((SagaStep.Txn) task.get(), result);
+    } else if (step.action() instanceof SagaStep.Txn action && obstacle(action).isEmpty()) {
+      // There is nothing to undo, but the action must not arrive after the saga has ended.
+      transact(new SagaStep.Txn(action.group(), NOTHING), result);
+    } else {
+      result.accept(new CallResult.Succeeded());
+    }
+  }
+
+  private Optional<String> obstacle(SagaStep.Txn txn) {
+    if (dependencies.client().keyspaces().catalog().orElseThrow().isDropped(txn.group()))
+      return Optional.of("the keyspace " + Keyspace.nameOf(txn.group()) + " was dropped");
+    return dependencies.rules().markers().areKept(saga, dependencies.clock().wallMillis())
+        ? Optional.empty()
+        : Optional.of("the saga is so old that its keyspace may have forgotten this step");
+  }
+
+  private void transact(SagaStep.Txn txn, Consumer<CallResult> result) {
+    Optional<String> obstacle = obstacle(txn);
+    if (obstacle.isPresent()) {
+      result.accept(new CallResult.Rejected(obstacle.get()));
+      return;
+    }
+    Operation write =
+        ServiceClient.write(dependencies.rules().markers().marked(saga, txn.transaction()));
+    dependencies
+        .client()
+        .submit(
+            txn.group(),
+            write,
+            step.timeout(),
+            reply -> result.accept(resultOf(txn, reply.orElse(null))));
+  }
+
+  private CallResult resultOf(SagaStep.Txn txn, ClientReply reply) {
+    if (reply instanceof ClientReply.Ran ran)
+      return dependencies.rules().markers().result(saga, ran.succeeded(), ran.results());
+    if (reply instanceof ClientReply.Undone undone)
+      return new CallResult.Rejected(undone.why().name().toLowerCase(Locale.ROOT));
+    if (reply instanceof ClientReply.Refused refused)
+      return new CallResult.Rejected(refused.reason());
+    return new CallResult.Waits(
+        Keyspace.nameOf(txn.group()), "the keyspace does not answer", Duration.ZERO);
+  }
+}

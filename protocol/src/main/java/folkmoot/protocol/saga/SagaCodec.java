@@ -1,0 +1,111 @@
+package folkmoot.protocol.saga;
+
+import folkmoot.protocol.ByteReader;
+import folkmoot.protocol.ByteWriter;
+import folkmoot.protocol.once.Digest;
+import folkmoot.protocol.store.StoreCommand;
+import folkmoot.protocol.store.StoreCommandCodec;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Encodes the record and the steps of a saga: a version byte, then their fields in order, as a
+ * {@link ByteWriter} writes them.
+ */
+public final class SagaCodec {
+  private static final int VERSION = 1;
+
+  private SagaCodec() {}
+
+  public static byte[] encode(Saga saga) {
+    Saga.Header header = saga.header();
+    ByteWriter into = new ByteWriter().code(VERSION).text(header.id()).text(header.name());
+    into.bits(header.request().high()).bits(header.request().low()).number(header.steps());
+    into.number(header.createdMillis()).number(header.deadlineMillis());
+    into.code(saga.state().ordinal()).number(saga.step()).number(saga.failures());
+    into.text(saga.waitsFor()).text(saga.lastError()).text(saga.cause());
+    into.list(
+        saga.notes(),
+        note ->
+            into.number(note.step()).flag(note.isDone()).text(note.text()).number(note.atMillis()));
+    return into.toBytes();
+  }
+
+  public static Saga saga(byte[] bytes) {
+    return ByteReader.readAll(bytes, from -> saga(checked(from)));
+  }
+
+  private static Saga saga(ByteReader from) {
+    Saga.Header header =
+        new Saga.Header(
+            from.text(),
+            from.text(),
+            new Digest(from.bits(), from.bits()),
+            from.smallNumber(),
+            from.number(),
+            from.number());
+    return new Saga(
+        header,
+        Saga.State.values()[from.code()],
+        from.smallNumber(),
+        from.smallNumber(),
+        from.text(),
+        from.text(),
+        from.text(),
+        from.list(
+            () -> new Saga.Note(from.smallNumber(), from.flag(), from.text(), from.number())));
+  }
+
+  public static byte[] encode(List<SagaStep> steps) {
+    ByteWriter into = new ByteWriter().code(VERSION);
+    return into.list(steps, step -> write(step, into)).toBytes();
+  }
+
+  private static void write(SagaStep step, ByteWriter into) {
+    write(step.action(), into.text(step.name()));
+    into.flag(step.compensation().isPresent());
+    step.compensation().ifPresent(task -> write(task, into));
+    into.number(step.timeout().toMillis()).number(step.retries());
+  }
+
+  private static void write(SagaStep.Task task, ByteWriter into) {
+    if (task instanceof SagaStep.Txn txn)
+      into.flag(true)
+          .text(txn.group())
+          .block(StoreCommandCodec.encode(new StoreCommand.Transact(txn.transaction())));
+    if (task instanceof SagaStep.Call call)
+      into.flag(false)
+          .text(call.participant())
+          .text(call.method())
+          .text(call.path())
+          .block(call.body());
+  }
+
+  public static List<SagaStep> steps(byte[] bytes) {
+    return ByteReader.readAll(bytes, from -> checked(from).list(() -> step(from)));
+  }
+
+  private static SagaStep step(ByteReader from) {
+    return new SagaStep(
+        from.text(),
+        task(from),
+        from.flag() ? Optional.of(task(from)) : Optional.empty(),
+        Duration.ofMillis(from.number()),
+        from.smallNumber());
+  }
+
+  private static SagaStep.Task task(ByteReader from) {
+    return from.flag()
+        ? new SagaStep.Txn(
+            from.text(),
+            ((StoreCommand.Transact) StoreCommandCodec.decode(from.block())).transaction())
+        : new SagaStep.Call(from.text(), from.text(), from.text(), from.block());
+  }
+
+  private static ByteReader checked(ByteReader from) {
+    int version = from.code();
+    if (version != VERSION) throw new IllegalArgumentException("a saga of version " + version);
+    return from;
+  }
+}

@@ -1,0 +1,75 @@
+package folkmoot.protocol.saga;
+
+import folkmoot.protocol.call.CallResult;
+import folkmoot.protocol.saga.Saga.State;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Decides the next state of a saga. */
+public interface SagaRule {
+  SagaRule STANDARD = new SagaRule() {};
+
+  int COMPENSATION_RETRIES = 10;
+  int MAX_NOTES = 10;
+
+  /**
+   * Returns the first step to compensate. An action that has failed or was not answered may still
+   * have had its effect, so it is included.
+   */
+  default int firstToCompensate(int failedStep) {
+    return failedStep;
+  }
+
+  /**
+   * Returns the key of a call. It is the same for all attempts, also those of other coordinators.
+   */
+  default String idempotencyKey(Saga saga) {
+    return saga.stepKey() + (saga.state() == State.RUNNING ? ".action" : ".compensation");
+  }
+
+  /** Returns an active saga after an attempt at its present step. */
+  default Saga after(Saga saga, SagaStep step, CallResult result) {
+    boolean isRunning = saga.state() == State.RUNNING;
+    if (result instanceof CallResult.Succeeded)
+      return isRunning ? forward(saga) : backward(saga, saga.step() - 1);
+    if (result instanceof CallResult.Waits waits)
+      return saga.afterAttempt(saga.state(), saga.failures(), waits.target(), waits.detail());
+    String error =
+        result instanceof CallResult.Failed failed
+            ? failed.detail()
+            : ((CallResult.Rejected) result).detail();
+    boolean triesAgain =
+        result instanceof CallResult.Failed
+            && saga.failures() < (isRunning ? step.retries() : COMPENSATION_RETRIES);
+    if (isRunning && !triesAgain) return abort(saga, step.name() + ": " + error);
+    return saga.afterAttempt(
+        triesAgain ? saga.state() : State.STUCK, saga.failures() + 1, "", error);
+  }
+
+  /** Turns a running saga around. */
+  default Saga abort(Saga saga, String cause) {
+    return backward(
+        new Saga(saga.header(), saga.state(), saga.step(), 0, "", "", cause, saga.notes()),
+        firstToCompensate(saga.step()));
+  }
+
+  /** Lets a stuck saga go on, as an operator has decided. */
+  default Saga resolve(Saga saga, boolean isDone, String note, long nowMillis) {
+    List<Saga.Note> notes = new ArrayList<>(saga.notes());
+    notes.add(new Saga.Note(saga.step(), isDone, note, nowMillis));
+    if (notes.size() > MAX_NOTES) notes.remove(0);
+    return backward(
+        new Saga(saga.header(), saga.state(), saga.step(), 0, "", "", saga.cause(), notes),
+        isDone ? saga.step() - 1 : saga.step());
+  }
+
+  private static Saga forward(Saga saga) {
+    return saga.step() + 1 < saga.header().steps()
+        ? saga.at(State.RUNNING, saga.step() + 1)
+        : saga.at(State.COMPLETED, saga.step());
+  }
+
+  private static Saga backward(Saga saga, int step) {
+    return step < 0 ? saga.at(State.COMPENSATED, 0) : saga.at(State.COMPENSATING, step);
+  }
+}

@@ -1,0 +1,63 @@
+package folkmoot.protocol.stream;
+
+import folkmoot.protocol.data.ScanRange;
+import java.util.Optional;
+
+/**
+ * Names the keys of streams. The name of a stream has no control characters. Numbers have 19
+ * digits, so keys sort by them.
+ */
+public final class StreamKeys {
+  /** The number of events that were ever appended, to all streams. */
+  public static final String LAST_POSITION = "position";
+
+  /** Under this prefix each position has the key of its event. */
+  public static final String POSITIONS = "p/";
+
+  private static final String EVENTS = "e/";
+  private static final int DIGITS = 19;
+
+  private StreamKeys() {}
+
+  /** Returns the key of the number of events that a stream has ever had. */
+  public static String version(String stream) {
+    return "s/" + stream;
+  }
+
+  /** Returns the prefix of the events of a stream. */
+  public static String events(String stream) {
+    return EVENTS + stream + '\1';
+  }
+
+  public static String event(String stream, long version) {
+    return events(stream) + digits(version);
+  }
+
+  public static String position(long position) {
+    return POSITIONS + digits(position);
+  }
+
+  /** Returns the key of the number up to which a consumer has processed. */
+  public static String consumer(String name) {
+    return "c/" + name;
+  }
+
+  /** Returns the version in the key of an event, or the position in the key of a position. */
+  public static long numberOf(String key) {
+    return Long.parseLong(key.substring(key.length() - DIGITS));
+  }
+
+  public static String streamOf(String eventKey) {
+    return eventKey.substring(EVENTS.length(), eventKey.length() - DIGITS - 1);
+  }
+
+  /** Returns the range of the events or positions with this prefix that follow a number. */
+  public static ScanRange after(String prefix, long number, int limit, int mostBytes) {
+    return new ScanRange(prefix, Optional.of(prefix + digits(number)), limit, mostBytes);
+  }
+
+  private static String digits(long number) {
+    String text = Long.toString(number);
+    return "0".repeat(DIGITS - text.length()) + text;
+  }
+}
