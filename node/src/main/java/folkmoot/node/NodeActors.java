@@ -2,6 +2,7 @@ package folkmoot.node;
 
 import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
+import folkmoot.gateway.services.ServiceClient;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineContext;
 import folkmoot.node.engine.EngineRouter;
@@ -21,6 +22,8 @@ import folkmoot.node.monitor.Monitor;
 import folkmoot.node.pbft.Adversary;
 import folkmoot.node.pbft.FaultyMember;
 import folkmoot.node.raft.RaftReplica;
+import folkmoot.node.saga.SagaCoordinator;
+import folkmoot.node.saga.SagaMeters;
 import folkmoot.node.time.PreciseTimer;
 import folkmoot.node.transport.ProcessMonitor;
 import folkmoot.node.transport.RemotingFrameSender;
@@ -28,6 +31,8 @@ import folkmoot.node.transport.Transport;
 import folkmoot.node.transport.TransportSettings;
 import folkmoot.node.transport.WireCodec;
 import folkmoot.node.watch.Watches;
+import folkmoot.protocol.call.CallResult;
+import folkmoot.protocol.call.Participants;
 import folkmoot.protocol.client.Forward;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.membership.BootstrapRule;
@@ -35,6 +40,8 @@ import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.membership.Successions;
 import folkmoot.protocol.monitor.Thresholds;
+import folkmoot.protocol.saga.SagaRules;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -71,6 +78,8 @@ final class NodeActors {
   final ActorRef<GroupStorage.Command> storage;
   final ActorRef<Bootstrap.Command> bootstrap;
   final ActorRef<Gateway.Command> gateway;
+  final SagaMeters sagaMeters;
+  final ActorRef<SagaCoordinator.Leads> sagas;
   final Optional<ActorRef<Monitor.Command>> monitor;
 
   private final ActorContext<Node.Command> context;
@@ -127,6 +136,8 @@ final class NodeActors {
     this.storage = startStorage();
     this.bootstrap = startBootstrap();
     this.gateway = startGateway();
+    this.sagaMeters = new SagaMeters(parts.meters());
+    this.sagas = startSagas();
     this.monitor = parts.settings().monitor().map(this::startMonitor);
   }
 
@@ -237,6 +248,27 @@ final class NodeActors {
             requestNumbers::incrementAndGet,
             parts.meters()),
         "gateway",
+        Props.empty());
+  }
+
+  private ActorRef<SagaCoordinator.Leads> startSagas() {
+    ServiceClient client =
+        new ServiceClient(gateway, keyspaces, request -> watches.tell(new Watches.Asked(request)));
+    Participants participants =
+        (call, result) ->
+            result.accept(
+                new CallResult.Waits(
+                    call.participant(), "this node does not know it", Duration.ZERO));
+    return start(
+        SagaCoordinator.create(
+            new SagaCoordinator.Dependencies(
+                client,
+                participants,
+                SagaRules.STANDARD,
+                parts.clock(),
+                parts.random(),
+                sagaMeters)),
+        "sagas",
         Props.empty());
   }
 

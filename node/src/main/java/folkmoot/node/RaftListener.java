@@ -5,6 +5,7 @@ import folkmoot.node.catalog.Keyspaces;
 import folkmoot.node.membership.Membership;
 import folkmoot.node.monitor.Monitor;
 import folkmoot.node.raft.RaftReplica;
+import folkmoot.node.saga.SagaCoordinator;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.Role;
 import org.apache.pekko.actor.typed.Behavior;
@@ -25,6 +26,7 @@ final class RaftListener {
 
   Behavior<Node.Command> onNotice(Node.RaftNotice raftNotice) {
     RaftReplica.Notice notice = raftNotice.notice();
+    SagaCoordinator.Leads.of(notice).ifPresent(actors.sagas::tell);
     if (notice instanceof RaftReplica.RoleChanged changed) {
       actors.gateway.tell(
           changed
