@@ -6,10 +6,11 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
+import java.util.SortedMap;
 
 /**
- * All that the gateway is told from outside, from the block {@code folkmoot.gateway}; its meaning
- * is told at each key in {@code reference.conf}.
+ * All that the gateway is told from outside, from the blocks {@code folkmoot.gateway} and {@code
+ * folkmoot.participants}; its meaning is told at each key in {@code reference.conf}.
  */
 public record GatewaySettings(
     Identity self,
@@ -19,7 +20,8 @@ public record GatewaySettings(
     Waits waits,
     Limits limits,
     Server server,
-    Duration slowRequest) {
+    Duration slowRequest,
+    SortedMap<String, ParticipantSettings> participants) {
 
   /**
    * Whose gateway this is.
@@ -141,7 +143,8 @@ public record GatewaySettings(
         waits,
         limits(block),
         server,
-        block.duration("slow-request", Duration.ZERO, Duration.ofMinutes(10)));
+        block.duration("slow-request", Duration.ZERO, Duration.ofMinutes(10)),
+        ParticipantSettings.readAll(root));
   }
 
   private static Address address(SettingsReader block) {

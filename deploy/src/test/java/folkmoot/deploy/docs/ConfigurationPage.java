@@ -86,7 +86,7 @@ final class ConfigurationPage {
         """);
     made.add(Files.readAllLines(node));
     made.add(Files.readAllLines(gateway));
-    return made.page.toString();
+    return made.page.toString().stripTrailing() + "\n";
   }
 
   private void add(List<String> lines) {
@@ -106,10 +106,10 @@ final class ConfigurationPage {
         boolean isNode = block.group(1).isEmpty();
         page.append("\n## ").append(isNode ? "Node" : "`" + prefix(blocks) + "`").append("\n\n");
         if (!isNode) page.append(text(comment)).append("\n\n");
-      } else if (line.equals("}")) {
+      } else if (line.equals("}") && !blocks.isEmpty()) {
         section(blocks, keys);
         blocks.removeLast();
-        if (blocks.isEmpty()) return;
+
       } else if (value.matches() && !blocks.isEmpty()) {
         Matcher variable = VARIABLE.matcher(value.group(2));
         Matcher oldName = OLD_NAME.matcher(value.group(2));

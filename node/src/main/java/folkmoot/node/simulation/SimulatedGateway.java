@@ -5,6 +5,7 @@ import folkmoot.gateway.GatewaySettings;
 import folkmoot.protocol.client.QuorumSize;
 import java.time.Duration;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** What a gateway in a simulation is told: to lose patience early, so that it often tries again. */
 final class SimulatedGateway {
@@ -41,6 +42,7 @@ final class SimulatedGateway {
             new GatewaySettings.Rate(0, 1, 1)),
         new GatewaySettings.Server(
             1, 1, longest, longest, 1 << 20, 1 << 14, 1 << 13, 64, Duration.ZERO),
-        Duration.ZERO);
+        Duration.ZERO,
+        new TreeMap<>());
   }
 }

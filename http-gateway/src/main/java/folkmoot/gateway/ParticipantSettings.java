@@ -1,0 +1,124 @@
+package folkmoot.gateway;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigValue;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Describes one service that sagas may call. No error repeats a URL or a header, since either may
+ * contain a secret.
+ *
+ * @param url has no slash at its end
+ */
+public record ParticipantSettings(
+    String name, URI url, int maxInFlight, SortedMap<String, String> headers) {
+  private static final String PATH = "folkmoot.participants";
+  private static final String NAME = "[A-Za-z0-9_-]{1,64}";
+  private static final String NAMES =
+      "a block whose names have 1 to 64 letters, digits, '_' and '-'";
+  private static final List<String> KEYS = List.of("url", "max-in-flight", "headers");
+  private static final int DEFAULT_IN_FLIGHT = 32;
+
+  /** These describe the call or its connection. */
+  private static final List<String> RESERVED_HEADERS =
+      List.of(
+          "connection",
+          "content-length",
+          "content-type",
+          "expect",
+          "host",
+          "idempotency-key",
+          "saga-step",
+          "transfer-encoding",
+          "upgrade",
+          "user-agent");
+
+  @Override
+  public String toString() {
+    return "participant " + name;
+  }
+
+  /**
+   * @throws IllegalArgumentException naming the key and what is allowed
+   */
+  public static SortedMap<String, ParticipantSettings> readAll(Config root) {
+    SortedMap<String, ParticipantSettings> all = new TreeMap<>();
+    for (String name : block(root, PATH, NAMES).keySet()) all.put(name, read(root, name));
+    return Collections.unmodifiableSortedMap(all);
+  }
+
+  private static ParticipantSettings read(Config root, String name) {
+    String path = PATH + "." + name;
+    String allowed = "a block with the keys " + String.join(", ", KEYS);
+    ConfigObject block = block(root, path, allowed);
+    if (!KEYS.containsAll(block.keySet())) throw refusal(path, allowed);
+    return new ParticipantSettings(
+        name,
+        url(text(block.get("url")))
+            .orElseThrow(
+                () ->
+                    refusal(
+                        path + ".url",
+                        "http:// or https:// with a host, and optionally a port and a path; put credentials into headers")),
+        block.containsKey("max-in-flight")
+            ? new SettingsReader(root, path).integer("max-in-flight", 1, 256)
+            : DEFAULT_IN_FLIGHT,
+        headers(root, path + ".headers"));
+  }
+
+  private static Optional<URI> url(String text) {
+    try {
+      return Optional.of(new URI(text.replaceFirst("/$", "")))
+          .filter(url -> text.matches("https?://[!-~&&[^@?#]]+") && url.getHost() != null)
+          .filter(url -> url.getPort() != 0 && url.getPort() <= 65535)
+          .filter(url -> !(url.getPath() + "/").matches(".*/\\.{0,2}/.*"));
+    } catch (URISyntaxException malformed) {
+      return Optional.empty();
+    }
+  }
+
+  private static SortedMap<String, String> headers(Config root, String path) {
+    SortedMap<String, String> headers = new TreeMap<>();
+    block(root, path, NAMES)
+        .forEach(
+            (name, value) -> {
+              if (RESERVED_HEADERS.contains(name.toLowerCase(Locale.ROOT)))
+                throw refusal(
+                    path + "." + name, "any header but " + String.join(", ", RESERVED_HEADERS));
+              String text = text(value).strip();
+              if (!text.matches("[ -~]{1,8192}"))
+                throw refusal(path + "." + name, "one line of 1 to 8192 ASCII characters");
+              headers.put(name, text);
+            });
+    return Collections.unmodifiableSortedMap(headers);
+  }
+
+  private static ConfigObject block(Config root, String path, String allowed) {
+    if (!root.hasPath(path)) return ConfigFactory.empty().root();
+    if (root.getValue(path) instanceof ConfigObject block
+        && block.keySet().stream().allMatch(key -> key.matches(NAME))) return block;
+    throw refusal(path, allowed);
+  }
+
+  /** Returns the empty text for anything but a single value. */
+  private static String text(ConfigValue value) {
+    if (value == null) return "";
+    return switch (value.valueType()) {
+      case STRING, NUMBER, BOOLEAN -> value.atKey("value").getString("value");
+      default -> "";
+    };
+  }
+
+  private static IllegalArgumentException refusal(String path, String allowed) {
+    return new IllegalArgumentException(path + " is refused: allowed is " + allowed);
+  }
+}

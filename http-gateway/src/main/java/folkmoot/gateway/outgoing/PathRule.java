@@ -1,0 +1,42 @@
+package folkmoot.gateway.outgoing;
+
+import java.net.URI;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Keeps the path of a call below the URL of its participant, however a server decodes it. */
+public final class PathRule {
+  public static final int MAX_LENGTH = 1024;
+
+  /** Some servers drop what follows a semicolon in a segment, so it is not among these. */
+  private static final Pattern CHARACTERS = Pattern.compile("[A-Za-z0-9/._~:@,=+%-]*");
+
+  private static final Pattern BROKEN_ESCAPE = Pattern.compile("%(?!\\p{XDigit}{2})");
+  private static final Pattern FORBIDDEN_ESCAPE =
+      Pattern.compile("(?i)%([01].|7f|2[35ef]|3[bf]|5c)");
+
+  private PathRule() {}
+
+  /** Returns why a path is not allowed. The text does not repeat the path. */
+  public static Optional<String> objection(String path) {
+    if (!path.startsWith("/") || path.length() > MAX_LENGTH)
+      return Optional.of("a path begins with / and has at most " + MAX_LENGTH + " characters");
+    if (!CHARACTERS.matcher(path).matches() || BROKEN_ESCAPE.matcher(path).find())
+      return Optional.of(
+          "a path has only ASCII letters, digits, / . _ - ~ : @ , = + and escapes such as %20");
+    if (path.contains("//") || path.contains("..") || (path + "/").contains("/./"))
+      return Optional.of("a path has no //, no .. and no segment that is only a dot");
+    if (FORBIDDEN_ESCAPE.matcher(path).find() || URI.create(path).getPath().contains("\uFFFD"))
+      return Optional.of(
+          "escapes in a path are UTF-8, and stand for no control character and none of / \\ . % ; ? #");
+    return Optional.empty();
+  }
+
+  /** Returns the URL of a call, if its path is allowed and leaves origin and prefix unchanged. */
+  static Optional<URI> join(URI base, String path) {
+    if (objection(path).isPresent()) return Optional.empty();
+    return Optional.of(URI.create(base + path).normalize())
+        .filter(url -> base.getRawAuthority().equals(url.getRawAuthority()))
+        .filter(url -> url.getRawPath().equals(base.getRawPath() + path));
+  }
+}
