@@ -28,7 +28,7 @@ final class SimulateCommand extends MootCommand {
   @Option(
       names = "--strategy",
       paramLabel = "STRATEGY",
-      description = "raft, pbft with members that lie, quorum, or membership (raft).")
+      description = "raft, pbft with members that lie, quorum, services or membership (raft).")
   String strategy = "raft";
 
   @Option(names = "--seeds", paramLabel = "A..B", description = "Which seeds (1..100), or one.")

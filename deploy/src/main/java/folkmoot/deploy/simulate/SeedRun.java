@@ -66,10 +66,13 @@ public final class SeedRun {
           case "raft" -> raft(plan());
           case "pbft" -> pbft();
           case "quorum" -> quorum();
+          case "services" -> groups(GroupsSimulation.Plan.withServices());
           case "membership" -> groups(GroupsSimulation.Plan.withMembershipChanges());
           default ->
               throw Failure.usage(
-                  "--strategy " + asked.strategy() + ": raft, pbft, quorum or membership");
+                  "--strategy "
+                      + asked.strategy()
+                      + ": raft, pbft, quorum, services or membership");
         };
     int cores = Runtime.getRuntime().availableProcessors();
     int atOnce = asked.threads() == null ? cores : number("--threads", asked.threads(), 1, 256);

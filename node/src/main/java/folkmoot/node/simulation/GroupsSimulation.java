@@ -22,6 +22,7 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -36,8 +37,8 @@ public final class GroupsSimulation {
   /** How long journals are given to say what they have. */
   private static final Duration INSPECTION = Duration.ofMillis(500);
 
-  /** All moves must have ended so many seconds after all was healed. */
-  private static final int MOVE_SECONDS = 60;
+  /** All moves and sagas must have ended so many seconds after all was healed. */
+  private static final int SETTLE_SECONDS = 60;
 
   /** A throttled snapshot takes longer than so little log lasts. */
   private static final RaftSettings.Snapshots LITTLE_LOG =
@@ -60,19 +61,27 @@ public final class GroupsSimulation {
       CatalogRule catalog,
       boolean changesNodes,
       MembershipRules membership,
-      RemovalRule removal) {
+      RemovalRule removal,
+      boolean hasServices,
+      ServiceRules services) {
 
     /** By the rules of the papers. */
     public static Plan usual() {
-      return of(6, Duration.ofSeconds(8), false);
+      return of(6, Duration.ofSeconds(8), false, false);
     }
 
     /** The same, while nodes are added, removed and wiped. */
     public static Plan withMembershipChanges() {
-      return of(3, Duration.ofSeconds(12), true);
+      return of(3, Duration.ofSeconds(12), true, false);
     }
 
-    private static Plan of(int clients, Duration faulty, boolean changesNodes) {
+    /** The same, with users of locks, streams and sagas. */
+    public static Plan withServices() {
+      return of(1, Duration.ofSeconds(10), false, true);
+    }
+
+    private static Plan of(
+        int clients, Duration faulty, boolean changesNodes, boolean hasServices) {
       return new Plan(
           clients,
           faulty,
@@ -82,7 +91,9 @@ public final class GroupsSimulation {
           CatalogRule.strict(),
           changesNodes,
           MembershipRules.PAPER,
-          RemovalRule.STRICT);
+          RemovalRule.STRICT,
+          hasServices,
+          ServiceRules.STANDARD);
     }
   }
 
@@ -162,7 +173,15 @@ public final class GroupsSimulation {
             1 + chance.nextInt(3),
             chance.nextBoolean() ? 2048 : 1 << 20,
             scene.map(any -> Duration.ofSeconds(1)));
-    this.hosting = new SimulatedGroups.Hosting(plan, Machines.first(founders), placement, catalogs);
+    this.hosting =
+        new SimulatedGroups.Hosting(
+            plan,
+            Machines.first(founders),
+            placement,
+            plan.hasServices()
+                ? Optional.of(new SimulatedServices(plan.services()))
+                : Optional.empty(),
+            catalogs);
     this.cluster =
         new SimulatedCluster(
             around,
@@ -262,11 +281,22 @@ public final class GroupsSimulation {
       List<Runnable> finishing = startClients(system);
       faults.begin(invariants.find(Keyspace.SYSTEM).orElseThrow());
       Optional<SimulatedOperator> operator = scene.map(each -> startOperator(system, each));
+      ServicesWorld users =
+          new ServicesWorld(
+              around, system, cluster, catalogs, invariants, around.lots().of("services", 0));
+      hosting.services().ifPresent(services -> services.begin(users));
       go(plan.faulty());
       faults.heal();
       finishing.forEach(Runnable::run);
       go(plan.healed().minus(QUIET));
-      operator.ifPresent(this::awaitMoves);
+      operator.ifPresent(
+          each ->
+              await(
+                  () ->
+                      each.isDone()
+                          ? settled.unfinished()
+                          : List.of("the operator has no answer")));
+      hosting.services().ifPresent(services -> await(services::unfinished));
       settled.beginQuiet();
       go(QUIET);
       if (log.none()) settled.inspect(system);
@@ -289,15 +319,13 @@ public final class GroupsSimulation {
   }
 
   /** Runs until nothing was left to do for three seconds: a removed node is wiped in that time. */
-  private void awaitMoves(SimulatedOperator operator) {
+  private void await(Supplier<List<String>> unfinished) {
     int calm = 0;
-    for (int second = 0; second < MOVE_SECONDS && calm < 3 && log.none(); second++) {
-      calm = operator.isDone() && settled.unfinished().isEmpty() ? calm + 1 : 0;
+    for (int second = 0; second < SETTLE_SECONDS && calm < 3 && log.none(); second++) {
+      calm = unfinished.get().isEmpty() ? calm + 1 : 0;
       go(Duration.ofSeconds(1));
     }
-    if (log.none())
-      log.check(
-          calm > 0, "liveness: the change of the nodes does not end: %s", settled.unfinished());
+    if (log.none()) log.check(calm > 0, "liveness: this does not end: %s", unfinished.get());
   }
 
   private void go(Duration span) {
@@ -324,6 +352,7 @@ public final class GroupsSimulation {
         world.finished(),
         plan.clients() + 1);
     settled.judge();
+    hosting.services().ifPresent(SimulatedServices::judge);
     world.histories().forEach(this::judge);
     Verdict causal = world.causal().judge();
     if (causal instanceof Verdict.Violation broken)

@@ -15,7 +15,10 @@ import folkmoot.node.raft.RaftGroups;
 import folkmoot.node.raft.RaftReplica;
 import folkmoot.node.raft.RaftSettings;
 import folkmoot.node.raft.SnapshotThrottle;
+import folkmoot.node.saga.SagaCoordinator;
+import folkmoot.node.saga.SagaMeters;
 import folkmoot.node.transport.Transport;
+import folkmoot.protocol.call.Participants;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.client.ClientRequest;
@@ -28,6 +31,7 @@ import folkmoot.protocol.raft.MembershipRules;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -48,6 +52,7 @@ final class SimulatedGroups {
       GroupsSimulation.Plan plan,
       SortedSet<Voter> founders,
       PlacementSettings placement,
+      Optional<SimulatedServices> services,
       CatalogJudge judge) {}
 
   /** What the node does for this. */
@@ -77,6 +82,7 @@ final class SimulatedGroups {
   private final EngineRouter engines;
   private final ActorRef<Engine.Command> groups;
   private final ActorRef<GroupStorage.Command> storage;
+  private Optional<ActorRef<SagaCoordinator.Leads>> sagas = Optional.empty();
 
   SimulatedGroups(
       SimulatedNode.Parts parts,
@@ -182,6 +188,7 @@ final class SimulatedGroups {
 
   /** Starts what asks the gateway. */
   void begin() {
+    sagas = hosting.services().map(this::startSagas);
     groups.tell(new Engine.PeersChanged(others()));
     handles.keyspaces =
         actors.start(
@@ -202,6 +209,19 @@ final class SimulatedGroups {
                     new Random(parts.randomSeed() + 2),
                     catalog -> {})),
             "catalog");
+  }
+
+  private ActorRef<SagaCoordinator.Leads> startSagas(Participants participants) {
+    return actors.start(
+        SagaCoordinator.create(
+            new SagaCoordinator.Dependencies(
+                handles.services(),
+                participants,
+                hosting.plan().services().sagas(),
+                parts.clock(),
+                new Random(parts.randomSeed() + 3),
+                new SagaMeters(Meters.NONE))),
+        "sagas");
   }
 
   private Behavior<RaftReplica.Command> replica(
@@ -248,6 +268,7 @@ final class SimulatedGroups {
 
   /** A replica has told its node something. */
   void told(RaftReplica.Notice notice) {
+    sagas.ifPresent(coordinator -> SagaCoordinator.Leads.of(notice).ifPresent(coordinator::tell));
     if (notice instanceof RaftReplica.RoleChanged changed) {
       if (isSystem(changed.group()) && changed.view().role() != Role.LEADER) tellWhoLeads(false);
     } else if (notice instanceof RaftReplica.Leads leads) {

@@ -2,6 +2,7 @@ package folkmoot.node.simulation;
 
 import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
+import folkmoot.gateway.services.ServiceClient;
 import folkmoot.node.catalog.Keyspaces;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.forwarding.Forwarder;
@@ -121,6 +122,11 @@ final class SimulatedNode {
 
     /** By storage name. */
     final SortedMap<String, StateStore> stores = new TreeMap<>();
+
+    ServiceClient services() {
+      return new ServiceClient(
+          gateway, directory, request -> watches.tell(new Watches.Asked(request)));
+    }
 
     /** The store of the only group. */
     StateStore store() {
@@ -336,8 +342,8 @@ final class SimulatedNode {
             StateMachine.create(() -> openStore(settings.storage()), stateMachine(group), reportTo),
             "state-machine",
             SeededExecutor.USES_DISK);
-    if (parts.watching() == Watching.HERE && settings.isFounder())
-      handles.watches.tell(new Watches.Serves(group, stateMachine));
+    if ((parts.watching() == Watching.HERE || group.startsWith(Keyspace.SERVICES))
+        && settings.isFounder()) handles.watches.tell(new Watches.Serves(group, stateMachine));
     return stateMachine;
   }
 

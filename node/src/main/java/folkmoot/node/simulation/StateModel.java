@@ -2,6 +2,7 @@ package folkmoot.node.simulation;
 
 import folkmoot.node.store.SortedMapStateStore;
 import folkmoot.node.store.StateStore;
+import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.store.StateRules;
@@ -37,6 +38,14 @@ final class StateModel {
   Outcome outcomeAt(long index) {
     applyThrough(index);
     return outcomes.get((int) index - 1);
+  }
+
+  /** Returns the keys with a prefix after all committed entries. */
+  List<ScanRange.Item> scan(String prefix) {
+    applyThrough(committed.size());
+    return store
+        .scan(new ScanRange(prefix, Optional.empty(), Integer.MAX_VALUE, Integer.MAX_VALUE))
+        .items();
   }
 
   private void applyThrough(long index) {

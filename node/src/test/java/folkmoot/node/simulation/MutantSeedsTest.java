@@ -22,6 +22,7 @@ class MutantSeedsTest {
                 JournalMutantsTest.hunts(),
                 CatalogMutantsTest.hunts(),
                 MembershipSimulationTest.hunts(),
+                ServicesSimulationTest.hunts(),
                 PbftSimulationTest.hunts(),
                 QuorumSimulationTest.hunts())
             .flatMap(all -> all)

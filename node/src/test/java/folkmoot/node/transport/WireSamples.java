@@ -295,7 +295,12 @@ final class WireSamples {
             Comparison.ofValue("größe", Relation.EQ, json),
             Comparison.of("k", Relation.ABSENT)),
         List.of(new Step.Put("k", json), new Step.Delete("k"), new Step.Get("k")),
-        List.of(),
+        List.of(
+            new Step.Marker("m", 1, 2, 3, 9),
+            new Step.PutFor("k", json, 9),
+            new Step.Extend("k", 9),
+            new Step.Increment("k", -1),
+            new Step.Append("s", List.of(json))),
         1 << 20);
   }
 

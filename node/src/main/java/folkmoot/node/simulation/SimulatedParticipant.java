@@ -1,0 +1,73 @@
+package folkmoot.node.simulation;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import folkmoot.protocol.call.CallRequest;
+import folkmoot.protocol.call.CallResult;
+import folkmoot.protocol.call.Participants;
+import java.time.Duration;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * A participant that keeps its three duties, behind a network that loses, repeats and delays calls.
+ */
+final class SimulatedParticipant implements Participants {
+  static final String REFUNDS = "/refunds";
+
+  private final ServicesWorld world;
+  private final BiConsumer<String, Integer> effects;
+  private final SortedMap<String, CallResult> answers = new TreeMap<>();
+  private final SortedSet<String> charged = new TreeSet<>();
+  private final SortedSet<String> compensated = new TreeSet<>();
+
+  /**
+   * @param effects gets the body of the call, and 1 for a charge or -1 for a refund
+   */
+  SimulatedParticipant(ServicesWorld world, BiConsumer<String, Integer> effects) {
+    this.world = world;
+    this.effects = effects;
+  }
+
+  @Override
+  public void call(CallRequest request, Consumer<CallResult> result) {
+    CallResult timeout = new CallResult.Failed("no answer", Duration.ZERO);
+    switch (world.isHealed() ? -1 : world.chance().nextInt(12)) {
+      case 0 -> world.after(request.timeout(), () -> result.accept(timeout));
+      case 1, 2 -> {
+        world.within(2000, () -> arrive(request));
+        world.after(request.timeout(), () -> result.accept(timeout));
+      }
+      case 3 ->
+          result.accept(
+              new CallResult.Waits(
+                  request.participant(), "its breaker is open", Duration.ofMillis(100)));
+      case 4 -> result.accept(new CallResult.Rejected("403"));
+      default -> {
+        world.within(200, () -> result.accept(arrive(request)));
+        if (world.chance().nextInt(4) == 0) world.within(2000, () -> arrive(request));
+      }
+    }
+  }
+
+  private CallResult arrive(CallRequest request) {
+    return answers.computeIfAbsent(request.idempotencyKey(), first -> execute(request));
+  }
+
+  private CallResult execute(CallRequest request) {
+    String order = new String(request.body(), UTF_8);
+    if (request.path().equals(REFUNDS)) {
+      compensated.add(request.step());
+      if (charged.remove(request.step())) effects.accept(order, -1);
+    } else {
+      if (compensated.contains(request.step())) return new CallResult.Rejected("409");
+      charged.add(request.step());
+      effects.accept(order, 1);
+    }
+    return new CallResult.Succeeded();
+  }
+}

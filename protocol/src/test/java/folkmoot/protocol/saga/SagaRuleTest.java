@@ -1,0 +1,65 @@
+package folkmoot.protocol.saga;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import folkmoot.protocol.call.CallResult;
+import folkmoot.protocol.once.Digest;
+import folkmoot.protocol.saga.Saga.State;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SagaRuleTest {
+  private static final SagaRule RULE = SagaRule.STANDARD;
+  private static final Saga NEW =
+      Saga.begin(new Saga.Header("id", "größe", Digest.of(), 2, 0, 1000));
+  private static final SagaStep STEP =
+      new SagaStep(
+          "pay",
+          new SagaStep.Call("payments", "POST", "/", new byte[0]),
+          Optional.empty(),
+          Duration.ofSeconds(1),
+          1);
+
+  /** The letters: succeeded, rejected, failed, waits; an operator says again, or done. */
+  @ParameterizedTest
+  @CsvSource({
+    "s, RUNNING, 1",
+    "ss, COMPLETED, 1",
+    "fsf, RUNNING, 1",
+    "sff, COMPENSATING, 1",
+    "fwww, RUNNING, 0",
+    "srs, COMPENSATING, 0",
+    "srss, COMPENSATED, 0",
+    "srr, STUCK, 1",
+    "rffffffffff, COMPENSATING, 0",
+    "rfffffffffff, STUCK, 0",
+    "srra, COMPENSATING, 1",
+    "srrd, COMPENSATING, 0",
+    "rrd, COMPENSATED, 0"
+  })
+  void theResultsLeadToTheState(String results, State state, int step) {
+    Saga saga = NEW;
+    for (char letter : results.toCharArray())
+      saga =
+          switch (letter) {
+            case 's' -> RULE.after(saga, STEP, new CallResult.Succeeded());
+            case 'r' -> RULE.after(saga, STEP, new CallResult.Rejected("402"));
+            case 'f' -> RULE.after(saga, STEP, new CallResult.Failed("500", Duration.ZERO));
+            case 'w' ->
+                RULE.after(saga, STEP, new CallResult.Waits("payments", "open", Duration.ZERO));
+            default -> RULE.resolve(saga, letter == 'd', "by hand", 7);
+          };
+    assertThat(saga).extracting(Saga::state, Saga::step).containsExactly(state, step);
+    assertThat(SagaCodec.saga(SagaCodec.encode(saga))).isEqualTo(saga);
+  }
+
+  @Test
+  void markersAreDistrustedBeforeTheyExpire() {
+    assertThat(StepMarkerRule.STANDARD.areKept(NEW, Duration.ofDays(5).toMillis())).isTrue();
+    assertThat(StepMarkerRule.STANDARD.areKept(NEW, StepMarkerRule.KEPT.minusHours(1).toMillis()))
+        .isFalse();
+  }
+}
