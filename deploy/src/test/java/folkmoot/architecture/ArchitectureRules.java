@@ -67,6 +67,7 @@ final class ArchitectureRules {
     for (String engine : ENGINES) rules.put(engine + " knows", noOtherEngineIn(engine));
     rules.put("gateway knows engines", noEngineInGateway());
     rules.put("gateway's actor knows HTTP", noHttpInTheActorOfTheGateway());
+    rules.put("HTTP clients", noOtherHttpClient());
     rules.put("deciders act", noActingDeciders());
     rules.put("time", noTimeOfItsOwn());
     rules.put("chance", noChanceOfItsOwn());
@@ -211,6 +212,29 @@ final class ArchitectureRules {
         .dependOnClassesThat()
         .resideInAnyPackage("org.apache.pekko.http..", "folkmoot.gateway.*..")
         .as("the actor of the gateway knows no HTTP");
+  }
+
+  private static ArchRule noOtherHttpClient() {
+    return noClasses()
+        .that()
+        .resideOutsideOfPackages(all("deploy"), "folkmoot.gateway.outgoing")
+        .should()
+        .dependOnClassesThat()
+        .haveNameMatching("java\\.net\\.http\\..*|.*URLConnection")
+        .orShould(uses("URL.openConnection", "URL.openStream", "URL.getContent"))
+        .orShould()
+        .accessTargetWhere(
+            describe(
+                "is a client of Pekko HTTP",
+                access ->
+                    access
+                            .getTargetOwner()
+                            .getName()
+                            .matches("org\\.apache\\.pekko\\.http\\.\\w+\\.Http(Ext)?")
+                        && access
+                            .getName()
+                            .matches("single.*|connectionTo|outgoing.*|.*Pool.*|.*[cC]lient.*")))
+        .as("in a node only gateway.outgoing has an HTTP client");
   }
 
   private static ArchRule noActingDeciders() {

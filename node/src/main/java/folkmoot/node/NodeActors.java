@@ -2,6 +2,7 @@ package folkmoot.node;
 
 import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
+import folkmoot.gateway.outgoing.ParticipantClient;
 import folkmoot.gateway.services.ServiceClient;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineContext;
@@ -31,7 +32,6 @@ import folkmoot.node.transport.Transport;
 import folkmoot.node.transport.TransportSettings;
 import folkmoot.node.transport.WireCodec;
 import folkmoot.node.watch.Watches;
-import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.call.Participants;
 import folkmoot.protocol.client.Forward;
 import folkmoot.protocol.engine.EngineTypes;
@@ -41,7 +41,6 @@ import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.membership.Successions;
 import folkmoot.protocol.monitor.Thresholds;
 import folkmoot.protocol.saga.SagaRules;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -255,10 +254,11 @@ final class NodeActors {
     ServiceClient client =
         new ServiceClient(gateway, keyspaces, request -> watches.tell(new Watches.Asked(request)));
     Participants participants =
-        (call, result) ->
-            result.accept(
-                new CallResult.Waits(
-                    call.participant(), "this node does not know it", Duration.ZERO));
+        new ParticipantClient(
+            parts.gateway().participants().values(),
+            context.getSystem(),
+            this::start,
+            parts.meters());
     return start(
         SagaCoordinator.create(
             new SagaCoordinator.Dependencies(

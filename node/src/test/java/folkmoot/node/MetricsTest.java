@@ -74,6 +74,8 @@ class MetricsTest {
     SortedSet<String> promised = promised();
     // Three nodes have no PBFT groups; PbftMetricsTest has more.
     promised.removeIf(each -> each.startsWith(PbftMetricsTest.PREFIX));
+    // These nodes have no participants; ParticipantClientTest has one.
+    promised.removeIf(each -> each.startsWith("folkmoot_participant_"));
     SortedSet<String> there =
         new TreeSet<>(nodes.metrics(nodes.withRole(true)).families().keySet());
     there.removeIf(each -> !each.startsWith("folkmoot_"));

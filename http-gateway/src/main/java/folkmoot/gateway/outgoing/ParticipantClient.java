@@ -1,0 +1,62 @@
+package folkmoot.gateway.outgoing;
+
+import folkmoot.gateway.ParticipantSettings;
+import folkmoot.protocol.call.CallRequest;
+import folkmoot.protocol.call.CallResult;
+import folkmoot.protocol.call.Participants;
+import folkmoot.protocol.metrics.Meters;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
+
+/** Calls the participants that the settings of this node name, and nobody else. */
+public final class ParticipantClient implements Participants {
+  /** Starts an actor under a name. */
+  public interface Spawner {
+    <T> ActorRef<T> spawn(Behavior<T> behavior, String name, Props props);
+  }
+
+  /** Only another coordinator or a restart can help, so there is no hurry. */
+  private static final Duration UNKNOWN_PAUSE = Duration.ofSeconds(5);
+
+  private final Map<String, ActorRef<ParticipantCaller.Command>> callers = new TreeMap<>();
+
+  /** Starts one actor for each participant. */
+  public ParticipantClient(
+      Collection<ParticipantSettings> participants,
+      ActorSystem<?> system,
+      Spawner spawner,
+      Meters meters) {
+    for (ParticipantSettings each : participants) {
+      ParticipantCaller.Dependencies dependencies =
+          new ParticipantCaller.Dependencies(
+              new HttpCalls(system.classicSystem(), each)::send,
+              System::nanoTime,
+              new ParticipantMeters(meters, each.name()));
+      callers.put(
+          each.name(),
+          spawner.spawn(
+              ParticipantCaller.create(each, dependencies),
+              "participant-" + each.name(),
+              Props.empty()));
+    }
+  }
+
+  @Override
+  public void call(CallRequest request, Consumer<CallResult> result) {
+    ActorRef<ParticipantCaller.Command> caller = callers.get(request.participant());
+    if (caller != null) caller.tell(new ParticipantCaller.Call(request, result));
+    else
+      result.accept(
+          new CallResult.Waits(
+              request.participant(),
+              "it is missing in folkmoot.participants of the coordinator's node",
+              UNKNOWN_PAUSE));
+  }
+}

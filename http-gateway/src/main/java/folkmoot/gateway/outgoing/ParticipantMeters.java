@@ -1,0 +1,42 @@
+package folkmoot.gateway.outgoing;
+
+import folkmoot.protocol.call.CallResult;
+import folkmoot.protocol.metrics.Counter;
+import folkmoot.protocol.metrics.Distribution;
+import folkmoot.protocol.metrics.Gauge;
+import folkmoot.protocol.metrics.MeterFamily;
+import folkmoot.protocol.metrics.Meters;
+
+/** Reports the calls to one participant. */
+final class ParticipantMeters {
+  final Gauge inFlight;
+  final Gauge breakerOpen;
+  final Counter waits;
+  private final Counter succeeded;
+  private final Counter rejected;
+  private final Counter failed;
+  private final Distribution latency;
+
+  ParticipantMeters(Meters meters, String participant) {
+    MeterFamily family =
+        MeterFamily.of(meters, "folkmoot_participant_", "participant", participant);
+    inFlight = family.gauge("in_flight", "Calls that wait for an answer.");
+    breakerOpen = family.gauge("breaker_open", "1 while the circuit breaker is not closed.");
+    waits = family.counter("waits", "Calls that were not sent.");
+    succeeded = calls(family, "succeeded");
+    rejected = calls(family, "rejected");
+    failed = calls(family, "failed");
+    latency = family.seconds("latency", "Time from the start of a call to its result.");
+  }
+
+  private static Counter calls(MeterFamily family, String result) {
+    return family.with("result", result).counter("calls", "Calls that have ended, by result.");
+  }
+
+  void ended(CallResult result, long nanos) {
+    if (result instanceof CallResult.Succeeded) succeeded.add(1);
+    else if (result instanceof CallResult.Rejected) rejected.add(1);
+    else failed.add(1);
+    latency.record(nanos);
+  }
+}

@@ -1,0 +1,272 @@
+package folkmoot.gateway.outgoing;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import folkmoot.gateway.ParticipantSettings;
+import folkmoot.gateway.metrics.PrometheusMeters;
+import folkmoot.protocol.call.CallRequest;
+import folkmoot.protocol.call.CallResult;
+import folkmoot.protocol.call.Participants;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Scanner;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.event.Logging;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The only participant is a socket on the loopback, which the test itself serves. */
+@Tag("slow")
+class ParticipantClientTest {
+  private static final ActorTestKit KIT = ActorTestKit.create();
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private final PrometheusMeters meters = new PrometheusMeters();
+  private ServerSocket mock;
+  private ParticipantSettings settings;
+  private Participants client;
+
+  @BeforeEach
+  void start() throws IOException {
+    mock = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
+    mock.setSoTimeout((int) PATIENCE.toMillis());
+    settings =
+        new ParticipantSettings(
+            "pay",
+            URI.create("http://127.0.0.1:" + mock.getLocalPort() + "/api"),
+            1,
+            new TreeMap<>(Map.of("Authorization", "Bearer hidden")));
+    client =
+        new ParticipantClient(
+            List.of(settings), KIT.system(), ParticipantClientTest::spawn, meters);
+  }
+
+  private static <T> ActorRef<T> spawn(Behavior<T> behavior, String name, Props props) {
+    return KIT.spawn(behavior, props);
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    mock.close();
+    meters.close();
+  }
+
+  @AfterAll
+  static void stopActors() {
+    KIT.shutdownTestKit();
+  }
+
+  private CompletableFuture<CallResult> call(String name, Duration timeout) {
+    CompletableFuture<CallResult> result = new CompletableFuture<>();
+    client.call(
+        new CallRequest(name, "PUT", "/a%20b", "{}".getBytes(UTF_8), "s.0.action", "s.0", timeout),
+        result::complete);
+    return result.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+  }
+
+  private CompletableFuture<CallResult> call() {
+    return call("pay", PATIENCE.multipliedBy(2));
+  }
+
+  /** Returns the request. */
+  private static String answer(Socket socket, String answer) throws IOException {
+    socket.setSoTimeout((int) PATIENCE.toMillis());
+    String request =
+        new Scanner(socket.getInputStream(), UTF_8).findWithinHorizon("(?s).*?\\{}", 0);
+    socket.getOutputStream().write(answer.replace("|", "\r\n").getBytes(UTF_8));
+    return request;
+  }
+
+  private CallResult resultOf(String answer) throws IOException {
+    CompletableFuture<CallResult> result = call();
+    try (Socket socket = mock.accept()) {
+      answer(socket, answer);
+    }
+    return result.join();
+  }
+
+  /** A socket that is only half closed would go on taking bytes. */
+  private static void assertClosed(Socket socket) {
+    assertThat(
+            CompletableFuture.runAsync(
+                () ->
+                    assertThatThrownBy(
+                            () -> {
+                              socket.getInputStream().readAllBytes();
+                              while (true) socket.getOutputStream().write('x');
+                            })
+                        .isInstanceOf(SocketException.class)))
+        .succeedsWithin(PATIENCE);
+  }
+
+  @Test
+  void aCallHasItsHeadersAndIsCounted() throws IOException {
+    CompletableFuture<CallResult> result = call();
+    try (Socket socket = mock.accept()) {
+      assertThat(answer(socket, "HTTP/1.1 204 None||").lines())
+          .contains(
+              "PUT /api/a%20b HTTP/1.1",
+              "Host: 127.0.0.1:" + mock.getLocalPort(),
+              "Idempotency-Key: s.0.action",
+              "Saga-Step: s.0",
+              "Authorization: Bearer hidden",
+              "Content-Type: application/json");
+      assertThat(result.join()).isEqualTo(new CallResult.Succeeded());
+      assertClosed(socket);
+    }
+    String metrics = new String(meters.scrape(), UTF_8);
+    assertThat(metrics).contains("calls_total{participant=\"pay\",result=\"succeeded\"} 1");
+    assertThat(names("# TYPE ", metrics))
+        .isEqualTo(names("\\| `", Files.readString(Path.of("../docs/operations.md"))));
+  }
+
+  private static List<String> names(String before, String text) {
+    return Pattern.compile(before + "(folkmoot_participant_\\w+)")
+        .matcher(text)
+        .results()
+        .map(name -> name.group(1))
+        .sorted()
+        .toList();
+  }
+
+  @Test
+  void itFollowsNoRedirectAndRepeatsNothing() throws IOException {
+    assertThat(resultOf("HTTP/1.1 307 Moved|Location: /other|Content-Length: 0||"))
+        .isEqualTo(new CallResult.Rejected("status 307"));
+    assertThat(resultOf("HTTP/1.1 529 Busy|Retry-After: 3||later"))
+        .isEqualTo(new CallResult.Failed("status 529: later", Duration.ofSeconds(3)));
+    assertThat(resultOf("HTTP/1.1 400 Bad||hidden is wrong"))
+        .isEqualTo(new CallResult.Rejected("status 400"));
+    assertThat(resultOf("HTTP/1.1 103 Hints||HTTP/1.1 200 OK|Content-Length: 0||"))
+        .isEqualTo(new CallResult.Succeeded());
+  }
+
+  @Test
+  void aBrokenAnswerIsNeitherShownNorLogged() throws IOException {
+    TestProbe<Object> errors = KIT.createTestProbe();
+    KIT.system()
+        .classicSystem()
+        .eventStream()
+        .subscribe(Adapter.toClassic(errors.ref()), Logging.Error.class);
+    for (String broken : List.of("", "hidden is no HTTP||"))
+      assertThat(resultOf(broken))
+          .isEqualTo(
+              new CallResult.Failed("the connection ended without a valid answer", Duration.ZERO));
+    errors.ref().tell("no error before this");
+    errors.expectMessage("no error before this");
+  }
+
+  @Test
+  void aLongAnswerIsCutOff() throws IOException {
+    CompletableFuture<CallResult> result = call();
+    try (Socket socket = mock.accept()) {
+      answer(socket, "HTTP/1.1 400 Bad|Content-Length: 99999999999||" + "x".repeat(64 << 10));
+      assertThat(result.join())
+          .isEqualTo(new CallResult.Rejected("status 400: " + "x".repeat(200)));
+      assertClosed(socket);
+    }
+  }
+
+  @Test
+  void theTimeoutClosesTheConnection() throws IOException {
+    assertThat(resultOf("HTTP/1.1 200 OK||"))
+        .as("the first call loads classes")
+        .isEqualTo(new CallResult.Succeeded());
+    CompletableFuture<CallResult> result = call("pay", Duration.ofSeconds(1));
+    try (Socket socket = mock.accept()) {
+      assertThat(result.join())
+          .isEqualTo(new CallResult.Failed("no answer within 1000 ms", Duration.ZERO));
+      assertClosed(socket);
+    }
+  }
+
+  @Test
+  void anUnknownParticipantMakesTheSagaWait() {
+    assertThat(call("other", PATIENCE).join())
+        .isInstanceOfSatisfying(
+            CallResult.Waits.class, waits -> assertThat(waits.target()).isEqualTo("other"));
+  }
+
+  /** Replaces HTTP and the clock. */
+  private void fake(AtomicLong seconds, Supplier<CompletionStage<CallResult>> answers) {
+    ActorRef<ParticipantCaller.Command> caller =
+        KIT.spawn(
+            ParticipantCaller.create(
+                settings,
+                new ParticipantCaller.Dependencies(
+                    request -> answers.get(),
+                    () -> TimeUnit.SECONDS.toNanos(seconds.get()),
+                    new ParticipantMeters(meters, "fake"))));
+    client = (request, result) -> caller.tell(new ParticipantCaller.Call(request, result));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theQueueIsBoundedInLengthAndTime(boolean isAnswered) {
+    AtomicLong seconds = new AtomicLong();
+    CompletableFuture<CallResult> answer = new CompletableFuture<>();
+    fake(seconds, () -> answer);
+    call();
+    List<CompletableFuture<CallResult>> queued =
+        Stream.generate(this::call).limit(ParticipantCaller.MAX_QUEUED).toList();
+    assertThat(call().join()).isInstanceOf(CallResult.Waits.class);
+    assertThat(queued).noneMatch(CompletableFuture::isDone);
+    if (isAnswered) answer.complete(new CallResult.Succeeded());
+    else seconds.set(1);
+    assertThat(queued)
+        .map(CompletableFuture::join)
+        .hasOnlyElementsOfType(isAnswered ? CallResult.Succeeded.class : CallResult.Waits.class);
+  }
+
+  @Test
+  void anOpenBreakerAndAFailedProbeUseUpNoRetry() {
+    AtomicLong seconds = new AtomicLong();
+    AtomicLong sent = new AtomicLong();
+    CallResult failed = new CallResult.Failed("down", Duration.ZERO);
+    fake(
+        seconds,
+        () ->
+            CompletableFuture.completedFuture(
+                sent.incrementAndGet() <= 11 ? failed : new CallResult.Succeeded()));
+    for (int i = 0; i < 10; i++) assertThat(call().join()).isEqualTo(failed);
+    for (int pause : new int[] {5, 10}) {
+      assertThat(call().join())
+          .isEqualTo(
+              new CallResult.Waits(
+                  "pay", "its circuit breaker is open", Duration.ofSeconds(pause)));
+      seconds.addAndGet(pause);
+    }
+    assertThat(sent).hasValue(11);
+    assertThat(new String(meters.scrape(), UTF_8)).contains("breaker_open{participant=\"fake\"} 1");
+    for (int i = 0; i < 2; i++) assertThat(call().join()).isEqualTo(new CallResult.Succeeded());
+    assertThat(new String(meters.scrape(), UTF_8)).contains("breaker_open{participant=\"fake\"} 0");
+  }
+}
