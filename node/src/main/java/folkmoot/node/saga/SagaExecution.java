@@ -6,6 +6,7 @@ import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.lock.LockRule;
 import folkmoot.protocol.saga.Saga;
 import folkmoot.protocol.saga.SagaCodec;
 import folkmoot.protocol.saga.SagaStep;
@@ -42,6 +43,7 @@ final class SagaExecution {
   private List<SagaStep> steps;
   private Saga saga;
   private long version;
+  private long readIndex;
 
   private SagaExecution(
       ActorContext<Command> context,
@@ -77,6 +79,7 @@ final class SagaExecution {
     if (!(reply instanceof ClientReply.Found found)) return tryLater();
     saga = SagaCodec.saga(found.value());
     version = found.version();
+    readIndex = found.given().at().index();
     return ask(
         new Operation.Read(SagaStore.STEPS + id, ReadLevel.EVENTUAL, version), this::onSteps);
   }
@@ -84,7 +87,17 @@ final class SagaExecution {
   private Behavior<Command> onSteps(ClientReply reply) {
     if (!(reply instanceof ClientReply.Found found)) return tryLater();
     steps = SagaCodec.steps(found.value());
-    return attempt();
+    return ask(
+        new Operation.Read(LockRule.GENERATION, ReadLevel.EVENTUAL, readIndex), this::onGeneration);
+  }
+
+  private Behavior<Command> onGeneration(ClientReply reply) {
+    if (reply instanceof ClientReply.Absent) return attempt();
+    if (!(reply instanceof ClientReply.Found recovery)) return tryLater();
+    boolean mayBeOutdated = saga.state() == Saga.State.RUNNING && version < recovery.version();
+    return mayBeOutdated
+        ? write(dependencies.rules().states().afterRecovery(saga), this::attempt)
+        : attempt();
   }
 
   private Behavior<Command> attempt() {

@@ -1,10 +1,12 @@
 package folkmoot.protocol.pbft;
 
+import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.once.Turn;
 import folkmoot.protocol.pbft.PbftMessage.Request;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.store.StoreCommandCodec;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Decides whether members execute a request. The client checks its own requests by the same rule
@@ -74,6 +76,12 @@ public interface RequestRule {
       return Optional.of("too many writes of the session are awaited");
     if (once.keyed().filter(key -> !key.keeping().equals(PbftLimits.IDEMPOTENCY_KEYS)).isPresent())
       return Optional.of("an idempotency key is to be remembered for another time");
+    // An append stores the name of its stream with each event, so a small request can be huge.
+    if (once.change() instanceof StoreCommand.Transact transact
+        && Stream.of(true, false)
+            .flatMap(side -> transact.transaction().steps(side).stream())
+            .anyMatch(Transaction.Step.Append.class::isInstance))
+      return Optional.of("it appends to a stream");
     return once.change() instanceof StoreCommand.After
         ? Optional.of("a write depends on another group")
         : Optional.empty();

@@ -53,6 +53,14 @@ public interface SagaRule {
         firstToCompensate(saga.step()));
   }
 
+  /**
+   * Returns a running saga whose later records may have been lost with a majority of the disks. Any
+   * of its steps may have been executed, so all are compensated.
+   */
+  default Saga afterRecovery(Saga saga) {
+    return abort(saga.at(State.RUNNING, saga.header().steps() - 1), "the cluster was recovered");
+  }
+
   /** Lets a stuck saga go on, as an operator has decided. */
   default Saga resolve(Saga saga, boolean isDone, String note, long nowMillis) {
     List<Saga.Note> notes = new ArrayList<>(saga.notes());

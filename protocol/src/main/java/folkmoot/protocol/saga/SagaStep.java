@@ -12,6 +12,16 @@ import java.util.Optional;
  */
 public record SagaStep(
     String name, Task action, Optional<Task> compensation, Duration timeout, int retries) {
+  public SagaStep {
+    if (compensation.isPresent() && !groupOf(action).equals(groupOf(compensation.get())))
+      throw new IllegalArgumentException(
+          "the compensation of " + name + " has another receiver than its action");
+  }
+
+  private static Optional<String> groupOf(Task task) {
+    return task instanceof Txn txn ? Optional.of(txn.group()) : Optional.empty();
+  }
+
   /** An action or a compensation. */
   public sealed interface Task {}
 

@@ -15,6 +15,7 @@ import folkmoot.protocol.store.StoreCommand.Delete;
 import folkmoot.protocol.store.StoreCommand.Once;
 import folkmoot.protocol.store.StoreCommand.OpenSession;
 import folkmoot.protocol.store.StoreCommandCodec;
+import folkmoot.protocol.stream.StreamRule;
 import folkmoot.protocol.token.Point;
 import folkmoot.protocol.token.SessionToken;
 import java.util.Collections;
@@ -140,5 +141,16 @@ class RequestRuleTest {
   private static void assertJudged(byte[] write) {
     assertThat(Damage.read(write, bytes -> objection(List.of(new ClientOperation.Write(bytes)))))
         .isPresent();
+  }
+
+  @Test
+  void noRequestAppendsToAStream() {
+    assertThat(
+            objection(
+                writes(
+                    1,
+                    new StoreCommand.Transact(
+                        StreamRule.STANDARD.append("s", Optional.empty(), List.of())))))
+        .contains("it appends to a stream");
   }
 }

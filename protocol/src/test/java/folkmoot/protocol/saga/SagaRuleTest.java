@@ -62,4 +62,11 @@ class SagaRuleTest {
     assertThat(StepMarkerRule.STANDARD.areKept(NEW, StepMarkerRule.KEPT.minusHours(1).toMillis()))
         .isFalse();
   }
+
+  @Test
+  void afterARecoveryAllStepsAreCompensated() {
+    assertThat(RULE.afterRecovery(NEW))
+        .extracting(Saga::state, Saga::step)
+        .containsExactly(State.COMPENSATING, 1);
+  }
 }
