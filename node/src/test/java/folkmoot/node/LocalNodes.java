@@ -113,7 +113,7 @@ final class LocalNodes implements AutoCloseable {
     return "node-" + (node + 1);
   }
 
-  private int http(int node) {
+  int http(int node) {
     return ports.get(2 * node);
   }
 

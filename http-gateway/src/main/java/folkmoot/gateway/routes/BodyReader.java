@@ -13,8 +13,10 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 final class BodyReader {
   private final ActorSystem<?> system;
   private final GatewaySettings settings;
+  private final int mostBytes;
 
-  BodyReader(ActorSystem<?> system, GatewaySettings settings) {
+  BodyReader(ActorSystem<?> system, GatewaySettings settings, int mostBytes) {
+    this.mostBytes = mostBytes;
     this.system = system;
     this.settings = settings;
   }
@@ -28,13 +30,13 @@ final class BodyReader {
       HttpRequest request, Function<Body, CompletionStage<HttpResponse>> respond) {
     if (request.entity() instanceof HttpEntity.Strict strict)
       return respond.apply(new Body.Whole(strict.getData().toArrayUnsafe()));
-    if (!isAwaited(request)) return read(request, mostBytes()).thenCompose(respond);
+    if (!isAwaited(request)) return read(request, mostBytes).thenCompose(respond);
     Body.Awaited awaited = new Body.Awaited(request.entity().getContentLengthOption().orElse(0));
     return respond
         .apply(awaited)
         .thenCompose(
             response -> {
-              if (awaited.isNeeded()) return read(request, mostBytes()).thenCompose(respond);
+              if (awaited.isNeeded()) return read(request, mostBytes).thenCompose(respond);
               // The connection is closed after a response that comes before the body.
               return response.status().isFailure()
                   ? CompletableFuture.completedFuture(response)
@@ -55,7 +57,7 @@ final class BodyReader {
 
   /** How many bytes of a body are kept at most: its size, if the client tells it. */
   long size(HttpRequest request) {
-    return Math.min(mostBytes(), request.entity().getContentLengthOption().orElse(mostBytes()));
+    return Math.min(mostBytes, request.entity().getContentLengthOption().orElse(mostBytes));
   }
 
   /**
@@ -66,10 +68,6 @@ final class BodyReader {
         .getHeader("Expect")
         .filter(expect -> expect.value().equalsIgnoreCase("100-continue"))
         .isPresent();
-  }
-
-  private int mostBytes() {
-    return Math.max(settings.limits().maxValueBytes(), settings.limits().maxBatchBytes());
   }
 
   /** The body, if it has at most so many bytes; more are read and forgotten. */

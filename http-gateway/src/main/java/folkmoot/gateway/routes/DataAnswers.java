@@ -142,6 +142,23 @@ final class DataAnswers {
     return responses.json(request, 200, body, served(request, answer, written));
   }
 
+  /**
+   * Returns the headers for the answer to a read, a scan or a transaction; empty if it has failed.
+   */
+  Optional<List<HttpHeader>> headersOfSuccess(RequestInfo request, Answer answer) {
+    ClientReply reply = reply(answer);
+    if (reply instanceof ClientReply.Found found)
+      return Optional.of(served(request, answer, found.served(), found.given()));
+    if (reply instanceof ClientReply.Absent absent)
+      return Optional.of(served(request, answer, absent.served(), absent.given()));
+    if (reply instanceof ClientReply.Page page)
+      return Optional.of(served(request, answer, page.served(), page.given()));
+    if (reply instanceof ClientReply.Ran ran)
+      return Optional.of(
+          replayed(served(request, answer, ran.served()), ran.firstLeader().isPresent()));
+    return Optional.empty();
+  }
+
   HttpResponse absent(RequestInfo request, String key, List<HttpHeader> served) {
     JsonWriter body = Responses.error("Key not found", "key_not_found").field("key", key);
     return responses.json(request, 404, body, served);

@@ -34,7 +34,7 @@ final class DataRoutes {
   /**
    * @param keyspaces asks the catalog for a keyspace that this node does not know yet
    */
-  DataRoutes(RouteDependencies shared, KeyspaceRoute keyspaces) {
+  DataRoutes(RouteDependencies shared, KeyspaceRoute keyspaces, StepGate gate) {
     GatewaySettings settings = shared.settings();
     GatewayClient gateway = shared.submitter();
     DataAnswers answers = shared.answers();
@@ -47,7 +47,7 @@ final class DataRoutes {
     this.scans = new ScanRoute(settings, gateway, answers);
     this.increments = new IncrementRoute(settings, gateway, answers);
     this.replicas = new ReplicasRoute(settings, gateway, responses, answers);
-    this.transactions = new TransactionRoute(settings, gateway, answers);
+    this.transactions = new TransactionRoute(settings, gateway, answers, gate);
     this.watches =
         new WatchRoute(
             shared.system(), settings, shared.behind(), responses, answers, shared.log());
@@ -64,6 +64,10 @@ final class DataRoutes {
     }
     List<String> parts = List.of(Route.after(Route.KEYSPACES_PREFIX, path).split("/", 3));
     String name = PercentDecoding.decode(parts.get(0));
+    if (name.equals(Keyspace.SERVICES))
+      throw BadRequest.bad(
+          "This keyspace is internal: use /v1/locks, /v1/streams, /v1/consumers or /v1/sagas",
+          "internal_keyspace");
     String rest = parts.size() < 3 ? "" : parts.get(2);
     if (!directory.isKnown() && name.equals(Keyspace.DEFAULT))
       return data(request, body, route, rest);

@@ -6,6 +6,7 @@ import folkmoot.protocol.client.Bound;
 import folkmoot.protocol.client.QuorumSize;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.WriteConcern;
+import folkmoot.protocol.data.Transaction;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -33,9 +34,6 @@ record Parameters(
   /** For the catalog. */
   static final List<String> CATALOG = List.of("timeout");
 
-  /** Ten years. */
-  private static final long LONGEST_TTL = Duration.ofDays(3650).toMillis();
-
   private static final List<String> OF_SOME_KEYSPACES = List.of("r");
 
   static Parameters of(Target target, List<String> known, GatewaySettings.Waits waits)
@@ -60,6 +58,18 @@ record Parameters(
       }
     }
     return new Parameters(level, concern, ttl, maxStaleness, maxLag, region, timeout);
+  }
+
+  /** Returns those of a write whose concern no client chooses. */
+  static Parameters awaiting(WriteConcern concern, Duration timeout) {
+    return new Parameters(
+        Optional.empty(),
+        Optional.of(concern),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        timeout);
   }
 
   /** What a write awaits: as its request says, else its keyspace, else this node. */
@@ -98,9 +108,13 @@ record Parameters(
   }
 
   private static long ttl(String text) throws BadRequest {
-    long millis = text.matches("[0-9]{1,12}") ? Long.parseLong(text) : 0;
-    if (millis < 1 || millis > LONGEST_TTL)
-      throw BadRequest.bad("ttl must be milliseconds from 1 to " + LONGEST_TTL, "invalid_ttl");
+    return ttl(text.matches("[0-9]{1,12}") ? Long.parseLong(text) : 0);
+  }
+
+  static long ttl(long millis) throws BadRequest {
+    if (millis < 1 || millis > Transaction.MAX_TTL_MILLIS)
+      throw BadRequest.bad(
+          "ttl must be milliseconds from 1 to " + Transaction.MAX_TTL_MILLIS, "invalid_ttl");
     return millis;
   }
 

@@ -25,7 +25,7 @@ final class RequestLog {
   }
 
   void answered(RequestInfo request, Route route, int status, long nanos) {
-    if (status < 500 && nanos < slowNanos) return;
+    if (status < 500 && (nanos < slowNanos || route.mayWait())) return;
     // A broken program has said more; and who asks whether it is ready expects to hear that not.
     if (status == 500 || (route == Route.READY && nanos < slowNanos)) return;
     long millis = nanos / NANOS_PER_MILLI;

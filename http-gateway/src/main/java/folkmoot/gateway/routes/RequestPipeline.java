@@ -23,6 +23,10 @@ public final class RequestPipeline {
   private final AdmissionControl admission;
   private final Optional<RateLimiter> rates;
   private final BodyReader bodies;
+
+  /** For requests that may wait: a body of unknown size counts as the largest until its answer. */
+  private final BodyReader smallBodies;
+
   private final Routes routes;
   private final RouteMeters meters;
 
@@ -44,7 +48,12 @@ public final class RequestPipeline {
     this.admission = new AdmissionControl(settings.limits(), backends.meters());
     GatewaySettings.Rate rate = settings.limits().rate();
     this.rates = rate.perSecond() == 0 ? Optional.empty() : Optional.of(new RateLimiter(rate));
-    this.bodies = new BodyReader(system, settings);
+    this.bodies =
+        new BodyReader(
+            system,
+            settings,
+            Math.max(settings.limits().maxValueBytes(), settings.limits().maxBatchBytes()));
+    this.smallBodies = new BodyReader(system, settings, LockRoute.MAX_BODY_BYTES);
     this.routes = new Routes(shared, leaving);
     this.meters = new RouteMeters(backends.meters());
   }
@@ -55,22 +64,23 @@ public final class RequestPipeline {
     RequestInfo exchange = RequestInfo.of(request, ids);
     Route route = Route.of(exchange.target().path());
     if (!route.isAboutData())
-      return serve(request, exchange)
+      return serve(request, exchange, bodies)
           .handle((answer, failure) -> answered(exchange, began, answer, failure));
-    CompletionStage<HttpResponse> answer = answerAboutData(request, exchange, began);
-    return route == Route.WATCH && EventSourceRefusal.isFor(request)
+    CompletionStage<HttpResponse> answer =
+        answerAboutData(request, exchange, route.mayWait() ? smallBodies : bodies, began);
+    return route.followsData() && EventSourceRefusal.isFor(request)
         ? answer.thenApply(EventSourceRefusal::of)
         : answer;
   }
 
   private CompletionStage<HttpResponse> answerAboutData(
-      HttpRequest request, RequestInfo exchange, long began) {
+      HttpRequest request, RequestInfo exchange, BodyReader reader, long began) {
     OptionalLong wait = rates.isEmpty() ? OptionalLong.empty() : rate(request, began);
     if (wait.isPresent()) return refuse(request, exchange, RateLimiter.LIMIT, wait.getAsLong());
-    long size = bodies.size(request);
+    long size = reader.size(request);
     Optional<String> limit = admission.enter(size);
     if (limit.isPresent()) return refuse(request, exchange, limit.get(), 1000);
-    return serve(request, exchange)
+    return serve(request, exchange, reader)
         .handle(
             (answer, failure) -> {
               admission.leave(size);
@@ -78,8 +88,9 @@ public final class RequestPipeline {
             });
   }
 
-  private CompletionStage<HttpResponse> serve(HttpRequest request, RequestInfo exchange) {
-    return bodies.serve(request, body -> respond(exchange, body));
+  private CompletionStage<HttpResponse> serve(
+      HttpRequest request, RequestInfo exchange, BodyReader reader) {
+    return reader.serve(request, body -> respond(exchange, body));
   }
 
   private OptionalLong rate(HttpRequest request, long nowNanos) {

@@ -17,6 +17,16 @@ enum Route {
   KEYSPACES("/v1/keyspaces", "GET, HEAD, POST, OPTIONS"),
   KEYSPACE("/v1/keyspaces/{keyspace}", "GET, HEAD, DELETE, OPTIONS"),
   WATCH("/v1/keyspaces/{keyspace}/watch", "GET, HEAD, OPTIONS"),
+  LOCK("/v1/locks/{name}", "GET, HEAD, PUT, DELETE, OPTIONS"),
+  LOCK_RENEWAL("/v1/locks/{name}/renew", "POST, OPTIONS"),
+  STREAM_EVENTS("/v1/streams/{id}/events", "GET, HEAD, POST, DELETE, OPTIONS"),
+  STREAM_SUBSCRIPTION("/v1/streams/{id}/subscribe", "GET, HEAD, OPTIONS"),
+  SUBSCRIPTION("/v1/streams/subscribe", "GET, HEAD, OPTIONS"),
+  CONSUMER("/v1/consumers/{name}", "GET, HEAD, PUT, DELETE, OPTIONS"),
+  SAGAS("/v1/sagas", "GET, HEAD, POST, OPTIONS"),
+  SAGA("/v1/sagas/{id}", "GET, HEAD, OPTIONS"),
+  SAGA_CANCEL("/v1/sagas/{id}/cancel", "POST, OPTIONS"),
+  SAGA_RESOLVE("/v1/sagas/{id}/resolve", "POST, OPTIONS"),
   CONFLICTS("/v1/conflicts", "GET, HEAD, OPTIONS"),
   CLUSTER("/v1/cluster", "GET, HEAD, OPTIONS"),
   EVENTS("/v1/events", "GET, HEAD, OPTIONS"),
@@ -71,13 +81,43 @@ enum Route {
         || this == REPLICAS
         || this == BATCH
         || this == TRANSACTION
-        || this == WATCH;
+        || this == WATCH
+        || isService();
+  }
+
+  private boolean isService() {
+    return switch (this) {
+      case LOCK,
+          LOCK_RENEWAL,
+          STREAM_EVENTS,
+          STREAM_SUBSCRIPTION,
+          SUBSCRIPTION,
+          CONSUMER,
+          SAGAS,
+          SAGA,
+          SAGA_CANCEL,
+          SAGA_RESOLVE ->
+          true;
+      default -> false;
+    };
+  }
+
+  /** Tells whether the answer is a stream of changes or of events of streams. */
+  boolean followsData() {
+    return this == WATCH || this == STREAM_SUBSCRIPTION || this == SUBSCRIPTION;
+  }
+
+  /** Tells whether a request may ask to wait, by {@code waitMs}. */
+  boolean mayWait() {
+    return this == LOCK || this == SAGA;
   }
 
   /** True of what operates the cluster, which not every web page may do. */
   boolean operatesCluster() {
     return switch (this) {
       case NODES, NODE, DISK, RECOVERY, FAULTS, FAULT, RUNBOOK -> true;
+      case SAGAS, SAGA, SAGA_CANCEL, SAGA_RESOLVE -> true;
+      case LOCK, LOCK_RENEWAL, STREAM_EVENTS, STREAM_SUBSCRIPTION, SUBSCRIPTION, CONSUMER -> false;
       case STATUS,
           KEY,
           KEYSPACE_KEY,
@@ -140,6 +180,25 @@ enum Route {
       case "/health/ready" -> READY;
       case "/metrics" -> METRICS;
       case "/openapi.yaml" -> CONTRACT;
+      case "/v1/streams/subscribe" -> SUBSCRIPTION;
+      case "/v1/sagas" -> SAGAS;
+      default -> ofService(path);
+    };
+  }
+
+  private static Route ofService(String path) {
+    String[] segments = path.split("/", -1);
+    if (segments.length < 4) return OTHER;
+    segments[3] = "*";
+    return switch (String.join("/", segments)) {
+      case "/v1/locks/*" -> LOCK;
+      case "/v1/locks/*/renew" -> LOCK_RENEWAL;
+      case "/v1/streams/*/events" -> STREAM_EVENTS;
+      case "/v1/streams/*/subscribe" -> STREAM_SUBSCRIPTION;
+      case "/v1/consumers/*" -> CONSUMER;
+      case "/v1/sagas/*" -> SAGA;
+      case "/v1/sagas/*/cancel" -> SAGA_CANCEL;
+      case "/v1/sagas/*/resolve" -> SAGA_RESOLVE;
       default -> OTHER;
     };
   }

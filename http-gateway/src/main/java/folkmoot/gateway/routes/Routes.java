@@ -12,6 +12,7 @@ final class Routes {
   private final Responses responses;
   private final OriginRule origins;
   private final DataRoutes data;
+  private final ServiceRoutes services;
   private final KeyspaceRoute keyspaces;
   private final ConflictsRoute conflicts;
   private final ClusterRoute cluster;
@@ -38,7 +39,9 @@ final class Routes {
         new CatalogAsker(shared.system(), settings.waits(), backends.catalog(), responses);
     this.keyspaces =
         new KeyspaceRoute(settings, catalog, gateway, responses, backends.keyspaces().types());
-    this.data = new DataRoutes(shared, keyspaces);
+    StepGate gate = new StepGate(backends.keyspaces(), catalog, responses);
+    this.data = new DataRoutes(shared, keyspaces, gate);
+    this.services = new ServiceRoutes(shared, gate, leaving);
     MonitorClient assessments =
         new MonitorClient(backends.monitor(), backends.faults().isPresent(), responses);
     this.monitor = new MonitorRoutes(assessments);
@@ -74,6 +77,17 @@ final class Routes {
       case KEYSPACE -> keyspaces.one(request, Route.after(Route.KEYSPACES_PREFIX, path));
       case KEY, KEYSPACE_KEY, KEYS, INCREMENT, OPS, REPLICAS, BATCH, TRANSACTION, WATCH ->
           data.serve(request, text, route);
+      case LOCK,
+          LOCK_RENEWAL,
+          STREAM_EVENTS,
+          STREAM_SUBSCRIPTION,
+          SUBSCRIPTION,
+          CONSUMER,
+          SAGAS,
+          SAGA,
+          SAGA_CANCEL,
+          SAGA_RESOLVE ->
+          services.serve(request, text, route);
       case CONFLICTS -> conflicts.serve(request.reading());
       case CLUSTER -> monitor.cluster(request.reading());
       case ALERTS -> monitor.alerts(request.reading());

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Reads {@code {"compare":[…],"then":[…],"else":[…]}}; values stay the bytes they are. */
 final class TransactionBody {
@@ -68,12 +69,14 @@ final class TransactionBody {
 
   // ---- comparisons
 
-  /** The fields of a comparison, in whatever order they come. */
+  /** The fields of a comparison or a step, in whatever order they come. */
   private static final class Asked {
     private Optional<String> key = Optional.empty();
     private Relation relation = Relation.EQ;
     private Optional<Long> version = Optional.empty();
     private Optional<byte[]> value = Optional.empty();
+    private Optional<Long> ttl = Optional.empty();
+    private long by = 1;
   }
 
   private void comparison(int number, int most) throws BadRequest, InvalidJson {
@@ -105,7 +108,7 @@ final class TransactionBody {
   }
 
   private long version() throws BadRequest, InvalidJson {
-    long version = WholeNumber.of(new String(raw(), StandardCharsets.UTF_8)).orElse(-1);
+    long version = number().orElse(-1);
     if (version < 0) throw BadRequest.bad("A version is a whole number from 0", "invalid_version");
     return version;
   }
@@ -123,23 +126,49 @@ final class TransactionBody {
     int most = limits.transactions().maxSteps();
     if (number >= most) throw BadRequest.bad("Too many steps: at most " + most, "too_many_steps");
     int before = into.size();
-    objects.fields(List.of("put", "delete", "get"), kind -> into.add(stepOf(kind)), badStep());
+    objects.fields(
+        List.of("put", "delete", "get", "extend", "increment"),
+        kind -> into.add(stepOf(kind)),
+        badStep());
     if (into.size() != before + 1) throw badStep();
   }
 
   private Step stepOf(String kind) throws BadRequest, InvalidJson {
     Asked asked = new Asked();
-    List<String> fields = kind.equals("put") ? List.of("key", "value") : List.of("key");
+    List<String> fields =
+        switch (kind) {
+          case "put" -> List.of("key", "value", "ttl");
+          case "extend" -> List.of("key", "ttl");
+          case "increment" -> List.of("key", "by");
+          default -> List.of("key");
+        };
     objects.fields(
         fields,
         name -> {
-          if (name.equals("key")) asked.key = Optional.of(string(badStep()));
-          else asked.value = Optional.of(value());
+          switch (name) {
+            case "key" -> asked.key = Optional.of(string(badStep()));
+            case "ttl" -> asked.ttl = Optional.of(Parameters.ttl(number().orElse(0)));
+            case "by" ->
+                asked.by =
+                    number()
+                        .orElseThrow(
+                            () ->
+                                BadRequest.bad(
+                                    "by must be a whole number of 64 bits", "invalid_increment"));
+            default -> asked.value = Optional.of(value());
+          }
         },
         badStep());
     String key = Keys.require(asked.key.orElseThrow(TransactionBody::badStep));
     return switch (kind) {
-      case "put" -> new Step.Put(key, asked.value.orElseThrow(TransactionBody::badStep));
+      case "put" -> {
+        byte[] value = asked.value.orElseThrow(TransactionBody::badStep);
+        yield asked.ttl.isPresent()
+            ? new Step.PutFor(key, value, asked.ttl.get())
+            : new Step.Put(key, value);
+      }
+      case "extend" -> new Step.Extend(key, asked.ttl.orElseThrow(TransactionBody::badStep));
+      case "increment" -> new Step.Increment(key, asked.by);
       case "delete" -> new Step.Delete(key);
       default -> new Step.Get(key);
     };
@@ -157,6 +186,10 @@ final class TransactionBody {
     if (value.length > limits.maxValueBytes())
       throw BadRequest.tooLarge("Value", limits.maxValueBytes());
     return value;
+  }
+
+  private OptionalLong number() throws InvalidJson {
+    return WholeNumber.of(new String(raw(), StandardCharsets.UTF_8));
   }
 
   private byte[] raw() throws InvalidJson {
@@ -181,7 +214,8 @@ final class TransactionBody {
 
   private static BadRequest badStep() {
     return BadRequest.bad(
-        "A step is {\"put\":{\"key\",\"value\"}}, {\"delete\":{\"key\"}} or {\"get\":{\"key\"}}",
+        "A step is {\"put\":{\"key\",\"value\"}} with an optional \"ttl\", {\"delete\":{\"key\"}},"
+            + " {\"get\":{\"key\"}}, {\"extend\":{\"key\",\"ttl\"}} or {\"increment\":{\"key\",\"by\"}}",
         "invalid_step");
   }
 }

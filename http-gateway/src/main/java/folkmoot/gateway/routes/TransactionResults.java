@@ -25,7 +25,16 @@ final class TransactionResults {
 
   private static JsonWriter result(Step step, StepResult result) {
     JsonWriter writer = new JsonWriter(80 + result.value().length);
-    if (step instanceof Step.Put)
+    if (step instanceof Step.Extend)
+      return writer.begin("extend").field("key", step.key()).field("found", result.found()).end();
+    if (step instanceof Step.Increment)
+      return writer
+          .begin("increment")
+          .field("key", step.key())
+          .raw("value", result.value())
+          .field("version", result.version())
+          .end();
+    if (step instanceof Step.Put || step instanceof Step.PutFor)
       return writer.begin("put").field("key", step.key()).field("version", result.version()).end();
     if (step instanceof Step.Delete)
       return writer.begin("delete").field("key", step.key()).field("found", result.found()).end();

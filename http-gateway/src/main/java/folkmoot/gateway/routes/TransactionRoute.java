@@ -1,8 +1,10 @@
 package folkmoot.gateway.routes;
 
 import folkmoot.gateway.GatewaySettings;
+import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.data.Transaction;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
@@ -11,8 +13,11 @@ final class TransactionRoute {
   private final GatewaySettings settings;
   private final GatewayClient gateway;
   private final DataAnswers answers;
+  private final StepGate gate;
 
-  TransactionRoute(GatewaySettings settings, GatewayClient gateway, DataAnswers answers) {
+  TransactionRoute(
+      GatewaySettings settings, GatewayClient gateway, DataAnswers answers, StepGate gate) {
+    this.gate = gate;
     this.settings = settings;
     this.gateway = gateway;
     this.answers = answers;
@@ -26,8 +31,20 @@ final class TransactionRoute {
     Transaction transaction = TransactionBody.parse(text, settings.limits());
     Operation.Transact operation =
         new Operation.Transact(transaction, asked.concern(request.keyspace(), settings.quorums()));
+    Optional<IdempotencyKey> key = Idempotency.of(request, "txn", "", text);
+    return transaction.hasNewSteps()
+        ? gate.pass(request, false, asked.timeout(), catalog -> run(request, operation, asked, key))
+        : run(request, operation, asked, key);
+  }
+
+  private CompletionStage<HttpResponse> run(
+      RequestInfo request,
+      Operation.Transact operation,
+      Parameters asked,
+      Optional<IdempotencyKey> key)
+      throws BadRequest {
     return gateway
-        .write(request, operation, asked, Idempotency.of(request, "txn", "", text))
-        .thenApply(answer -> answers.transaction(request, transaction, answer));
+        .write(request, operation, asked, key)
+        .thenApply(answer -> answers.transaction(request, operation.transaction(), answer));
   }
 }

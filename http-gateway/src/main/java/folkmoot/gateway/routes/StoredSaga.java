@@ -1,0 +1,56 @@
+package folkmoot.gateway.routes;
+
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.saga.Saga;
+import folkmoot.protocol.saga.SagaCodec;
+import folkmoot.protocol.saga.SagaStep;
+import folkmoot.protocol.saga.SagaStore;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/**
+ * Holds a saga as a strong read has found it.
+ *
+ * @param version of its record
+ * @param steps their names
+ */
+record StoredSaga(Saga saga, long version, List<String> steps) {
+  /** Goes on with the saga, or answers that there is none. */
+  static CompletionStage<HttpResponse> read(
+      ServiceRequest request, String id, Continuation<StoredSaga> then) throws BadRequest {
+    return find(
+        request,
+        SagaStore.STEPS + id,
+        steps ->
+            find(
+                request,
+                SagaStore.SAGAS + id,
+                found ->
+                    then.apply(
+                        new StoredSaga(
+                            SagaCodec.saga(found.value()),
+                            found.version(),
+                            SagaCodec.steps(steps.value()).stream()
+                                .map(SagaStep::name)
+                                .toList()))));
+  }
+
+  private static CompletionStage<HttpResponse> find(
+      ServiceRequest request, String key, Continuation<ClientReply.Found> then) throws BadRequest {
+    return request.read(
+        key,
+        ReadLevel.STRONG,
+        found ->
+            found.isPresent()
+                ? then.apply(found.get())
+                : request.answer(
+                    404,
+                    Responses.error(
+                        "Saga not found; a finished saga is kept for "
+                            + SagaStore.KEPT.toDays()
+                            + " days",
+                        "saga_not_found")));
+  }
+}
