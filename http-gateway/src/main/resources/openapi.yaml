@@ -856,7 +856,7 @@ paths:
       summary: Run a runbook. It changes nothing, and takes at most 10 s.
       operationId: runRunbook
       parameters:
-        - { name: name, in: path, required: true, schema: { enum: [replication-lag, split-brain, consistency, contention] }, description: "The runbook." }
+        - { name: name, in: path, required: true, schema: { enum: [replication-lag, split-brain, consistency, contention, stuck-sagas] }, description: "The runbook." }
         - { name: keyspace, in: query, required: false, schema: { type: string }, description: "Compare the copies of this keyspace only." }
         - { name: deep, in: query, required: false, schema: { type: boolean }, description: "Compare all keys, not the first 100 of each partition." }
       responses:
@@ -1982,6 +1982,7 @@ components:
         disk: { anyOf: [{ enum: [ample, low, none] }, { type: "null" }] }
         fsync: { $ref: "#/components/schemas/Latencies" }
         consensus: { $ref: "#/components/schemas/Latencies", description: "From proposal to commit." }
+        stuckSagas: { type: [integer, "null"], description: "0 unless this node coordinates the sagas." }
     LinksReport:
       type: object
       required: [hears, reaches, faults]

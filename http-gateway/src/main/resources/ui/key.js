@@ -103,13 +103,14 @@ function shown({ node, timeMs, copies, levels, calls, error }) {
 
 /** @param {import('./app.js').Scene} scene */
 export function keyPanel({ view, target }) {
-  const chosen = view.keyspaces.find(({ keyspace }) => keyspace === state.keyspace) ?? view.keyspaces[0];
+  const offered = view.keyspaces.filter(({ keyspace }) => keyspace !== '_services');
+  const chosen = offered.find(({ keyspace }) => keyspace === state.keyspace) ?? offered[0];
   return html`<section id="copies">
     <h2>One key over all replicas</h2>
     <form class="row" @submit=${submitting(() => inspect(target, chosen))}>
       ${select(
         'Keyspace',
-        view.keyspaces.map(({ keyspace }) => keyspace),
+        offered.map(({ keyspace }) => keyspace),
         chosen?.keyspace,
         (keyspace) => update(state, { keyspace }),
       )}

@@ -1,5 +1,6 @@
 package folkmoot.gateway;
 
+import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.monitor.FrequentItems;
@@ -95,7 +96,8 @@ final class OperationStats {
   private void written(String keyspace, Operation write, ClientReply reply) {
     largestValueBytes = Math.max(largestValueBytes, OperationTraits.value(write).length);
     Optional<String> key = OperationTraits.contendedKey(write);
-    if (key.isEmpty()) return;
+    // A held lock is no conflict, and no user can spread the keys of the services.
+    if (key.isEmpty() || keyspace.equals(Keyspace.SERVICES)) return;
     keys.add(new WrittenKey(keyspace, key.get()));
     conditions.count(keyspace, key.get(), write, reply);
   }

@@ -287,6 +287,7 @@ final class NodeActors {
                 transport,
                 heartbeatTable,
                 parts.disk()::takeSyncTimes,
+                sagaMeters::stuck,
                 parts.clock(),
                 parts.meters())),
         "monitor",

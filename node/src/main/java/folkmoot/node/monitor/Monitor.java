@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -102,6 +103,7 @@ public final class Monitor {
       ActorRef<Transport.Command> transport,
       PeerLiveness heartbeats,
       Supplier<Latencies> syncTimes,
+      IntSupplier stuckSagas,
       Clock clock,
       Meters meters) {}
 

@@ -110,7 +110,11 @@ final class ReportBuilder {
     GatewaySample taken = sample.orElseThrow();
     NodeReport.Host host =
         new NodeReport.Host(
-            (now - startedNanos) / 1_000_000, disk, node.syncTimes().get(), Latencies.sum(commits));
+            (now - startedNanos) / 1_000_000,
+            disk,
+            node.syncTimes().get(),
+            Latencies.sum(commits),
+            Optional.of(node.stuckSagas().getAsInt()));
     commits.clear();
     return new NodeReport(
         ++sequence,

@@ -437,7 +437,7 @@ final class WireSamples {
         1L << 32,
         1000,
         true,
-        new NodeReport.Host(5, Optional.of(DiskRoom.LOW), some, Latencies.NONE),
+        new NodeReport.Host(5, Optional.of(DiskRoom.LOW), some, Latencies.NONE, Optional.of(2)),
         new NodeReport.Links(
             new TreeSet<>(List.of("n2")),
             new TreeSet<>(),

@@ -297,6 +297,13 @@ final class Diagnosis {
         "Spread the value over several keys, or use a crdt keyspace. If one client causes it, set folkmoot.gateway.client-rate.");
   }
 
+  RunbookStep stuckSagas() {
+    return ofAlert(
+        "stuck sagas",
+        AlertType.SAGA_STUCK,
+        "Read their errors with moot saga list --state stuck. Repair the cause, then use moot saga resolve.");
+  }
+
   private Alert alert(AlertType type) {
     return assessment.alerts().get(type);
   }

@@ -63,6 +63,7 @@ final class Measurements {
       case SLOW_READS -> slowest(seen, "reads", report -> operations(report, false));
       case SLOW_WRITES -> slowest(seen, "writes", report -> operations(report, true));
       case SLOW_CONSENSUS -> slowest(seen, "commits", report -> List.of(report.host().consensus()));
+      case SAGA_STUCK -> stuckSagas();
       case HOT_KEY -> hotKey();
     };
   }
@@ -119,6 +120,21 @@ final class Measurements {
   private static Measurement counted(List<String> names, String beginning, String otherwise) {
     return new Measurement(
         names.size(), names.isEmpty() ? otherwise : beginning + Phrases.list(names) + ".");
+  }
+
+  /** For a moment two nodes may coordinate, and both count the same sagas. */
+  private Measurement stuckSagas() {
+    int stuck =
+        reports.values().stream()
+            .mapToInt(report -> report.host().stuckSagas().orElse(0))
+            .max()
+            .orElse(0);
+    if (stuck == 0) return new Measurement(0, "No saga is stuck.");
+    return new Measurement(
+        stuck,
+        stuck
+            + (stuck == 1 ? " saga waits" : " sagas wait")
+            + " for an operator, because a compensation has failed.");
   }
 
   private Measurement lag() {

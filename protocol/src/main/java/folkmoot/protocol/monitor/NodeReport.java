@@ -49,9 +49,14 @@ public record NodeReport(
    *
    * @param fsync the syncs of the log since the last report
    * @param consensus the times from proposal to commit in all its groups since the last report
+   * @param stuckSagas 0 unless this node coordinates the sagas; empty below level 6
    */
   public record Host(
-      long uptimeMs, Optional<DiskRoom> disk, Latencies fsync, Latencies consensus) {}
+      long uptimeMs,
+      Optional<DiskRoom> disk,
+      Latencies fsync,
+      Latencies consensus,
+      Optional<Integer> stuckSagas) {}
 
   /**
    * Describes the links to other nodes.

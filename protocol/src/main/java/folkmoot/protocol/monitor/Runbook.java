@@ -10,7 +10,8 @@ public enum Runbook {
   REPLICATION_LAG("Finds out why a replica is behind, or why requests are slow."),
   SPLIT_BRAIN("Finds out who leads, who is cut off, and whether a partition has lost writes."),
   CONSISTENCY("Compares the copies of keys, and shows what happened before they differed."),
-  CONTENTION("Finds the keys that clients compete for, and says what to use instead.");
+  CONTENTION("Finds the keys that clients compete for, and says what to use instead."),
+  STUCK_SAGAS("Finds the sagas that wait for an operator.");
 
   private final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');
   private final String purpose;
@@ -67,6 +68,7 @@ public enum Runbook {
               copies.step());
       case CONSISTENCY -> List.of(check.order(), copies.step(), check.votes(), check.history());
       case CONTENTION -> List.of(check.conflicts(), check.hotKeys());
+      case STUCK_SAGAS -> List.of(check.stuckSagas());
     };
   }
 }

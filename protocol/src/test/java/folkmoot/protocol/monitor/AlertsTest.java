@@ -42,6 +42,7 @@ class AlertsTest {
       case WRITE_LOST -> cluster.node(2).checks = Checks.NONE.withLostWrite(Optional.of("Lost."));
       case MINORITY -> cluster.cut(1, 2);
       case NO_LEADER -> cluster.replica(1, GROUP, 8, 0);
+      case SAGA_STUCK -> cluster.node(3).stuckSagas = Optional.of(1);
       case DISK_LOW -> cluster.node(2).room = DiskRoom.LOW;
       case NO_REDUNDANCY -> cluster.cut(4, 5);
       case REPLICATION_LAG -> lag(1001);

@@ -62,6 +62,7 @@ final class ObservedCluster {
     List<NodeReport.InjectedFault> faults = List.of();
     long reportAgeMillis = 500;
     int silentReplicas;
+    Optional<Integer> stuckSagas = Optional.empty();
     List<EngineReport.Moving> moving = List.of();
 
     NodeReport report() {
@@ -69,7 +70,7 @@ final class ObservedCluster {
               1,
               1000,
               false,
-              new NodeReport.Host(1, Optional.of(room), Latencies.NONE, consensus),
+              new NodeReport.Host(1, Optional.of(room), Latencies.NONE, consensus, stuckSagas),
               new NodeReport.Links(reaches, reaches, faults),
               NodeReport.Groups.of(replicas, silentReplicas, moving),
               traffic,
