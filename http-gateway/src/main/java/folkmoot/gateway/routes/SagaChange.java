@@ -2,9 +2,12 @@ package folkmoot.gateway.routes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.IdempotencyKey;
+import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.data.Comparison;
 import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.lock.LockRule;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.saga.Saga;
 import folkmoot.protocol.saga.SagaRule;
@@ -12,7 +15,7 @@ import folkmoot.protocol.saga.SagaStore;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /**
@@ -30,7 +33,7 @@ record SagaChange(
     String id,
     Optional<IdempotencyKey> key,
     Saga.State required,
-    UnaryOperator<Saga> change) {
+    Function<StoredSaga, Saga> change) {
   private static final int MAX_BODY_BYTES = 4 << 10;
   private static final int MAX_NOTE_BYTES = 500;
 
@@ -48,13 +51,21 @@ record SagaChange(
     byte[] text = body.bytes(MAX_BODY_BYTES, "Body");
     if (!new String(text, UTF_8).matches("\\s*+(\\{\\s*})?\\s*"))
       throw BadRequest.bad("The body must be empty or {}", SagaBody.INVALID);
-    return new SagaChange(
-            request,
-            id,
-            Idempotency.of(request.info(), "cancel", id, text),
-            Saga.State.RUNNING,
-            saga -> SagaRule.STANDARD.abort(saga, "cancelled"))
-        .run();
+    Optional<IdempotencyKey> key = Idempotency.of(request.info(), "cancel", id, text);
+    return request.read(
+        LockRule.GENERATION,
+        ReadLevel.STRONG,
+        recovery ->
+            new SagaChange(
+                    request, id, key, Saga.State.RUNNING, stored -> cancelled(stored, recovery))
+                .run());
+  }
+
+  /** A record from before a recovery may name an earlier step than the saga had reached. */
+  private static Saga cancelled(StoredSaga stored, Optional<ClientReply.Found> recovery) {
+    return recovery.isPresent() && stored.version() < recovery.get().version()
+        ? SagaRule.STANDARD.afterRecovery(stored.saga())
+        : SagaRule.STANDARD.abort(stored.saga(), "cancelled");
   }
 
   static CompletionStage<HttpResponse> resolve(ServiceRequest request, String id, Body body)
@@ -69,7 +80,8 @@ record SagaChange(
             id,
             Idempotency.of(request.info(), "resolve", id, text),
             Saga.State.STUCK,
-            saga -> SagaRule.STANDARD.resolve(saga, isDone, note, System.currentTimeMillis()))
+            stored ->
+                SagaRule.STANDARD.resolve(stored.saga(), isDone, note, System.currentTimeMillis()))
         .run();
   }
 
@@ -86,7 +98,7 @@ record SagaChange(
     boolean isAllowed =
         saga.state() == required && (required != Saga.State.STUCK || saga.step() == step);
     if (!isAllowed && key.isEmpty()) return refuse(saga);
-    Saga next = isAllowed ? change.apply(saga) : saga;
+    Saga next = isAllowed ? change.apply(stored) : saga;
     return request.write(
         isAllowed ? SagaStore.STANDARD.update(next, stored.version()) : PROBE,
         key.map(sent -> numbered(sent, number)),

@@ -100,9 +100,10 @@ final class SubscriptionRoute {
 
   private CompletionStage<HttpResponse> respond(
       ServiceRequest request, Selection selection, long after) {
+    // A plain concat would start the subscription also for a body that is only discarded.
     Source<ByteString, ?> events =
         Source.single(EventStream.RETRY.concat(progress(Long.toString(after))))
-            .concat(Source.lazySource(() -> subscribe(selection, after)));
+            .concatLazy(Source.lazySource(() -> subscribe(selection, after)));
     Responses responses = shared.responses();
     return CompletableFuture.completedFuture(
         responses.streamed(
