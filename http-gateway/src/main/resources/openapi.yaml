@@ -7,7 +7,7 @@ info:
     that can. Every answer bears X-Request-Id, X-Served-By and Access-Control-Allow-Origin.
 
 
-    A browser names the Origin of a web page's requests. The operations under /v1/faults and /v1/cluster are for pages of the
+    A browser names the Origin of a web page's requests. The operations under /v1/faults, /v1/sagas and /v1/cluster are for pages of the
     nodes' own hosts, and for origins that the setting `folkmoot.gateway.write-origins` names; other pages get 403. Every page
     may write data, unless that setting names an origin: then other pages get 403 for this, too.
 
@@ -406,7 +406,7 @@ paths:
               type: object
               additionalProperties: false
               properties:
-                compare:
+                compare: &comparisons
                   type: array
                   items:
                     type: object
@@ -429,7 +429,16 @@ paths:
                       put:
                         type: object
                         required: [key, value]
-                        properties: { key: { type: string }, value: {} }
+                        properties: { key: { type: string }, value: {}, ttl: &ttlMillis { type: integer, minimum: 1, maximum: 315360000000 } }
+                      extend:
+                        type: object
+                        description: The key lives for ttl milliseconds from now. Its value and version stay, and watchers see nothing.
+                        required: [key, ttl]
+                        properties: { key: { type: string }, ttl: *ttlMillis }
+                      increment:
+                        type: object
+                        required: [key]
+                        properties: { key: { type: string }, by: { type: integer, format: int64, default: 1 } }
                       delete: { type: object, required: [key], properties: { key: { type: string } } }
                       get: { type: object, required: [key], properties: { key: { type: string } } }
                 else: *steps
@@ -454,6 +463,14 @@ paths:
                           type: object
                           required: [key, version]
                           properties: { key: { type: string }, version: { type: integer } }
+                        extend:
+                          type: object
+                          required: [key, found]
+                          properties: { key: { type: string }, found: { type: boolean } }
+                        increment:
+                          type: object
+                          required: [key, value, version]
+                          properties: { key: { type: string }, value: { type: integer }, version: { type: integer } }
                         delete:
                           type: object
                           required: [key, found]
@@ -470,7 +487,7 @@ paths:
         "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoKeyspace" }
         "408": { $ref: "#/components/responses/TooSlow" }
-        "409": { $ref: "#/components/responses/KeyReused" }
+        "409": { $ref: "#/components/responses/NotRun" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "415": { $ref: "#/components/responses/OtherForm" }
         "429": { $ref: "#/components/responses/Busy" }
@@ -1137,8 +1154,296 @@ paths:
       operationId: openapi
       responses:
         "200": { description: This document., content: { application/yaml: { schema: { type: string } } } }
+  /v1/locks/{name}:
+    parameters:
+      - { name: name, in: path, required: true, schema: { $ref: "#/components/schemas/Name" } }
+      - { $ref: "#/components/parameters/timeout" }
+    put:
+      summary: Take a lock.
+      description: >-
+        A repetition with the same Idempotency-Key gets the same token while that token holds the lock. Otherwise it is a new attempt.
+      operationId: acquireLock
+      tags: [services]
+      parameters:
+        - { $ref: "#/components/parameters/idempotencyKey" }
+      requestBody: { required: true, content: { application/json: { schema: { $ref: "#/components/schemas/LockRequest" } } } }
+      responses:
+        "200":
+          description: "The lock is yours."
+          content: { application/json: { schema: { $ref: "#/components/schemas/LockGrant" } } }
+        "409":
+          description: "lock_held, with owner and data."
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+    get:
+      summary: Show who holds a lock.
+      operationId: showLock
+      tags: [services]
+      responses:
+        "200":
+          description: "The holder, without its token."
+          content: { application/json: { schema: { $ref: "#/components/schemas/Lock" } } }
+        "404":
+          description: "lock_not_held"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+    delete:
+      summary: Release a lock.
+      operationId: releaseLock
+      tags: [services]
+      parameters:
+        - { name: fencingToken, in: query, required: true, schema: { type: integer, minimum: 1 }, description: "The token of the holder." }
+        - { $ref: "#/components/parameters/idempotencyKey" }
+      responses:
+        "200":
+          description: "The lock is free."
+          content: { application/json: { schema: { $ref: "#/components/schemas/Success" } } }
+        "409":
+          description: "lock_lost: the token does not hold the lock."
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/locks/{name}/renew:
+    parameters:
+      - { name: name, in: path, required: true, schema: { $ref: "#/components/schemas/Name" } }
+      - { $ref: "#/components/parameters/timeout" }
+    post:
+      summary: Keep a lock for longer.
+      operationId: renewLock
+      tags: [services]
+      parameters:
+        - { $ref: "#/components/parameters/idempotencyKey" }
+      requestBody: { required: true, content: { application/json: { schema: { $ref: "#/components/schemas/LockRenewal" } } } }
+      responses:
+        "200":
+          description: "The token stays the same."
+          content: { application/json: { schema: { $ref: "#/components/schemas/LockGrant" } } }
+        "409":
+          description: "lock_lost: the token does not hold the lock."
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/streams/{id}/events:
+    parameters:
+      - { name: id, in: path, required: true, schema: { $ref: "#/components/schemas/Name" } }
+      - { $ref: "#/components/parameters/timeout" }
+    post:
+      summary: Append events, all or none.
+      operationId: appendEvents
+      tags: [services]
+      parameters:
+        - { $ref: "#/components/parameters/idempotencyKey" }
+      requestBody: { required: true, content: { application/json: { schema: { $ref: "#/components/schemas/NewEvents" } } } }
+      responses:
+        "200":
+          description: "A majority has the events."
+          content: { application/json: { schema: { $ref: "#/components/schemas/Appended" } } }
+        "409":
+          description: "version_mismatch, with expectedVersion and currentVersion."
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+    get:
+      summary: Read a page of events, by default at `strong`.
+      operationId: readEvents
+      tags: [services]
+      parameters:
+        - { $ref: "#/components/parameters/firstEvent" }
+        - { name: limit, in: query, schema: { type: integer, minimum: 1, maximum: 1000, default: 100 }, description: "The most items of the page." }
+        - { $ref: "#/components/parameters/consistency" }
+        - { $ref: "#/components/parameters/maxStaleness" }
+        - { $ref: "#/components/parameters/maxLag" }
+        - { $ref: "#/components/parameters/sessionToken" }
+      responses:
+        "200":
+          description: "A stream that never had an event has version 0."
+          content: { application/json: { schema: { $ref: "#/components/schemas/EventPage" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+    delete:
+      summary: Delete old events. The version of the stream stays.
+      operationId: trimEvents
+      tags: [services]
+      parameters:
+        - { name: before, in: query, required: true, schema: { type: integer, minimum: 1 }, description: "The first version that stays." }
+      responses:
+        "200":
+          description: "Repeat the request while more is true."
+          content: { application/json: { schema: { $ref: "#/components/schemas/Trimmed" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/streams/{id}/subscribe:
+    parameters:
+      - { name: id, in: path, required: true, schema: { $ref: "#/components/schemas/Name" } }
+      - { $ref: "#/components/parameters/timeout" }
+    get:
+      summary: Follow one stream. Its numbers are versions.
+      operationId: subscribeToStream
+      tags: [services]
+      parameters:
+        - { $ref: "#/components/parameters/firstEvent" }
+        - { $ref: "#/components/parameters/consumer" }
+        - { $ref: "#/components/parameters/eventTypes" }
+        - { $ref: "#/components/parameters/lastEvent" }
+      responses:
+        "200": { $ref: "#/components/responses/Subscription" }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/streams/subscribe:
+    parameters:
+      - { $ref: "#/components/parameters/timeout" }
+    get:
+      summary: Follow all streams. Its numbers are positions.
+      operationId: subscribeToAllStreams
+      tags: [services]
+      parameters:
+        - { $ref: "#/components/parameters/firstEvent" }
+        - { $ref: "#/components/parameters/consumer" }
+        - { $ref: "#/components/parameters/eventTypes" }
+        - { $ref: "#/components/parameters/lastEvent" }
+      responses:
+        "200": { $ref: "#/components/responses/Subscription" }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/consumers/{name}:
+    parameters:
+      - { name: name, in: path, required: true, schema: { $ref: "#/components/schemas/Name" } }
+      - { $ref: "#/components/parameters/timeout" }
+    put:
+      summary: Store the last number that a consumer has processed.
+      operationId: storeConsumer
+      tags: [services]
+      parameters:
+        - { $ref: "#/components/parameters/idempotencyKey" }
+      requestBody: { required: true, content: { application/json: { schema: { $ref: "#/components/schemas/ConsumerPosition" } } } }
+      responses:
+        "200":
+          description: "The position afterwards."
+          content: { application/json: { schema: { $ref: "#/components/schemas/Consumer" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+    get:
+      summary: Show the position of a consumer.
+      operationId: showConsumer
+      tags: [services]
+      responses:
+        "200":
+          description: "The position."
+          content: { application/json: { schema: { $ref: "#/components/schemas/Consumer" } } }
+        "404":
+          description: "consumer_not_found"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+    delete:
+      summary: Forget a consumer.
+      operationId: deleteConsumer
+      tags: [services]
+      parameters:
+        - { $ref: "#/components/parameters/idempotencyKey" }
+      responses:
+        "200":
+          description: "It is forgotten."
+          content: { application/json: { schema: { $ref: "#/components/schemas/Success" } } }
+        "404":
+          description: "consumer_not_found"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/sagas:
+    parameters:
+      - { $ref: "#/components/parameters/timeout" }
+    post:
+      summary: Start a saga.
+      description: >-
+        The body has at most 64 KiB. The same Idempotency-Key gets the same id for as long as the saga is kept.
+      operationId: createSaga
+      tags: [services]
+      parameters:
+        - { $ref: "#/components/parameters/idempotencyKey" }
+      requestBody: { required: true, content: { application/json: { schema: { $ref: "#/components/schemas/SagaDefinition" } } } }
+      responses:
+        "202":
+          description: "A majority has the saga."
+          content: { application/json: { schema: { $ref: "#/components/schemas/SagaId" } } }
+        "409":
+          description: "idempotency_key_reused"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        "429":
+          description: "too_many_sagas: 10000 are unfinished."
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+    get:
+      summary: List sagas in the order of their ids.
+      operationId: listSagas
+      tags: [services]
+      parameters:
+        - { name: state, in: query, schema: { $ref: "#/components/schemas/SagaState" }, description: "Only sagas in this state." }
+        - { name: name, in: query, schema: { $ref: "#/components/schemas/Name" }, description: "Only sagas with this name." }
+        - { name: limit, in: query, schema: { type: integer, minimum: 1, maximum: 1000, default: 100 }, description: "The most items of the page." }
+        - { name: cursor, in: query, schema: { type: string }, description: "The cursor of the page before." }
+      responses:
+        "200":
+          description: "A page may be short or empty. The list ends when cursor is null."
+          content: { application/json: { schema: { $ref: "#/components/schemas/SagaPage" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/sagas/{id}:
+    parameters:
+      - { name: id, in: path, required: true, schema: { $ref: "#/components/schemas/Name" } }
+      - { $ref: "#/components/parameters/timeout" }
+    get:
+      summary: Show a saga.
+      operationId: showSaga
+      tags: [services]
+      parameters:
+        - { name: waitMs, in: query, schema: { type: integer, minimum: 0, maximum: 30000, default: 0 }, description: "Waits until it is finished or stuck." }
+      responses:
+        "200":
+          description: "The saga, also if the wait is over."
+          content: { application/json: { schema: { $ref: "#/components/schemas/Saga" } } }
+        "404":
+          description: "saga_not_found"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/sagas/{id}/cancel:
+    parameters:
+      - { name: id, in: path, required: true, schema: { $ref: "#/components/schemas/Name" } }
+      - { $ref: "#/components/parameters/timeout" }
+    post:
+      summary: Compensate a running saga.
+      operationId: cancelSaga
+      tags: [services]
+      parameters:
+        - { $ref: "#/components/parameters/idempotencyKey" }
+      responses:
+        "200":
+          description: "The saga afterwards."
+          content: { application/json: { schema: { $ref: "#/components/schemas/Saga" } } }
+        "404":
+          description: "saga_not_found"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        "409":
+          description: "saga_state: it is not running."
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/sagas/{id}/resolve:
+    parameters:
+      - { name: id, in: path, required: true, schema: { $ref: "#/components/schemas/Name" } }
+      - { $ref: "#/components/parameters/timeout" }
+    post:
+      summary: Let a stuck saga go on.
+      operationId: resolveSaga
+      tags: [services]
+      parameters:
+        - { $ref: "#/components/parameters/idempotencyKey" }
+      requestBody: { required: true, content: { application/json: { schema: { $ref: "#/components/schemas/SagaResolution" } } } }
+      responses:
+        "200":
+          description: "The saga afterwards."
+          content: { application/json: { schema: { $ref: "#/components/schemas/Saga" } } }
+        "404":
+          description: "saga_not_found"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        "409":
+          description: "saga_state: it is not stuck."
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
 components:
   parameters:
+    firstEvent: { name: from, in: query, schema: { type: integer, minimum: 0, default: 1 }, description: "The number of the first event." }
+    consumer: { name: consumer, in: query, schema: { $ref: "#/components/schemas/Name" }, description: "Begins after its position; not with from." }
+    eventTypes: { name: types, in: query, schema: { type: string }, description: "Only events of these types, with commas between." }
+    lastEvent: { name: Last-Event-ID, in: header, schema: { type: integer }, description: "Begins after this number, in spite of from and consumer." }
     keyspace:
       name: keyspace
       in: path
@@ -1563,6 +1868,34 @@ components:
             type: object
             required: [error, code]
             properties: { error: { type: string }, code: { const: session_token_lost } }
+    NotRun:
+      description: As for other writes; or an increment is impossible, or some nodes are too old for a step. Nothing was applied.
+      content:
+        application/json:
+          schema:
+            type: object
+            required: [error, code, outcome]
+            properties:
+              error: { type: string }
+              code: { enum: [idempotency_key_reused, session_token_lost, not_an_integer, out_of_range, not_all_updated] }
+              nodes: { type: array, items: { type: string } }
+              outcome: { const: not_applied }
+    Subscription:
+      description: >-
+        Server-Sent Events. `event` has a StreamEvent, and its number as id. `progress` comes first, after events of other types, and after
+        2 s of silence. `end` has the reason `stopping` or `busy`; connect again with the last id. `refused` is as for a watch.
+      content: { text/event-stream: { schema: { type: string } } }
+    ServiceFailure:
+      description: >-
+        400, 403, 408, 409, 413, 415, 429, 503 or 504, as for keys and transactions. 409 is not_all_updated until all nodes have a release
+        with the services. 429 may also be waiting_requests or subscriptions.
+      content:
+        application/json:
+          schema:
+            anyOf:
+              - { $ref: "#/components/schemas/ServiceError" }
+              - { $ref: "#/components/responses/Unserved/content/application~1json/schema" }
+              - { $ref: "#/components/responses/Unknown/content/application~1json/schema" }
     KeyReused:
       description: >-
         The Idempotency-Key stands for another request, or what this session has seen was lost; nothing was applied.
@@ -1823,6 +2156,204 @@ components:
         delayMs: { type: integer }
         jitterMs: { type: integer }
         mode: *mode
+    Name: { type: string, minLength: 1, maxLength: 200, description: "At most 200 bytes, without control characters." }
+    Success:
+      type: object
+      required: [success]
+      properties:
+        success: { const: true }
+    ServiceError:
+      type: object
+      required: [error, code]
+      properties:
+        error: { type: string }
+        code: { type: string }
+        detail: { type: string }
+        offered: { type: array, items: { type: string } }
+        outcome: { const: not_applied }
+        nodes: { type: array, items: { type: string } }
+        owner: { $ref: "#/components/schemas/Name" }
+        data: {}
+        expectedVersion: { type: integer }
+        currentVersion: { type: integer }
+        state: { $ref: "#/components/schemas/SagaState" }
+    LockRequest:
+      type: object
+      required: [owner, ttlMs]
+      additionalProperties: false
+      properties:
+        owner: { $ref: "#/components/schemas/Name" }
+        data: { description: Any JSON of at most 2 KiB. }
+        ttlMs: { type: integer, minimum: 1, maximum: 86400000 }
+        graceMs: { type: integer, minimum: 0, maximum: 86400000, default: 0, description: "Nobody else gets the lock for so much longer." }
+        waitMs: { type: integer, minimum: 0, maximum: 30000, default: 0 }
+    LockRenewal:
+      type: object
+      required: [fencingToken, ttlMs]
+      additionalProperties: false
+      properties:
+        fencingToken: { type: integer, format: int64 }
+        ttlMs: { type: integer, minimum: 1, maximum: 86400000 }
+        graceMs: { type: integer, minimum: 0, maximum: 86400000, default: 0, description: "Nobody else gets the lock for so much longer." }
+    LockGrant:
+      type: object
+      required: [fencingToken, ttlMs]
+      properties:
+        fencingToken: { type: integer, format: int64 }
+        ttlMs: { type: integer }
+    Lock:
+      type: object
+      required: [name, owner, data]
+      properties:
+        name: { $ref: "#/components/schemas/Name" }
+        owner: { $ref: "#/components/schemas/Name" }
+        data: {}
+    NewEvents:
+      type: object
+      required: [events]
+      additionalProperties: false
+      properties:
+        expectedVersion: { anyOf: [{ type: integer, minimum: 0 }, { enum: [any, no_stream] }], default: any }
+        events: { type: array, minItems: 1, maxItems: 1000, items: { $ref: "#/components/schemas/NewEvent" } }
+    NewEvent:
+      type: object
+      required: [type]
+      additionalProperties: false
+      properties:
+        type: { $ref: "#/components/schemas/Name", description: "It has no comma." }
+        data: {}
+    Appended:
+      type: object
+      required: [version, first, position]
+      properties:
+        version: { type: integer, description: "Of the last event." }
+        first: { type: integer, description: "The version of the first event." }
+        position: { type: integer, description: "Of the last event." }
+    StreamEvent:
+      type: object
+      required: [stream, version, position, type, data, at]
+      properties:
+        stream: { $ref: "#/components/schemas/Name" }
+        version: { type: integer, description: "Its number in its stream, from 1." }
+        position: { type: integer, description: "Its number among all events, from 1." }
+        type: { $ref: "#/components/schemas/Name" }
+        data: {}
+        at: { type: integer, description: "Milliseconds since 1970." }
+    EventPage:
+      type: object
+      required: [version, events, next]
+      properties:
+        version: { type: integer, description: "Of the stream." }
+        events: { type: array, items: { $ref: "#/components/schemas/StreamEvent" } }
+        next: { type: [integer, "null"], description: "The from of the next page." }
+    Trimmed:
+      type: object
+      required: [deleted, more]
+      properties:
+        deleted: { type: integer }
+        more: { type: boolean }
+    ConsumerPosition:
+      type: object
+      required: [position]
+      additionalProperties: false
+      properties:
+        position: { type: integer, minimum: 0 }
+        reset: { type: boolean, default: false, description: "Lets the position go back." }
+    Consumer:
+      type: object
+      required: [name, position]
+      properties:
+        name: { $ref: "#/components/schemas/Name" }
+        position: { type: integer }
+    SagaDefinition:
+      type: object
+      required: [name, steps]
+      additionalProperties: false
+      properties:
+        name: { $ref: "#/components/schemas/Name" }
+        deadlineMs: { type: integer, minimum: 1, maximum: 86400000, default: 60000 }
+        steps: { type: array, minItems: 1, maxItems: 32, items: { $ref: "#/components/schemas/SagaStep" } }
+    SagaStep:
+      type: object
+      description: Action and compensation are both calls, or both transactions on one partition.
+      required: [name, action]
+      additionalProperties: false
+      properties:
+        name: { $ref: "#/components/schemas/Name" }
+        action: { $ref: "#/components/schemas/SagaTask" }
+        compensation: { $ref: "#/components/schemas/SagaTask" }
+        timeoutMs: { type: integer, minimum: 1, maximum: 30000, default: 5000 }
+        retries: { type: integer, minimum: 0, maximum: 100, default: 3 }
+    SagaTask:
+      type: object
+      minProperties: 1
+      maxProperties: 1
+      additionalProperties: false
+      properties:
+        txn: { $ref: "#/components/schemas/SagaTransaction" }
+        call: { $ref: "#/components/schemas/SagaCall" }
+    SagaTransaction:
+      type: object
+      description: It has no get.
+      required: [keyspace, then]
+      additionalProperties: false
+      properties:
+        keyspace: { type: string }
+        compare: *comparisons
+        then: *steps
+    SagaCall:
+      type: object
+      required: [participant, path]
+      additionalProperties: false
+      properties:
+        participant: { type: string, description: "A name in the setting folkmoot.participants." }
+        method: { enum: [POST, PUT, PATCH, DELETE], default: POST }
+        path: { type: string, maxLength: 1024 }
+        body: {}
+    SagaResolution:
+      type: object
+      required: [as, note]
+      additionalProperties: false
+      properties:
+        as: { enum: [retry, done] }
+        note: { type: string, minLength: 1, maxLength: 500 }
+    SagaId:
+      type: object
+      required: [id]
+      properties:
+        id: { type: string }
+    SagaState: { enum: [running, compensating, stuck, completed, compensated] }
+    Saga:
+      type: object
+      required: [id, name, state, step, failures, waitsFor, lastError, cause, createdAt, deadlineAt, notes]
+      properties:
+        id: { type: string }
+        name: { $ref: "#/components/schemas/Name" }
+        state: { $ref: "#/components/schemas/SagaState" }
+        step: { type: integer, description: "The index of the present step, from 0." }
+        stepName: { type: string, description: "Not in lists." }
+        steps: { type: array, items: { type: string }, description: "Not in lists." }
+        failures: { type: integer, description: "Of the attempts at this step." }
+        waitsFor: { type: [string, "null"], description: "The participant or keyspace that cannot be asked now." }
+        lastError: { type: [string, "null"] }
+        cause: { type: [string, "null"], description: "Why it is compensated." }
+        createdAt: { type: integer, description: "Milliseconds since 1970." }
+        deadlineAt: { type: integer, description: "Milliseconds since 1970." }
+        notes: { type: array, items: { $ref: "#/components/schemas/SagaNote" } }
+    SagaNote:
+      type: object
+      required: [step, as, note, at]
+      properties:
+        step: { type: integer }
+        as: { enum: [retry, done] }
+        note: { type: string }
+        at: { type: integer, description: "Milliseconds since 1970." }
+    SagaPage:
+      type: object
+      required: [sagas, cursor]
+      properties:
+        sagas: { type: array, items: { $ref: "#/components/schemas/Saga" } }
+        cursor: { type: [string, "null"] }
     Health:
       type: object
       required: [status]

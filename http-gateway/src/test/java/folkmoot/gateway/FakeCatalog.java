@@ -11,6 +11,7 @@ import folkmoot.protocol.catalog.PlannedMove;
 import folkmoot.protocol.catalog.Topology;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
+import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.engine.crdt.CrdtStrategy;
@@ -89,6 +90,7 @@ public final class FakeCatalog {
 
   private CatalogReply answer(CatalogRequest request) {
     if (request instanceof CatalogRequest.Create create) return create(create);
+    if (request instanceof CatalogRequest.EnableSteps) return enableSteps();
     if (request instanceof CatalogRequest.Drop drop) return drop(drop.name());
     if (request instanceof CatalogRequest.Replace replace) return replace(replace);
     if (request instanceof CatalogRequest.Recover recover)
@@ -129,6 +131,21 @@ public final class FakeCatalog {
       return new CatalogReply.Refused(objection.get().field(), objection.get().reason());
     become(catalog.with(create.name(), settings, type.place(create.name(), settings, SITES)));
     return new CatalogReply.Created(catalog.find(create.name()).orElseThrow());
+  }
+
+  /** A catalog without a seal stands for a cluster with an older node. */
+  private CatalogReply enableSteps() {
+    if (catalog.seal().isEmpty())
+      return new CatalogReply.NotAllUpdated("raft", new TreeSet<>(List.of("node-3")));
+    KeyspaceSettings settings = new KeyspaceSettings("raft", 3, 1, new TreeSet<>());
+    become(
+        catalog
+            .atLevel(Transaction.NEW_STEPS_LEVEL)
+            .with(
+                Keyspace.SERVICES,
+                settings,
+                RaftStrategy.RAFT.place(Keyspace.SERVICES, settings, SITES)));
+    return new CatalogReply.Shown(List.of());
   }
 
   private CatalogReply drop(String name) {

@@ -25,11 +25,14 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.Comparison;
+import folkmoot.protocol.data.Counters;
 import folkmoot.protocol.data.DataRules;
 import folkmoot.protocol.data.IncrementRule;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.StepResult;
 import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.stream.StreamEvent;
+import folkmoot.protocol.stream.StreamKeys;
 import folkmoot.protocol.token.Point;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -138,7 +141,8 @@ public final class FakeEngine {
   private Optional<Optional<ClientReply>> trouble(long id, String key) {
     Served lost = new Served(self.nodeId(), Role.CANDIDATE, Optional.empty());
     Served follower = new Served(self.nodeId(), Role.FOLLOWER, Optional.of("node-2"));
-    return switch (key) {
+    // A key of the services has two characters before the name.
+    return switch (key.replaceFirst("^./!", "!")) {
       case "!no-leader" -> Optional.of(Optional.of(new NotLeader(id, lost)));
       case "!not-leader" ->
           self.nodeId().equals("node-2")
@@ -277,9 +281,28 @@ public final class FakeEngine {
       store.put(put.key(), new Entry(put.value(), index));
       return StepResult.of(before != null, index);
     }
+    if (step instanceof Transaction.Step.PutFor put)
+      return take(new Transaction.Step.Put(put.key(), put.value()));
+    if (step instanceof Transaction.Step.Increment add) return count(add.key(), add.by());
+    if (step instanceof Transaction.Step.Append append) {
+      for (byte[] event : append.events()) {
+        long version = Counters.decode(count(StreamKeys.version(append.key()), 1).value());
+        store.put(
+            StreamKeys.event(append.key(), version),
+            new Entry(StreamEvent.stored(version, 0, event), index));
+      }
+      return count(StreamKeys.version(append.key()), 0);
+    }
     if (step instanceof Transaction.Step.Delete) store.remove(step.key());
     else if (before != null) return new StepResult(true, before.version(), before.value());
     return StepResult.of(before != null, 0);
+  }
+
+  private StepResult count(String key, long by) {
+    Entry before = store.get(key);
+    byte[] sum = Counters.encode(by + (before == null ? 0 : Counters.decode(before.value())));
+    store.put(key, new Entry(sum, index));
+    return new StepResult(before != null, index, sum);
   }
 
   private static int copies(WriteConcern concern) {

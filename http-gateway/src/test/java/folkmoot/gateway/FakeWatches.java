@@ -67,7 +67,7 @@ public final class FakeWatches {
       case "!let-go" -> new WatchReply.LetGo(id(900, 1));
       case "!not-reached" -> new WatchReply.NotReached();
       case "!other" -> new WatchReply.OfAnother();
-      case "!too-many" -> new WatchReply.TooMany(7);
+      case "!too-many", "p/", "e/s\1" -> new WatchReply.TooMany(7);
       case "!unavailable" -> new WatchReply.Unavailable("the node is starting");
       default -> null;
     };

@@ -207,6 +207,10 @@ class ContractTest {
     String compare = "[{\"key\":\"t\",\"op\":\"absent\"}]";
     probe(door, "POST", TXN, TXN, "{\"compare\":%s,\"else\":%s}".formatted(compare, steps));
     probe(door, "POST", TXN, TXN, "{}");
+    String newer =
+        "{\"then\":[{\"put\":{\"key\":\"n\",\"value\":1,\"ttl\":9}},{\"extend\":{\"key\":\"n\",\"ttl\":9}},{\"increment\":{\"key\":\"n\"}}]}";
+    probe(door, "POST", TXN, TXN, newer);
+    probe(unready, "POST", TXN, TXN, newer);
     for (String trouble :
         new String[] {"!large-results", "!overloaded", "!unavailable", "!unknown", "!reused"})
       probe(
@@ -418,29 +422,8 @@ class ContractTest {
           .isEmpty();
   }
 
+  /** {@link ServicesContractTest} has the operations with a tag. */
   private static SortedSet<String> described() {
-    SortedSet<String> all = new TreeSet<>();
-    contract
-        .get("paths")
-        .properties()
-        .forEach(
-            path ->
-                path.getValue()
-                    .properties()
-                    .forEach(
-                        operation ->
-                            operation
-                                .getValue()
-                                .path("responses")
-                                .fieldNames()
-                                .forEachRemaining(
-                                    status ->
-                                        all.add(
-                                            operation.getKey().toUpperCase(Locale.ROOT)
-                                                + " "
-                                                + path.getKey()
-                                                + " "
-                                                + status))));
-    return all;
+    return schema.responses("");
   }
 }

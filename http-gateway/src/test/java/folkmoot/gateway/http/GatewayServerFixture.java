@@ -15,6 +15,7 @@ import folkmoot.gateway.TestSettings;
 import folkmoot.gateway.metrics.PrometheusMeters;
 import folkmoot.gateway.routes.Backends;
 import folkmoot.gateway.server.GatewayServer;
+import folkmoot.gateway.services.ServiceClient;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.ClientReply.Served;
 import folkmoot.protocol.client.ClientRequest;
@@ -75,6 +76,7 @@ final class GatewayServerFixture implements AutoCloseable {
   final FakeWatches watches = new FakeWatches();
   final GatewayServer server;
   final FakeMonitor monitor;
+  final ServiceClient services;
   private final HttpClient client =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -105,6 +107,7 @@ final class GatewayServerFixture implements AutoCloseable {
         ready ? Optional.of(kit.spawn(FakeFaultInjector.create())) : Optional.empty();
     KeyspaceCache keyspaces = new KeyspaceCache(REGIONS, FakeCatalog.TYPES);
     monitor = new FakeMonitor(keyspaces);
+    services = new ServiceClient(gateway, keyspaces, watch -> {});
     ActorRef<CatalogRequest> catalog = kit.spawn(FakeCatalog.create(keyspaces, ready));
     server =
         GatewayServer.bind(

@@ -4,6 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * The part of JSON Schema that {@code openapi.yaml} uses, stricter than the standard in one thing:
@@ -18,7 +22,9 @@ final class Schema {
 
   /** What {@code node} says, or what it refers to. */
   JsonNode resolve(JsonNode node) {
-    return node.has("$ref") ? resolve(document.at(node.get("$ref").asText().substring(1))) : node;
+    return node.has("$ref")
+        ? resolve(document.requiredAt(node.get("$ref").asText().substring(1)))
+        : node;
   }
 
   /** Where {@code value} is not what {@code schema} says; empty if it is. */
@@ -79,7 +85,26 @@ final class Schema {
   private static String type(JsonNode value) {
     return switch (value.getNodeType()) {
       case NUMBER -> value.isIntegralNumber() ? "integer" : "number";
-      default -> value.getNodeType().name().toLowerCase(java.util.Locale.ROOT);
+      default -> value.getNodeType().name().toLowerCase(Locale.ROOT);
     };
+  }
+
+  /**
+   * Returns method, path and status of each response of the operations with this tag; empty text
+   * stands for none.
+   */
+  SortedSet<String> responses(String tag) {
+    SortedSet<String> all = new TreeSet<>();
+    for (Map.Entry<String, JsonNode> path : document.get("paths").properties())
+      for (Map.Entry<String, JsonNode> operation : path.getValue().properties()) {
+        if (!operation.getValue().at("/tags/0").asText().equals(tag)) continue;
+        String request = operation.getKey().toUpperCase(Locale.ROOT) + " " + path.getKey();
+        operation
+            .getValue()
+            .path("responses")
+            .fieldNames()
+            .forEachRemaining(status -> all.add(request + " " + status));
+      }
+    return all;
   }
 }

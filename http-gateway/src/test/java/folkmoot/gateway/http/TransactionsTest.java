@@ -108,7 +108,7 @@ class TransactionsTest {
         "{'then':[{'get':{'key':'a','value':1}}]}                  | invalid_step",
         "{'then':[{'put':{'key':'a'}}]}                            | invalid_step",
         "{'then':[{'get':{'key':'a'},'delete':{'key':'a'}}]}       | invalid_step",
-        "{'then':[{'increment':{'key':'a'}}]}                      | invalid_step",
+        "{'then':[{'append':{'key':'a'}}]}                      | invalid_step",
         "{'else':[{'get':{'key':''}}]}                             | empty_key",
       })
   void whatIsNoTransactionIsRefused(String body, String code) {
