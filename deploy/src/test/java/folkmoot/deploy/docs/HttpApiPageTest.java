@@ -27,7 +27,13 @@ class HttpApiPageTest {
 
   private static final List<String> OTHER_NAMES =
       List.of(
-          "each_quorum", "local_quorum", "max_lag", "max_staleness", "multi_master", "not_applied");
+          "each_quorum",
+          "local_quorum",
+          "max_lag",
+          "max_staleness",
+          "multi_master",
+          "no_stream",
+          "not_applied");
 
   private static final Pattern ERROR =
       Pattern.compile("(?:Responses\\.error|new BadRequest)\\([^;]*?,\\s*\"([a-z]+(?:_[a-z]+)*)\"");
