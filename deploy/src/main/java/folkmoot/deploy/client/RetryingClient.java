@@ -115,7 +115,7 @@ public final class RetryingClient implements Closeable {
 
   private Map<String, String> headers(String key, Map<String, String> more) {
     Map<String, String> headers = new TreeMap<>(more);
-    if (takesKeys) headers.put(KEY_HEADER, key);
+    if (takesKeys) headers.putIfAbsent(KEY_HEADER, key);
     return headers;
   }
 

@@ -14,6 +14,7 @@ import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** A command that asks a node, whichever answers, and tells the answer. */
@@ -40,10 +41,20 @@ abstract class AskingCommand extends MootCommand {
     return anyNode();
   }
 
+  /** Returns the nodes for requests that are repeated: first those that run now. */
+  final List<ClusterNode> candidates() {
+    if (node != null) return List.of(cluster().node(node));
+    return Stream.concat(running().stream(), cluster().nodes().stream()).distinct().toList();
+  }
+
   final ClusterClient anyNode() {
+    return new ClusterClient(running());
+  }
+
+  private List<ClusterNode> running() {
     List<ClusterNode> running = ClusterSnapshot.running(cluster());
     if (running.isEmpty()) throw Failure.unavailable("no node runs: `moot up` starts them");
-    return new ClusterClient(running);
+    return running;
   }
 
   /** Tells the answer; {@code sentences} says for people what is in a good one. */
@@ -53,7 +64,7 @@ abstract class AskingCommand extends MootCommand {
     ExitCode code = Verdict.of(answer, write);
     JsonNode body = answer.json();
     if (code == ExitCode.OK) sentences.accept(body);
-    else terminal.complain(explained(answer));
+    else terminal.complain(Terminal.plain(explained(answer)));
     ObjectNode result = body instanceof ObjectNode object ? object : object();
     if (code == ExitCode.UNKNOWN_OUTCOME) result.put("outcome", "unknown");
     result.put("status", answer.status()).put("node", reply.node().id());

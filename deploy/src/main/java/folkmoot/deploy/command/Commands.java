@@ -54,6 +54,8 @@ public final class Commands {
     commands.put("increment", IncrCommand::new);
     commands.put("crdt", CrdtCommand::new);
     commands.put("load", LoadCommand::new);
+    commands.put("lock", LockCommand::new);
+    commands.put("saga", SagaCommand::new);
     commands.put("check", CheckCommand::new);
     commands.put("demo", DemoCommand::new);
     commands.put("runbook", RunbookCommand::new);
@@ -128,6 +130,8 @@ public final class Commands {
     }
     CommandLine keyspaces = line.getSubcommands().get("keyspace");
     if (keyspaces != null) KsCommand.parts(dependencies).forEach(keyspaces::addSubcommand);
+    CommandLine sagas = line.getSubcommands().get("saga");
+    if (sagas != null) SagaCommand.parts(dependencies).forEach(sagas::addSubcommand);
     CommandLine nodes = line.getSubcommands().get("node");
     if (nodes != null) NodeCommand.parts(dependencies).forEach(nodes::addSubcommand);
     line.setOut(new PrintWriter(dependencies.out(), true, StandardCharsets.UTF_8));

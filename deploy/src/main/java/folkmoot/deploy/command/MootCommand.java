@@ -33,10 +33,15 @@ abstract class MootCommand implements Callable<Integer> {
   public final Integer call() throws IOException {
     Terminal terminal = surroundings.terminal(json);
     try {
-      return run(terminal).number();
+      return numberOf(run(terminal));
     } catch (Failure failure) {
       return report(failure, terminal).number();
     }
+  }
+
+  /** Returns the exit code of the process after a run without a failure. */
+  int numberOf(ExitCode code) {
+    return code.number();
   }
 
   static ExitCode report(Failure failure, Terminal terminal) {

@@ -59,7 +59,7 @@ final class PutCommand extends WriteCommand {
     return "put, version " + answer.json().path("version").asText("?");
   }
 
-  private static byte[] utf8(byte[] text) {
+  static byte[] utf8(byte[] text) {
     TextEncoding encoding = TextEncoding.of(text);
     try {
       return encoding.toUtf8(text);

@@ -106,7 +106,6 @@ final class RunbookCommand extends AskingCommand {
 
   /** A text may name a key, whose control characters must not reach the terminal. */
   private static String line(String state, String step, JsonNode text) {
-    return String.format(
-        Locale.ROOT, "%-8s %-12s %s", state, step, text.asText().replaceAll("\\p{Cc}", "?"));
+    return String.format(Locale.ROOT, "%-8s %-12s %s", state, step, Terminal.plain(text.asText()));
   }
 }

@@ -25,6 +25,11 @@ public final class Terminal {
     this.json = json;
   }
 
+  /** Replaces the control characters in a text that others have chosen. */
+  public static String plain(String text) {
+    return text.replaceAll("\\p{Cc}", "?");
+  }
+
   public boolean live() {
     return live;
   }

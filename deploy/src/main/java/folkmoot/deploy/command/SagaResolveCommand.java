@@ -1,0 +1,90 @@
+package folkmoot.deploy.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import folkmoot.deploy.client.ClusterClient.Reply;
+import folkmoot.deploy.client.HttpAnswer;
+import folkmoot.deploy.client.Verdict;
+import folkmoot.deploy.terminal.ExitCode;
+import folkmoot.deploy.terminal.Failure;
+import folkmoot.deploy.terminal.Terminal;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "resolve", description = "Lets a stuck saga go on, or all stuck sagas of a name.")
+final class SagaResolveCommand extends SagaSubcommand {
+  @Parameters(paramLabel = "ID", arity = "0..1", description = "The saga.")
+  String id;
+
+  @Option(
+      names = "--name",
+      paramLabel = "NAME",
+      description = "All stuck sagas of this name, instead of an id.")
+  String name;
+
+  @Option(
+      names = "--as",
+      required = true,
+      paramLabel = "HOW",
+      description = "retry: try the compensation again; done: you have repaired it by hand.")
+  String how;
+
+  @Option(
+      names = "--note",
+      paramLabel = "TEXT",
+      description = "Why; it is stored with the saga. Required for done.")
+  String note;
+
+  SagaResolveCommand(Dependencies dependencies) {
+    super(dependencies);
+  }
+
+  @Override
+  ExitCode run(Terminal terminal) {
+    if ((id == null) == (name == null) || "".equals(name))
+      throw Failure.usage("resolve needs either the id of a saga or --name NAME");
+    if (!List.of("retry", "done").contains(how))
+      throw Failure.usage("--as: retry or done is allowed");
+    if (note == null && how.equals("done"))
+      throw Failure.usage("--as done needs a --note that says what was repaired");
+    return id == null ? resolveAll(terminal) : show(resolve(id), true, terminal);
+  }
+
+  /** This is never sent twice: a second "done" could skip the next stuck step. */
+  private Reply resolve(String saga) {
+    ObjectNode body =
+        object().put("as", how).put("note", note == null ? "moot saga resolve" : note);
+    return client().write("POST", path(saga) + "/resolve", body.toString().getBytes(UTF_8));
+  }
+
+  private ExitCode resolveAll(Terminal terminal) {
+    ObjectNode result = object();
+    ArrayNode resolved = result.putArray("resolved");
+    List<JsonNode> stuck = find("stuck", name, Integer.MAX_VALUE);
+    for (JsonNode saga : stuck) {
+      String each = saga.path("id").asText();
+      try {
+        HttpAnswer answer = resolve(each).answer();
+        if (answer.ok()) resolved.add(each);
+        else if (!answer.json().path("code").asText().equals("saga_state"))
+          throw Failure.of(Verdict.of(answer, true), answer.error());
+      } catch (Failure failure) {
+        throw Failure.of(
+            failure.exitCode(),
+            progress(resolved, stuck) + "; at " + each + ": " + failure.getMessage());
+      }
+    }
+    terminal.say(progress(resolved, stuck));
+    terminal.result(result);
+    return ExitCode.OK;
+  }
+
+  private static String progress(ArrayNode resolved, List<JsonNode> stuck) {
+    return "resolved " + resolved.size() + " of " + stuck.size() + " stuck sagas";
+  }
+}

@@ -1,0 +1,89 @@
+package folkmoot.deploy.lock;
+
+import folkmoot.deploy.cluster.NodeProcess;
+import folkmoot.deploy.terminal.ExitCode;
+import folkmoot.deploy.terminal.Failure;
+import folkmoot.deploy.terminal.Interruption;
+import folkmoot.deploy.terminal.Terminal;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+
+/** Runs a command for no longer than its lock is held. */
+public final class LockedRun {
+  /** SIGTERM and SIGKILL are sent when these shares of the TTL have passed without a renewal. */
+  private static final double TERM_AT = 0.7;
+
+  private static final double KILL_AT = 0.85;
+  private static final Duration LONGEST_GRACE = Duration.ofSeconds(10);
+  private static final Duration POLL = Duration.ofMillis(100);
+  private static final Duration STOP_POLL = Duration.ofMillis(20);
+
+  private final Lease lease;
+  private volatile boolean isInterrupted;
+
+  public LockedRun(Lease lease) {
+    this.lease = lease;
+  }
+
+  /**
+   * Returns the exit code of the command, after the lock is released.
+   *
+   * @throws Failure if the command cannot start, or the lock was lost
+   */
+  public int run(List<String> command) {
+    Interruption interruption =
+        new Interruption(() -> isInterrupted = true, LONGEST_GRACE.multipliedBy(2));
+    try {
+      lease.keep();
+      Process process = start(command);
+      boolean isCutShort = supervise(process);
+      int code = process.onExit().join().exitValue();
+      if (lease.release() && !isCutShort) return code;
+      throw Failure.of(
+          ExitCode.UNKNOWN_OUTCOME,
+          isCutShort
+              ? "the lock could not be renewed, so the command was stopped"
+              : "the lock was lost; the command has ended with " + code);
+    } finally {
+      interruption.end();
+    }
+  }
+
+  private Process start(List<String> command) {
+    ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+    builder.environment().put("MOOT_FENCE", Long.toString(lease.token()));
+    try {
+      return builder.start();
+    } catch (IOException refused) {
+      lease.release();
+      throw Failure.usage(Terminal.plain(refused.getMessage()));
+    }
+  }
+
+  /** Waits for the command, stops what is left of it, and tells whether the lock was the reason. */
+  private boolean supervise(Process process) {
+    ProcessTree tree = new ProcessTree(process);
+    try {
+      while (process.isAlive() && !isInterrupted) {
+        if (lease.used() >= TERM_AT) return true;
+        tree.scan();
+        NodeProcess.rest(POLL);
+      }
+      return false;
+    } finally {
+      stop(tree);
+    }
+  }
+
+  /** Returns when all have ended, so that the next holder meets none of them. */
+  private void stop(ProcessTree tree) {
+    tree.scan().forEach(ProcessHandle::destroy);
+    long begun = System.nanoTime();
+    for (List<ProcessHandle> left = tree.scan(); !left.isEmpty(); left = tree.scan()) {
+      if (lease.used() >= KILL_AT || System.nanoTime() - begun >= LONGEST_GRACE.toNanos())
+        left.forEach(ProcessHandle::destroyForcibly);
+      NodeProcess.rest(STOP_POLL);
+    }
+  }
+}
