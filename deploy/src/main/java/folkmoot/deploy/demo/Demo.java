@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Runs six phases on the running cluster. At its end it repairs all that it has broken and drops
+ * Runs seven phases on the running cluster. At its end it repairs all that it has broken and drops
  * its keyspaces, also after a failure.
  */
 public final class Demo {
@@ -24,6 +24,7 @@ public final class Demo {
       List.of(
           new OperationsPhase(),
           new LevelsPhase(),
+          new SagaPhase(),
           new NodeLostPhase(),
           new PartitionPhase(),
           new ByzantinePhase(),
@@ -108,7 +109,13 @@ public final class Demo {
     }
     scene.moot().run("heal");
     for (String keyspace :
-        List.of(Scene.KEYSPACE, Scene.SINGLE, Scene.MERGING, Scene.CONFLICTS, Scene.PBFT)) {
+        List.of(
+            Scene.KEYSPACE,
+            Scene.SINGLE,
+            Scene.MERGING,
+            Scene.CONFLICTS,
+            Scene.PBFT,
+            Scene.MONEY)) {
       drop(keyspace);
     }
   }

@@ -42,6 +42,9 @@ record Scene(
   /** On four nodes, of which one may lie. */
   static final String PBFT = "moot-demo-pbft";
 
+  /** Has the accounts of the saga. */
+  static final String MONEY = "moot-demo-money";
+
   static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final Duration STEP = Duration.ofMillis(20);
 

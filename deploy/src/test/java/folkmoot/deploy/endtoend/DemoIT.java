@@ -18,7 +18,7 @@ class DemoIT {
   @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(3);
 
   @Test
-  void itTellsFivePhasesAndLeavesNothingBehind() {
+  void itTellsSixPhasesAndLeavesNothingBehind() {
     try {
       assertThat(ground.moot("up", "-n", "3", "--regions", "worldwide").code()).isZero();
       assertThat(ground.moot("put", "mine", "1").code()).isZero();
@@ -32,7 +32,8 @@ class DemoIT {
         if (!phases.contains(each.get("phase").asText())) phases.add(each.get("phase").asText());
       }
       assertThat(phases)
-          .containsExactly("operations", "levels", "a node is lost", "a partition", "final status");
+          .containsExactly(
+              "operations", "levels", "a saga", "a node is lost", "a partition", "final status");
       assertThat(told.get("promises").size()).isGreaterThan(20);
       assertThat(told.get("operations").asInt()).isGreaterThan(100);
       assertThat(told.get("succeeded").asDouble() / told.get("operations").asDouble())
