@@ -142,6 +142,7 @@
             <exclude>**/DashboardIT.java</exclude>
             <exclude>**/MembershipIT.java</exclude>
             <exclude>**/NothingLostIT.java</exclude>
+            <exclude>**/ServicesIT.java</exclude>
             <exclude>**/UpgradeIT.java</exclude>
           </excludes>
         </configuration>

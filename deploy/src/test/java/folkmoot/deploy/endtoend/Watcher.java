@@ -52,8 +52,17 @@ final class Watcher implements AutoCloseable {
   }
 
   Watcher(List<Integer> ports, String keyspace, String query) {
+    this("/v1/keyspaces/%s/watch%s".formatted(keyspace, query), ports);
+  }
+
+  /** Subscribes to all events of a stream. */
+  static Watcher ofStream(List<Integer> ports, String stream) {
+    return new Watcher("/v1/streams/" + stream + "/subscribe?from=1", ports);
+  }
+
+  private Watcher(String target, List<Integer> ports) {
     this.ports = List.copyOf(ports);
-    this.target = "/v1/keyspaces/%s/watch%s".formatted(keyspace, query);
+    this.target = target;
     this.thread = new Thread(this::run, "watcher");
     thread.start();
   }
