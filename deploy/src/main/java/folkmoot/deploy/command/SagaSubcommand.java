@@ -16,7 +16,7 @@ import java.util.List;
 /** Reads and shows sagas for the parts of {@code moot saga}. */
 abstract class SagaSubcommand extends AskingCommand {
   static final String PATH = "/v1/sagas";
-  private static final int PAGE = 100;
+
   private static final long WAIT_MILLIS = 2000;
   private static final Duration PAUSE = Duration.ofMillis(100);
 
@@ -31,11 +31,14 @@ abstract class SagaSubcommand extends AskingCommand {
 
   /** Reads pages until it has so many sagas, or all. A filter that is null is not used. */
   final List<JsonNode> find(String state, String name, int most) {
-    String query = PATH + "?limit=" + PAGE + parameter("state", state) + parameter("name", name);
+    String query = parameter("state", state) + parameter("name", name);
     List<JsonNode> found = new ArrayList<>();
     String cursor = null;
     do {
-      HttpAnswer answer = client().read(query + parameter("cursor", cursor)).answer();
+      HttpAnswer answer =
+          client()
+              .read(PATH + (query + parameter("cursor", cursor)).replaceFirst("&", "?"))
+              .answer();
       if (!answer.ok()) throw Failure.of(Verdict.of(answer, false), Terminal.plain(answer.error()));
       JsonNode page = answer.json();
       page.path("sagas").forEach(found::add);

@@ -47,7 +47,7 @@ class SagaCommandsTest extends TwoStubs {
   void aBulkResolutionReadsAllPagesAndSkipsWhatIsNoLongerStuck() {
     first.play(
         asked ->
-            switch (asked.path().replace("/v1/sagas?limit=100&state=stuck&name=order", "")) {
+            switch (asked.path().replace("/v1/sagas?state=stuck&name=order", "")) {
               case "" -> json(200, "{'sagas':[],'cursor':'x'}");
               case "&cursor=x" -> json(200, "{'sagas':[{'id':'a'},{'id':'b'}],'cursor':null}");
               case "/v1/sagas/a/resolve" -> json(409, "{'code':'saga_state'}");
