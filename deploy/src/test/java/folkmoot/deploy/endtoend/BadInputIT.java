@@ -109,6 +109,32 @@ class BadInputIT {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "PUT | locks/a | {'owner':'me','ttlMs':0} | 400 | ttlMs",
+        "PUT | locks/a | {'owner':'me','ttlMs':1000,'waitMs':30001} | 400 | waitMs",
+        "DELETE | locks/a?fencingToken=x | `` | 400 | fencingToken",
+        "POST | streams/a/events | {'expectedVersion':'any','events':[]} | 400 | events",
+        "GET | streams/a/subscribe?from=-1 | `` | 400 | from",
+        "PUT | consumers/a | {'position':-1} | 400 | position",
+        "POST | sagas | {'name':'a','steps':[]} | 400 | steps",
+        "POST | sagas | {'name':'a','steps':[{'name':'b','action':{'call':{'url':'c'}}}]} | 400 | only these fields",
+        "POST | sagas | {'name':'a','steps':[{'name':'b','action':{'call':{'participant':'c','path':'/'}}}]} | 400 | folkmoot.participants",
+        "GET | sagas?state=lost | `` | 400 | stuck",
+        "POST | sagas/none/cancel | `` | 404 | saga",
+      })
+  void theServicesNameWhatIsWrong(
+      String method, String target, String body, int status, String word) {
+    for (int port : everyPort()) {
+      HttpAnswer answer = Http.send(port, method, "/v1/" + target, body.replace('\'', '"'));
+      assertThat(answer.status()).as(answer.text()).isEqualTo(status);
+      assertThat(answer.error()).containsIgnoringCase(word);
+    }
+  }
+
   @Test
   void aKeyMayHave512BytesAndNoMore() {
     for (int port : everyPort()) {

@@ -59,7 +59,9 @@ class DemoIT {
     assertThat(clusterSnapshot.findings().stream().map(each -> each.node().id())).contains(leader);
     assertThat(ground.moot("get", "mine").out()).isEqualTo("1\n");
     JsonNode keyspaces = ground.moot("keyspace", "list", "--json").json().get("keyspaces");
-    assertThat(keyspaces).as("%s", keyspaces).hasSize(1);
+    assertThat(keyspaces)
+        .extracting(each -> each.get("name").asText())
+        .containsExactly("_services", "default");
     JsonNode faults = ground.moot("status", "--json").json().get("faults");
     assertThat(faults).as("%s", faults).isEmpty();
   }

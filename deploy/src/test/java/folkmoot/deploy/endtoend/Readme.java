@@ -26,7 +26,8 @@ final class Readme {
           "docs/http-api.md",
           "docs/consistency.md",
           "docs/keyspaces.md",
-          "docs/monitoring.md");
+          "docs/monitoring.md",
+          "docs/services.md");
 
   private static final String FENCE = "```";
   private static final Duration PATIENCE = Duration.ofSeconds(10);
