@@ -1,26 +1,36 @@
 package folkmoot.node.crdt;
 
 import folkmoot.node.engine.Engine;
+import folkmoot.protocol.catalog.Catalog;
+import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.crdt.CopyRule;
 import folkmoot.protocol.crdt.CrdtMessage;
 import folkmoot.protocol.raft.Voter;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /** Knows the revision of each group that this node serves, and sends messages in its name. */
 final class CrdtGroups {
   private final Voter self;
   private final CrdtDisk disk;
   private final BiConsumer<String, CrdtMessage> network;
+  private final Supplier<Optional<Catalog>> known;
   private final SortedMap<String, CopyRule> rules = new TreeMap<>();
 
-  CrdtGroups(Voter self, CrdtDisk disk, BiConsumer<String, CrdtMessage> network) {
+  CrdtGroups(
+      Voter self,
+      CrdtDisk disk,
+      BiConsumer<String, CrdtMessage> network,
+      Supplier<Optional<Catalog>> known) {
     this.self = self;
     this.disk = disk;
     this.network = network;
+    this.known = known;
   }
 
   void set(Engine.SetGroups wanted) {
@@ -68,5 +78,19 @@ final class CrdtGroups {
     if (!has(group) || nodeId.equals(self.nodeId())) return;
     long revision = Math.max(revision(group), disk.fence(group).revision());
     network.accept(nodeId, new CrdtMessage(group, self, revision, body));
+  }
+
+  /** Tells whether the membership of the cluster has ever changed. */
+  boolean hasTopology() {
+    return known.get().flatMap(Catalog::topology).isPresent();
+  }
+
+  /** Tells whether the catalog has this group, at whichever nodes. */
+  boolean exists(String group) {
+    return known
+        .get()
+        .map(catalog -> catalog.keyspaces().get(Keyspace.nameOf(group)))
+        .filter(keyspace -> keyspace.groups().stream().anyMatch(each -> each.id().equals(group)))
+        .isPresent();
   }
 }

@@ -9,7 +9,6 @@ import folkmoot.node.engine.Engine;
 import folkmoot.node.time.Clock;
 import folkmoot.node.watch.CrdtFeed;
 import folkmoot.protocol.catalog.Catalog;
-import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientReply.Served;
 import folkmoot.protocol.client.ClientRequest;
@@ -151,16 +150,16 @@ public final class CrdtStore {
         new ReplicatorClient(
             startReplicator(), answers, Adapter.toClassic(context.getSystem().ignoreRef()));
     this.writeAhead = new WriteAhead(answers);
-    this.groups = new CrdtGroups(dependencies.self(), dependencies.disk(), dependencies.network());
+    this.groups =
+        new CrdtGroups(
+            dependencies.self(),
+            dependencies.disk(),
+            dependencies.network(),
+            dependencies.catalog());
     LocalEntries entries = new LocalEntries(distributed, writeAhead, dependencies.disk());
     this.quorums =
-        new QuorumRequests(
-            distributed,
-            entries,
-            groups,
-            this::hasTopology,
-            timers,
-            dependencies.random().nextLong());
+        new QuorumRequests(distributed, entries, groups, timers, dependencies.random().nextLong());
+
     var fences = spawnWriter(FenceWriter.create(dependencies.disk()), "fences");
     this.moves = new GroupMoves(groups, entries, fences, dependencies.node());
     this.buckets =
@@ -365,20 +364,6 @@ public final class CrdtStore {
     moves.onTick();
   }
 
-  private boolean hasTopology() {
-    return dependencies.catalog().get().flatMap(Catalog::topology).isPresent();
-  }
-
-  /** Tells whether the catalog has this group, at whichever nodes. */
-  private boolean exists(String group) {
-    return dependencies
-        .catalog()
-        .get()
-        .map(catalog -> catalog.keyspaces().get(Keyspace.nameOf(group)))
-        .filter(keyspace -> keyspace.groups().stream().anyMatch(each -> each.id().equals(group)))
-        .isPresent();
-  }
-
   private Behavior<Engine.Command> onReport(Engine.Report report) {
     moves.report(report.replyTo());
     for (String group : groups.ids())
@@ -389,7 +374,7 @@ public final class CrdtStore {
   private void drop(String group) {
     for (Pending each : List.copyOf(pending)) {
       if (!each.group().equals(group)) continue;
-      if (!exists(group)) each.unavailable(Buckets.GONE);
+      if (!groups.exists(group)) each.unavailable(Buckets.GONE);
       else if (each.request().operation().changes()) each.unknown(LEAVING);
       else each.unavailable(LEAVING);
     }
@@ -410,7 +395,7 @@ public final class CrdtStore {
   /** A deletion spreads to all nodes, so a group that has only moved away keeps its entries. */
   private boolean isOf(Predicate<String> dropped, String id) {
     String group = Entries.groupOf(id);
-    return !group.isEmpty() && !groups.has(group) && dropped.test(group) && !exists(group);
+    return !group.isEmpty() && !groups.has(group) && dropped.test(group) && !groups.exists(group);
   }
 
   // ---- what the replicator says
@@ -453,7 +438,7 @@ public final class CrdtStore {
 
   private Behavior<Engine.Command> onExecute(ClientRequest request) {
     if (!groups.has(request.group())) {
-      unavailable(request, exists(request.group()) ? NO_COPY : NOT_KNOWN);
+      unavailable(request, groups.exists(request.group()) ? NO_COPY : NOT_KNOWN);
     } else if (request.operation().changes() && groups.isLeaving(request.group())) {
       unavailable(request, LEAVING);
     } else if (pending.size() >= settings.waiting()) {

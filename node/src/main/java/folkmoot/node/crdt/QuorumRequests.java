@@ -12,7 +12,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -56,26 +55,22 @@ final class QuorumRequests {
   private final ReplicatorClient replicator;
   private final LocalEntries entries;
   private final CrdtGroups groups;
-  private final BooleanSupplier hasTopology;
   private final TimerScheduler<Engine.Command> timers;
   private final SortedMap<Long, Request> open = new TreeMap<>();
   private long nextId;
 
   /**
-   * @param hasTopology whether the membership of the cluster has ever changed
    * @param firstId random, so that answers to an earlier start match no request
    */
   QuorumRequests(
       ReplicatorClient replicator,
       LocalEntries entries,
       CrdtGroups groups,
-      BooleanSupplier hasTopology,
       TimerScheduler<Engine.Command> timers,
       long firstId) {
     this.replicator = replicator;
     this.entries = entries;
     this.groups = groups;
-    this.hasTopology = hasTopology;
     this.timers = timers;
     this.nextId = firstId;
   }
@@ -148,7 +143,7 @@ final class QuorumRequests {
     return !groups.has(group)
         || groups.revision(group) > 0
         || groups.isBehind(group)
-        || hasTopology.getAsBoolean();
+        || groups.hasTopology();
   }
 
   private void begin(
