@@ -158,6 +158,10 @@ final class BatchExecutor {
     paused = true;
   }
 
+  boolean isPaused() {
+    return paused;
+  }
+
   /** Runs it when the state machine was sent all up to this batch, and nothing after it. */
   void after(long sequence, Runnable action) {
     if (sequence == sent) action.run();
