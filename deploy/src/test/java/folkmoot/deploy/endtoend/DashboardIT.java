@@ -327,23 +327,22 @@ class DashboardIT {
     page.navigate(url(2));
     expect(page, "#reach").containsText("4 of 5");
     expect(page, "#moves").hasCount(0);
-    // This keyspace can move only to node-5, so its move lasts until the partition is healed.
-    String held =
-        "{'name':'held','members':['node-1','node-2','node-3','node-4']}".replace('\'', '"');
+    // The ring puts this name on all nodes but node-3, so its move lasts while node-3 is cut off.
+    String held = "{'name':'orders','replicas':4}".replace('\'', '"');
     Poll.until(
-        "held exists",
+        "the keyspace exists",
         PATIENCE,
         () -> List.of(201, 409).contains(status(2, "POST", "/v1/keyspaces", held)));
-    String cut = "{'kind':'partition','groups':[['n5']],'durationSeconds':120}".replace('\'', '"');
+    String cut = "{'kind':'partition','groups':[['n3']],'durationSeconds':120}".replace('\'', '"');
     assertThat(Http.send(cluster.port(2), "POST", "/v1/faults", cut).status()).isEqualTo(201);
     Poll.until(
         "the removal is accepted",
         PATIENCE,
         () -> status(2, "DELETE", "/v1/cluster/nodes/node-1", "") == 202);
     expect(page, "#moves").containsText("node-1 is lost");
-    expect(page, "#moves tr:has-text('held')").containsText("node-5");
+    expect(page, "#moves tr:has-text('orders')").containsText("node-3");
     Chromium.inspect(page, "moves");
-    for (int node : List.of(2, 5)) Http.send(cluster.port(node), "DELETE", "/v1/faults", "");
+    for (int node : List.of(2, 3)) Http.send(cluster.port(node), "DELETE", "/v1/faults", "");
 
     expect(page, "#reach").containsText("4 of 4");
     expect(page, "#moves").hasCount(0);
