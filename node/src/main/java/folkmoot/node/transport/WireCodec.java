@@ -24,6 +24,7 @@ import folkmoot.protocol.quorum.ReplicaMessage;
 import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.SnapshotMessage;
 import folkmoot.protocol.watch.WatchMessage;
+import folkmoot.protocol.wire.EngineMessage;
 import folkmoot.protocol.wire.WireMessage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -90,6 +91,8 @@ public final class WireCodec {
     register(mapper, 88, CrdtMessage.class, 5);
     register(mapper, 96, SignedMessage.class, 2);
     register(mapper, 112, ReplicaMessage.class, 3);
+    // Only nodes that have the engine get it, and they all know it.
+    register(mapper, 120, EngineMessage.class, 6);
   }
 
   /**

@@ -55,6 +55,7 @@ import folkmoot.protocol.token.SessionToken;
 import folkmoot.protocol.watch.ChangeEvent;
 import folkmoot.protocol.watch.Position;
 import folkmoot.protocol.watch.WatchMessage;
+import folkmoot.protocol.wire.EngineMessage;
 import folkmoot.protocol.wire.WireMessage;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -120,6 +121,7 @@ final class WireSamples {
             new CrdtMessage.Fetched("", List.of(new CrdtMessage.Entry("ß", bytes(90))), "ß", 3)),
         new SignedMessage("größe", false, "node-1", bytes(90), bytes(64), bytes(1000)),
         new SignedMessage("größe", true, "node-ß", bytes(0), bytes(0), SignedMessage.NOTHING),
+        new EngineMessage("mirror", "größe", bytes(90)),
         new ReplicaMessage("größe", new Writer("node-ß", Long.MIN_VALUE), 7, bytes(90)));
   }
 

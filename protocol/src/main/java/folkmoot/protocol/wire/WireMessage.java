@@ -11,7 +11,7 @@ public interface WireMessage {
   /**
    * Where the receiving node delivers it: {@code hello}, {@code pulse}, {@code join}, {@code
    * forward}, {@code faults}, {@code monitor}, {@code watch}, {@code raft/{group}}, {@code
-   * pbft/{group}}, {@code pbft-client/{group}}, or {@code quorum/{group}}.
+   * pbft/{group}}, {@code pbft-client/{group}}, {@code quorum/{group}}, or {@code engine/{name}}.
    */
   String channel();
 }

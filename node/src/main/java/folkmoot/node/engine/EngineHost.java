@@ -1,0 +1,41 @@
+package folkmoot.node.engine;
+
+import com.typesafe.config.Config;
+import folkmoot.node.store.RowStore;
+import folkmoot.node.store.StateStore;
+import folkmoot.protocol.raft.Voter;
+import java.util.SortedSet;
+import org.apache.pekko.actor.typed.Props;
+
+/**
+ * Offers an engine the settings, disk and threads of its node. The simulation implements it too, so
+ * an engine that takes nothing from elsewhere runs there unchanged. Any thread may call it.
+ */
+public interface EngineHost {
+  /** Returns the block {@code folkmoot.engines.<name>} of the settings of the node. */
+  Config settings();
+
+  /** Tells whether {@link #rows} was ever called on this disk. */
+  boolean hasRows();
+
+  /** Returns the database of this engine. The first call opens it, and the node closes it. */
+  RowStore rows();
+
+  /** Opens the state of a group for a state machine. The node deletes it with the group. */
+  StateStore state(String storageName);
+
+  /** Returns where to spawn actors that wait for the disk. */
+  Props diskThreads();
+
+  /** Returns where to spawn actors that compute for long. They delay no other part of the node. */
+  Props cpuThreads();
+
+  /** Returns the other nodes that were heard lately. */
+  SortedSet<Voter> heard();
+
+  /** Returns the {@code region/datacenter} of a node. */
+  String placeOf(String nodeId);
+
+  /** Returns what answers requests while the node knows of no keyspaces. */
+  UnavailableEngine starting();
+}
