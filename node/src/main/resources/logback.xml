@@ -3,7 +3,7 @@
   <property scope="context" name="nodeId" value="-"/>
   <appender name="console" class="ch.qos.logback.core.ConsoleAppender">
     <encoder>
-      <pattern>%date{ISO8601} %-5level %property{nodeId} %logger{24} %msg%replace( request=%X{requestId}){' request=$', ''}%n</pattern>
+      <pattern>%date{ISO8601} %-5level %property{nodeId} %logger{24} %msg%replace( trace=%X{traceId}){' trace=$', ''}%replace( request=%X{requestId}){' request=$', ''}%n</pattern>
     </encoder>
   </appender>
   <logger name="org.apache.pekko" level="WARN"/>

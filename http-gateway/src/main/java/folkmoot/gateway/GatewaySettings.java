@@ -1,10 +1,13 @@
 package folkmoot.gateway;
 
 import com.typesafe.config.Config;
+import folkmoot.gateway.access.AccessFile;
 import folkmoot.protocol.client.QuorumSize;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 
@@ -16,6 +19,7 @@ public record GatewaySettings(
     Identity self,
     Address address,
     Origins origins,
+    Optional<Access> access,
     Quorums quorums,
     Waits waits,
     Limits limits,
@@ -54,6 +58,9 @@ public record GatewaySettings(
       write = Set.copyOf(write);
     }
   }
+
+  /** Names the file with the tokens, and the time between two readings of it. */
+  public record Access(Path file, Duration reload) {}
 
   /** What a request means that names no {@code w} or {@code r}. */
   public record Quorums(QuorumSize write, QuorumSize read) {}
@@ -139,6 +146,7 @@ public record GatewaySettings(
         self,
         address(block),
         origins(block),
+        access(new SettingsReader(root, PATH + ".access")),
         quorums(block),
         waits,
         limits(block),
@@ -163,6 +171,14 @@ public record GatewaySettings(
           WebOrigin.parse(origin)
               .orElseThrow(() -> block.refusal("write-origins", origin, allowed)));
     return new Origins(hosts, write);
+  }
+
+  private static Optional<Access> access(SettingsReader block) {
+    Duration reload = block.duration("reload", Duration.ofMillis(10), MINUTE);
+    Path file = block.text("file", "the path of a file", text -> Path.of(text.strip()));
+    if (file.toString().isEmpty()) return Optional.empty();
+    AccessFile.requireUsable(file);
+    return Optional.of(new Access(file, reload));
   }
 
   private static Quorums quorums(SettingsReader block) {

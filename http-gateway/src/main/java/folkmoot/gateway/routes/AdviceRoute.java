@@ -47,7 +47,7 @@ final class AdviceRoute {
     if (!request.method().equals("POST")) throw BadRequest.method(Route.ADVISE.methods());
     Advice advice = Advisor.advise(needs(body.bytes(MAX_BYTES, "Body")));
     return monitor
-        .assessIfPossible()
+        .assessIfPossible(request)
         .thenCompose(
             now ->
                 monitor.ok(

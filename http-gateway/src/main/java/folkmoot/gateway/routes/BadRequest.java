@@ -76,6 +76,12 @@ final class BadRequest extends Exception {
     return new BadRequest(400, "Invalid JSON", "invalid_json", null, where, List.of());
   }
 
+  /** Asks for a token (RFC 6750 §3). */
+  static BadRequest unauthorized(String error, String challenge) {
+    HttpHeader header = Responses.header("WWW-Authenticate", challenge);
+    return new BadRequest(401, error, "unauthorized", header, null, List.of());
+  }
+
   static BadRequest notFound() {
     return new BadRequest(404, "Not found", "not_found");
   }

@@ -41,6 +41,7 @@ final class ConflictsRoute {
     CompletionStage<ByteArrayOutputStream> all =
         CompletableFuture.completedFuture(new ByteArrayOutputStream());
     for (Keyspace keyspace : keyspaces.all()) {
+      if (!request.clearance().mayRead(keyspace.name())) continue;
       if (keyspaces.types().of(keyspace).filter(EngineType::reportsConflicts).isEmpty()) continue;
       all =
           all.thenCombine(
@@ -48,7 +49,7 @@ final class ConflictsRoute {
               ConflictsRoute::joined);
     }
     return all.thenCombine(
-        monitor.assessIfPossible(),
+        monitor.assessIfPossible(request),
         (list, assessment) -> {
           if (list.size() == 0) list.write('[');
           list.write(']');

@@ -1,6 +1,7 @@
 package folkmoot.gateway.routes;
 
 import folkmoot.gateway.json.RecordJson;
+import folkmoot.protocol.access.Grant;
 import folkmoot.protocol.metrics.Gauge;
 import folkmoot.protocol.metrics.Metric;
 import folkmoot.protocol.monitor.Assessment;
@@ -27,8 +28,8 @@ final class EventsRoute {
 
   private static final ByteString END = ByteString.fromString("\n\n");
 
-  /** Holds a view as it is sent, so that it is written once for all viewers. */
-  private record Snapshot(List<ClusterEvent> events, ByteString view) {}
+  /** Holds a view as it is sent, so that it is written once for all who may see all keys. */
+  private record Snapshot(Assessment assessment, ByteString view) {}
 
   /** Tells how far a stream has come. */
   private record StreamPosition(boolean isFirst, long lastEventId) {}
@@ -38,8 +39,7 @@ final class EventsRoute {
   private final Supplier<Optional<String>> leaving;
   private final AtomicInteger viewers = new AtomicInteger();
   private final Gauge viewersGauge;
-  private CompletableFuture<Snapshot> next =
-      CompletableFuture.completedFuture(new Snapshot(List.of(), ByteString.emptyByteString()));
+  private CompletableFuture<Snapshot> next;
 
   EventsRoute(MonitorClient monitor, RouteDependencies shared, Supplier<Optional<String>> leaving) {
     this.monitor = monitor;
@@ -61,7 +61,9 @@ final class EventsRoute {
           "Last-Event-ID must be the id of an event of this stream", "invalid_last_event_id");
     if (viewers.get() >= MAX_VIEWERS) return shared.answers().busy(request, "viewers", 5);
     Source<ByteString, ?> stream =
-        Source.unfoldAsync(new StreamPosition(true, Long.parseLong(lastId)), this::step)
+        Source.unfoldAsync(
+                new StreamPosition(true, Long.parseLong(lastId)),
+                position -> step(request, position))
             .watchTermination(
                 (started, done) -> {
                   viewersGauge.set(viewers.incrementAndGet());
@@ -79,25 +81,30 @@ final class EventsRoute {
   }
 
   private CompletionStage<Optional<Pair<StreamPosition, ByteString>>> step(
-      StreamPosition position) {
+      RequestInfo request, StreamPosition position) {
     // Requests that arrive together may all pass the limit before the first stream is counted.
     if (leaving.get().isPresent() || position.isFirst() && viewers.get() > MAX_VIEWERS)
       return CompletableFuture.completedFuture(Optional.empty());
     return (position.isFirst() ? monitor.current(true).thenApply(this::snapshot) : next())
+        .thenApply(
+            all ->
+                request.clearance().mayRead(Grant.ALL)
+                    ? all
+                    : snapshot(MonitorClient.visibleTo(request, all.assessment())))
         .thenApply(snapshot -> Optional.of(chunk(snapshot, position.lastEventId())));
   }
 
   private synchronized CompletableFuture<Snapshot> next() {
-    if (next.isDone()) next = monitor.next().thenApply(this::snapshot);
+    if (next == null || next.isDone()) next = monitor.next().thenApply(this::snapshot);
     return next;
   }
 
   private Snapshot snapshot(Assessment assessment) {
-    return new Snapshot(assessment.events(), event("event: view", monitor.view(assessment)));
+    return new Snapshot(assessment, event("event: view", monitor.view(assessment)));
   }
 
   private static Pair<StreamPosition, ByteString> chunk(Snapshot snapshot, long lastEventId) {
-    List<ClusterEvent> events = snapshot.events();
+    List<ClusterEvent> events = snapshot.assessment().events();
     long latest = events.isEmpty() ? 0 : events.get(events.size() - 1).id();
     ByteString chunk = ByteString.emptyByteString();
     if (latest != lastEventId) {

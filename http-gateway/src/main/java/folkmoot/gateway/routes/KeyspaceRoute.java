@@ -3,6 +3,7 @@ package folkmoot.gateway.routes;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.json.JsonWriter;
+import folkmoot.protocol.access.AccessRole;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.client.CatalogReply;
@@ -62,6 +63,7 @@ final class KeyspaceRoute {
         KeyspaceBody.Wanted wanted =
             KeyspaceBody.parse(
                 body.bytes(MOST_BYTES, "Keyspace"), settings.limits().maxJsonDepth(), types);
+        request.clearance().require(AccessRole.ADMIN, wanted.name());
         yield catalog
             .ask(
                 timeout,
@@ -115,7 +117,11 @@ final class KeyspaceRoute {
       return responses.json(
           request, 200, new JsonWriter(60).field("success", true).field("name", dropped.name()));
     if (reply instanceof CatalogReply.Shown shown) {
-      List<JsonWriter> all = shown.keyspaces().stream().map(this::settings).toList();
+      List<JsonWriter> all =
+          shown.keyspaces().stream()
+              .filter(keyspace -> request.clearance().mayRead(keyspace.name()))
+              .map(this::settings)
+              .toList();
       return responses.json(request, 200, new JsonWriter(500).objects("keyspaces", all));
     }
     return refused(request, reply);

@@ -2,8 +2,10 @@ package folkmoot.gateway.routes;
 
 import folkmoot.gateway.MonitorRequest;
 import folkmoot.gateway.json.RecordJson;
+import folkmoot.protocol.access.Grant;
 import folkmoot.protocol.monitor.Assessment;
 import folkmoot.protocol.monitor.ClusterView;
+import folkmoot.protocol.monitor.KeyRedaction;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -52,7 +54,7 @@ final class MonitorClient {
         .thenCompose(
             assessment -> {
               try {
-                return handler.respond(assessment);
+                return handler.respond(visibleTo(request, assessment));
               } catch (BadRequest refusal) {
                 return CompletableFuture.completedFuture(responses.refusal(request, refusal));
               }
@@ -60,10 +62,10 @@ final class MonitorClient {
   }
 
   /** Returns the present assessment; none if the monitor is turned off. */
-  CompletionStage<Optional<Assessment>> assessIfPossible() {
+  CompletionStage<Optional<Assessment>> assessIfPossible(RequestInfo request) {
     return monitor.isEmpty()
         ? CompletableFuture.completedFuture(Optional.empty())
-        : current(false).thenApply(Optional::of);
+        : current(false).thenApply(all -> Optional.of(visibleTo(request, all)));
   }
 
   CompletableFuture<Assessment> current(boolean watching) {
@@ -79,6 +81,12 @@ final class MonitorClient {
     CompletableFuture<Assessment> answer = new CompletableFuture<>();
     monitor.orElseThrow().accept(request.apply(answer::complete));
     return answer.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+  }
+
+  /** Returns an assessment without the keys that a request may not read. */
+  static Assessment visibleTo(RequestInfo request, Assessment all) {
+    Clearance clearance = request.clearance();
+    return clearance.mayRead(Grant.ALL) ? all : new KeyRedaction(clearance::mayRead).apply(all);
   }
 
   ClusterView view(Assessment assessment) {

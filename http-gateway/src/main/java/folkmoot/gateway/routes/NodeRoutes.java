@@ -41,8 +41,9 @@ final class NodeRoutes {
   }
 
   CompletionStage<HttpResponse> status(RequestInfo request) {
+    int keys = request.clearance().mayRead(Keyspace.DEFAULT) ? KEYS_SHOWN : 0;
     return gateway
-        .describe(request, group(request), false, KEYS_SHOWN, settings.waits().defaultTimeout())
+        .describe(request, group(request), false, keys, settings.waits().defaultTimeout())
         .thenApply(
             answer ->
                 status(answer)

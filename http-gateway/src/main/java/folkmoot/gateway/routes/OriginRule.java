@@ -41,7 +41,7 @@ final class OriginRule {
     Optional<WebOrigin> origin = WebOrigin.parse(page.origin());
     if (origin.isPresent()
         && (origins.write().contains(origin.get()) || isOfNode(origin.get(), page))) return;
-    throw refusal(page.origin());
+    throw request.clearance().refuse(AccessRefusal.ORIGIN, refusal(page.origin()));
   }
 
   private boolean isOfNode(WebOrigin origin, Page page) {

@@ -26,7 +26,8 @@ import org.apache.pekko.http.javadsl.model.headers.RawRequestURI;
  * @param lastEventId the value of {@code Last-Event-ID}
  * @param form how its body is written
  * @param page the web page that it comes from, if a browser names one
- * @param local whether it is known to come from this machine
+ * @param address of the client, if the server tells it
+ * @param clearance what it may do
  * @param headers the value of any header, by its name in lower case
  * @param keyspace that it is about, once that is known
  */
@@ -42,7 +43,8 @@ record RequestInfo(
     Optional<String> lastEventId,
     ContentForm form,
     Optional<OriginRule.Page> page,
-    boolean local,
+    Optional<InetAddress> address,
+    Clearance clearance,
     Function<String, Optional<String>> headers,
     Optional<Keyspace> keyspace) {
   /** Headers that only some keyspaces take. The others refuse them. */
@@ -52,6 +54,7 @@ record RequestInfo(
 
   static RequestInfo of(HttpRequest request, RequestIds ids) {
     String requestId = null;
+    Optional<TraceParent> trace = Optional.empty();
     String rawTarget = "/";
     Optional<String> notOffered = Optional.empty();
     Optional<String> forward = Optional.empty();
@@ -70,6 +73,7 @@ record RequestInfo(
           if (header instanceof RawRequestURI requestLine) rawTarget = requestLine.uri();
         }
         case "x-request-id" -> requestId = header.value();
+        case TraceParent.HEADER -> trace = TraceParent.parse(header.value());
         case "x-forward" -> forward = Optional.of(header.value());
         case "idempotency-key" ->
             idempotencyKey = Optional.of(idempotencyKey.isPresent() ? "" : header.value());
@@ -94,7 +98,7 @@ record RequestInfo(
     return new RequestInfo(
         method.equals("HEAD") ? "GET" : method,
         Target.of(rawTarget),
-        echoable(requestId) ? requestId : ids.next(),
+        echoable(requestId) ? requestId : trace.map(TraceParent::requestId).orElseGet(ids::next),
         notOffered,
         forward,
         idempotencyKey,
@@ -106,13 +110,15 @@ record RequestInfo(
             ? Optional.empty()
             : Optional.of(
                 new OriginRule.Page(origin, host == null ? "" : host.value(), requestedMethod)),
-        request
-            .getAttribute(AttributeKeys.remoteAddress)
-            .flatMap(RemoteAddress::getAddress)
-            .filter(InetAddress::isLoopbackAddress)
-            .isPresent(),
+        request.getAttribute(AttributeKeys.remoteAddress).flatMap(RemoteAddress::getAddress),
+        new Clearance(),
         name -> request.getHeader(name).map(HttpHeader::value),
         Optional.empty());
+  }
+
+  /** Tells whether it is known to come from this machine. */
+  boolean local() {
+    return address.filter(InetAddress::isLoopbackAddress).isPresent();
   }
 
   /** The same, about this keyspace. */
@@ -138,7 +144,8 @@ record RequestInfo(
         lastEventId,
         form,
         page,
-        local,
+        address,
+        clearance,
         headers,
         about);
   }

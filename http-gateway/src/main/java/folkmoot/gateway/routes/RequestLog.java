@@ -12,6 +12,7 @@ final class RequestLog {
   /** Under which a log line bears the id of the request that it belongs to. */
   static final String REQUEST_ID = "requestId";
 
+  private static final String TRACE_ID = "traceId";
   private static final Logger LOG = LoggerFactory.getLogger(RequestLog.class);
   private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -52,11 +53,22 @@ final class RequestLog {
   }
 
   private static void bearing(RequestInfo request, Runnable line) {
-    MDC.put(REQUEST_ID, request.requestId());
+    bearing(request, request.requestId(), line);
+  }
+
+  /** Writes a line with this id of the request, and with the id of its trace. */
+  static void bearing(RequestInfo request, String requestId, Runnable line) {
+    MDC.put(REQUEST_ID, requestId);
+    request
+        .headers()
+        .apply(TraceParent.HEADER)
+        .flatMap(TraceParent::parse)
+        .ifPresent(trace -> MDC.put(TRACE_ID, trace.traceId()));
     try {
       line.run();
     } finally {
       MDC.remove(REQUEST_ID);
+      MDC.remove(TRACE_ID);
     }
   }
 }

@@ -2,6 +2,7 @@ package folkmoot.gateway.routes;
 
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.json.JsonWriter;
+import folkmoot.protocol.access.Bearer;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +21,7 @@ public final class RequestPipeline {
   private final Responses responses;
   private final DataAnswers answers;
   private final RequestLog log;
+  private final Guard guard;
   private final AdmissionControl admission;
   private final Optional<RateLimiter> rates;
   private final BodyReader bodies;
@@ -45,6 +47,7 @@ public final class RequestPipeline {
     this.responses = shared.responses();
     this.answers = shared.answers();
     this.log = shared.log();
+    this.guard = new Guard(shared);
     this.admission = new AdmissionControl(settings.limits(), backends.meters());
     GatewaySettings.Rate rate = settings.limits().rate();
     this.rates = rate.perSecond() == 0 ? Optional.empty() : Optional.of(new RateLimiter(rate));
@@ -63,6 +66,18 @@ public final class RequestPipeline {
     long began = System.nanoTime();
     RequestInfo exchange = RequestInfo.of(request, ids);
     Route route = Route.of(exchange.target().path());
+    try {
+      guard.admit(request, exchange, route);
+    } catch (BadRequest refusal) {
+      HttpResponse response = answered(exchange, began, responses.refusal(exchange, refusal));
+      return bodies.discard(request).thenApply(gone -> response);
+    }
+    // No public route needs a body, and strangers must not use up what admission control counts.
+    if (exchange.clearance().isAnonymous())
+      return bodies
+          .discard(request)
+          .thenCompose(gone -> respond(exchange, gone))
+          .handle((answer, failure) -> answered(exchange, began, answer, failure));
     if (!route.isAboutData())
       return serve(request, exchange, bodies)
           .handle((answer, failure) -> answered(exchange, began, answer, failure));
@@ -75,7 +90,7 @@ public final class RequestPipeline {
 
   private CompletionStage<HttpResponse> answerAboutData(
       HttpRequest request, RequestInfo exchange, BodyReader reader, long began) {
-    OptionalLong wait = rates.isEmpty() ? OptionalLong.empty() : rate(request, began);
+    OptionalLong wait = rates.isEmpty() ? OptionalLong.empty() : rate(request, exchange, began);
     if (wait.isPresent()) return refuse(request, exchange, RateLimiter.LIMIT, wait.getAsLong());
     long size = reader.size(request);
     Optional<String> limit = admission.enter(size);
@@ -93,8 +108,14 @@ public final class RequestPipeline {
     return reader.serve(request, body -> respond(exchange, body));
   }
 
-  private OptionalLong rate(HttpRequest request, long nowNanos) {
-    return rates.orElseThrow().take(RateLimiter.client(request), nowNanos);
+  private OptionalLong rate(HttpRequest request, RequestInfo exchange, long nowNanos) {
+    String client =
+        exchange
+            .clearance()
+            .bearer()
+            .map(Bearer::name)
+            .orElseGet(() -> RateLimiter.client(request));
+    return rates.orElseThrow().take(client, nowNanos);
   }
 
   /** Refuses a request whose body is not kept. */
@@ -127,7 +148,7 @@ public final class RequestPipeline {
     Route route = Route.of(exchange.target().path());
     meters.answered(route, exchange.method(), status, nanos);
     log.answered(exchange, route, status, nanos);
-    return response;
+    return guard.release(exchange, route, response);
   }
 
   private HttpResponse internal(RequestInfo exchange, Throwable failure) {

@@ -1,55 +1,59 @@
 package folkmoot.gateway.routes;
 
+import folkmoot.protocol.access.Grant;
+import folkmoot.protocol.catalog.Keyspace;
+
 /**
  * Lists the routes of the HTTP API, by the names that metrics and log lines use, which contain
  * nothing that a client chose.
  */
 enum Route {
-  STATUS("/status", "GET, HEAD, OPTIONS"),
-  KEY("/key/{key}", "GET, HEAD, PUT, DELETE, OPTIONS"),
-  KEYSPACE_KEY("/v1/keyspaces/{keyspace}/keys/{key}", "GET, HEAD, PUT, DELETE, OPTIONS"),
-  KEYS("/v1/keyspaces/{keyspace}/keys", "GET, HEAD, OPTIONS"),
-  INCREMENT("/v1/keyspaces/{keyspace}/keys/{key}/increment", "POST, OPTIONS"),
-  OPS("/v1/keyspaces/{keyspace}/keys/{key}/ops", "POST, OPTIONS"),
-  REPLICAS("/v1/keyspaces/{keyspace}/keys/{key}/replicas", "GET, HEAD, OPTIONS"),
-  BATCH("/v1/keyspaces/{keyspace}/batch", "POST, OPTIONS"),
-  TRANSACTION("/v1/keyspaces/{keyspace}/txn", "POST, OPTIONS"),
-  KEYSPACES("/v1/keyspaces", "GET, HEAD, POST, OPTIONS"),
-  KEYSPACE("/v1/keyspaces/{keyspace}", "GET, HEAD, DELETE, OPTIONS"),
-  WATCH("/v1/keyspaces/{keyspace}/watch", "GET, HEAD, OPTIONS"),
-  LOCK("/v1/locks/{name}", "GET, HEAD, PUT, DELETE, OPTIONS"),
-  LOCK_RENEWAL("/v1/locks/{name}/renew", "POST, OPTIONS"),
-  STREAM_EVENTS("/v1/streams/{id}/events", "GET, HEAD, POST, DELETE, OPTIONS"),
-  STREAM_SUBSCRIPTION("/v1/streams/{id}/subscribe", "GET, HEAD, OPTIONS"),
-  SUBSCRIPTION("/v1/streams/subscribe", "GET, HEAD, OPTIONS"),
-  CONSUMER("/v1/consumers/{name}", "GET, HEAD, PUT, DELETE, OPTIONS"),
-  SAGAS("/v1/sagas", "GET, HEAD, POST, OPTIONS"),
-  SAGA("/v1/sagas/{id}", "GET, HEAD, OPTIONS"),
-  SAGA_CANCEL("/v1/sagas/{id}/cancel", "POST, OPTIONS"),
-  SAGA_RESOLVE("/v1/sagas/{id}/resolve", "POST, OPTIONS"),
-  CONFLICTS("/v1/conflicts", "GET, HEAD, OPTIONS"),
-  CLUSTER("/v1/cluster", "GET, HEAD, OPTIONS"),
-  EVENTS("/v1/events", "GET, HEAD, OPTIONS"),
-  ALERTS("/v1/alerts", "GET, HEAD, OPTIONS"),
-  CHECKS("/v1/checks", "GET, HEAD, OPTIONS"),
-  FORECAST("/v1/forecast", "GET, HEAD, OPTIONS"),
-  RUNBOOKS("/v1/runbooks", "GET, HEAD, OPTIONS"),
-  RUNBOOK("/v1/runbooks/{name}", "GET, HEAD, OPTIONS"),
-  ADVISE("/v1/advise", "GET, HEAD, POST, OPTIONS"),
-  PAGE("/", "GET, HEAD, OPTIONS"),
-  PAGE_FILE("/ui/{file}", "GET, HEAD, OPTIONS"),
-  NODES("/v1/cluster/nodes", "GET, HEAD, POST, OPTIONS"),
-  NODE("/v1/cluster/nodes/{id}", "DELETE, OPTIONS"),
-  DISK("/v1/cluster/nodes/{id}/disk", "PUT, OPTIONS"),
-  RECOVERY("/v1/cluster/recovery", "POST, OPTIONS"),
-  FAULTS("/v1/faults", "GET, HEAD, POST, DELETE, OPTIONS"),
-  FAULT("/v1/faults/{id}", "GET, HEAD, DELETE, OPTIONS"),
-  LIVE("/health/live", "GET, HEAD, OPTIONS"),
-  READY("/health/ready", "GET, HEAD, OPTIONS"),
-  METRICS("/metrics", "GET, HEAD, OPTIONS"),
-  CONTRACT("/openapi.yaml", "GET, HEAD, OPTIONS"),
+  STATUS("/status", "GET, HEAD, OPTIONS", Right.ANY_TOKEN),
+  KEY("/key/{key}", "GET, HEAD, PUT, DELETE, OPTIONS", Right.DATA),
+  KEYSPACE_KEY(
+      "/v1/keyspaces/{keyspace}/keys/{key}", "GET, HEAD, PUT, DELETE, OPTIONS", Right.DATA),
+  KEYS("/v1/keyspaces/{keyspace}/keys", "GET, HEAD, OPTIONS", Right.DATA),
+  INCREMENT("/v1/keyspaces/{keyspace}/keys/{key}/increment", "POST, OPTIONS", Right.DATA),
+  OPS("/v1/keyspaces/{keyspace}/keys/{key}/ops", "POST, OPTIONS", Right.DATA),
+  REPLICAS("/v1/keyspaces/{keyspace}/keys/{key}/replicas", "GET, HEAD, OPTIONS", Right.DATA),
+  BATCH("/v1/keyspaces/{keyspace}/batch", "POST, OPTIONS", Right.DATA),
+  TRANSACTION("/v1/keyspaces/{keyspace}/txn", "POST, OPTIONS", Right.DATA),
+  KEYSPACES("/v1/keyspaces", "GET, HEAD, POST, OPTIONS", Right.KEYSPACE_CREATION),
+  KEYSPACE("/v1/keyspaces/{keyspace}", "GET, HEAD, DELETE, OPTIONS", Right.KEYSPACE_ADMIN),
+  WATCH("/v1/keyspaces/{keyspace}/watch", "GET, HEAD, OPTIONS", Right.DATA),
+  LOCK("/v1/locks/{name}", "GET, HEAD, PUT, DELETE, OPTIONS", Right.DATA),
+  LOCK_RENEWAL("/v1/locks/{name}/renew", "POST, OPTIONS", Right.DATA),
+  STREAM_EVENTS("/v1/streams/{id}/events", "GET, HEAD, POST, DELETE, OPTIONS", Right.DATA),
+  STREAM_SUBSCRIPTION("/v1/streams/{id}/subscribe", "GET, HEAD, OPTIONS", Right.DATA),
+  SUBSCRIPTION("/v1/streams/subscribe", "GET, HEAD, OPTIONS", Right.DATA),
+  CONSUMER("/v1/consumers/{name}", "GET, HEAD, PUT, DELETE, OPTIONS", Right.DATA),
+  SAGAS("/v1/sagas", "GET, HEAD, POST, OPTIONS", Right.DATA),
+  SAGA("/v1/sagas/{id}", "GET, HEAD, OPTIONS", Right.DATA),
+  SAGA_CANCEL("/v1/sagas/{id}/cancel", "POST, OPTIONS", Right.DATA),
+  SAGA_RESOLVE("/v1/sagas/{id}/resolve", "POST, OPTIONS", Right.KEYSPACE_ADMIN),
+  CONFLICTS("/v1/conflicts", "GET, HEAD, OPTIONS", Right.ANY_TOKEN),
+  CLUSTER("/v1/cluster", "GET, HEAD, OPTIONS", Right.ANY_TOKEN),
+  EVENTS("/v1/events", "GET, HEAD, OPTIONS", Right.ANY_TOKEN),
+  ALERTS("/v1/alerts", "GET, HEAD, OPTIONS", Right.ANY_TOKEN),
+  CHECKS("/v1/checks", "GET, HEAD, OPTIONS", Right.ANY_TOKEN),
+  FORECAST("/v1/forecast", "GET, HEAD, OPTIONS", Right.ANY_TOKEN),
+  RUNBOOKS("/v1/runbooks", "GET, HEAD, OPTIONS", Right.ANY_TOKEN),
+  RUNBOOK("/v1/runbooks/{name}", "GET, HEAD, OPTIONS", Right.CLUSTER_ADMIN),
+  ADVISE("/v1/advise", "GET, HEAD, POST, OPTIONS", Right.ANY_TOKEN),
+  PAGE("/", "GET, HEAD, OPTIONS", Right.PUBLIC),
+  PAGE_FILE("/ui/{file}", "GET, HEAD, OPTIONS", Right.PUBLIC),
+  NODES("/v1/cluster/nodes", "GET, HEAD, POST, OPTIONS", Right.MEMBERSHIP),
+  NODE("/v1/cluster/nodes/{id}", "DELETE, OPTIONS", Right.CLUSTER_ADMIN),
+  DISK("/v1/cluster/nodes/{id}/disk", "PUT, OPTIONS", Right.CLUSTER_ADMIN),
+  RECOVERY("/v1/cluster/recovery", "POST, OPTIONS", Right.CLUSTER_ADMIN),
+  FAULTS("/v1/faults", "GET, HEAD, POST, DELETE, OPTIONS", Right.CLUSTER_ADMIN),
+  FAULT("/v1/faults/{id}", "GET, HEAD, DELETE, OPTIONS", Right.CLUSTER_ADMIN),
+  LIVE("/health/live", "GET, HEAD, OPTIONS", Right.PUBLIC),
+  READY("/health/ready", "GET, HEAD, OPTIONS", Right.PUBLIC),
+  METRICS("/metrics", "GET, HEAD, OPTIONS", Right.ANY_TOKEN),
+  CONTRACT("/openapi.yaml", "GET, HEAD, OPTIONS", Right.PUBLIC),
   /** Whatever is not there: those of all routes together. */
-  OTHER("other", CommonHeaders.METHODS);
+  OTHER("other", CommonHeaders.METHODS, Right.ANY_TOKEN);
 
   static final String KEY_PREFIX = "/key/";
   static final String KEYSPACES_PREFIX = "/v1/keyspaces/";
@@ -60,10 +64,24 @@ enum Route {
 
   private final String template;
   private final String methods;
+  private final Right right;
 
-  Route(String template, String methods) {
+  Route(String template, String methods, Right right) {
     this.template = template;
     this.methods = methods;
+    this.right = right;
+  }
+
+  Right right() {
+    return right;
+  }
+
+  /** Returns the keyspace that a path of this route is about, else {@link Grant#ALL}. */
+  String keyspace(String path) throws BadRequest {
+    if (this == KEY) return Keyspace.DEFAULT;
+    if (path.startsWith(KEYSPACES_PREFIX))
+      return PercentDecoding.decode(firstSegment(after(KEYSPACES_PREFIX, path)));
+    return isService() ? Keyspace.SERVICES : Grant.ALL;
   }
 
   /** The methods of the route, as the header {@code Allow} lists them. */

@@ -10,7 +10,6 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 /** Chooses the class that answers a request, by its route. */
 final class Routes {
   private final Responses responses;
-  private final OriginRule origins;
   private final DataRoutes data;
   private final ServiceRoutes services;
   private final KeyspaceRoute keyspaces;
@@ -34,7 +33,6 @@ final class Routes {
     Backends backends = shared.behind();
     GatewayClient gateway = shared.submitter();
     this.responses = shared.responses();
-    this.origins = new OriginRule(settings.origins());
     CatalogAsker catalog =
         new CatalogAsker(shared.system(), settings.waits(), backends.catalog(), responses);
     this.keyspaces =
@@ -69,7 +67,6 @@ final class Routes {
     body.requireArrived();
     String path = request.target().path();
     Route route = Route.of(path);
-    origins.require(request, route);
     if (request.method().equals("OPTIONS")) return done(responses.preflight(request, route));
     Body text = request.writes() ? request.form().plain(body) : body;
     return switch (route) {

@@ -5,6 +5,7 @@ import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.outgoing.PathRule;
 import folkmoot.gateway.services.ServiceClient;
+import folkmoot.protocol.access.AccessRole;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.engine.EngineType;
@@ -15,8 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the request that creates a saga, and refuses steps that could never run. */
-record SagaBody(GatewaySettings settings, KeyspaceCache keyspaces) {
+/**
+ * Reads the request that creates a saga, and refuses steps that could never run or are not allowed.
+ */
+record SagaBody(GatewaySettings settings, KeyspaceCache keyspaces, Clearance clearance) {
   static final int MAX_BYTES = 64 << 10;
   static final String INVALID = "invalid_saga";
   static final String UNKNOWN_KEYSPACE = "unknown_keyspace";
@@ -110,6 +113,7 @@ record SagaBody(GatewaySettings settings, KeyspaceCache keyspaces) {
   private Keyspace keyspace(JsonFields txn) throws BadRequest {
     String name = txn.line("keyspace", Names.MAX_BYTES);
     if (name.equals(Keyspace.SERVICES)) throw txn.wrong("keyspace", "must not be internal");
+    clearance.require(AccessRole.WRITE, name);
     Keyspace keyspace =
         keyspaces
             .find(name)

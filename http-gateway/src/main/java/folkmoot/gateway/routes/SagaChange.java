@@ -94,6 +94,7 @@ record SagaChange(
    */
   private CompletionStage<HttpResponse> attempt(int number, StoredSaga stored, int step)
       throws BadRequest {
+    stored.requireWritable(request.info().clearance());
     Saga saga = stored.saga();
     boolean isAllowed =
         saga.state() == required && (required != Saga.State.STUCK || saga.step() == step);

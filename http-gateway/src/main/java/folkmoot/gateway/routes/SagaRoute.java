@@ -29,12 +29,14 @@ final class SagaRoute {
       Arrays.stream(Saga.State.values()).map(Saga.State::label).toList();
 
   private final GatewaySettings.Scans scans;
-  private final SagaBody bodies;
+  private final GatewaySettings settings;
+  private final KeyspaceCache keyspaces;
   private final KeyPoller poller;
 
   SagaRoute(GatewaySettings settings, KeyspaceCache keyspaces, KeyPoller poller) {
     this.scans = settings.limits().scans();
-    this.bodies = new SagaBody(settings, keyspaces);
+    this.settings = settings;
+    this.keyspaces = keyspaces;
     this.poller = poller;
   }
 
@@ -55,7 +57,8 @@ final class SagaRoute {
    */
   private CompletionStage<HttpResponse> store(ServiceRequest request, byte[] text)
       throws BadRequest {
-    SagaBody.Definition asked = bodies.parse(text);
+    SagaBody.Definition asked =
+        new SagaBody(settings, keyspaces, request.info().clearance()).parse(text);
     String id =
         Idempotency.of(request.info(), "sagas", "", text)
             .map(key -> new UUID(key.name().high(), key.name().low()))

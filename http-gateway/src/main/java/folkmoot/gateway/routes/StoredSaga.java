@@ -1,5 +1,7 @@
 package folkmoot.gateway.routes;
 
+import folkmoot.protocol.access.AccessRole;
+import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.saga.Saga;
@@ -14,9 +16,21 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
  * Holds a saga as a strong read has found it.
  *
  * @param version of its record
- * @param steps their names
+ * @param definitions its steps
  */
-record StoredSaga(Saga saga, long version, List<String> steps) {
+record StoredSaga(Saga saga, long version, List<SagaStep> definitions) {
+  /** Returns the names of its steps. */
+  List<String> steps() {
+    return definitions.stream().map(SagaStep::name).toList();
+  }
+
+  /** Refuses a request that may not write to all keyspaces of the steps. */
+  void requireWritable(Clearance clearance) throws BadRequest {
+    for (SagaStep step : definitions)
+      if (step.action() instanceof SagaStep.Txn txn)
+        clearance.require(AccessRole.WRITE, Keyspace.nameOf(txn.group()));
+  }
+
   /** Goes on with the saga, or answers that there is none. */
   static CompletionStage<HttpResponse> read(
       ServiceRequest request, String id, Continuation<StoredSaga> then) throws BadRequest {
@@ -32,9 +46,7 @@ record StoredSaga(Saga saga, long version, List<String> steps) {
                         new StoredSaga(
                             SagaCodec.saga(found.value()),
                             found.version(),
-                            SagaCodec.steps(steps.value()).stream()
-                                .map(SagaStep::name)
-                                .toList()))));
+                            SagaCodec.steps(steps.value())))));
   }
 
   private static CompletionStage<HttpResponse> find(

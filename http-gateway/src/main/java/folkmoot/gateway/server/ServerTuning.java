@@ -41,6 +41,7 @@ final class ServerTuning {
   /** True if a limit or a rule of the routes depends on the address of the client. */
   private static boolean needsAddresses(GatewaySettings settings) {
     return settings.limits().rate().perSecond() > 0
+        || settings.access().isPresent()
         || settings.self().exposure() == Exposure.ALLOWED_NETWORK;
   }
 

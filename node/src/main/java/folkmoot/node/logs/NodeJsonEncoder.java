@@ -3,13 +3,14 @@ package folkmoot.node.logs;
 import ch.qos.logback.classic.encoder.JsonEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.encoder.JsonEscapeUtil;
+import java.util.List;
 
 /**
  * Logback's JSON lines, with the node's id and the id of the request that a line belongs to as
  * fields of their own.
  */
 final class NodeJsonEncoder extends JsonEncoder {
-  private static final String REQUEST_ID = "requestId";
+  private static final List<String> REQUEST_FIELDS = List.of("requestId", "traceId");
 
   private final String nodeId;
 
@@ -31,9 +32,11 @@ final class NodeJsonEncoder extends JsonEncoder {
     super.appendCustomFields(line, event);
     line.append(VALUE_SEPARATOR);
     appenderMember(line, LogSetup.NODE_ID, nodeId);
-    String requestId = event.getMDCPropertyMap().get(REQUEST_ID);
-    if (requestId == null) return;
-    line.append(VALUE_SEPARATOR);
-    appenderMember(line, REQUEST_ID, JsonEscapeUtil.jsonEscapeString(requestId));
+    for (String field : REQUEST_FIELDS) {
+      String value = event.getMDCPropertyMap().get(field);
+      if (value == null) continue;
+      line.append(VALUE_SEPARATOR);
+      appenderMember(line, field, JsonEscapeUtil.jsonEscapeString(value));
+    }
   }
 }

@@ -158,7 +158,7 @@ final class EventLog {
       add(
           Kind.ALERT,
           alert.state().notifies()
-              ? "The alert " + name + " fires. " + alert.text()
+              ? ClusterEvent.fires(alert.name()) + alert.text()
               : "The alert " + name + " ended.");
     }
     alertsBefore = alerts;

@@ -4,6 +4,7 @@ import folkmoot.gateway.Exposure;
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.protocol.client.QuorumSize;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -18,6 +19,7 @@ final class SimulatedGateway {
         new GatewaySettings.Identity(nodeId, "region", "datacenter", Exposure.LOOPBACK),
         new GatewaySettings.Address("localhost", 0, "*"),
         new GatewaySettings.Origins(Set.of(), Set.of()),
+        Optional.empty(),
         new GatewaySettings.Quorums(majority, majority),
         new GatewaySettings.Waits(
             longest,

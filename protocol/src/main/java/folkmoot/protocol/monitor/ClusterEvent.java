@@ -16,4 +16,9 @@ public record ClusterEvent(long id, long timeMs, Kind kind, String text) {
     KEYSPACE,
     MOVE
   }
+
+  /** Returns the beginning of the text that an alert fires. The text of the alert follows. */
+  public static String fires(AlertType alert) {
+    return "The alert " + alert.label() + " fires. ";
+  }
 }

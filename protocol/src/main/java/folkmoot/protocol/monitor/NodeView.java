@@ -2,6 +2,7 @@ package folkmoot.protocol.monitor;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Holds what the observer knows of one node. All ages are measured on the observer's monotonic
@@ -60,6 +61,10 @@ public record NodeView(
   }
 
   NodeView bounded() {
+    return withReport(NodeReport::bounded);
+  }
+
+  NodeView withReport(UnaryOperator<NodeReport> change) {
     return new NodeView(
         id,
         url,
@@ -72,6 +77,6 @@ public record NodeView(
         reachable,
         silentMs,
         reportAgeMs,
-        report.map(NodeReport::bounded));
+        report.map(change));
   }
 }

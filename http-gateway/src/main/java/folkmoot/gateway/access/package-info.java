@@ -1,0 +1,2 @@
+/** Reads the access file of a node, and follows its changes. */
+package folkmoot.gateway.access;

@@ -1,0 +1,81 @@
+package folkmoot.protocol.access;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Holds the tokens of an access file. The time of a look-up depends on the hash, and so tells
+ * nothing about a token.
+ */
+public final class AccessList {
+  private final Map<String, Bearer> byHash = new LinkedHashMap<>();
+
+  private AccessList(Map<String, List<Grant>> grants) {
+    grants.forEach((hash, ofToken) -> byHash.put(hash, new Bearer(ofToken)));
+  }
+
+  /**
+   * Reads the content of a file.
+   *
+   * @throws IllegalArgumentException that names the first wrong line
+   */
+  public static AccessList parse(byte[] content) {
+    Map<String, List<Grant>> grants = new LinkedHashMap<>();
+    List<String> lines = text(content).lines().toList();
+    for (int i = 0; i < lines.size(); i++) {
+      String line = lines.get(i).split("#", 2)[0].strip();
+      try {
+        if (!line.isEmpty()) add(Grant.parse(line), grants);
+      } catch (IllegalArgumentException wrong) {
+        throw new IllegalArgumentException("line " + (i + 1) + ": " + wrong.getMessage(), wrong);
+      }
+    }
+    return new AccessList(grants);
+  }
+
+  private static void add(Grant grant, Map<String, List<Grant>> grants) {
+    List<Grant> ofToken = grants.computeIfAbsent(grant.hash(), first -> new ArrayList<>());
+    ofToken.add(grant);
+    if (!grant.name().equals(ofToken.get(0).name())
+        || !grant.until().equals(ofToken.get(0).until()))
+      throw new IllegalArgumentException(
+          "all lines of one token must have the same name and expiry");
+  }
+
+  /**
+   * Fields are ASCII. So dropping zeros reads UTF-16 without a mark, as Windows PowerShell appends
+   * it to any file.
+   */
+  private static String text(byte[] content) {
+    int mark = content.length < 2 ? 0 : (content[0] & 0xff) << 8 | content[1] & 0xff;
+    return new String(
+            content,
+            mark == 0xfeff || mark == 0xfffe ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
+        .replace("\0", "")
+        .replace("\ufeff", "");
+  }
+
+  public Optional<Bearer> find(String hash) {
+    return Optional.ofNullable(byHash.get(hash));
+  }
+
+  /** Returns the number of tokens. */
+  public int size() {
+    return byHash.size();
+  }
+
+  /** Returns the names of the tokens that were added, removed or changed since an earlier list. */
+  public SortedSet<String> changedSince(AccessList earlier) {
+    SortedSet<String> names = new TreeSet<>();
+    for (AccessList list : List.of(earlier, this))
+      for (Bearer bearer : list.byHash.values())
+        if (!find(bearer.hash()).equals(earlier.find(bearer.hash()))) names.add(bearer.name());
+    return names;
+  }
+}
