@@ -1,16 +1,14 @@
 """Apache Cassandra, started from its published jars."""
 import glob
 import os
-import shutil
 import socket
-import subprocess
 
+import jvm
 import processes
 import systems
-from load import VALUE_BYTES
+from load import said_by
 
 HERE = os.path.join(os.path.dirname(os.path.abspath(__file__)), "cassandra")
-JARS = os.path.join(HERE, "..", "..", "target", "cassandra")
 
 SETTINGS = """
 cluster_name: bench
@@ -46,25 +44,14 @@ java.base/java.nio java.base/java.util java.base/java.util.concurrent java.base/
 java.base/java.lang java.base/java.math java.base/java.lang.reflect""".split()
 
 
-def java():
-    home = os.environ.get("JAVA_HOME")
-    return os.path.join(home, "bin", "java") if home else "java"
-
-
 class Cassandra(systems.Cluster):
     """Each node has a loopback address of its own. A write is answered when the log of two nodes is synced."""
 
     name = "cassandra"
     sync = "batch"
+    has_leader = False
 
     def start(self):
-        if not os.path.isdir(JARS):
-            fetched = subprocess.run(["mvn", "-q", "-B", "-ntp", "-f", os.path.join(HERE, "pom.xml"),
-                                      "dependency:copy-dependencies", f"-DoutputDirectory={JARS}"],
-                                     check=False, capture_output=True, text=True)
-            if fetched.returncode:
-                shutil.rmtree(JARS, ignore_errors=True)
-                raise systems.NotStarted(f"the jars of Cassandra: {fetched.stdout[-1000:]}")
         first = processes.free_ports(3)
         self.ports = [first] * self.nodes
         for node in range(self.nodes):
@@ -79,14 +66,15 @@ class Cassandra(systems.Cluster):
             systems.await_true(f"Cassandra {node + 1}", lambda node=node: self.serves(node))
 
     def command(self, folder, settings):
-        agent = glob.glob(os.path.join(JARS, "jamm-*.jar"))
-        return [java(), "-Xms1g", "-Xmx1g", "-XX:+UseG1GC", "-Djdk.attach.allowAttachSelf=true",
+        jars = jvm.jars("cassandra")
+        agent = glob.glob(os.path.join(jars, "jamm-*.jar"))
+        return [jvm.tool("java"), "-Xms1g", "-Xmx1g", "-XX:+UseG1GC", "-Djdk.attach.allowAttachSelf=true",
                 "-Dio.netty.tryReflectionSetAccessible=true", *(f"-javaagent:{jar}" for jar in agent),
                 *(f"--add-exports={name}=ALL-UNNAMED" for name in EXPORTS),
                 *(f"--add-opens={name}=ALL-UNNAMED" for name in OPENS),
                 f"-Dlogback.configurationFile={HERE}/logback.xml", f"-Dcassandra.config=file://{settings}",
                 f"-Dcassandra.storagedir={folder}", "-Dcassandra-foreground=yes", "-Dcassandra.ring_delay_ms=2000",
-                "-Dcassandra.skip_wait_for_gossip_to_settle=0", "-cp", os.path.join(JARS, "*"),
+                "-Dcassandra.skip_wait_for_gossip_to_settle=0", "-cp", os.path.join(jars, "*"),
                 "org.apache.cassandra.service.CassandraDaemon"]
 
     @staticmethod
@@ -104,11 +92,12 @@ class Cassandra(systems.Cluster):
         """It does not tell."""
         return 0
 
-    def client(self, load, seconds):
+    def run(self, load, seconds):
         """wrk does not speak its protocol. This client has a thread for each connection."""
-        return [java(), "-cp", os.path.join(JARS, "*"), f"-Dlogback.configurationFile={HERE}/logback.xml",
-                os.path.join(HERE, "CassandraLoad.java"), str(self.ports[0]), load.operation, str(load.connections),
-                str(load.keys), str(VALUE_BYTES), str(seconds)], dict(os.environ)
+        return said_by([jvm.tool("java"), "-cp", os.path.join(jvm.jars("cassandra"), "*"),
+                        f"-Dlogback.configurationFile={HERE}/logback.xml", os.path.join(HERE, "CassandraLoad.java"),
+                        str(self.ports[0]), load.operation, str(load.connections), str(load.keys),
+                        str(load.value_bytes), str(seconds)], os.environ)
 
 
 class PeriodicCassandra(Cassandra):

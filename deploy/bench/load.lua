@@ -7,7 +7,7 @@ local env = os.getenv
 local KEYS = tonumber(env('BENCH_KEYS'))
 local VALUE_BYTES = tonumber(env('BENCH_VALUE_BYTES'))
 local BASE64 = env('BENCH_BASE64') == 'yes'
-local POOL = 500
+local POOL = math.min(500, math.ceil(4 * 2 ^ 20 / VALUE_BYTES))
 
 local ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
 local PLAIN = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789'
@@ -79,10 +79,19 @@ end
 
 local random, floor = math.random, math.floor
 
--- With BENCH_PAUSE_MS a connection waits so long on average before each request; wrk takes whole milliseconds.
-local PAUSE_MS = tonumber(env('BENCH_PAUSE_MS') or '')
-if PAUSE_MS then
-  function delay() return floor(PAUSE_MS + random()) end
+-- With BENCH_RATE a thread sends so many requests a second by the clock, however long the answers take.
+-- After a stall it makes up for at most a second.
+local RATE = tonumber(env('BENCH_RATE') or '')
+if RATE then
+  local ffi = require('ffi')
+  ffi.cdef('int clock_gettime(int clock, long *time);')
+  local MONOTONIC, time, due = 1, ffi.new('long[2]'), nil
+  function delay()
+    ffi.C.clock_gettime(MONOTONIC, time)
+    local now = tonumber(time[0]) * 1e3 + tonumber(time[1]) / 1e6
+    due = math.max(due or now, now - 1000) + 1000 / RATE
+    return math.max(0, floor(due - now))
+  end
 end
 
 function request()

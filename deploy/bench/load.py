@@ -19,12 +19,18 @@ class Load:
     it is not the one that the cluster is there for.
     """
 
-    def __init__(self, operation="put", target="leader", connections=64, keys=10_000, level=None, keyspace=None):
+    def __init__(self, operation="put", target="leader", connections=64, keys=10_000, level=None, keyspace=None,
+                 value_bytes=VALUE_BYTES):
         self.operation, self.level = operation, level
         self.keyspace = keyspace
         self.target = target
         self.connections = connections
         self.keys = keys
+        self.value_bytes = value_bytes
+
+    def leader(self, cluster):
+        """The node that leads now; None if that does not decide which nodes are asked."""
+        return cluster.await_leader(self.keyspace) if cluster.has_leader and self.target != "all" else None
 
     def nodes(self, cluster):
         """The nodes that are asked; who leads is looked up each time."""
@@ -37,12 +43,7 @@ class Load:
 
     def run(self, cluster, seconds):
         """What the client says of so many seconds: see `done` in load.lua."""
-        command, environment = cluster.client(self, seconds) or self.wrk(cluster, seconds)
-        done = subprocess.run(command, env=environment, check=False, capture_output=True, text=True)
-        for line in done.stdout.splitlines():
-            if line.startswith("BENCH "):
-                return json.loads(line[len("BENCH "):])
-        raise systems.NotStarted(f"{command[0]}: {done.stdout[-500:]}{done.stderr[-500:]}")
+        return cluster.run(self, seconds) or said_by(*self.wrk(cluster, seconds))
 
     def wrk(self, cluster, seconds):
         """(command, environment) of wrk."""
@@ -58,7 +59,7 @@ class Load:
         environment = dict(
             os.environ, **token, BENCH_ADDRESSES=",".join(f"127.0.0.1:{cluster.ports[node]}" for node in asked),
             BENCH_METHOD=method, BENCH_PATH=path, BENCH_BODY=body, BENCH_KEYS=str(self.keys),
-            BENCH_VALUE_BYTES=str(VALUE_BYTES), BENCH_BASE64="yes" if cluster.base64 else "no")
+            BENCH_VALUE_BYTES=str(self.value_bytes), BENCH_BASE64="yes" if cluster.base64 else "no")
         return ["wrk", "-t", str(threads), "-c", str(self.connections), "-d", f"{seconds}s", "--timeout", TIMEOUT,
                 "-s", os.path.join(HERE, "load.lua"), f"http://127.0.0.1:{cluster.ports[asked[0]]}/"], environment
 
@@ -68,9 +69,11 @@ class Load:
         fsyncs = cluster.fsyncs()
         machine = processes.machine_seconds()
         cpu = sum(processes.cpu_seconds(pid) for pid in cluster.pids)
+        compiler = sum(processes.compiler_seconds(pid) for pid in cluster.pids)
         client = spent_by_children()
         said = self.run(cluster, seconds)
-        client = spent_by_children() - client
+        client = said.get("client_cpu_s", spent_by_children() - client)
+        compiler = sum(processes.compiler_seconds(pid) for pid in cluster.pids) - compiler
         cpu = sum(processes.cpu_seconds(pid) for pid in cluster.pids) - cpu
         machine = [after - before for before, after in zip(machine, processes.machine_seconds())]
         fsyncs = cluster.fsyncs() - fsyncs
@@ -79,8 +82,18 @@ class Load:
                 **({"level": self.level} if self.level else {}),
                 **({"keyspace": self.keyspace} if self.keyspace else {}),
                 "target": self.target, "connections": self.connections, "keys": self.keys,
-                "value_bytes": VALUE_BYTES, "at": at,
+                "value_bytes": self.value_bytes, "at": at,
+                "compiler_pct": round(100 * max(compiler, 0) / cpu) if cpu else None,
                 **record(said, cpu, client, machine, fsyncs, resident)}
+
+
+def said_by(command, environment):
+    """Runs a client, and returns its figures."""
+    done = subprocess.run(command, env=environment, check=False, capture_output=True, text=True)
+    for line in done.stdout.splitlines():
+        if line.startswith("BENCH "):
+            return json.loads(line[len("BENCH "):])
+    raise systems.NotStarted(f"{command[0]}: {done.stdout[-500:]}{done.stderr[-500:]}")
 
 
 def spent_by_children():

@@ -44,6 +44,15 @@ def file_system(folder):
     return best[1:]
 
 
+def unfit(folder):
+    """Why nothing can be measured in this folder, or None."""
+    if not os.path.isdir(folder):
+        return f"{folder} is no folder: name one with --dir"
+    if file_system(folder)[1] == "tmpfs":
+        return f"{folder} is in memory, where an fsync costs nothing: name a folder on a disk with --dir"
+    return None
+
+
 def surroundings(folder, command):
     """Where and with what it was measured."""
     java = os.path.join(os.environ["JAVA_HOME"], "bin", "java") if os.environ.get("JAVA_HOME") else "java"
@@ -61,7 +70,7 @@ def surroundings(folder, command):
 def number(value):
     if value is None:
         return "–"
-    return f"{value:,.0f}".replace(",", " ") if abs(value) >= 1000 else f"{value:.3g}"
+    return f"{value:,.0f}".replace(",", " ") if abs(value) >= 999.5 else f"{value:.3g}"
 
 
 def met(flag):
@@ -72,36 +81,40 @@ HEADINGS = ["row", "measured", "Folkmoot", "compared with", "ratio", "gate", "go
 
 
 def cells(row, verdict):
-    """One line of the table; a row without a result says so."""
+    """One line of the table; a row without a result says so. A kept figure is held to the bounds of today."""
     bound = lambda value: "" if value is None else f"{value:g}{row.unit or '×'}"
     bounds = [bound(row.gate), bound(row.goal)]
     if verdict is None:
         return [row.name, row.title, "not measured", "", "", *bounds, "", ""]
     ratio = f"{verdict['ratio']:.2f}×" if verdict["ratio"] is not None else ""
     return [row.name, row.title, number(verdict["ours"]), number(verdict["theirs"]), ratio, *bounds,
-            met(verdict["gate_met"]), met(verdict["goal_met"])]
+            met(row.meets(verdict["judged"], row.gate)), met(row.meets(verdict["judged"], row.goal))]
 
 
 def text_table(rows, verdicts):
-    lines = [HEADINGS] + [cells(row, verdicts.get(row.name)) for row in rows if row.name in verdicts]
-    widths = [max(len(line[column]) for line in lines) for column in range(len(HEADINGS))]
+    return aligned(HEADINGS, [cells(row, verdicts[row.name]) for row in rows if row.name in verdicts])
+
+
+def aligned(headings, lines):
+    lines = [headings, *lines]
+    widths = [max(len(line[column]) for line in lines) for column in range(len(headings))]
     return "\n".join("  ".join(cell.ljust(width) for cell, width in zip(line, widths)).rstrip() for line in lines)
 
 
-def kept():
+def kept(path=KEPT):
     try:
-        with open(KEPT, encoding="utf-8") as file:
+        with open(path, encoding="utf-8") as file:
             return json.load(file)
     except FileNotFoundError:
         return {}
 
 
-def keep(verdicts, where):
+def keep(verdicts, where, path=KEPT):
     """Takes these rows in place of what was kept of them; other rows stay as they are."""
-    all_kept = kept()
+    all_kept = kept(path)
     for name, verdict in verdicts.items():
         all_kept[name] = {"verdict": verdict, "where": where}
-    with open(KEPT, "w", encoding="utf-8") as file:
+    with open(path, "w", encoding="utf-8") as file:
         json.dump(all_kept, file, indent=1, sort_keys=True)
         file.write("\n")
 
@@ -135,9 +148,13 @@ def generated(rows, all_kept):
 
 def page(text, rows, all_kept):
     """The page with its generated part made anew."""
-    before, rest = text.split(BEGIN + "\n", 1)
+    return replaced(text, BEGIN, generated(rows, all_kept))
+
+
+def replaced(text, begin, part):
+    before, rest = text.split(begin + "\n", 1)
     _, after = rest.split(END + "\n", 1)
-    return f"{before}{BEGIN}\n\n{generated(rows, all_kept)}\n{END}\n{after}"
+    return f"{before}{begin}\n\n{part}\n{END}\n{after}"
 
 
 def sittings(rows, all_kept):
@@ -160,7 +177,6 @@ def read_page():
         return file.read()
 
 
-def write_page(rows):
-    text = page(read_page(), rows, kept())
+def write_page(text):
     with open(PAGE, "w", encoding="utf-8") as file:
         file.write(text)

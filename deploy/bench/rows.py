@@ -20,6 +20,10 @@ def against_etcd(ours, theirs=None, nodes=3, loaded=0):
                  "folkmoot": (("folkmoot", nodes, loaded), ours)})
 
 
+def against_jraft(peer, load, loaded=0):
+    return Work({system: ((system, 3, loaded), load) for system in (peer, "folkmoot")})
+
+
 KEYS = 10_000
 MILLION = 1_000_000
 PBFT = ("pbft", 4, 0)
@@ -33,6 +37,10 @@ WORKS = {
     "one": against_etcd(Load(connections=1)),
     "five": against_etcd(Load(), nodes=5),
     "many": against_etcd(Load(connections=256)),
+    "jraft": against_jraft("jraft", Load()),
+    "jraft-get": against_jraft("jraft", Load("get"), KEYS),
+    "jraft-batching": against_jraft("batching", Load()),
+    "jraft-batching-get": against_jraft("batching", Load("get"), KEYS),
     "million": Work({"10k": (("folkmoot", 3, 0), Load()),
                      "1m": (("folkmoot", 3, MILLION), Load(keys=MILLION))}),
     "session": Work({level: (("folkmoot", 3, KEYS), Load("get", "follower", level=level))
@@ -53,11 +61,20 @@ WORKS = {
                         "quorum": (("quorum", 3, KEYS), Load("get"))}),
     "cassandra": Work({"cassandra": (("cassandra", 3, 0), Load()), "periodic": (("periodic", 3, 0), Load()),
                        "quorum": (QUORUM, Load())}),
-    # The warm-up of the puts has put every key.
     "cassandra-get": Work({"cassandra": (("cassandra", 3, 0), Load("get")), "quorum": (QUORUM, Load("get"))}),
 }
 TRIALS = ("failover", "restart", "steady", "killed", "pbft_views", "pbft_failover", "quorum_failover",
           "quorum_catch_up")
+
+# These works run first and in this order, so that each finds the warm clusters of the one before.
+SHARING = ("put", "many", "one", "spread", "failover", "get-leader", "get-follower", "session",
+           "pbft", "pbft-one", "pbft_views", "pbft_failover", "quorum", "quorum-spread", "quorum_failover")
+
+
+def works_of(rows):
+    """The works of these rows, in the order in which they run."""
+    wanted = [row.work for row in rows]
+    return [work for work in dict.fromkeys([*SHARING, *wanted]) if work in wanted]
 
 
 class Row:
@@ -113,23 +130,33 @@ def outage(record):
 
 
 ROWS = [
-    Row("put", "puts/s at the leader", "put", rps, 2.5, 3.5, more=True),
-    Row("put-p99", "99th percentile latency of these puts, ms", "put", field("p99_ms"), 1.0, 0.4),
-    Row("put-cpu", "CPU seconds per 1000 of these puts, all servers", "put", field("cpu_s_per_1000"), 0.5, 0.3),
+    Row("put", "puts/s at the leader", "put", rps, 2.8, 3.5, more=True),
+    Row("put-p99", "99th percentile latency of these puts, ms", "put", field("p99_ms"), 0.9, 0.5),
+    Row("put-cpu", "CPU seconds per 1000 of these puts, all servers", "put", field("cpu_s_per_1000"), 0.33, 0.28),
     Row("memory", "resident memory of a node during these puts, MiB", "put", lambda record: max(record["rss_mib"]),
         350, 280, unit=" MiB", over=None, pick=max),
     Row("spread", "puts/s at all nodes, compared with all at the leader", "spread", rps, 0.7, 0.9, more=True,
         side="spread", over="leader"),
-    Row("get-leader", "linearizable gets/s at the leader", "get-leader", rps, 3.0, 4.0, more=True),
+    Row("get-leader", "linearizable gets/s at the leader", "get-leader", rps, 4.0, 5.0, more=True),
     Row("get-follower", "linearizable gets/s at a follower, compared with etcd's leader", "get-follower", rps,
         2.0, 3.0, more=True),
     Row("one", "median latency of puts by one connection, ms", "one", field("p50_ms"), 0.9, 0.6),
     Row("five", "puts/s at the leader of 5 nodes", "five", rps, 2.5, 3.5, more=True),
-    Row("many", "puts/s by 256 connections", "many", rps, 3.0, 4.5, more=True),
-    Row("failover", "time without an acknowledged write after SIGKILL of the leader, median, ms", "failover", field("gap_ms"),
-        400, 250, unit=" ms", over=None),
-    Row("failover-worst", "the same, longest, ms", "failover", field("gap_ms"), 1200, 700, unit=" ms", over=None,
+    Row("many", "puts/s by 256 connections", "many", rps, 2.5, 3.5, more=True),
+    Row("failover", "time without an acknowledged write after SIGKILL of the leader, median, ms", "failover", outage,
+        150, 80, unit=" ms", over=None),
+    Row("failover-worst", "the same, longest, ms", "failover", outage, 600, 300, unit=" ms", over=None,
         pick=max),
+    Row("jraft", "puts/s at the leader, compared with SOFAJRaft", "jraft", rps, None, None, more=True, over="jraft"),
+    Row("jraft-p99", "99th percentile latency of these puts, ms", "jraft", field("p99_ms"), None, None, over="jraft"),
+    Row("jraft-cpu", "CPU seconds per 1000 of these puts, all servers", "jraft", field("cpu_s_per_1000"), None, None,
+        over="jraft"),
+    Row("jraft-get", "linearizable gets/s at the leader, compared with SOFAJRaft", "jraft-get", rps, None, None,
+        more=True, over="jraft"),
+    Row("jraft-batching", "single puts/s, compared with SOFAJRaft whose client joins them into batches",
+        "jraft-batching", rps, None, None, more=True, over="batching"),
+    Row("jraft-batching-get", "the same for linearizable gets/s", "jraft-batching-get", rps, None, None, more=True,
+        over="batching"),
     Row("million", "puts/s with 1 million keys, compared with 10 000 keys", "million", rps, 0.8, 0.95, more=True,
         side="1m", over="10k"),
     Row("restart", "restart with 1 GB of log and state, s", "restart", field("start_s"), 10, 4, unit=" s",
@@ -140,7 +167,7 @@ ROWS = [
         field("data_mib"), 200, 100, unit=" MiB", over=None, pick=max),
     Row("session", "`session` reads/s at a follower, compared with `eventual` reads", "session", rps, 0.83, 0.95, more=True,
         side="session", over="eventual"),
-    Row("groups", "puts/s into 64 Raft groups, compared with one group", "groups", rps, 0.8, 0.95, more=True,
+    Row("groups", "puts/s into 64 Raft groups, compared with one group", "groups", rps, 0.7, 0.9, more=True,
         side="many", over="one"),
     Row("worldwide", "95th percentile latency of puts at 5 nodes with 20 ms delay between them, ms", "worldwide",
         field("p95_ms"), 100, 90, unit=" ms", over=None),

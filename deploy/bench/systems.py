@@ -1,7 +1,9 @@
 """The two systems: how each is started, asked and stopped."""
 import base64
+import collections
 import http.client
 import json
+import math
 import os
 import shutil
 import subprocess
@@ -15,10 +17,17 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 MOOT = os.path.join(HERE, "..", "moot")
 START_PATIENCE = 120.0
 REMOTE_OFFSET = 10000
+# A node with more than its share of the leaders hands one over every 2 s.
+BALANCE_PAUSE = 2.5
+BALANCE_PATIENCE = 240.0
 
 
 class NotStarted(Exception):
     """A system did not come up; says why."""
+
+
+# What ends the measurement of one cluster.
+FAILURES = (NotStarted, OSError, http.client.HTTPException)
 
 
 def call(port, method, path, body=None, timeout=10.0):
@@ -59,6 +68,7 @@ class Cluster:
     """Nodes of one system on loopback, numbered from 0, with a folder of their own."""
 
     name = fsync_metric = ""
+    has_leader = True
 
     def __init__(self, nodes, folder):
         self.nodes = nodes
@@ -66,13 +76,14 @@ class Cluster:
         self.pids = [None] * nodes
         self.commands = [None] * nodes
         self.ports = [None] * nodes
+        self.warm_paths = set()
 
     def start(self):
         """Returns when every node serves."""
         raise NotImplementedError
 
-    def client(self, load, seconds):
-        """(command, environment) of a client of its own; None if wrk can ask it."""
+    def run(self, load, seconds):
+        """The figures of a client of its own; None if wrk can ask it."""
         return None
 
     def warmed(self):
@@ -164,6 +175,35 @@ class Folkmoot(Cluster):
         if status != 201:
             raise NotStarted(f"the keyspace was not made: {status} {said.decode()}")
 
+    def shard(self, keyspace, groups):
+        """Makes a keyspace of Raft groups with a copy on every node, and waits for their leaders."""
+        order = {"name": keyspace, "partitions": groups, "replicas": self.nodes}
+        status, said = call(self.ports[0], "POST", "/v1/keyspaces?timeout=30000", json.dumps(order), 40.0)
+        if status not in (201, 504):
+            raise NotStarted(f"the keyspace was not made: {status} {said.decode()}")
+        await_true("a leader of every group", lambda: all(self.leaders(keyspace)))
+
+    def drop(self, keyspace):
+        path = f"/v1/keyspaces/{keyspace}"
+        call(self.ports[0], "DELETE", path + "?timeout=30000", timeout=40.0)
+        await_true(f"the end of {keyspace}", lambda: all(call(port, "GET", path)[0] == 404 for port in self.ports))
+
+    def leaders(self, keyspace):
+        told = json.loads(call(self.ports[0], "GET", f"/v1/keyspaces/{keyspace}")[1])
+        return [group["leader"] for group in told["groups"]]
+
+    def await_balance(self, keyspace):
+        """Returns when the nodes have stopped handing over the groups of this keyspace and of `default`."""
+        def leaders():
+            return self.leaders("default") + self.leaders(keyspace)
+
+        def rests():
+            before = leaders()
+            time.sleep(BALANCE_PAUSE)
+            return balanced(before, self.nodes) and leaders() == before
+
+        await_true("balanced leaders", rests, BALANCE_PATIENCE)
+
     def find_processes(self):
         for node in range(self.nodes):
             try:
@@ -215,12 +255,11 @@ class Folkmoot(Cluster):
 
     def preload(self, keys, value_bytes, batch=1000):
         """Puts every key once, in batches, and returns how many."""
-        value = "v" * value_bytes
         batch = max(1, min(batch, 900_000 // (value_bytes + 20)))
         connection = http.client.HTTPConnection("127.0.0.1", self.ports[self.await_leader()], timeout=60)
         for first in range(0, keys, batch):
             names = range(first, min(first + batch, keys))
-            body = json.dumps({"updates": {f"k{name:08d}": value for name in names}})
+            body = json.dumps({"updates": {f"k{name:08d}": random_text(value_bytes) for name in names}})
             require_done(connection, "POST", "/v1/keyspaces/default/batch?timeout=30000", body)
         connection.close()
         return keys
@@ -231,20 +270,13 @@ class Sharded(Folkmoot):
 
     groups = 64
     put_template = ("PUT", "/v1/keyspaces/many/keys/{key}", '"{value}"')
-    up_options = ("--no-faults",)
 
     def start(self):
         super().start()
-        order = {"name": "many", "partitions": self.groups, "replicas": self.nodes}
-        status, said = call(self.ports[0], "POST", "/v1/keyspaces?timeout=30000", json.dumps(order), 40.0)
-        if status not in (201, 504):
-            raise NotStarted(f"the keyspace was not made: {status} {said.decode()}")
+        self.shard("many", self.groups)
 
-        def led():
-            told = json.loads(call(self.ports[0], "GET", "/v1/keyspaces/many")[1])
-            return all(group["leader"] for group in told["groups"])
-
-        await_true("a leader of every group", led)
+    def warmed(self):
+        self.await_balance("many")
 
 
 class Unmonitored(Folkmoot):
@@ -338,7 +370,7 @@ class Quorum(Folkmoot):
         """Puts every key into both keyspaces."""
         connection = http.client.HTTPConnection("127.0.0.1", self.ports[0], timeout=60)
         for name in range(keys):
-            require_done(connection, *self.put(f"k{name:08d}", "v" * value_bytes))
+            require_done(connection, *self.put(f"k{name:08d}", random_text(value_bytes)))
         connection.close()
         return super().preload(keys, value_bytes)
 
@@ -450,6 +482,15 @@ class Etcd(Cluster):
             require_done(connection, "POST", "/v3/kv/txn", json.dumps({"success": puts}))
         connection.close()
         return keys
+
+
+def balanced(leaders, nodes):
+    return all(leaders) and max(collections.Counter(leaders).values()) <= math.ceil(len(leaders) / nodes)
+
+
+def random_text(length):
+    """No store can compress it away."""
+    return base64.b64encode(os.urandom(length)).decode()[:length]
 
 
 def encoded(text):

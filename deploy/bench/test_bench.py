@@ -23,11 +23,13 @@ import trials
 from rows import ROWS, TRIALS, WORKS
 
 HERE = os.path.dirname(os.path.abspath(__file__))
+SAID = {"seconds": 2.0, "answers": 1100, "not2xx": 100, "connect": 0, "read": 1, "write": 0, "timeout": 2,
+        "mean_ms": 1.0, "p50_ms": 1.0, "p95_ms": 2.0, "p99_ms": 3.0, "p999_ms": 4.0, "max_ms": 5.0}
 
 
-def driver():
-    loader = importlib.machinery.SourceFileLoader("run", os.path.join(HERE, "run"))
-    module = importlib.util.module_from_spec(importlib.util.spec_from_loader("run", loader))
+def driver(name="run"):
+    loader = importlib.machinery.SourceFileLoader(name, os.path.join(HERE, name))
+    module = importlib.util.module_from_spec(importlib.util.spec_from_loader(name, loader))
     loader.exec_module(module)
     return module
 
@@ -53,10 +55,10 @@ class Judging(unittest.TestCase):
         self.assertFalse(verdict["goal_met"])
 
     def test_a_figure_of_its_own_needs_no_other_side(self):
-        records = [{"side": "folkmoot", "gap_ms": gap} for gap in (300.0, 200.0, 900.0)]
-        verdict = row("failover").judge(records + [{"side": "etcd", "gap_ms": 1300.0}])
+        records = [{"side": "folkmoot", "gap_ms": gap, "recovered": True} for gap in (300.0, 200.0, 500.0)]
+        verdict = row("failover").judge(records + [{"side": "etcd", "gap_ms": 1300.0, "recovered": True}])
         self.assertEqual((verdict["judged"], verdict["theirs"], verdict["ratio"]), (300, 1300, None))
-        self.assertEqual(row("failover-worst").judge(records)["judged"], 900)
+        self.assertEqual(row("failover-worst").judge(records)["judged"], 500)
         self.assertTrue(row("failover-worst").judge(records)["gate_met"])
         self.assertFalse(row("failover-worst").judge(records)["goal_met"])
 
@@ -93,18 +95,15 @@ class Judging(unittest.TestCase):
 
 
 class Measuring(unittest.TestCase):
-    SAID = {"seconds": 2.0, "answers": 1100, "not2xx": 100, "connect": 0, "read": 1, "write": 0, "timeout": 2,
-            "mean_ms": 1.0, "p50_ms": 1.0, "p95_ms": 2.0, "p99_ms": 3.0, "p999_ms": 4.0, "max_ms": 5.0}
-
     def test_only_2xx_answers_are_requests(self):
-        record = load.record(self.SAID, cpu=0.5, client=0.1, machine=[3.0, 1.0, 0.0], fsyncs=400, resident=[1.0])
+        record = load.record(SAID, cpu=0.5, client=0.1, machine=[3.0, 1.0, 0.0], fsyncs=400, resident=[1.0])
         self.assertEqual((record["requests"], record["rps"]), (1000, 500))
         self.assertEqual(record["errors"], {"not2xx": 100, "connect": 0, "read": 1, "write": 0, "timeout": 2})
         self.assertEqual((record["cpu_s_per_1000"], record["fsyncs_per_s"]), (0.5, 200))
         self.assertEqual(record["machine_busy_pct"], 75)
 
     def test_nothing_but_errors_costs_nothing_for_a_request(self):
-        said = dict(self.SAID, answers=100)
+        said = dict(SAID, answers=100)
         self.assertIsNone(load.record(said, 1.0, 0.0, [1.0, 1.0, 0.0], 0, [])["cpu_s_per_1000"])
 
     def test_samples_of_one_name_are_added(self):
@@ -310,11 +309,15 @@ class Telling(unittest.TestCase):
         verdict = {"ours": 25000.0, "theirs": 7000.0, "ratio": 3.57, "judged": 3.57, "runs": 5,
                    "gate_met": True, "goal_met": True}
         text = results.generated(ROWS, {"put": {"verdict": verdict, "where": self.WHERE}})
-        self.assertIn("| `put` | puts/s at the leader | 25 000 | 7 000 | 3.57× | 2.5× | 3.5× | yes | yes |", text)
+        self.assertIn("| `put` | puts/s at the leader | 25 000 | 7 000 | 3.57× | 2.8× | 3.5× | yes | yes |", text)
         self.assertIn("| `one` | median latency of puts by one connection, ms | not measured |", text)
         self.assertIn("The same in all runs: command deploy/bench/run put; cpu 2 × x.", text)
         self.assertIn("| 2026-01-02 | `put` |", text)
         self.assertIn("Nothing has been measured yet.", results.generated(ROWS, {}))
+
+    def test_a_kept_figure_is_held_to_the_bounds_of_today(self):
+        verdict = {"ours": 26, "theirs": 10, "ratio": 2.6, "judged": 2.6, "gate_met": True, "goal_met": True}
+        self.assertEqual(results.cells(row("put"), verdict)[-2:], ["no", "no"])
 
     def test_runs_show_what_differs_between_them(self):
         other = dict(self.WHERE, command="deploy/bench/run one")
@@ -333,13 +336,10 @@ class Telling(unittest.TestCase):
 
     def test_rows_that_are_measured_anew_take_the_place_of_the_old(self):
         with tempfile.TemporaryDirectory() as folder:
-            before, results.KEPT = results.KEPT, os.path.join(folder, "kept.json")
-            try:
-                results.keep({"put": {"ours": 1}, "one": {"ours": 2}}, self.WHERE)
-                results.keep({"one": {"ours": 3}}, dict(self.WHERE, date="2026-01-03"))
-                kept = results.kept()
-            finally:
-                results.KEPT = before
+            path = os.path.join(folder, "kept.json")
+            results.keep({"put": {"ours": 1}, "one": {"ours": 2}}, self.WHERE, path)
+            results.keep({"one": {"ours": 3}}, dict(self.WHERE, date="2026-01-03"), path)
+            kept = results.kept(path)
         self.assertEqual((kept["put"]["verdict"]["ours"], kept["one"]["verdict"]["ours"]), (1, 3))
         self.assertEqual([names for _, names in results.sittings(ROWS, kept)], [["put"], ["one"]])
 

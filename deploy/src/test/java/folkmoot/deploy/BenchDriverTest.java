@@ -18,7 +18,7 @@ class BenchDriverTest {
   void theDriverJudgesAndTellsAsItShould() throws IOException, InterruptedException {
     assumeTrue(isThere(), "no " + INTERPRETER + " on the PATH");
     Process tests =
-        new ProcessBuilder(INTERPRETER, "-B", "-m", "unittest", "test_bench")
+        new ProcessBuilder(INTERPRETER, "-B", "-m", "unittest", "discover")
             .directory(Path.of("bench").toFile())
             .redirectErrorStream(true)
             .start();

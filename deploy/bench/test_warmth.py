@@ -1,0 +1,113 @@
+"""Which clusters are started, warmed up and measured, with clusters that only note what they are asked."""
+import contextlib
+import io
+import unittest
+from unittest import mock
+
+import dimensions
+import jraft_system
+import results
+import systems
+import warmth
+from load import Load
+from rows import works_of
+from test_bench import SAID, driver, row
+
+
+class Noting(systems.Cluster):
+    """It has no process and no folder."""
+
+    all = []
+
+    def __init__(self, nodes, _folder=None):
+        self.nodes, self.pids, self.warm_paths = nodes, [], set()
+        self.seconds, self.leads, self.next_leaders, self.stopped = [], 0, [], False
+        self.start = self.preload = self.shard = self.await_balance = self.drop = lambda *_: None
+        Noting.all.append(self)
+
+    def leader(self, _keyspace=None):
+        return self.leads
+
+    def run(self, load, seconds):
+        self.seconds.append(seconds)
+        if self.next_leaders:
+            self.leads = self.next_leaders.pop(0)
+        return SAID
+
+    def stop(self):
+        self.stopped = True
+
+
+class FailsWithFive(Noting):
+    def run(self, load, seconds):
+        if self.nodes == 5:
+            raise ConnectionRefusedError()
+        return super().run(load, seconds)
+
+
+class Sharing(unittest.TestCase):
+    def setUp(self):
+        Noting.all = []
+        quiet = contextlib.ExitStack()
+        quiet.enter_context(contextlib.redirect_stdout(io.StringIO()))
+        quiet.enter_context(contextlib.redirect_stderr(io.StringIO()))
+        self.addCleanup(quiet.close)
+
+    @staticmethod
+    def run_rows(*names):
+        module = driver()
+        module.SYSTEMS = dict.fromkeys(module.SYSTEMS, FailsWithFive)
+        running = module.Driver(module.parse(["--pairs", "1"]), io.StringIO())
+        return [running.measure(work) for work in works_of(map(row, names))], running.records
+
+    def test_other_connections_need_no_second_warm_up_but_other_nodes_do(self):
+        self.run_rows("put", "spread", "many")
+        self.assertEqual([each.seconds for each in Noting.all], [[60, 12, 3, 12], [60, 12, 3, 12, 3, 60, 12, 12]])
+
+    def test_a_warm_cluster_is_not_compared_with_a_new_one(self):
+        self.run_rows("put", "jraft")
+        self.assertEqual([each.seconds for each in Noting.all], [[60, 12]] * 4)
+        self.assertEqual([each.stopped for each in Noting.all], [True, True, False, False])
+
+    def test_a_work_that_fails_leaves_the_others(self):
+        done, records = self.run_rows("put", "five", "jraft")
+        self.assertEqual((done, {each["work"] for each in records}), ([True, False, True], {"put", "jraft"}))
+
+    def test_a_run_that_loses_its_leader_is_repeated_at_a_warm_one(self):
+        cluster = Noting(3)
+        warmth.warm_up(cluster, Load(), 60)
+        cluster.next_leaders = [1]
+        record = warmth.measure(cluster, Load(), 12, 60)
+        self.assertEqual(cluster.seconds, [60, 12, 60, 12])
+        self.assertEqual((record["leader_changed"], record["discarded"]["leader_changed"]), (False, True))
+
+    def test_growth_warms_each_cluster_once_and_publishes_only_whole_dimensions(self):
+        growth = driver("growth")
+        with mock.patch.object(dimensions, "summary"):
+            tables = growth.measure_all(dimensions.POINTS, growth.parse([]), FailsWithFive)
+        self.assertEqual([(each.nodes, each.seconds.count(60)) for each in Noting.all],
+                         [(3, 1), (5, 0), (7, 1), (3, 1), (3, 1)])
+        self.assertTrue(all(each.stopped for each in Noting.all))
+        self.assertEqual(set(tables) - set(growth.whole(tables)), {"nodes"})
+
+
+class Figures(unittest.TestCase):
+    def test_leaders_are_balanced_when_none_is_missing_or_above_its_share(self):
+        self.assertEqual([systems.balanced(leaders, 3) for leaders in ("aabc", "aaab", ["a", None])], [True, False, False])
+
+    def test_a_stall_of_jraft_weighs_as_in_wrk(self):
+        said = jraft_system.as_wrk({500: 999, 500_000: 1}, 0, 1, 1)
+        self.assertEqual([said[name] for name in ("answers", "p50_ms", "p99_ms", "max_ms")], [1000, 0.5, 486, 500])
+
+    def test_a_table_of_growth_hides_no_error(self):
+        run = {"rps": 2000, "p99_ms": 9, "cpu_s_per_1000": 0.1, "compiler_pct": 4, "rss_mib": [200, 300],
+               "errors": {"not2xx": 2, "timeout": 1}}
+        table = [dimensions.summary(3, [run]), dimensions.summary(5, [dict(run, cpu_s_per_1000=0.25, discarded=run)]),
+                 dimensions.summary(7, [dict(run, rps=0, cpu_s_per_1000=None)])]
+        where = dict.fromkeys(("command", "date", "commit", "cpu", "node_options"), "x")
+        page = dimensions.page(results.read_page(), {"nodes": {"verdict": table, "where": where}})
+        self.assertIn("| 5 | 2 000 | 9 | 0.25 | 2.50× | 4 | 300 | 6 |\n| 7 | 0 | 9 | – | – | 4 | 300 | 3 |", page)
+
+    def test_the_tables_of_growth_in_the_repository_are_up_to_date(self):
+        page = results.read_page()
+        self.assertEqual(page, dimensions.page(page, results.kept(dimensions.KEPT)))
