@@ -15,6 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -59,6 +61,18 @@ public final class GatewayServer {
    */
   public static CompletionStage<GatewayServer> bind(
       ActorSystem<?> system, GatewaySettings settings, Backends backends) {
+    return bind(system, settings, backends, Optional.empty());
+  }
+
+  /**
+   * Serves HTTPS instead if {@code tls} is given, which makes an engine in server mode for each
+   * connection.
+   */
+  public static CompletionStage<GatewayServer> bind(
+      ActorSystem<?> system,
+      GatewaySettings settings,
+      Backends backends,
+      Optional<Supplier<SSLEngine>> tls) {
     AtomicReference<Optional<String>> leaving = new AtomicReference<>(Optional.empty());
     RequestIds ids = new RequestIds(settings.self().nodeId(), system.startTime());
     RequestPipeline requests = new RequestPipeline(system, settings, backends, ids, leaving::get);
@@ -70,6 +84,7 @@ public final class GatewayServer {
             new HttpConnection.Limits(server.idleTimeout(), server.bodyTimeout()),
             connections(server.maxConnections()),
             tuned,
+            tls,
             requests::answer);
     GatewaySettings.Address address = settings.address();
     return listener

@@ -8,6 +8,8 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -22,9 +24,11 @@ import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.TLSProtocol.SslTlsInbound;
 import org.apache.pekko.stream.TLSProtocol.SslTlsOutbound;
 import org.apache.pekko.stream.javadsl.BidiFlow;
+import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Tcp;
+import org.apache.pekko.util.ByteString;
 
 /**
  * Accepts connections, up to a number at a time, and serves HTTP on each. Further connections wait
@@ -38,6 +42,7 @@ final class HttpListener {
   private final HttpConnection.Limits limits;
   private final int maxConnections;
   private final ServerSettings settings;
+  private final Optional<Supplier<SSLEngine>> tls;
   private final Function<HttpRequest, CompletionStage<HttpResponse>> routes;
   private final BidiFlow<HttpResponse, SslTlsOutbound, SslTlsInbound, HttpRequest, NotUsed> http;
   private final Set<HttpConnection> connections = ConcurrentHashMap.newKeySet();
@@ -50,11 +55,13 @@ final class HttpListener {
       HttpConnection.Limits limits,
       int maxConnections,
       ServerSettings settings,
+      Optional<Supplier<SSLEngine>> tls,
       Function<HttpRequest, CompletionStage<HttpResponse>> routes) {
     this.system = system;
     this.limits = limits;
     this.maxConnections = maxConnections;
     this.settings = settings;
+    this.tls = tls;
     this.routes = routes;
     // One layer serves all connections, as in Pekko HTTP's own Http.bindAndHandle: making one
     // takes a millisecond.
@@ -83,7 +90,10 @@ final class HttpListener {
     HttpConnection connection =
         new HttpConnection(limits, () -> connections.size() >= maxConnections);
     connections.add(connection);
-    incoming.handleWith(connection.flow(http, from(incoming.remoteAddress())), system);
+    Flow<ByteString, ByteString, NotUsed> flow =
+        connection.flow(http, from(incoming.remoteAddress()));
+    if (tls.isPresent()) flow = flow.join(BidiFlow.fromGraph(new TlsStage(tls.get())));
+    incoming.handleWith(flow, system);
     if (isFinishing) connection.finish();
     return connection.closed().whenComplete((done, never) -> connections.remove(connection));
   }
