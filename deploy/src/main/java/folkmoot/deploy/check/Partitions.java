@@ -85,7 +85,7 @@ record Partitions(Duration atMost) implements FaultType {
   }
 
   private static HttpAnswer ask(ClusterNode node, String method, String path, String body) {
-    try (HttpConnection connection = HttpConnection.open(node.port(), PATIENCE)) {
+    try (HttpConnection connection = HttpConnection.open(node.endpoint(), PATIENCE)) {
       byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
       return connection.exchange(method, path, bytes, PATIENCE);
     } catch (IOException failed) {

@@ -42,7 +42,7 @@ final class SessionClient implements AutoCloseable {
   boolean connect(int node) {
     if (isConnected(node)) return true;
     try {
-      connections.put(node, HttpConnection.open(nodes.get(node).port(), CONNECT));
+      connections.put(node, HttpConnection.open(nodes.get(node).endpoint(), CONNECT));
       return true;
     } catch (IOException refused) {
       return false;

@@ -1,18 +1,14 @@
 package folkmoot.deploy.client;
 
 import folkmoot.deploy.cluster.ClusterNode;
-import folkmoot.deploy.cluster.Ports;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Asks one node after the other until one can answer. A read may be asked anywhere; a write that
@@ -24,41 +20,20 @@ public final class ClusterClient {
   /** A node answers within 5 s (API.md); what takes longer has got lost. */
   private static final Duration ANSWER = Duration.ofSeconds(7);
 
-  private final String host;
   private final List<ClusterNode> nodes;
 
   /**
    * @param nodes in the order in which they are asked
    */
   public ClusterClient(List<ClusterNode> nodes) {
-    this(HttpConnection.LOOPBACK, nodes);
-  }
-
-  private ClusterClient(String host, List<ClusterNode> nodes) {
-    this.host = host;
     this.nodes = List.copyOf(nodes);
-  }
-
-  /**
-   * Returns a client of one node on any machine.
-   *
-   * @throws Failure if the URL is not {@code http://HOST:PORT}
-   */
-  public static ClusterClient at(String url) {
-    Matcher parts =
-        Pattern.compile("http://([\\w.-]+|\\[[\\p{XDigit}:.]+]):(\\d{1,5})/?").matcher(url);
-    int port = parts.matches() ? Integer.parseInt(parts.group(2)) : 0;
-    if (port < 1 || port > Ports.LAST)
-      throw Failure.usage("--url " + url + ": http://HOST:PORT is allowed");
-    return new ClusterClient(
-        parts.group(1), List.of(new ClusterNode(url, port, 0, Path.of(""), "", "")));
   }
 
   /** Returns a client that begins so many nodes later. */
   public ClusterClient rotated(int by) {
     List<ClusterNode> order = new ArrayList<>(nodes);
     Collections.rotate(order, -by);
-    return new ClusterClient(host, order);
+    return new ClusterClient(order);
   }
 
   /** An answer and who gave it. */
@@ -81,7 +56,7 @@ public final class ClusterClient {
    */
   public static HttpAnswer ask(ClusterNode node, String method, String path, Duration patience)
       throws IOException {
-    try (HttpConnection connection = HttpConnection.open(node.port(), patience)) {
+    try (HttpConnection connection = HttpConnection.open(node.endpoint(), patience)) {
       return connection.exchange(method, path, new byte[0], patience);
     }
   }
@@ -130,7 +105,7 @@ public final class ClusterClient {
 
   private Optional<HttpConnection> connect(ClusterNode node, List<String> tried) {
     try {
-      return Optional.of(HttpConnection.open(host, node.port(), CONNECT));
+      return Optional.of(HttpConnection.open(node.endpoint(), CONNECT, ANSWER));
     } catch (IOException e) {
       tried.add(node.id() + ": " + e.getMessage());
       return Optional.empty();

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import folkmoot.deploy.cluster.Cluster;
 import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.cluster.NodeProcess;
+import folkmoot.deploy.terminal.Terminal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 
 /** A look at all nodes at once: their processes, and what each says of itself. */
 public record ClusterSnapshot(List<Finding> findings) {
@@ -27,9 +29,14 @@ public record ClusterSnapshot(List<Finding> findings) {
    *
    * @param pid of its process, while that lives
    * @param status its answer to {@code GET /status}; something missing if there is none
+   * @param problem why a node that was asked gave no status, or empty
    */
   public record Finding(
-      ClusterNode node, NodeProcess.State state, Optional<Long> pid, JsonNode status) {
+      ClusterNode node,
+      NodeProcess.State state,
+      Optional<Long> pid,
+      JsonNode status,
+      String problem) {
     public boolean answers() {
       return !status.isMissingNode();
     }
@@ -46,10 +53,31 @@ public record ClusterSnapshot(List<Finding> findings) {
 
   /** Asks all nodes whose process runs, side by side. */
   public static ClusterSnapshot of(Cluster cluster) {
-    ExecutorService threads = Executors.newFixedThreadPool(cluster.nodes().size());
+    return of(cluster.nodes(), ClusterSnapshot::look);
+  }
+
+  /** Asks nodes whose processes are not known. Those that answer get the id that they name. */
+  public static ClusterSnapshot ofRemote(List<ClusterNode> nodes) {
+    return of(
+        nodes,
+        node -> {
+          Finding found = ask(node, NodeProcess.State.UNKNOWN, Optional.empty());
+          if (!found.answers()) return found;
+          String id = Terminal.plain(found.status().path("nodeId").asText(node.id()));
+          return new Finding(
+              ClusterNode.remote(id, node.endpoint()),
+              NodeProcess.State.RUNNING,
+              found.pid(),
+              found.status(),
+              "");
+        });
+  }
+
+  private static ClusterSnapshot of(List<ClusterNode> nodes, Function<ClusterNode, Finding> look) {
+    ExecutorService threads = Executors.newFixedThreadPool(nodes.size());
     try {
       List<Future<Finding>> looks =
-          cluster.nodes().stream().map(node -> threads.submit(() -> look(node))).toList();
+          nodes.stream().map(node -> threads.submit(() -> look.apply(node))).toList();
       return new ClusterSnapshot(looks.stream().map(ClusterSnapshot::join).toList());
     } finally {
       threads.shutdown();
@@ -90,16 +118,24 @@ public record ClusterSnapshot(List<Finding> findings) {
   private static Finding look(ClusterNode node) {
     NodeProcess process = new NodeProcess(node);
     NodeProcess.State state = process.state();
-    JsonNode status = JsonNodeFactory.instance.missingNode();
     if (state == NodeProcess.State.RUNNING) {
-      try {
-        HttpAnswer answer = ClusterClient.ask(node, "/status", PATIENCE);
-        if (answer.ok()) status = answer.json();
-      } catch (IOException e) {
-        state = process.state(); // it may have gone meanwhile; else it runs without answering
-      }
+      Finding found = ask(node, state, process.pid());
+      if (!found.answers()) state = process.state(); // it may have gone meanwhile
+      if (state == NodeProcess.State.RUNNING) return found;
     }
-    return new Finding(node, state, process.pid(), status);
+    return new Finding(node, state, process.pid(), JsonNodeFactory.instance.missingNode(), "");
+  }
+
+  private static Finding ask(ClusterNode node, NodeProcess.State state, Optional<Long> pid) {
+    JsonNode none = JsonNodeFactory.instance.missingNode();
+    try {
+      HttpAnswer answer = ClusterClient.ask(node, "/status", PATIENCE);
+      return answer.ok()
+          ? new Finding(node, state, pid, answer.json(), "")
+          : new Finding(node, state, pid, none, answer.error());
+    } catch (IOException e) {
+      return new Finding(node, state, pid, none, String.valueOf(e.getMessage()));
+    }
   }
 
   private static Finding join(Future<Finding> look) {

@@ -1,5 +1,6 @@
 package folkmoot.deploy.client;
 
+import folkmoot.deploy.cluster.Endpoint;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
@@ -11,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.net.ProtocolException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
@@ -27,7 +29,6 @@ import java.util.TreeMap;
  * itself when a connection ends without an answer.
  */
 public final class HttpConnection implements Closeable {
-  static final String LOOPBACK = "127.0.0.1";
 
   private static final int MOMENT_MILLIS = 1;
   private static final int MOST_HEADERS = 100;
@@ -38,30 +39,40 @@ public final class HttpConnection implements Closeable {
   private final InputStream in;
   private final OutputStream out;
   private final String host;
+  private final String authorization;
   private boolean reusable = true;
 
-  private HttpConnection(Socket socket, String host) throws IOException {
+  private HttpConnection(Socket socket, Endpoint endpoint, Duration handshake) throws IOException {
     this.socket = socket;
-    this.in = new BufferedInputStream(socket.getInputStream(), 16 * 1024);
-    this.out = socket.getOutputStream();
-    this.host = host;
+    this.host = endpoint.host() + ":" + endpoint.port();
+    this.authorization = CredentialFiles.authorization(endpoint.credentials());
+    Socket stream = endpoint.tls() ? TlsHandshake.over(socket, endpoint, handshake) : socket;
+    this.in = new BufferedInputStream(stream.getInputStream(), 16 * 1024);
+    this.out = stream.getOutputStream();
   }
 
-  /** Connects to a port of this machine; if this throws, nothing was sent. */
+  /** Connects to a port of this machine, without TLS and without a token. */
   public static HttpConnection open(int port, Duration patience) throws IOException {
-    return open(LOOPBACK, port, patience);
+    return open(Endpoint.local(port), patience);
   }
 
-  static HttpConnection open(String host, int port, Duration patience) throws IOException {
+  /** Connects; if this throws, no request was sent. */
+  public static HttpConnection open(Endpoint endpoint, Duration patience) throws IOException {
+    return open(endpoint, patience, patience);
+  }
+
+  /** Gives the TLS handshake a time of its own: unlike the connection, it waits for a busy node. */
+  public static HttpConnection open(Endpoint endpoint, Duration connect, Duration handshake)
+      throws IOException {
     Socket socket = new Socket();
     try {
       socket.setTcpNoDelay(true);
-
-      socket.connect(new InetSocketAddress(host, port), (int) patience.toMillis());
-      return new HttpConnection(socket, host + ":" + port);
+      socket.connect(
+          new InetSocketAddress(endpoint.host(), endpoint.port()), (int) connect.toMillis());
+      return new HttpConnection(socket, endpoint, handshake);
     } catch (IOException e) {
       socket.close();
-      throw e;
+      throw e instanceof UnknownHostException ? new IOException("its host is not known", e) : e;
     }
   }
 
@@ -136,6 +147,7 @@ public final class HttpConnection implements Closeable {
             method,
             target,
             host);
+    head += authorization;
     for (Map.Entry<String, String> header : own.entrySet()) {
       head += header.getKey() + ": " + header.getValue() + "\r\n";
     }

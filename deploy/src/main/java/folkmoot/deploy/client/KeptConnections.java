@@ -1,5 +1,6 @@
 package folkmoot.deploy.client;
 
+import folkmoot.deploy.cluster.Endpoint;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -13,25 +14,25 @@ import java.util.concurrent.ConcurrentMap;
  * is as much work as a small request. For any number of threads.
  */
 public final class KeptConnections {
-  private final ConcurrentMap<Integer, Deque<HttpConnection>> idle = new ConcurrentHashMap<>();
+  private final ConcurrentMap<Endpoint, Deque<HttpConnection>> idle = new ConcurrentHashMap<>();
 
   /**
    * One that nobody uses: kept, and as far as can be seen still open, or else new.
    *
    * @throws IOException if the node takes no connection; nothing was sent
    */
-  public HttpConnection take(int port, Duration patience) throws IOException {
-    for (HttpConnection kept = at(port).poll(); kept != null; kept = at(port).poll()) {
+  public HttpConnection take(Endpoint endpoint, Duration patience) throws IOException {
+    for (HttpConnection kept = at(endpoint).poll(); kept != null; kept = at(endpoint).poll()) {
       if (!kept.ended()) return kept;
       kept.close();
     }
-    return HttpConnection.open(port, patience);
+    return HttpConnection.open(endpoint, patience);
   }
 
   /** Keeps one that was taken, or closes it if it can carry no more. */
-  public void giveBack(int port, HttpConnection taken) {
+  public void giveBack(Endpoint endpoint, HttpConnection taken) {
     if (taken.reusable()) {
-      at(port).push(taken);
+      at(endpoint).push(taken);
       return;
     }
     try {
@@ -41,7 +42,7 @@ public final class KeptConnections {
     }
   }
 
-  private Deque<HttpConnection> at(int port) {
-    return idle.computeIfAbsent(port, unseen -> new ConcurrentLinkedDeque<>());
+  private Deque<HttpConnection> at(Endpoint endpoint) {
+    return idle.computeIfAbsent(endpoint, unseen -> new ConcurrentLinkedDeque<>());
   }
 }

@@ -177,7 +177,8 @@ public final class RetryingClient implements Closeable {
   }
 
   private HttpConnection connected() throws IOException {
-    if (connection == null) connection = HttpConnection.open(nodes.get(current).port(), CONNECT);
+    if (connection == null)
+      connection = HttpConnection.open(nodes.get(current).endpoint(), CONNECT, ANSWER);
     return connection;
   }
 

@@ -84,7 +84,32 @@ public record Cluster(
         nodes.stream()
             .map(node -> planNode(numberOf(node.id()), placement, firstPort, home))
             .toList();
-    return new Cluster(token, placement, planned, faults, logFormat, changes);
+    Cluster moved = new Cluster(token, placement, planned, faults, logFormat, changes);
+    return secure() ? moved.secured() : moved;
+  }
+
+  /** Tells whether its nodes use TLS and tokens. */
+  public boolean secure() {
+    return nodes.get(0).endpoint().tls();
+  }
+
+  /** Returns the same cluster with TLS and tokens. */
+  public Cluster secured() {
+    return with(
+        nodes.stream().map(node -> node.at(secureFolder().endpoint(node.port()))).toList(),
+        changes);
+  }
+
+  /** Returns the folder with the certificates and tokens, which lies beside those of the nodes. */
+  public SecureFolder secureFolder() {
+    return SecureFolder.in(nodes.get(0).data().getParent());
+  }
+
+  /** Returns the same cluster for a client with the token in this file. */
+  public Cluster askedWith(Path tokenFile) {
+    return with(
+        nodes.stream().map(node -> node.at(node.endpoint().withToken(tokenFile))).toList(),
+        changes);
   }
 
   /** Returns the HTTP port of {@code node-1}, also if that node was removed. */
@@ -105,9 +130,11 @@ public record Cluster(
   }
 
   public Cluster adding(ClusterNode node) {
-    return with(
-        Stream.concat(nodes.stream(), Stream.of(node)).toList(),
-        changes.with(node.id(), Optional.of(Stage.ADDING)));
+    Cluster larger =
+        with(
+            Stream.concat(nodes.stream(), Stream.of(node)).toList(),
+            changes.with(node.id(), Optional.of(Stage.ADDING)));
+    return secure() ? larger.secured() : larger;
   }
 
   public Cluster without(String id) {

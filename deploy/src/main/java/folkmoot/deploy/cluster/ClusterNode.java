@@ -3,18 +3,36 @@ package folkmoot.deploy.cluster;
 import java.nio.file.Path;
 
 /**
- * One node of a local cluster, running or not.
+ * Describes one node, running or not. A node of a cluster elsewhere has only an id and an endpoint.
  *
  * @param id {@code node-1} and so on
- * @param port of HTTP, on loopback
  * @param remotePort of Pekko remoting
  * @param data its own folder
  */
 public record ClusterNode(
-    String id, int port, int remotePort, Path data, String region, String datacenter) {
+    String id, Endpoint endpoint, int remotePort, Path data, String region, String datacenter) {
+
+  /** Describes a node with plain HTTP on a port of this machine. */
+  public ClusterNode(
+      String id, int port, int remotePort, Path data, String region, String datacenter) {
+    this(id, Endpoint.local(port), remotePort, data, region, datacenter);
+  }
+
+  /** Returns a node whose process and folder are not known. */
+  public static ClusterNode remote(String id, Endpoint endpoint) {
+    return new ClusterNode(id, endpoint, 0, Path.of(""), "", "");
+  }
+
+  public ClusterNode at(Endpoint other) {
+    return new ClusterNode(id, other, remotePort, data, region, datacenter);
+  }
+
+  public int port() {
+    return endpoint.port();
+  }
 
   public String url() {
-    return "http://127.0.0.1:" + port;
+    return endpoint.url();
   }
 
   public Path log() {

@@ -81,6 +81,7 @@ public final class Home {
     ObjectNode root = JSON.createObjectNode();
     root.put("version", 1).put("token", cluster.token()).put("regions", cluster.regions().label());
     root.put("faults", cluster.faults()).put("logFormat", cluster.logFormat());
+    if (cluster.secure()) root.put("secure", true);
     if (cluster.changes().joins()) root.put("joins", true);
     cluster
         .changes()
@@ -110,6 +111,7 @@ public final class Home {
       for (ClusterNode node : cluster.nodes()) Folders.remove(node.data());
       for (String id : cluster.changes().in(Stage.REMOVED)) Folders.remove(folder.resolve(id));
       Folders.remove(loads());
+      if (cluster.secure()) Folders.remove(cluster.secureFolder().folder());
       Files.deleteIfExists(clusterFile());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -175,13 +177,15 @@ public final class Home {
               node.required("datacenter").asText()));
     }
     if (nodes.isEmpty()) throw new IllegalArgumentException("it names no nodes");
-    return new Cluster(
-        root.required("token").asText(),
-        Placement.named(root.required("regions").asText()),
-        nodes,
-        root.path("faults").asBoolean(true),
-        root.path("logFormat").asText(Cluster.TEXT),
-        readChanges(root));
+    Cluster cluster =
+        new Cluster(
+            root.required("token").asText(),
+            Placement.named(root.required("regions").asText()),
+            nodes,
+            root.path("faults").asBoolean(true),
+            root.path("logFormat").asText(Cluster.TEXT),
+            readChanges(root));
+    return root.path("secure").asBoolean() ? cluster.secured() : cluster;
   }
 
   private static NodeChanges readChanges(JsonNode root) {

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The process of one node: looked up by its pid file, signalled. */
 public final class NodeProcess {
@@ -28,7 +29,9 @@ public final class NodeProcess {
     /** Gone without having been stopped. */
     DEAD,
     /** Not started, or stopped by {@code moot down}. */
-    STOPPED;
+    STOPPED,
+    /** On another machine, and it gives no status. */
+    UNKNOWN;
 
     public String label() {
       return name().toLowerCase(java.util.Locale.ROOT);
@@ -130,26 +133,32 @@ public final class NodeProcess {
 
   /** The settings of a node, as its environment. */
   public static Map<String, String> settings(Cluster cluster, ClusterNode node) {
-    return Map.of(
-        "NODE_ID",
-        node.id(),
-        "PORT",
-        Integer.toString(node.port()),
-        "REMOTE_PORT",
-        Integer.toString(node.remotePort()),
-        "PEERS",
-        cluster.joins(node) ? "" : cluster.peersOf(node),
-        "JOIN",
-        cluster.joins(node) ? cluster.peersOf(node) : "",
-        "DATA_DIR",
-        node.data().toString(),
-        "REGION",
-        node.region(),
-        "DATACENTER",
-        node.datacenter(),
-        "FAULTS_ENABLED",
-        Boolean.toString(cluster.faults()),
-        "LOG_FORMAT",
-        cluster.logFormat());
+    Map<String, String> settings =
+        new TreeMap<>(
+            Map.of(
+                "NODE_ID",
+                node.id(),
+                "PORT",
+                Integer.toString(node.port()),
+                "REMOTE_PORT",
+                Integer.toString(node.remotePort()),
+                "PEERS",
+                cluster.joins(node) ? "" : cluster.peersOf(node),
+                "JOIN",
+                cluster.joins(node) ? cluster.peersOf(node) : "",
+                "DATA_DIR",
+                node.data().toString(),
+                "REGION",
+                node.region(),
+                "DATACENTER",
+                node.datacenter(),
+                "FAULTS_ENABLED",
+                Boolean.toString(cluster.faults()),
+                "LOG_FORMAT",
+                cluster.logFormat()));
+    settings.put("TLS_DIR", cluster.secure() ? cluster.secureFolder().tlsDir().toString() : "");
+    settings.put(
+        "ACCESS_FILE", cluster.secure() ? cluster.secureFolder().accessFile().toString() : "");
+    return settings;
   }
 }

@@ -70,7 +70,7 @@ final class AdviseCommand extends AskingCommand {
             .cluster()
             .filter(cluster -> !ClusterSnapshot.running(cluster).isEmpty())
             .isPresent();
-    if (hasCluster || node != null) {
+    if (hasCluster || node != null || !isLocal()) {
       ObjectNode needs =
           object()
               .put("dataType", data)

@@ -4,17 +4,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.deploy.client.ClusterClient;
 import folkmoot.deploy.client.ClusterClient.Reply;
-import folkmoot.deploy.client.ClusterSnapshot;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.Verdict;
 import folkmoot.deploy.cluster.Cluster;
 import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.terminal.ExitCode;
-import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** A command that asks a node, whichever answers, and tells the answer. */
@@ -28,33 +27,35 @@ abstract class AskingCommand extends MootCommand {
       description = "Ask this node only (any that runs).")
   String node;
 
+  @Mixin Target target = new Target();
+
   AskingCommand(Dependencies dependencies) {
     super(dependencies);
   }
 
   final Cluster cluster() {
-    return surroundings.home().existing();
+    return Target.local(surroundings);
   }
 
-  ClusterClient client() {
-    if (node != null) return new ClusterClient(List.of(cluster().node(node)));
-    return anyNode();
+  final boolean isLocal() {
+    return target.isLocal(surroundings);
+  }
+
+  final ClusterClient client() {
+    return node == null ? anyNode() : new ClusterClient(List.of(target.node(surroundings, node)));
   }
 
   /** Returns the nodes for requests that are repeated: first those that run now. */
   final List<ClusterNode> candidates() {
-    if (node != null) return List.of(cluster().node(node));
-    return Stream.concat(running().stream(), cluster().nodes().stream()).distinct().toList();
+    if (node != null) return List.of(target.node(surroundings, node));
+    List<ClusterNode> first = target.nodes(surroundings);
+    return isLocal()
+        ? Stream.concat(first.stream(), cluster().nodes().stream()).distinct().toList()
+        : first;
   }
 
   final ClusterClient anyNode() {
-    return new ClusterClient(running());
-  }
-
-  private List<ClusterNode> running() {
-    List<ClusterNode> running = ClusterSnapshot.running(cluster());
-    if (running.isEmpty()) throw Failure.unavailable("no node runs: `moot up` starts them");
-    return running;
+    return new ClusterClient(target.nodes(surroundings));
   }
 
   /** Tells the answer; {@code sentences} says for people what is in a good one. */

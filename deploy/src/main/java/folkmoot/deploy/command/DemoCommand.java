@@ -22,6 +22,8 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -76,6 +78,8 @@ final class DemoCommand extends MootCommand {
     PrintStream mute = new PrintStream(out, true, StandardCharsets.UTF_8);
     PrintStream complaints =
         new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
+    Map<String, String> local = new TreeMap<>(surroundings.environment());
+    local.keySet().removeAll(List.of(Target.URL, Target.TOKEN_FILE));
     Dependencies inside =
         new Dependencies(
             surroundings.home(),
@@ -84,7 +88,7 @@ final class DemoCommand extends MootCommand {
             mute,
             complaints,
             false,
-            surroundings.environment());
+            local);
     String[] line = Arrays.copyOf(words, words.length + 1);
     line[words.length] = "--json";
     int code = Commands.run(inside, line);

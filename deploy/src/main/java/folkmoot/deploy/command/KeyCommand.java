@@ -3,15 +3,13 @@ package folkmoot.deploy.command;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import folkmoot.deploy.client.ClusterClient.Reply;
-import folkmoot.deploy.client.ClusterSnapshot;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.KeyPath;
-import folkmoot.deploy.cluster.Cluster;
 import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.terminal.ExitCode;
-import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
 import java.util.List;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -41,6 +39,8 @@ abstract class KeyCommand extends MootCommand {
       description = "Ask this node only (any that runs).")
   String node;
 
+  @Mixin Target target = new Target();
+
   KeyCommand(Dependencies dependencies) {
     super(dependencies);
   }
@@ -52,11 +52,7 @@ abstract class KeyCommand extends MootCommand {
 
   /** The nodes to ask, one after the other. */
   final List<ClusterNode> nodes() {
-    Cluster cluster = surroundings.home().existing();
-    if (node != null) return List.of(cluster.node(node));
-    List<ClusterNode> running = ClusterSnapshot.running(cluster);
-    if (running.isEmpty()) throw Failure.unavailable("no node runs: `moot up` starts them");
-    return running;
+    return node == null ? target.nodes(surroundings) : List.of(target.node(surroundings, node));
   }
 
   /** Tells the answer; {@code sentence} is what a person wants to see if all went well. */

@@ -2,7 +2,6 @@ package folkmoot.deploy.command;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import folkmoot.deploy.cluster.Cluster;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Terminal;
 import java.nio.charset.StandardCharsets;
@@ -82,9 +81,9 @@ final class KsCreateCommand extends KeyspaceCommand {
     if (readLevel != null) order.put("r", readLevel);
     if (conflicts != null) order.put("conflicts", conflicts);
     if (members != null) {
-      Cluster cluster = cluster();
+
       ArrayNode ids = order.putArray("members");
-      members.forEach(member -> ids.add(cluster.node(member).id()));
+      members.forEach(member -> ids.add(isLocal() ? cluster().node(member).id() : member));
     }
     byte[] body = order.toString().getBytes(StandardCharsets.UTF_8);
     return tell(

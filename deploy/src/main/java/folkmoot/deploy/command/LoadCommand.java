@@ -1,8 +1,8 @@
 package folkmoot.deploy.command;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import folkmoot.deploy.client.ClusterClient;
 import folkmoot.deploy.client.ClusterSnapshot;
-import folkmoot.deploy.cluster.Cluster;
 import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.load.FileLoad;
 import folkmoot.deploy.terminal.ExitCode;
@@ -14,7 +14,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -56,6 +58,8 @@ final class LoadCommand extends MootCommand {
   @Option(names = "--skip-bad", description = "Pass over bad lines instead of stopping.")
   boolean skipBad;
 
+  @Mixin Target target = new Target();
+
   LoadCommand(Dependencies dependencies) {
     super(dependencies);
   }
@@ -68,13 +72,13 @@ final class LoadCommand extends MootCommand {
     if (!file.equals("-") && !Files.isReadable(Path.of(file))) {
       throw Failure.usage(file + " cannot be read");
     }
-    Cluster cluster = surroundings.home().existing();
+
     FileLoad load =
         new FileLoad(
-            cluster.token(),
+            clusterId(),
             surroundings.home().loads(),
             new FileLoad.Settings(
-                targets(cluster),
+                targets(),
                 !names.isEmpty(),
                 connections,
                 batchLines,
@@ -107,11 +111,12 @@ final class LoadCommand extends MootCommand {
   }
 
   /** The nodes named; or the leader first, since that saves every request a forwarding. */
-  private List<ClusterNode> targets(Cluster cluster) {
-    if (!names.isEmpty()) return names.stream().map(cluster::node).distinct().toList();
-    List<ClusterNode> running = new ArrayList<>(ClusterSnapshot.running(cluster));
-    if (running.isEmpty()) throw Failure.unavailable("no node runs: `moot up` starts them");
-    ClusterSnapshot.of(cluster)
+  private List<ClusterNode> targets() {
+    if (!names.isEmpty())
+      return names.stream().map(name -> target.node(surroundings, name)).distinct().toList();
+    List<ClusterNode> running = new ArrayList<>(target.nodes(surroundings));
+    if (!target.isLocal(surroundings)) return running;
+    ClusterSnapshot.of(Target.local(surroundings))
         .leader()
         .ifPresent(
             leader -> {
@@ -119,5 +124,18 @@ final class LoadCommand extends MootCommand {
               running.add(0, leader.node());
             });
     return running;
+  }
+
+  /** A load goes on only in the same cluster. In one that does not tell its id, it begins anew. */
+  private String clusterId() {
+    if (target.isLocal(surroundings)) return surroundings.home().existing().token();
+    String id =
+        new ClusterClient(target.nodes(surroundings))
+            .read("/v1/cluster")
+            .answer()
+            .json()
+            .path("clusterId")
+            .asText();
+    return id.isEmpty() ? UUID.randomUUID().toString() : id;
   }
 }

@@ -83,7 +83,7 @@ abstract class MovingCommand extends MembershipCommand {
   /** Begins at another node after each failure, since the first may be cut off. */
   private Optional<Reply> poll(String path, int failures) {
     try {
-      return Optional.of((url == null ? anyNode() : client()).rotated(failures).read(path));
+      return Optional.of(anyNode().rotated(failures).read(path));
     } catch (Failure silent) {
       return Optional.empty();
     }

@@ -44,8 +44,8 @@ final class NodeAddCommand extends MovingCommand {
 
   @Override
   ExitCode change(Terminal terminal) {
-    if (name == null && url != null)
-      throw Failure.usage("--url needs the id of the node: start it with JOIN first");
+    if (name == null && !isLocal())
+      throw Failure.usage("--url or MOOT_URL needs the id of the node: start it with JOIN first");
     if (name != null && !local().stageOf(idOf(name)).equals(Optional.of(Stage.ADDING)))
       return finish(idOf(name), request(idOf(name)), terminal);
     Reply members = client().read(NODES);

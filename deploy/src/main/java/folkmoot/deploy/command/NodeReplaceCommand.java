@@ -41,7 +41,7 @@ final class NodeReplaceCommand extends MovingCommand {
   @Override
   ExitCode change(Terminal terminal) {
     if (disk != null && disk.isEmpty()) throw Failure.usage("--disk: the id of the disk is empty");
-    String id = url == null ? cluster().node(name).id() : idOf(name);
+    String id = isLocal() ? cluster().node(name).id() : idOf(name);
     String body = disk == null ? "" : object().put("diskId", disk).toString();
     String path = String.format(Locale.ROOT, "/v1/cluster/nodes/%s/disk", KeyPath.segmentOf(id));
     Reply reply = client().write("PUT", path, body.getBytes(StandardCharsets.UTF_8));

@@ -2,13 +2,13 @@ package folkmoot.deploy.command;
 
 import folkmoot.deploy.client.ClusterSnapshot;
 import folkmoot.deploy.client.Warnings;
-import folkmoot.deploy.cluster.Cluster;
 import folkmoot.deploy.cluster.NodeProcess;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Terminal;
 import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(
@@ -22,6 +22,8 @@ final class StatusCommand extends MootCommand {
 
   @Option(names = "--watch", description = "Again each second, until Ctrl-C.")
   boolean watch;
+
+  @Mixin Target target = new Target();
 
   StatusCommand(Dependencies dependencies) {
     super(dependencies);
@@ -38,17 +40,24 @@ final class StatusCommand extends MootCommand {
   }
 
   private ExitCode show(Terminal terminal) {
-    Optional<Cluster> cluster = surroundings.home().cluster();
-    if (cluster.isEmpty()) {
+    boolean isLocal = target.isLocal(surroundings);
+    if (isLocal && surroundings.home().cluster().isEmpty()) {
       terminal.say("no cluster in " + surroundings.home().folder() + ": `moot up` starts one");
       terminal.result(StatusReport.json(new ClusterSnapshot(java.util.List.of())));
       return ExitCode.UNAVAILABLE;
     }
-    ClusterSnapshot clusterSnapshot = ClusterSnapshot.of(cluster.get());
+    ClusterSnapshot clusterSnapshot =
+        isLocal
+            ? ClusterSnapshot.of(Target.local(surroundings))
+            : ClusterSnapshot.ofRemote(target.nodes(surroundings));
     Warnings warnings = Warnings.of(clusterSnapshot);
     StatusReport.stateTable(clusterSnapshot).lines().forEach(terminal::say);
     StatusReport.lines(warnings).forEach(terminal::say);
-    new LocalMembers(Optional.of(surroundings.home())).unfinished().forEach(terminal::say);
+    for (ClusterSnapshot.Finding each : clusterSnapshot.findings())
+      if (!each.problem().isEmpty())
+        terminal.say(Terminal.plain(each.node().id() + " gives no status: " + each.problem()));
+    if (isLocal)
+      new LocalMembers(Optional.of(surroundings.home())).unfinished().forEach(terminal::say);
     terminal.result(StatusReport.json(clusterSnapshot, warnings));
     boolean anyone = clusterSnapshot.findings().stream().anyMatch(ClusterSnapshot.Finding::answers);
     return anyone ? ExitCode.OK : ExitCode.UNAVAILABLE;

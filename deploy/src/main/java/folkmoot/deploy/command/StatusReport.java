@@ -138,6 +138,7 @@ final class StatusReport {
             .put("pid", finding.pid().orElse(null))
             .put("data", finding.node().data().toString())
             .put("state", finding.state().label());
+    if (!finding.problem().isEmpty()) node.put("problem", finding.problem());
     for (String field : COPIED) {
       JsonNode value = finding.status().get(field);
       if (value != null) node.set(field, value);

@@ -24,12 +24,12 @@ final class DemoClient {
   static Optional<HttpAnswer> ask(
       ClusterNode node, String method, String path, String body, Map<String, String> headers) {
     try {
-      HttpConnection connection = CONNECTIONS.take(node.port(), CONNECT);
+      HttpConnection connection = CONNECTIONS.take(node.endpoint(), CONNECT);
       try {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
         return Optional.of(connection.exchange(method, path, bytes, ANSWER, headers));
       } finally {
-        CONNECTIONS.giveBack(node.port(), connection);
+        CONNECTIONS.giveBack(node.endpoint(), connection);
       }
     } catch (IOException silent) {
       return Optional.empty();

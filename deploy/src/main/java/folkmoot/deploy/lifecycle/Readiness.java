@@ -5,6 +5,7 @@ import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.cluster.ClusterNode;
 import java.io.IOException;
 import java.time.Duration;
+import javax.net.ssl.SSLException;
 
 /**
  * How far a node has come.
@@ -27,6 +28,8 @@ public record Readiness(Phase phase, String reason) {
       HttpAnswer answer = ClusterClient.ask(node, "/health/ready", PATIENCE);
       if (answer.ok()) return new Readiness(Phase.READY, "");
       return new Readiness(Phase.ANSWERING, answer.json().path("reason").asText(answer.text()));
+    } catch (SSLException refused) {
+      return new Readiness(Phase.STARTING, refused.getMessage());
     } catch (IOException e) {
       return new Readiness(Phase.STARTING, "it does not answer yet");
     }

@@ -126,7 +126,8 @@ public final class LockClient {
       Duration patience) {
     long begun = System.nanoTime();
     for (long sent = begun; sent - begun < patience.toNanos(); sent = System.nanoTime()) {
-      try (HttpConnection connection = HttpConnection.open(nodes.get(current).port(), timeout)) {
+      try (HttpConnection connection =
+          HttpConnection.open(nodes.get(current).endpoint(), timeout)) {
         HttpAnswer answer =
             connection.exchange(method, target, body.getBytes(UTF_8), timeout, headers);
         ExitCode code = Verdict.of(answer, true);

@@ -3,6 +3,7 @@ package folkmoot.deploy.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import folkmoot.deploy.cluster.Endpoint;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -41,11 +42,11 @@ class KeptConnectionsTest {
   }
 
   private int ask(int port) throws IOException {
-    HttpConnection connection = connections.take(port, PATIENCE);
+    HttpConnection connection = connections.take(Endpoint.local(port), PATIENCE);
     try {
       return connection.exchange("GET", "/", new byte[0], PATIENCE).status();
     } finally {
-      connections.giveBack(port, connection);
+      connections.giveBack(Endpoint.local(port), connection);
     }
   }
 
@@ -86,15 +87,16 @@ class KeptConnectionsTest {
     try (ServerSocket server = server()) {
       port = server.getLocalPort();
     }
-    assertThatThrownBy(() -> connections.take(port, PATIENCE)).isInstanceOf(IOException.class);
+    assertThatThrownBy(() -> connections.take(Endpoint.local(port), PATIENCE))
+        .isInstanceOf(IOException.class);
   }
 
   @Test
   void twoAtOnceHaveOneEach() throws IOException {
     try (ServerSocket server = server()) {
       serve(server, 1, OK);
-      HttpConnection one = connections.take(server.getLocalPort(), PATIENCE);
-      HttpConnection two = connections.take(server.getLocalPort(), PATIENCE);
+      HttpConnection one = connections.take(Endpoint.local(server.getLocalPort()), PATIENCE);
+      HttpConnection two = connections.take(Endpoint.local(server.getLocalPort()), PATIENCE);
       assertThat(one).isNotSameAs(two);
       one.close();
       two.close();

@@ -2,6 +2,7 @@ package folkmoot.deploy.endtoend;
 
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.HttpConnection;
+import folkmoot.deploy.cluster.Endpoint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -72,7 +73,7 @@ final class Clients implements AutoCloseable {
     WriteLedger.Attempt attempt = writeLedger.attempt(key, Thread.currentThread().getName());
     long floor = writeLedger.floor(key);
     try {
-      HttpConnection connection = Http.CONNECTIONS.take(port, PATIENCE);
+      HttpConnection connection = Http.CONNECTIONS.take(Endpoint.local(port), PATIENCE);
       byte[] body = ("\"" + attempt.value() + "\"").getBytes(StandardCharsets.UTF_8);
       written(attempt, floor, ask(port, connection, "PUT", path + key + "?" + TIMEOUT, body));
       return BETWEEN_NANOS;
@@ -101,7 +102,7 @@ final class Clients implements AutoCloseable {
   private long read(int port, String key) {
     long floor = writeLedger.floor(key);
     try {
-      HttpConnection connection = Http.CONNECTIONS.take(port, PATIENCE);
+      HttpConnection connection = Http.CONNECTIONS.take(Endpoint.local(port), PATIENCE);
       String target = path + key + "?consistency=strong&" + TIMEOUT;
       HttpAnswer answer = ask(port, connection, "GET", target, new byte[0]);
       switch (answer.status()) {
@@ -129,7 +130,7 @@ final class Clients implements AutoCloseable {
     } catch (IOException lost) {
       return new HttpAnswer(0, new java.util.TreeMap<>(), new byte[0]);
     } finally {
-      Http.CONNECTIONS.giveBack(port, connection);
+      Http.CONNECTIONS.giveBack(Endpoint.local(port), connection);
     }
   }
 

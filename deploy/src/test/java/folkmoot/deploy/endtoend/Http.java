@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.HttpConnection;
 import folkmoot.deploy.client.KeptConnections;
+import folkmoot.deploy.cluster.Endpoint;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -37,11 +38,11 @@ final class Http {
 
   static HttpAnswer exchange(int port, String method, String target, String body, Duration patience)
       throws IOException {
-    HttpConnection connection = CONNECTIONS.take(port, patience);
+    HttpConnection connection = CONNECTIONS.take(Endpoint.local(port), patience);
     try {
       return connection.exchange(method, target, body.getBytes(StandardCharsets.UTF_8), patience);
     } finally {
-      CONNECTIONS.giveBack(port, connection);
+      CONNECTIONS.giveBack(Endpoint.local(port), connection);
     }
   }
 

@@ -2,6 +2,7 @@ package folkmoot.deploy.endtoend;
 
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.HttpConnection;
+import folkmoot.deploy.cluster.Endpoint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -86,12 +87,12 @@ final class Readme {
 
     /** Sends it to the node on this port. */
     HttpAnswer send(int port) throws IOException {
-      HttpConnection connection = Http.CONNECTIONS.take(port, PATIENCE);
+      HttpConnection connection = Http.CONNECTIONS.take(Endpoint.local(port), PATIENCE);
       try {
         return connection.exchange(
             method, target, body.getBytes(StandardCharsets.UTF_8), PATIENCE, headers);
       } finally {
-        Http.CONNECTIONS.giveBack(port, connection);
+        Http.CONNECTIONS.giveBack(Endpoint.local(port), connection);
       }
     }
   }
