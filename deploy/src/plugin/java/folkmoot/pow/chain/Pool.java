@@ -1,0 +1,60 @@
+package folkmoot.pow.chain;
+
+import folkmoot.pow.rules.Block;
+import folkmoot.pow.rules.Write;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * Holds the writes that wait for a block. New ones are in memory, up to a limit. Undone ones are in
+ * the ledger on disk, without a limit: their clients may have an answer already.
+ */
+public final class Pool {
+  public static final int MAX_WRITES = 4096;
+  private static final int MAX_BYTES = 8 << 20;
+
+  private final Ledger ledger;
+  private final Map<UUID, Write> fresh = new LinkedHashMap<>();
+  private long bytes;
+
+  public Pool(Ledger ledger) {
+    this.ledger = ledger;
+  }
+
+  /** Returns the number of writes in memory. */
+  public int size() {
+    return fresh.size();
+  }
+
+  public boolean isFull() {
+    return fresh.size() >= MAX_WRITES || bytes >= MAX_BYTES;
+  }
+
+  /** Takes a write, unless the pool is full or the chain has it. */
+  public void offer(Write write) {
+    if (!isFull() && ledger.isPending(write) && fresh.putIfAbsent(write.id(), write) == null)
+      bytes += write.size();
+  }
+
+  /** Forgets the writes that the ledger has taken over. */
+  public void removeMined() {
+    fresh.keySet().removeIf(id -> ledger.position(id).isPresent());
+    bytes = fresh.values().stream().mapToLong(Write::size).sum();
+  }
+
+  /** Returns the writes of the next block: undone ones first, then new ones as they came. */
+  public List<Write> next() {
+    List<Write> waiting = new ArrayList<>(ledger.undone());
+    waiting.addAll(fresh.values());
+    Map<UUID, Write> chosen = new LinkedHashMap<>();
+    int size = 0;
+    for (Write write : waiting) {
+      if (size >= Block.FULL_BYTES) break;
+      if (chosen.putIfAbsent(write.id(), write) == null) size += write.size();
+    }
+    return List.copyOf(chosen.values());
+  }
+}
