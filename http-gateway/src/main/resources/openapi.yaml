@@ -615,6 +615,56 @@ paths:
         "429": { $ref: "#/components/responses/Busy" }
         "503": { $ref: "#/components/responses/Unserved" }
         "504": { $ref: "#/components/responses/Unknown" }
+  /v1/keyspaces/{keyspace}/export:
+    parameters:
+      - $ref: "#/components/parameters/keyspace"
+      - $ref: "#/components/parameters/timeout"
+      - { name: partition, in: query, schema: { type: integer, minimum: 0, default: 0 } }
+      - { name: cursor, in: query, description: From the page before., schema: { type: string } }
+      - { name: purpose, in: query, description: Only a backup counts in the metrics., schema: { enum: [backup, comparison], default: backup } }
+    get:
+      summary: A page of one partition, for a backup. The keyspace may be _services.
+      operationId: exportPage
+      responses:
+        "200":
+          description: The first line has group, kind, settings, index, absent and cursor. Each other line is a record.
+          content: { application/x-ndjson: { schema: { type: string } } }
+        "400": { $ref: "#/components/responses/Refused" }
+        "403": { $ref: "#/components/responses/OtherPage" }
+        "404": { $ref: "#/components/responses/NoKeyspace" }
+        "409": { description: The nodes of the partition need a newer release. }
+        "410": { description: The snapshot is gone. Begin again without a cursor. }
+        "429": { $ref: "#/components/responses/Busy" }
+        "503": { $ref: "#/components/responses/Unserved" }
+        "504": { description: No answer before the deadline. }
+  /v1/keyspaces/{keyspace}/import:
+    parameters:
+      - $ref: "#/components/parameters/keyspace"
+      - $ref: "#/components/parameters/timeout"
+      - { name: partition, in: query, schema: { type: integer, minimum: 0, default: 0 } }
+      - $ref: "#/components/parameters/idempotencyKey"
+    post:
+      summary: Write at most 1000 records of an export to a Raft or PBFT partition, all or none.
+      operationId: importRecords
+      requestBody:
+        required: true
+        content: { application/x-ndjson: { schema: { type: string } } }
+      responses:
+        "200":
+          description: All records that have not expired are written.
+          content:
+            application/json:
+              schema: { type: object, required: [count], properties: { count: { type: integer } } }
+        "400": { $ref: "#/components/responses/Refused" }
+        "403": { $ref: "#/components/responses/OtherPage" }
+        "404": { $ref: "#/components/responses/NoKeyspace" }
+        "408": { $ref: "#/components/responses/TooSlow" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/OtherForm" }
+        "429": { $ref: "#/components/responses/Busy" }
+        "503": { $ref: "#/components/responses/Unserved" }
+        "504": { $ref: "#/components/responses/Unknown" }
   /v1/keyspaces:
     parameters:
       - $ref: "#/components/parameters/timeout"

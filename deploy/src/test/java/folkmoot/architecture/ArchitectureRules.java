@@ -182,6 +182,7 @@ final class ArchitectureRules {
                     JavaClass.Predicates.resideOutsideOfPackages(
                         "folkmoot.protocol",
                         "folkmoot.protocol.advice",
+                        "folkmoot.protocol.backup",
                         "folkmoot.protocol.catalog",
                         "folkmoot.protocol.client",
                         "folkmoot.protocol.data",

@@ -1,6 +1,7 @@
 package folkmoot.gateway.routes;
 
 import folkmoot.gateway.Answer;
+import folkmoot.gateway.json.JsonParts;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.MergedKey;
@@ -84,5 +85,12 @@ final class CrdtBody {
 
   private static byte[] utf8(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** Returns a value alone. */
+  static byte[] json(Shown value) {
+    JsonWriter body = new JsonWriter(value.size() + 40);
+    write(body, "", value);
+    return JsonParts.fields(body.toBytes()).get("value");
   }
 }

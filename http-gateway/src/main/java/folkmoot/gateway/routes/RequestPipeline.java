@@ -29,6 +29,7 @@ public final class RequestPipeline {
   /** For requests that may wait: a body of unknown size counts as the largest until its answer. */
   private final BodyReader smallBodies;
 
+  private final BodyReader importBodies;
   private final Routes routes;
   private final RouteMeters meters;
 
@@ -57,6 +58,7 @@ public final class RequestPipeline {
             settings,
             Math.max(settings.limits().maxValueBytes(), settings.limits().maxBatchBytes()));
     this.smallBodies = new BodyReader(system, settings, LockRoute.MAX_BODY_BYTES);
+    this.importBodies = new BodyReader(system, settings, ImportRoute.MAX_BODY_BYTES);
     this.routes = new Routes(shared, leaving);
     this.meters = new RouteMeters(backends.meters());
   }
@@ -82,7 +84,7 @@ public final class RequestPipeline {
       return serve(request, exchange, bodies)
           .handle((answer, failure) -> answered(exchange, began, answer, failure));
     CompletionStage<HttpResponse> answer =
-        answerAboutData(request, exchange, route.mayWait() ? smallBodies : bodies, began);
+        answerAboutData(request, exchange, bodiesOf(route), began);
     return route.followsData() && EventSourceRefusal.isFor(request)
         ? answer.thenApply(EventSourceRefusal::of)
         : answer;
@@ -106,6 +108,11 @@ public final class RequestPipeline {
   private CompletionStage<HttpResponse> serve(
       HttpRequest request, RequestInfo exchange, BodyReader reader) {
     return reader.serve(request, body -> respond(exchange, body));
+  }
+
+  private BodyReader bodiesOf(Route route) {
+    if (route == Route.IMPORT) return importBodies;
+    return route.mayWait() ? smallBodies : bodies;
   }
 
   private OptionalLong rate(HttpRequest request, RequestInfo exchange, long nowNanos) {

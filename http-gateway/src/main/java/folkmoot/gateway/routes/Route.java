@@ -21,6 +21,8 @@ enum Route {
   KEYSPACES("/v1/keyspaces", "GET, HEAD, POST, OPTIONS", Right.KEYSPACE_CREATION),
   KEYSPACE("/v1/keyspaces/{keyspace}", "GET, HEAD, DELETE, OPTIONS", Right.KEYSPACE_ADMIN),
   WATCH("/v1/keyspaces/{keyspace}/watch", "GET, HEAD, OPTIONS", Right.DATA),
+  EXPORT("/v1/keyspaces/{keyspace}/export", "GET, HEAD, OPTIONS", Right.DATA),
+  IMPORT("/v1/keyspaces/{keyspace}/import", "POST, OPTIONS", Right.KEYSPACE_ADMIN),
   LOCK("/v1/locks/{name}", "GET, HEAD, PUT, DELETE, OPTIONS", Right.DATA),
   LOCK_RENEWAL("/v1/locks/{name}/renew", "POST, OPTIONS", Right.DATA),
   STREAM_EVENTS("/v1/streams/{id}/events", "GET, HEAD, POST, DELETE, OPTIONS", Right.DATA),
@@ -100,6 +102,8 @@ enum Route {
         || this == BATCH
         || this == TRANSACTION
         || this == WATCH
+        || this == EXPORT
+        || this == IMPORT
         || isService();
   }
 
@@ -133,7 +137,7 @@ enum Route {
   /** True of what operates the cluster, which not every web page may do. */
   boolean operatesCluster() {
     return switch (this) {
-      case NODES, NODE, DISK, RECOVERY, FAULTS, FAULT, RUNBOOK -> true;
+      case NODES, NODE, DISK, RECOVERY, FAULTS, FAULT, RUNBOOK, EXPORT, IMPORT -> true;
       case SAGAS, SAGA, SAGA_CANCEL, SAGA_RESOLVE -> true;
       case LOCK, LOCK_RENEWAL, STREAM_EVENTS, STREAM_SUBSCRIPTION, SUBSCRIPTION, CONSUMER -> false;
       case STATUS,
@@ -231,6 +235,8 @@ enum Route {
       case "/batch" -> BATCH;
       case "/txn" -> TRANSACTION;
       case "/watch" -> WATCH;
+      case "/export" -> EXPORT;
+      case "/import" -> IMPORT;
       default -> OTHER;
     };
   }

@@ -11,6 +11,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 final class Routes {
   private final Responses responses;
   private final DataRoutes data;
+  private final BackupRoutes backups;
   private final ServiceRoutes services;
   private final KeyspaceRoute keyspaces;
   private final ConflictsRoute conflicts;
@@ -39,6 +40,7 @@ final class Routes {
         new KeyspaceRoute(settings, catalog, gateway, responses, backends.keyspaces().types());
     StepGate gate = new StepGate(backends.keyspaces(), catalog, responses);
     this.data = new DataRoutes(shared, keyspaces, gate);
+    this.backups = new BackupRoutes(shared, keyspaces, gate);
     this.services = new ServiceRoutes(shared, gate, leaving);
     MonitorClient assessments =
         new MonitorClient(backends.monitor(), backends.faults().isPresent(), responses);
@@ -85,6 +87,8 @@ final class Routes {
           SAGA_CANCEL,
           SAGA_RESOLVE ->
           services.serve(request, text, route);
+      case EXPORT -> backups.export(request.reading());
+      case IMPORT -> backups.load(request, text);
       case CONFLICTS -> conflicts.serve(request.reading());
       case CLUSTER -> monitor.cluster(request.reading());
       case ALERTS -> monitor.alerts(request.reading());

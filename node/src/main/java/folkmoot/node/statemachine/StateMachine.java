@@ -47,7 +47,7 @@ import org.apache.pekko.actor.typed.Behavior;
  *     <td>a restart no longer needs the log up to this index</td></tr>
  * <tr><td>ReadKey → KeyRead</td><td>replica</td><td>StateMachine</td><td>read one key</td></tr>
  * <tr><td>ScanKeys → RangeScanned</td><td>replica</td><td>StateMachine</td>
- *     <td>read several keys of one state</td></tr>
+ *     <td>read several keys of one state, or a page of an export</td></tr>
  * <tr><td>ReadChanges → ChangesRead</td><td>ChangeFeed</td><td>StateMachine</td>
  *     <td>the next changes, for watches; answered when there are some</td></tr>
  * <tr><td>Summarize → Summary</td><td>replica</td><td>StateMachine</td>
@@ -146,6 +146,9 @@ public final class StateMachine {
 
   /** The time has come to flush what is not flushed. */
   record FlushDue() implements Command {}
+
+  /** Nobody has read this export for long. */
+  record ExportIdle(long id) implements Command {}
 
   /** There was no room; there may be by now. */
   record TryAgain() implements Command {}

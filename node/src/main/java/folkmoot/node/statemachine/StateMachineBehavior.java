@@ -60,6 +60,7 @@ final class StateMachineBehavior {
   private final TimerScheduler<Command> timers;
   private final StashBuffer<Command> stash;
   private final ActorRef<Event> replica;
+  private final OpenExports exports;
   private final StateReader reader;
   private final StateReporter reporter;
   private final StateFlusher flusher;
@@ -76,7 +77,8 @@ final class StateMachineBehavior {
     this.timers = timers;
     this.stash = stash;
     this.replica = replica;
-    this.reader = new StateReader(store);
+    this.exports = new OpenExports(store, timers);
+    this.reader = new StateReader(store, exports);
     this.reporter = new StateReporter(store, settings.announced(), replica);
     this.flusher = new StateFlusher(store, settings, timers, replica);
     this.snapshots = new SnapshotReceiver(store, context.getLog());
@@ -116,6 +118,7 @@ final class StateMachineBehavior {
         .onMessage(FlushDue.class, then(due -> flusher.flush()))
         .onMessage(FlushNow.class, then(now -> flusher.flush()))
         .onMessage(OpenSnapshot.class, then(reader::openSnapshot))
+        .onMessage(StateMachine.ExportIdle.class, then(idle -> exports.close(idle.id())))
         .onMessage(Stage.class, then(snapshots::stage))
         .onMessage(Complete.class, then(snapshots::complete))
         .onMessage(Install.class, this::install)
@@ -138,6 +141,7 @@ final class StateMachineBehavior {
         .onMessage(TryAgain.class, again -> stash.unstashAll(serving()))
         .onMessage(Summarize.class, then(reader::summarize))
         .onMessage(Close.class, close -> close())
+        .onMessage(StateMachine.ExportIdle.class, then(idle -> exports.close(idle.id())))
         .onAnyMessage(then(stash::stash))
         .onSignal(PostStop.class, stopped -> letGo())
         .build();

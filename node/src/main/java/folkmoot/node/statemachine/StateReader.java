@@ -12,7 +12,9 @@ import folkmoot.node.statemachine.StateMachine.Summarize;
 import folkmoot.node.statemachine.StateMachine.Summary;
 import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StateStore.Versioned;
+import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.watch.Position;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -21,12 +23,14 @@ import java.util.OptionalLong;
  */
 final class StateReader {
   private final StateStore store;
+  private final OpenExports exports;
 
   /** The request that waits for the next change. */
   private Optional<ReadChanges> waiting = Optional.empty();
 
-  StateReader(StateStore store) {
+  StateReader(StateStore store, OpenExports exports) {
     this.store = store;
+    this.exports = exports;
   }
 
   void read(ReadKey read) {
@@ -36,7 +40,10 @@ final class StateReader {
   }
 
   void scan(ScanKeys asked) {
-    StateStore.Page page = store.scan(asked.range());
+    StateStore.Page page =
+        ExportRequest.of(asked.range())
+            .map(export -> new StateStore.Page(List.of(exports.read(export).asItem()), false))
+            .orElseGet(() -> store.scan(asked.range()));
     asked
         .replyTo()
         .tell(new RangeScanned(asked.token(), page, store.appliedIndex(), store.behind()));

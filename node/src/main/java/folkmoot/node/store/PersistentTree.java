@@ -83,9 +83,17 @@ final class PersistentTree {
     /** What is still to come: each node after all of its left side. */
     private final Deque<Node> ahead = new ArrayDeque<>();
 
+    private final Node root;
     private Node at;
 
     Cursor(Node root, byte[] from) {
+      this.root = root;
+      seek(from);
+    }
+
+    @Override
+    public void seek(byte[] from) {
+      ahead.clear();
       Node node = root;
       while (node != null) {
         boolean comes = Arrays.compareUnsigned(node.key, from) >= 0;

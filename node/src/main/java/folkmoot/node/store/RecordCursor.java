@@ -12,6 +12,9 @@ interface RecordCursor extends AutoCloseable {
    */
   boolean next();
 
+  /** Goes before the first record at or after this key, in the same state. */
+  void seek(byte[] from);
+
   /** The key of the record it is at; not to be changed. */
   byte[] key();
 

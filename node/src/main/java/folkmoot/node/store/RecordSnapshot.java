@@ -1,6 +1,7 @@
 package folkmoot.node.store;
 
 import folkmoot.node.store.RecordLayout.Progress;
+import folkmoot.protocol.backup.ExportPage;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
@@ -51,6 +52,13 @@ final class RecordSnapshot implements StateSnapshot {
       filled += length;
     }
     return Optional.of(filled == maxBytes ? bytes : Arrays.copyOf(bytes, filled));
+  }
+
+  @Override
+  public synchronized ExportPage export(String from, long logTime) {
+    return closed
+        ? ExportPage.empty(ExportPage.Status.LOST, 0)
+        : ExportReader.page(records, point.index(), from, logTime);
   }
 
   private boolean hasMore() {

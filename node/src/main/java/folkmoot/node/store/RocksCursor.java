@@ -15,6 +15,12 @@ final class RocksCursor implements RecordCursor {
   }
 
   @Override
+  public void seek(byte[] from) {
+    records.seek(from);
+    begun = false;
+  }
+
+  @Override
   public boolean next() {
     if (begun) records.next();
     begun = true;

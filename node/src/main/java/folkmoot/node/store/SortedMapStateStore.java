@@ -217,6 +217,11 @@ public final class SortedMapStateStore extends RecordStateStore {
     }
 
     @Override
+    public void seek(byte[] from) {
+      records.seek(from);
+    }
+
+    @Override
     public byte[] key() {
       return records.key();
     }

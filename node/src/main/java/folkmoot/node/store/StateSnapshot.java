@@ -1,5 +1,6 @@
 package folkmoot.node.store;
 
+import folkmoot.protocol.backup.ExportPage;
 import java.util.Optional;
 
 /**
@@ -20,6 +21,14 @@ public interface StateSnapshot extends AutoCloseable {
    * @throws StoreFailedException if the disk fails, or what it has is damaged
    */
   Optional<byte[]> read(int maxBytes);
+
+  /**
+   * Returns a page for a backup. A snapshot serves either this or {@link #read}.
+   *
+   * @param from empty, or the {@link ExportPage#next} of any earlier page
+   * @param logTime records that have expired by then are left out
+   */
+  ExportPage export(String from, long logTime);
 
   @Override
   void close();

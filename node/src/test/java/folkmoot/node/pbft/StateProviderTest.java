@@ -7,6 +7,7 @@ import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.store.AppliedPoint;
 import folkmoot.node.store.StateSnapshot;
 import folkmoot.node.transport.Transport;
+import folkmoot.protocol.backup.ExportPage;
 import folkmoot.protocol.pbft.Epoch;
 import folkmoot.protocol.pbft.Hash;
 import folkmoot.protocol.pbft.Members;
@@ -27,6 +28,11 @@ class StateProviderTest {
   private static final class Zeros implements StateSnapshot {
     private int left = BYTES;
     private boolean isClosed;
+
+    @Override
+    public ExportPage export(String from, long logTime) {
+      throw new AssertionError("a member gets bytes");
+    }
 
     @Override
     public AppliedPoint point() {

@@ -69,6 +69,11 @@ public record Keyspace(String name, long number, KeyspaceSettings settings, List
       return move.map(Move::from).orElse(members);
     }
 
+    /** Returns the nodes of the {@link #settled} members. */
+    public List<String> settledNodes() {
+      return settled().stream().map(Voter::nodeId).toList();
+    }
+
     /** Returns all copies that must run: the members, and those that are leaving. */
     public SortedSet<Voter> copies() {
       if (move.isEmpty()) return members;

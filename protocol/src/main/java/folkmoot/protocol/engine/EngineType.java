@@ -1,6 +1,7 @@
 package folkmoot.protocol.engine;
 
 import folkmoot.protocol.Release;
+import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.InvalidSetting;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
@@ -164,5 +165,12 @@ public interface EngineType {
    */
   default boolean canMove(KeyspaceSettings settings, int copies, int answering) {
     return answering > copies / 2;
+  }
+
+  /**
+   * Returns how a backup reads its groups. Without a kind, backups name its keyspaces as left out.
+   */
+  default Optional<ExportKind> exportKind() {
+    return Optional.empty();
   }
 }

@@ -1,6 +1,7 @@
 package folkmoot.protocol.engine.crdt;
 
 import folkmoot.protocol.Release;
+import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.InvalidSetting;
 import folkmoot.protocol.catalog.KeyspaceRule;
 import folkmoot.protocol.catalog.KeyspaceSettings;
@@ -118,5 +119,10 @@ public enum CrdtStrategy implements EngineType {
   @Override
   public boolean canMove(KeyspaceSettings settings, int copies, int answering) {
     return 2 * answering >= copies;
+  }
+
+  @Override
+  public Optional<ExportKind> exportKind() {
+    return Optional.of(ExportKind.CRDT);
   }
 }

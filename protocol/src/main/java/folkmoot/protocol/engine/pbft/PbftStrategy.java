@@ -1,5 +1,6 @@
 package folkmoot.protocol.engine.pbft;
 
+import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.InvalidSetting;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceRule;
@@ -168,5 +169,10 @@ public enum PbftStrategy implements EngineType {
   @Override
   public boolean canMove(KeyspaceSettings settings, int copies, int answering) {
     return answering >= copies - maxFaultyNodes(settings);
+  }
+
+  @Override
+  public Optional<ExportKind> exportKind() {
+    return Optional.of(ExportKind.SNAPSHOT);
   }
 }

@@ -1,5 +1,6 @@
 package folkmoot.protocol.engine.quorum;
 
+import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.InvalidSetting;
 import folkmoot.protocol.catalog.KeyspaceRule;
 import folkmoot.protocol.catalog.KeyspaceSettings;
@@ -278,5 +279,10 @@ public enum QuorumStrategy implements EngineType {
               CountRule.members()
                   .isEnough(level, reach.members(), new Placement(reach.places(), place)));
     };
+  }
+
+  @Override
+  public Optional<ExportKind> exportKind() {
+    return Optional.of(ExportKind.SIBLINGS);
   }
 }

@@ -1,6 +1,7 @@
 package folkmoot.protocol.engine.raft;
 
 import folkmoot.protocol.Release;
+import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.InvalidSetting;
 import folkmoot.protocol.catalog.KeyspaceRule;
 import folkmoot.protocol.catalog.KeyspaceSettings;
@@ -132,5 +133,10 @@ public enum RaftStrategy implements EngineType {
   @Override
   public int minReplicas(KeyspaceSettings settings) {
     return settings.concern().filter(w -> isMoreThan(1, w)).map(Integer::parseInt).orElse(1);
+  }
+
+  @Override
+  public Optional<ExportKind> exportKind() {
+    return Optional.of(ExportKind.SNAPSHOT);
   }
 }

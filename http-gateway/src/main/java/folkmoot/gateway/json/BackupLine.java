@@ -1,0 +1,78 @@
+package folkmoot.gateway.json;
+
+import folkmoot.protocol.backup.BackupRecord;
+import folkmoot.protocol.data.Counters;
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Writes and reads a record of a backup as one line of JSON. A value is in the field {@code value}
+ * if that keeps each of its bytes and the line stays one line. Otherwise it is in {@code base64}.
+ */
+public final class BackupLine {
+  private static final int MAX_DEPTH = 600;
+
+  private BackupLine() {}
+
+  /** Appends the line with its line break. */
+  public static void write(BackupRecord record, ByteArrayOutputStream into) {
+    JsonWriter line =
+        new JsonWriter(record.key().length() + record.value().length + 64)
+            .field("key", record.key());
+    if (!record.type().isEmpty()) line.field("type", record.type());
+    if (isPlain(record.value())) line.raw("value", record.value());
+    else line.field("base64", Base64.getEncoder().encodeToString(record.value()));
+    if (record.expiresAt() != 0) line.field("expiresAt", record.expiresAt());
+    into.writeBytes(line.toBytes());
+    into.write('\n');
+  }
+
+  private static boolean isPlain(byte[] value) {
+    for (byte each : value) if (each == '\n' || each == '\r') return false;
+    try {
+      return JsonParts.next(new JsonReader(value, MAX_DEPTH), value).length == value.length;
+    } catch (InvalidJson binary) {
+      return false;
+    }
+  }
+
+  /**
+   * @throws IllegalArgumentException if it is no record; the message says why
+   */
+  public static BackupRecord read(byte[] line) {
+    Map<String, byte[]> fields = JsonParts.fields(line);
+    byte[] key = fields.remove("key");
+    byte[] type = fields.remove("type");
+    byte[] value = fields.remove("value");
+    byte[] base64 = fields.remove("base64");
+    byte[] expiry = fields.remove("expiresAt");
+    if (key == null || (value == null) == (base64 == null) || !fields.isEmpty())
+      throw new IllegalArgumentException(
+          "a record has key, value or base64, and may have type and expiresAt");
+    long expiresAt = expiry == null ? 0 : Counters.decode(expiry);
+    if (expiry != null && expiresAt == 0)
+      throw new IllegalArgumentException("expiresAt must be milliseconds since 1970");
+    return new BackupRecord(
+        JsonParts.string(key),
+        type == null ? "" : JsonParts.string(type),
+        value == null ? Base64.getDecoder().decode(JsonParts.string(base64)) : value,
+        expiresAt);
+  }
+
+  /** Splits a text at line breaks, and leaves out empty lines. */
+  public static List<byte[]> split(byte[] text, int mostLines) {
+    List<byte[]> lines = new ArrayList<>();
+    for (int start = 0, at = 0; at <= text.length; at++) {
+      if (at < text.length && text[at] != '\n' && text[at] != '\r') continue;
+      if (at > start) lines.add(Arrays.copyOfRange(text, start, at));
+      if (lines.size() > mostLines)
+        throw new IllegalArgumentException("at most " + mostLines + " lines are allowed");
+      start = at + 1;
+    }
+    return lines;
+  }
+}

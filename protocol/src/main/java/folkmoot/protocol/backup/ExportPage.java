@@ -1,0 +1,51 @@
+package folkmoot.protocol.backup;
+
+import folkmoot.protocol.ByteReader;
+import folkmoot.protocol.ByteWriter;
+import folkmoot.protocol.data.ScanRange;
+import java.util.List;
+
+/**
+ * Answers an {@link ExportRequest}. It is the only item of the scan, with its fields as a {@link
+ * ByteWriter} writes them.
+ *
+ * @param index of the last entry in the snapshot
+ * @param next where the next page begins
+ */
+public record ExportPage(Status status, long index, String next, List<BackupRecord> records) {
+  /** The encoded form has the ordinal. */
+  public enum Status {
+    READ,
+    /** Too many snapshots are open. */
+    BUSY,
+    /** The snapshot is not open at this replica. */
+    LOST
+  }
+
+  public static ExportPage empty(Status status, long index) {
+    return new ExportPage(status, index, ExportRequest.END, List.of());
+  }
+
+  public ScanRange.Item asItem() {
+    ByteWriter into = new ByteWriter().code(status.ordinal()).number(index).text(next);
+    into.list(
+        records,
+        each -> into.text(each.key()).text(each.type()).block(each.value()).bits(each.expiresAt()));
+    return new ScanRange.Item("page", 0, into.toBytes());
+  }
+
+  public static ExportPage of(ScanRange.Item item) {
+    return ByteReader.readAll(
+        item.value(),
+        from ->
+            new ExportPage(
+                Status.values()[from.code()],
+                from.number(),
+                from.text(),
+                from.list(() -> record(from))));
+  }
+
+  private static BackupRecord record(ByteReader from) {
+    return new BackupRecord(from.text(), from.text(), from.block(), from.bits());
+  }
+}
