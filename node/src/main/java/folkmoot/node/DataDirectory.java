@@ -3,9 +3,10 @@ package folkmoot.node;
 import folkmoot.node.crdt.CrdtDisk;
 import folkmoot.node.crypto.NodeKeyFile;
 import folkmoot.node.crypto.Signatures;
+import folkmoot.node.engine.EngineData;
 import folkmoot.node.journal.FileDisk;
 import folkmoot.node.membership.Identity;
-import folkmoot.node.quorum.QuorumData;
+import folkmoot.node.plugin.PluginData;
 import folkmoot.node.store.RocksSettings;
 import folkmoot.node.store.RocksStores;
 import folkmoot.node.store.StateDirectory;
@@ -27,8 +28,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The data directory of a node while the node runs: its identity, its key pair, its journal, the
- * state of its Raft groups, its CRDT values and the data of its quorum keyspaces. Only one process
- * can have it open.
+ * state of its Raft groups, its CRDT values and the data of its quorum keyspaces and plug-ins. Only
+ * one process can have it open.
  */
 record DataDirectory(
     FileDisk journal,
@@ -36,11 +37,13 @@ record DataDirectory(
     Signatures signatures,
     RocksStores stores,
     CrdtDisk crdt,
-    QuorumData quorum)
+    EngineData quorum,
+    PluginData plugins)
     implements AutoCloseable {
   private static final String JOURNAL = "journal";
   private static final String STATE = "state";
   private static final String CRDT = "crdt";
+  private static final String QUORUM = "quorum";
 
   /** A start needs this for the identity and for the files that RocksDB creates when it opens. */
   private static final long START_BYTES = 1 << 20;
@@ -66,7 +69,14 @@ record DataDirectory(
       stores = openState(folder, identity.incarnation() > 1, meters);
       requireKeyspaces(stores, folder);
       CrdtDisk crdt = CrdtDisk.open(folder.resolve(CRDT), identity.voter(), identity.incarnation());
-      return new DataDirectory(journal, identity, signatures, stores, crdt, new QuorumData(folder));
+      return new DataDirectory(
+          journal,
+          identity,
+          signatures,
+          stores,
+          crdt,
+          new EngineData(folder, QUORUM),
+          new PluginData(folder));
     } catch (IOException | RuntimeException failed) {
       if (stores != null) stores.close();
       journal.close();
@@ -124,6 +134,7 @@ record DataDirectory(
     stores.close();
     crdt.close();
     quorum.close();
+    plugins.close();
     journal.close();
   }
 
@@ -144,7 +155,8 @@ record DataDirectory(
     Path aside = Files.createDirectory(folder.resolve("damaged-" + number));
     // The journal last: until it is gone, a crash leaves a disk that is found damaged again.
     List<String> parts = new ArrayList<>(List.of(STATE, STATE + ".damaged", CRDT));
-    parts.addAll(QuorumData.NAMES);
+    parts.addAll(EngineData.fileNames(QUORUM));
+    parts.add(PluginData.FOLDER);
     parts.addAll(List.of(NodeKeyFile.NAME, JOURNAL));
     for (String part : parts) {
       if (Files.exists(folder.resolve(part))) {

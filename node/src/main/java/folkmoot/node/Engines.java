@@ -1,8 +1,10 @@
 package folkmoot.node;
 
+import com.typesafe.config.ConfigFactory;
 import folkmoot.crdt.ReplicaId;
 import folkmoot.node.crdt.CrdtEngine;
 import folkmoot.node.engine.Engine;
+import folkmoot.node.engine.EngineHost;
 import folkmoot.node.engine.UnavailableEngine;
 import folkmoot.node.pbft.Adversary;
 import folkmoot.node.pbft.PbftEngine;
@@ -13,11 +15,11 @@ import folkmoot.node.raft.RaftEngine;
 import folkmoot.node.raft.RaftReplica;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.statemachine.StateMachineSettings;
+import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.pbft.Members;
 import folkmoot.protocol.pbft.PbftRules;
 import folkmoot.protocol.quorum.QuorumRules;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -26,7 +28,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 
 /**
- * Creates the replication engines of a node. To add an engine, add a line to {@link #all}.
+ * Creates the replication engines of a node.
  *
  * @param starting answers while the node knows of no keyspaces
  * @param notices is told who leads Raft groups, and what becomes of the catalog
@@ -41,32 +43,41 @@ record Engines(
     Consumer<DiskAssignments> assigned,
     Adversary adversary) {
 
-  private static final DispatcherSelector DISK_THREADS =
-      DispatcherSelector.fromConfig("folkmoot.state-machine-dispatcher");
-
   /** Signatures take so long that they would delay the heartbeats of the node. */
   private static final DispatcherSelector CRYPTO_THREADS =
       DispatcherSelector.fromConfig("folkmoot.pbft-dispatcher");
 
   /** The first one keeps the catalog, and its first strategy is the default. */
-  List<Engine> all() {
-    List<Engine> all = new ArrayList<>();
-    all.add(raft());
-    all.add(crdt());
-    all.add(pbft());
-    all.add(quorum());
-    all.addAll(parts.engines());
-    return all;
+  List<Engine> builtIn() {
+    return List.of(raft(host("raft")), crdt(), pbft(host("pbft")), quorum(host("quorum")));
   }
 
-  private Engine raft() {
+  /** Returns the engines of the plug-ins that can run beside the built-in ones. */
+  List<Engine> ofPlugins(List<Engine> builtIn) {
+    return parts
+        .plugins()
+        .engines(
+            typesOf(builtIn).names(),
+            plugin -> new NodeHost(parts, board, starting, plugin.name(), plugin.settings()));
+  }
+
+  static EngineTypes typesOf(List<Engine> engines) {
+    return new EngineTypes(engines.stream().flatMap(each -> each.types().stream()).toList());
+  }
+
+  /** The settings of a built-in engine are among those of the node. */
+  private EngineHost host(String engine) {
+    return new NodeHost(parts, board, starting, engine, ConfigFactory.empty());
+  }
+
+  private Engine raft(EngineHost host) {
     return new RaftEngine(
         new RaftEngine.Dependencies(
             parts.settings().raft(),
             parts.rules(),
-            group -> parts.stores().store(group, parts.rules().state()),
+            host::state,
             board,
-            starting,
+            host::starting,
             notices,
             parts.probe(),
             parts.settings().placement(),
@@ -80,49 +91,40 @@ record Engines(
             parts.crdt(), parts.settings().crdt(), assigned, this::replica, board::notJoined));
   }
 
-  private Engine pbft() {
+  private Engine pbft(EngineHost host) {
     return new PbftEngine(
         new PbftEngine.Dependencies(
             PbftRules.paper(),
             (group, replica, replyTo) ->
                 replica.spawn(
                     StateMachine.create(
-                        () -> parts.stores().store(group, parts.rules().state()),
-                        StateMachineSettings.DEFAULT,
-                        replyTo),
+                        () -> host.state(group), StateMachineSettings.DEFAULT, replyTo),
                     "state-machine",
-                    DISK_THREADS),
-            board::votersHeard,
-            starting,
+                    host.diskThreads()),
+            host::heard,
+            host::starting,
             adversary,
             CRYPTO_THREADS,
-            DISK_THREADS,
+            host.diskThreads(),
             PbftEngine.KEPT_BYTES,
             (engine, group) ->
                 new PbftMeters(
                     engine.meters(), engine.clock(), group.id(), Members.of(group.nodes()))));
   }
 
-  private Engine quorum() {
+  private Engine quorum(EngineHost host) {
     return new QuorumEngine(
         new QuorumEngine.Dependencies(
             QuorumRules.standard(),
             parts.quorum()::exist,
             parts.quorum()::open,
-            this::placeOf,
-            board::votersHeard,
-            starting,
-            DISK_THREADS,
-            DISK_THREADS,
+            host::placeOf,
+            host::heard,
+            host::starting,
+            host.diskThreads(),
+            host.diskThreads(),
             QuorumEngine.PART_BYTES,
             QuorumObserver.NONE));
-  }
-
-  /** The region and datacenter of a node. */
-  private String placeOf(String nodeId) {
-    return nodeId.equals(parts.self().nodeId())
-        ? parts.settings().region() + "/" + parts.settings().datacenter()
-        : board.placeOf(nodeId);
   }
 
   /** The replica id under which a node writes CRDT values, as far as it was heard of. */

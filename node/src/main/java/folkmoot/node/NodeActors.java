@@ -34,7 +34,6 @@ import folkmoot.node.transport.WireCodec;
 import folkmoot.node.watch.Watches;
 import folkmoot.protocol.call.Participants;
 import folkmoot.protocol.client.Forward;
-import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.membership.BootstrapRule;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.membership.Speaks;
@@ -74,6 +73,7 @@ final class NodeActors {
   final ActorRef<HeartbeatSender.Command> heartbeats;
   final KeyspaceCache keyspaces;
   final EngineRouter engines;
+  final List<String> pluginStrategies;
   final ActorRef<GroupStorage.Command> storage;
   final ActorRef<Bootstrap.Command> bootstrap;
   final ActorRef<Gateway.Command> gateway;
@@ -119,18 +119,19 @@ final class NodeActors {
             JOURNAL_THREAD);
     this.watches = startWatches();
     this.heartbeats = startHeartbeats();
-    List<Engine> all =
+    Engines factory =
         new Engines(
-                parts,
-                board,
-                starting,
-                context.messageAdapter(RaftReplica.Notice.class, Node.RaftNotice::new),
-                this::sayDisks,
-                parts.settings().faults() ? faultyMember : Adversary.NONE)
-            .all();
-    this.keyspaces =
-        new KeyspaceCache(
-            board, new EngineTypes(all.stream().flatMap(each -> each.types().stream()).toList()));
+            parts,
+            board,
+            starting,
+            context.messageAdapter(RaftReplica.Notice.class, Node.RaftNotice::new),
+            this::sayDisks,
+            parts.settings().faults() ? faultyMember : Adversary.NONE);
+    List<Engine> all = new ArrayList<>(factory.builtIn());
+    List<Engine> ofPlugins = factory.ofPlugins(all);
+    all.addAll(ofPlugins);
+    this.pluginStrategies = Engines.typesOf(ofPlugins).names();
+    this.keyspaces = new KeyspaceCache(board, Engines.typesOf(all));
     this.engines = startEngines(all);
     this.storage = startStorage();
     this.bootstrap = startBootstrap();

@@ -4,10 +4,11 @@ import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.metrics.PrometheusMeters;
 import folkmoot.node.crdt.CrdtDisk;
 import folkmoot.node.crypto.Signatures;
-import folkmoot.node.engine.Engine;
+import folkmoot.node.engine.EngineData;
 import folkmoot.node.journal.MeteredDisk;
 import folkmoot.node.membership.Identity;
-import folkmoot.node.quorum.QuorumData;
+import folkmoot.node.plugin.PluginData;
+import folkmoot.node.plugin.Plugins;
 import folkmoot.node.raft.ReplicaObserver;
 import folkmoot.node.settings.NodeSettings;
 import folkmoot.node.store.RocksStores;
@@ -15,7 +16,6 @@ import folkmoot.node.time.Clock;
 import folkmoot.protocol.raft.RaftRules;
 import folkmoot.protocol.raft.Voter;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
@@ -28,7 +28,7 @@ import java.util.random.RandomGenerator;
  * @param quorum holds the data of quorum keyspaces
  * @param rules by which its replicas decide
  * @param meters where its parts report
- * @param engines in addition to those that every node has: for tests
+ * @param plugins add engines to those that every node has
  */
 record NodeDependencies(
     NodeSettings settings,
@@ -38,13 +38,14 @@ record NodeDependencies(
     Signatures signatures,
     RocksStores stores,
     CrdtDisk crdt,
-    QuorumData quorum,
+    EngineData quorum,
+    PluginData pluginData,
     Clock clock,
     RandomGenerator random,
     RaftRules rules,
     ReplicaObserver probe,
     PrometheusMeters meters,
-    List<Engine> engines) {
+    Plugins plugins) {
 
   Voter self() {
     return identity.voter();

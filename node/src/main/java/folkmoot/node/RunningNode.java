@@ -7,6 +7,7 @@ import folkmoot.gateway.metrics.PrometheusMeters;
 import folkmoot.gateway.server.GatewayServer;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.journal.MeteredDisk;
+import folkmoot.node.plugin.Plugins;
 import folkmoot.node.raft.ReplicaObserver;
 import folkmoot.node.settings.NodeSettings;
 import folkmoot.node.time.Clock;
@@ -16,7 +17,6 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -93,11 +93,11 @@ public final class RunningNode {
    * @throws IOException if its folder cannot be used
    */
   public static RunningNode start(Config config, RaftRules rules) throws IOException {
-    return start(config, rules, List.of());
+    return start(config, rules, Plugins.find(config));
   }
 
-  /** The same with more engines than every node has. */
-  static RunningNode start(Config config, RaftRules rules, List<Engine> engines)
+  /** Starts a node with these plug-ins, and looks for no others. */
+  public static RunningNode start(Config config, RaftRules rules, Plugins plugins)
       throws IOException {
     NodeSettings settings = NodeSettings.read(config);
     Config complete = ActorSystemConfig.of(config, settings);
@@ -126,12 +126,13 @@ public final class RunningNode {
               data.stores(),
               data.crdt(),
               data.quorum(),
+              data.plugins(),
               Clock.system(),
               new SecureRandom(),
               rules,
               ReplicaObserver.NONE,
               meters,
-              engines);
+              plugins);
       system = ActorSystem.create(Node.create(dependencies, handles), SYSTEM, complete);
       GatewayServer server =
           wait(GatewayServer.bind(system, gateway, wait(handles.gateway(), CLOSE)), CLOSE);
@@ -169,7 +170,8 @@ public final class RunningNode {
     return ending;
   }
 
-  ActorSystem<Node.Command> system() {
+  /** Returns the actor system, for tests. */
+  public ActorSystem<?> system() {
     return system;
   }
 

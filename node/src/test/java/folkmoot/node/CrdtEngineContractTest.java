@@ -9,6 +9,7 @@ import folkmoot.protocol.merge.Breadth;
 import folkmoot.protocol.merge.Shown;
 import folkmoot.protocol.merge.Update;
 import folkmoot.protocol.raft.Voter;
+import folkmoot.testkit.EngineContract;
 import java.io.IOException;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,33 +28,33 @@ class CrdtEngineContractTest extends EngineContract {
   }
 
   @Override
-  String engine() {
+  protected String engine() {
     return "crdt";
   }
 
   @Override
-  String strategy() {
+  protected String strategy() {
     return "crdt";
   }
 
   @Override
-  Operation write(String key, int number) {
+  protected Operation write(String key, int number) {
     return new Operation.Merge(key, "g_counter", new Update.Increment(number), new Breadth.Local());
   }
 
   /** There is one node. */
   @Override
-  Operation rejected(String key) {
+  protected Operation rejected(String key) {
     return new Operation.Merge(key, "g_counter", new Update.Increment(1), new Breadth.Nodes(2));
   }
 
   @Override
-  Operation read(String key) {
+  protected Operation read(String key) {
     return new Operation.ReadMerged(key, new Breadth.Local());
   }
 
   @Override
-  Optional<Integer> number(ClientReply reply) {
+  protected Optional<Integer> number(ClientReply reply) {
     return reply instanceof ClientReply.Merged merged
             && merged.value() instanceof Shown.Number number
         ? Optional.of(number.number().intValueExact())
@@ -61,7 +62,7 @@ class CrdtEngineContractTest extends EngineContract {
   }
 
   @Override
-  boolean hasData(String group) throws IOException {
+  protected boolean hasData(String group) throws IOException {
     try (CrdtDisk disk = CrdtDisk.open(folder.resolve("node-1/crdt"), self, 1_000_000)) {
       return !disk.names(name -> name.contains(group)).isEmpty();
     }

@@ -4,7 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import folkmoot.node.engine.Engine;
+import folkmoot.node.plugin.EnginePlugin;
+import folkmoot.node.plugin.Plugins;
 import folkmoot.protocol.raft.RaftRules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,6 +26,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.junit.jupiter.api.Assertions;
 
 /** Whole nodes in this process, on free ports of the loopback address. */
 final class LocalNodes implements AutoCloseable {
@@ -37,7 +39,7 @@ final class LocalNodes implements AutoCloseable {
   private final List<Integer> ports;
   private final int count;
   private final Path folder;
-  private final List<Engine> engines;
+  private final List<EnginePlugin> engines;
   private final RaftRules rules;
 
   /** Starts {@code count} nodes and waits until all serve. */
@@ -46,12 +48,13 @@ final class LocalNodes implements AutoCloseable {
   }
 
   /** The same with more engines than nodes have: the objects serve one node only. */
-  LocalNodes(int count, Path folder, List<Engine> engines) throws IOException {
+  LocalNodes(int count, Path folder, List<EnginePlugin> engines) throws IOException {
     this(count, folder, engines, RaftRules.paper());
   }
 
   /** Starts nodes that decide by other rules. */
-  LocalNodes(int count, Path folder, List<Engine> engines, RaftRules rules) throws IOException {
+  LocalNodes(int count, Path folder, List<EnginePlugin> engines, RaftRules rules)
+      throws IOException {
     this.rules = rules;
     this.count = count;
     this.folder = folder;
@@ -95,7 +98,8 @@ final class LocalNodes implements AutoCloseable {
                 "folkmoot.peers", String.join(",", peers),
                 "folkmoot.data-dir", folder.resolve(id(node)).toString(),
                 "folkmoot.faults.enabled", true));
-    return RunningNode.start(settings.withFallback(ConfigFactory.load()), rules, engines);
+    Config config = settings.withFallback(ConfigFactory.load());
+    return RunningNode.start(config, rules, Plugins.of(config, engines, Assertions::fail));
   }
 
   private static List<Integer> freePorts(int count) throws IOException {

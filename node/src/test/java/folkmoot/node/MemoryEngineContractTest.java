@@ -2,13 +2,15 @@ package folkmoot.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineContext;
 import folkmoot.node.memory.MemoryEngine;
+import folkmoot.node.plugin.EnginePlugin;
+import folkmoot.node.plugin.Plugin;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.WriteConcern;
+import folkmoot.testkit.EngineContract;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -18,7 +20,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A new engine touches its own package and one line elsewhere: that of {@link #more}. */
+/** Runs the contract on a plug-in that has files of its own and uses the common operations. */
 @Tag("slow")
 class MemoryEngineContractTest extends EngineContract {
   private static final String KEY = "/v1/keyspaces/stock/keys/a";
@@ -26,50 +28,50 @@ class MemoryEngineContractTest extends EngineContract {
   private MemoryEngine engine;
 
   @Override
-  List<Engine> more() {
-    engine = new MemoryEngine(files());
+  protected List<EnginePlugin> plugins() {
+    engine = new MemoryEngine();
     return List.of(engine);
   }
 
   private Path files() {
-    return folder.resolve("memory");
+    return folder.resolve("node-1/plugins/memory/own.files");
   }
 
   @Override
-  String engine() {
+  protected String engine() {
+    return Plugin.actorName("memory");
+  }
+
+  @Override
+  protected String strategy() {
     return "memory";
   }
 
   @Override
-  String strategy() {
-    return "memory";
-  }
-
-  @Override
-  Operation write(String key, int number) {
+  protected Operation write(String key, int number) {
     return new Operation.Put(key, RaftEngineContractTest.text(number), new WriteConcern.Majority());
   }
 
   @Override
-  Operation rejected(String key) {
+  protected Operation rejected(String key) {
     byte[] lines = "[\n]".getBytes(StandardCharsets.UTF_8);
     return new Operation.Put(key, lines, new WriteConcern.Majority());
   }
 
   @Override
-  Operation read(String key) {
+  protected Operation read(String key) {
     return new Operation.Read(key, ReadLevel.STRONG, 0);
   }
 
   @Override
-  Optional<Integer> number(ClientReply reply) {
+  protected Optional<Integer> number(ClientReply reply) {
     return reply instanceof ClientReply.Found found
         ? Optional.of(Integer.valueOf(new String(found.value(), StandardCharsets.UTF_8)))
         : Optional.empty();
   }
 
   @Override
-  boolean hasData(String group) {
+  protected boolean hasData(String group) {
     return MemoryEngine.files(files()).contains(group);
   }
 

@@ -11,23 +11,23 @@ import org.junit.jupiter.api.Tag;
 @Tag("slow")
 class PbftEngineContractTest extends RaftEngineContractTest {
   @Override
-  int nodeCount() {
+  protected int nodeCount() {
     return 4;
   }
 
   @Override
-  String engine() {
+  protected String engine() {
     return "pbft";
   }
 
   @Override
-  String strategy() {
+  protected String strategy() {
     return "pbft";
   }
 
   /** A write awaits three of the four members. */
   @Override
-  Operation rejected(String key) {
+  protected Operation rejected(String key) {
     return new Operation.Put(key, text(0), new WriteConcern.All());
   }
 }

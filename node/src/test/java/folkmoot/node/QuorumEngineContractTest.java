@@ -2,11 +2,12 @@ package folkmoot.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import folkmoot.node.quorum.QuorumData;
+import folkmoot.node.engine.EngineData;
 import folkmoot.node.store.RowStore;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.data.JsonValue;
+import folkmoot.testkit.EngineContract;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -19,12 +20,12 @@ class QuorumEngineContractTest extends EngineContract {
   private static final String KEY = "/v1/keyspaces/stock/keys/a";
 
   @Override
-  String engine() {
+  protected String engine() {
     return "quorum";
   }
 
   @Override
-  String strategy() {
+  protected String strategy() {
     return "quorum";
   }
 
@@ -36,23 +37,23 @@ class QuorumEngineContractTest extends EngineContract {
   }
 
   @Override
-  Operation write(String key, int number) {
+  protected Operation write(String key, int number) {
     return call("put", key, "", Integer.toString(number));
   }
 
   /** One node has one copy. */
   @Override
-  Operation rejected(String key) {
+  protected Operation rejected(String key) {
     return call("put", key, "two", "0");
   }
 
   @Override
-  Operation read(String key) {
+  protected Operation read(String key) {
     return call("read", key, "", "");
   }
 
   @Override
-  Optional<Integer> number(ClientReply reply) {
+  protected Optional<Integer> number(ClientReply reply) {
     return reply instanceof ClientReply.EngineAnswer answer && answer.status() == 200
         ? Optional.of(Integer.valueOf(value(answer)))
         : Optional.empty();
@@ -64,13 +65,13 @@ class QuorumEngineContractTest extends EngineContract {
   }
 
   @Override
-  boolean isAbsent(ClientReply reply) {
+  protected boolean isAbsent(ClientReply reply) {
     return reply instanceof ClientReply.EngineAnswer answer && answer.status() == 404;
   }
 
   @Override
-  boolean hasData(String group) {
-    try (QuorumData data = new QuorumData(folder.resolve("node-1"))) {
+  protected boolean hasData(String group) {
+    try (EngineData data = new EngineData(folder.resolve("node-1"), "quorum")) {
       boolean[] has = {false};
       RowStore store = data.open();
       byte[] from = (group + '\0').getBytes(StandardCharsets.UTF_8);

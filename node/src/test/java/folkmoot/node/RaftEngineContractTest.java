@@ -6,6 +6,7 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.WriteConcern;
+import folkmoot.testkit.EngineContract;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -13,23 +14,23 @@ import org.junit.jupiter.api.Tag;
 @Tag("slow")
 class RaftEngineContractTest extends EngineContract {
   @Override
-  String engine() {
+  protected String engine() {
     return "groups";
   }
 
   @Override
-  String strategy() {
+  protected String strategy() {
     return "raft";
   }
 
   @Override
-  Operation write(String key, int number) {
+  protected Operation write(String key, int number) {
     return new Operation.Put(key, text(number), new WriteConcern.Majority());
   }
 
   /** There is one copy. */
   @Override
-  Operation rejected(String key) {
+  protected Operation rejected(String key) {
     return new Operation.Put(key, text(0), new WriteConcern.Copies(2));
   }
 
@@ -38,19 +39,19 @@ class RaftEngineContractTest extends EngineContract {
   }
 
   @Override
-  Operation read(String key) {
+  protected Operation read(String key) {
     return new Operation.Read(key, ReadLevel.STRONG, 0);
   }
 
   @Override
-  Optional<Integer> number(ClientReply reply) {
+  protected Optional<Integer> number(ClientReply reply) {
     return reply instanceof ClientReply.Found found
         ? Optional.of(Integer.valueOf(new String(found.value(), StandardCharsets.UTF_8)))
         : Optional.empty();
   }
 
   @Override
-  boolean hasData(String group) {
+  protected boolean hasData(String group) {
     try (RocksStores stores =
         RocksStores.open(folder.resolve("node-1/state"), RocksSettings.DEFAULT)) {
       return stores.groups().contains(group);

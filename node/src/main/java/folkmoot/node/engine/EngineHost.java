@@ -1,9 +1,12 @@
 package folkmoot.node.engine;
 
 import com.typesafe.config.Config;
+import folkmoot.node.heartbeat.PeerLiveness;
 import folkmoot.node.store.RowStore;
 import folkmoot.node.store.StateStore;
 import folkmoot.protocol.raft.Voter;
+import java.nio.file.Path;
+import java.util.Optional;
 import java.util.SortedSet;
 import org.apache.pekko.actor.typed.Props;
 
@@ -21,17 +24,23 @@ public interface EngineHost {
   /** Returns the database of this engine. The first call opens it, and the node closes it. */
   RowStore rows();
 
+  /** Returns a folder that the engine may create for files of its own. The simulation has none. */
+  Optional<Path> folder();
+
   /** Opens the state of a group for a state machine. The node deletes it with the group. */
   StateStore state(String storageName);
 
   /** Returns where to spawn actors that wait for the disk. */
   Props diskThreads();
 
-  /** Returns where to spawn actors that compute for long. They delay no other part of the node. */
+  /** Returns where to spawn actors that compute for long. All plug-ins share this one thread. */
   Props cpuThreads();
 
   /** Returns the other nodes that were heard lately. */
   SortedSet<Voter> heard();
+
+  /** Returns when heartbeats were last exchanged with other nodes. */
+  PeerLiveness heartbeats();
 
   /** Returns the {@code region/datacenter} of a node. */
   String placeOf(String nodeId);

@@ -69,6 +69,10 @@ final class MachineDisk {
     return medium;
   }
 
+  boolean hasRows() {
+    return !rows.isEmpty();
+  }
+
   /** The rows on the disk of this name; each disk that the machine ever had has its own. */
   SimulatedRowStore rows(String diskId) {
     return rows.computeIfAbsent(

@@ -7,7 +7,8 @@ import java.util.function.Consumer;
 
 /** The faults of the members of a quorum keyspace: also disks that are lost with all data. */
 final class QuorumFaults extends Faults {
-  private static final WeightedChoice<Consumer<Fault>> ANY =
+  /** These faults need no knowledge of the engine. */
+  static final WeightedChoice<Consumer<Fault>> ANY =
       new WeightedChoice<Consumer<Fault>>()
           .with(3, Fault::slowDisk)
           .with(2, Fault::hangDisk)

@@ -2,6 +2,8 @@ package folkmoot.node.memory;
 
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineContext;
+import folkmoot.node.engine.EngineHost;
+import folkmoot.node.plugin.EnginePlugin;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientReply.Served;
@@ -25,22 +27,18 @@ import java.util.TreeMap;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/**
- * The smallest engine: a map in memory, written to one file for each group at each change. It shows
- * what it takes to add an engine: this package, and one line where engines are registered.
- */
-public final class MemoryEngine implements Engine {
-  private final Path folder;
+/** Keeps a map in memory at one node, and writes one file for each group at each change. */
+public final class MemoryEngine implements Engine, EnginePlugin {
+  private Path folder;
   private final SortedMap<String, SortedMap<String, String>> values = new TreeMap<>();
   private SortedMap<String, Keyspace.Group> groups = new TreeMap<>();
   private Served served;
   private volatile EngineContext context;
 
-  /**
-   * @param folder for the files of this engine
-   */
-  public MemoryEngine(Path folder) {
-    this.folder = folder;
+  @Override
+  public Engine engine(EngineHost host) {
+    folder = host.folder().orElseThrow();
+    return this;
   }
 
   @Override

@@ -1,8 +1,11 @@
-package folkmoot.node;
+package folkmoot.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.node.engine.Engine;
+import folkmoot.node.plugin.EnginePlugin;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
@@ -25,66 +28,77 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What a node and its clients rely on with every engine: a subclass for each. The engine runs in
- * whole nodes and is asked directly, without the gateway.
+ * Tests what a node and its clients rely on with every engine. It needs JUnit Jupiter and AssertJ.
+ * The engine runs in whole nodes and is asked directly, without the gateway.
  */
-abstract class EngineContract {
+public abstract class EngineContract {
   private static final String GROUP = "stock.2.0";
 
-  @TempDir Path folder;
-  private LocalNodes nodes;
+  @TempDir protected Path folder;
+  private PluginCluster nodes;
   private final Queue<ClientReply> replies = new ConcurrentLinkedQueue<>();
   private long requests;
 
   /** The name of its actor. */
-  abstract String engine();
+  protected abstract String engine();
 
-  abstract String strategy();
+  protected abstract String strategy();
 
   /** How many nodes the strategy needs. The first of them is asked. */
-  int nodeCount() {
+  protected int nodeCount() {
     return 1;
   }
 
   /** Engines that nodes have only in this test. */
-  List<Engine> more() {
+  protected List<EnginePlugin> plugins() {
     return List.of();
   }
 
+  /** Returns further fields for the creation of the keyspace, as a JSON object. */
+  protected String options() {
+    return "{}";
+  }
+
+  /** Returns settings of the nodes, in HOCON. */
+  protected String settings() {
+    return "";
+  }
+
   /** Sets a key to a number. */
-  abstract Operation write(String key, int number);
+  protected abstract Operation write(String key, int number);
 
   /** A write of this key that the engine rejects, whatever the key has. */
-  abstract Operation rejected(String key);
+  protected abstract Operation rejected(String key);
 
-  abstract Operation read(String key);
+  protected abstract Operation read(String key);
 
   /** The number that a read has found. */
-  abstract Optional<Integer> number(ClientReply reply);
+  protected abstract Optional<Integer> number(ClientReply reply);
 
   /** Whether a read has found nothing. */
-  boolean isAbsent(ClientReply reply) {
+  protected boolean isAbsent(ClientReply reply) {
     return reply instanceof ClientReply.Absent;
   }
 
   /** Whether a node that does not run has data of this group. */
-  abstract boolean hasData(String group) throws IOException;
+  protected abstract boolean hasData(String group) throws IOException;
 
   @BeforeEach
   void createKeyspace() throws IOException {
-    nodes = new LocalNodes(nodeCount(), folder, more());
-    String body = "{\"name\":\"stock\",\"strategy\":\"" + strategy() + "\"}";
-    var created = nodes.send("POST", 0, "/v1/keyspaces", body);
+    nodes = new PluginCluster(nodeCount(), folder, settings(), plugins());
+    ObjectNode fields = (ObjectNode) new ObjectMapper().readTree(options());
+    String body = fields.put("name", "stock").put("strategy", strategy()).toString();
+    var created = nodes.send("POST", 0, "/v1/keyspaces?timeout=30000", body);
     assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
   }
 
   @AfterEach
   void stop() throws IOException {
-    nodes.close();
+    if (nodes != null) nodes.close();
   }
 
   /** The status and the body of an HTTP response. */
-  final String http(String method, String path, String body, String... headers) {
+  protected final String http(String method, String path, String body, String... headers) {
     var response = nodes.send(method, 0, path, body, headers);
     return response.statusCode() + " " + response.body();
   }
@@ -111,7 +125,7 @@ abstract class EngineContract {
   private ClientReply ask(Operation operation) {
     send(GROUP, operation);
     long id = requests;
-    LocalNodes.await(
+    PluginCluster.await(
         "an answer to " + operation, () -> replies.stream().anyMatch(r -> r.requestId() == id));
     return replies.stream().filter(reply -> reply.requestId() == id).findFirst().orElseThrow();
   }
@@ -125,11 +139,11 @@ abstract class EngineContract {
       send("nowhere.9.0", read("key"));
       send("nowhere.9.0", write("key", i));
     }
-    LocalNodes.await("all answers", () -> ids().size() == requests);
+    PluginCluster.await("all answers", () -> ids().size() == requests);
     // What is answered in order has all come before this one.
     ask(read("key-0"));
     assertThat(replies).hasSize((int) requests);
-    LocalNodes.await(
+    PluginCluster.await(
         "an answer to the monitor",
         () -> http("GET", "/v1/cluster", "").contains("\"group\":\"" + GROUP));
   }
@@ -159,7 +173,7 @@ abstract class EngineContract {
     }
     nodes.restart(0);
     for (int number : written) {
-      LocalNodes.await(
+      PluginCluster.await(
           "key " + number,
           () -> number(ask(read("key-" + (number - 1)))).filter(n -> n == number).isPresent());
     }
@@ -168,12 +182,14 @@ abstract class EngineContract {
   @Test
   void aDroppedKeyspaceFreesItsDisk() throws IOException {
     ask(write("a", 7));
-    nodes.restart(0);
-    LocalNodes.await("it is there", () -> number(ask(read("a"))).isPresent());
+    nodes.stop(0);
+    assertThat(hasData(GROUP)).as("hasData finds the data before the drop").isTrue();
+    nodes.start(0);
+    PluginCluster.await("it is there", () -> number(ask(read("a"))).isPresent());
     assertThat(nodes.send("DELETE", 0, "/v1/keyspaces/stock", "").statusCode()).isEqualTo(200);
     assertThat(ask(read("a"))).isInstanceOf(ClientReply.Unavailable.class);
     // What a stop has interrupted, the next start goes on with.
-    LocalNodes.await(
+    PluginCluster.await(
         "the disk is free",
         () -> {
           try {

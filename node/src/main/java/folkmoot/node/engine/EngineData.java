@@ -1,6 +1,5 @@
-package folkmoot.node.quorum;
+package folkmoot.node.engine;
 
-import folkmoot.node.engine.LostDataException;
 import folkmoot.node.store.RocksRowStore;
 import folkmoot.node.store.RowStore;
 import folkmoot.node.store.StoreFailedException;
@@ -9,35 +8,37 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
-/**
- * The data of quorum keyspaces on the disk of a node. They are opened when the first keyspace needs
- * them.
- */
-public final class QuorumData implements AutoCloseable {
-  private static final String FOLDER = "quorum";
+/** Holds the database of one engine on the disk of a node. It is opened when it is first needed. */
+public final class EngineData implements AutoCloseable {
+  private final String engine;
+  private final Path folder;
 
   /** Says that there were data: without them the node must not go on under its name. */
-  private static final String MARK = "quorum.begun";
-
-  /** All names in the data folder of a node that are used here. */
-  public static final List<String> NAMES = List.of(FOLDER, MARK);
-
-  private final Path folder;
   private final Path mark;
+
   private Optional<RowStore> open = Optional.empty();
 
   /**
-   * @param dataDir the data folder of the node
+   * @param parent gets the files of {@link #fileNames}
    */
-  public QuorumData(Path dataDir) {
-    this.folder = dataDir.resolve(FOLDER);
-    this.mark = dataDir.resolve(MARK);
+  public EngineData(Path parent, String engine) {
+    this.engine = engine;
+    this.folder = parent.resolve(engine);
+    this.mark = parent.resolve(markOf(engine));
   }
 
-  /** Whether a keyspace has ever needed them. */
+  private static String markOf(String engine) {
+    return engine + ".begun";
+  }
+
+  /** Returns all names in the parent folder that the data of an engine use. */
+  public static List<String> fileNames(String engine) {
+    return List.of(engine, markOf(engine));
+  }
+
+  /** Tells whether the engine has ever opened them. */
   public boolean exist() {
     return Files.exists(mark);
   }
@@ -55,7 +56,7 @@ public final class QuorumData implements AutoCloseable {
   private RowStore read() {
     if (exist() && !Files.exists(folder))
       throw new LostDataException(
-          String.format(Locale.ROOT, "the data of quorum keyspaces in %s are gone", folder));
+          "the data of " + engine + " keyspaces in " + folder + " are gone");
     try {
       Files.createDirectories(folder);
       RowStore store = new RocksRowStore(folder);
@@ -63,7 +64,7 @@ public final class QuorumData implements AutoCloseable {
       return store;
     } catch (StoreFailedException failed) {
       if (!failed.isForDamage()) throw failed;
-      throw new LostDataException("the data of quorum keyspaces are damaged", failed);
+      throw new LostDataException("the data of " + engine + " keyspaces are damaged", failed);
     } catch (IOException failed) {
       throw new UncheckedIOException("cannot create " + folder, failed);
     }

@@ -1,0 +1,94 @@
+package folkmoot.node.plugin;
+
+import folkmoot.node.engine.EngineData;
+import folkmoot.node.engine.LostDataException;
+import folkmoot.node.store.RowStore;
+import folkmoot.node.store.StoreFailedException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** Holds the data of all plug-ins in the data folder of a node. Each has a folder of its own. */
+public final class PluginData implements AutoCloseable {
+  /** The name in the data folder. */
+  public static final String FOLDER = "plugins";
+
+  private final Path dataDir;
+  private final SortedMap<String, EngineData> byEngine = new TreeMap<>();
+
+  public PluginData(Path dataDir) {
+    this.dataDir = dataDir;
+  }
+
+  /** Returns the folder of a plug-in, which may not exist yet. */
+  public Path folder(String engine) {
+    return dataDir.resolve(FOLDER).resolve(engine);
+  }
+
+  /** Tells whether a plug-in has ever opened its database. */
+  public boolean hasRows(String engine) {
+    return of(engine).exist();
+  }
+
+  /** Returns the database of a plug-in. The first call opens it. */
+  public RowStore rows(String engine) {
+    return new Rows(engine, of(engine).open());
+  }
+
+  private synchronized EngineData of(String engine) {
+    return byEngine.computeIfAbsent(engine, name -> new EngineData(folder(name), name));
+  }
+
+  @Override
+  public synchronized void close() {
+    byEngine.values().forEach(EngineData::close);
+  }
+
+  /** Reports damage as lost data. The node would else take it for damage of the Raft state. */
+  private record Rows(String engine, RowStore store) implements RowStore {
+    @Override
+    public Optional<byte[]> get(byte[] key) {
+      try {
+        return store.get(key);
+      } catch (StoreFailedException failed) {
+        throw translated(failed);
+      }
+    }
+
+    @Override
+    public void forEach(byte[] from, byte[] to, Predicate<RowStore.Row> each) {
+      run(() -> store.forEach(from, to, each));
+    }
+
+    @Override
+    public void write(List<RowStore.Row> rows) {
+      run(() -> store.write(rows));
+    }
+
+    @Override
+    public void delete(byte[] from, byte[] to) {
+      run(() -> store.delete(from, to));
+    }
+
+    /** Only the node closes the database. */
+    @Override
+    public void close() {}
+
+    private void run(Runnable access) {
+      try {
+        access.run();
+      } catch (StoreFailedException failed) {
+        throw translated(failed);
+      }
+    }
+
+    private RuntimeException translated(StoreFailedException failed) {
+      return failed.isForDamage()
+          ? new LostDataException("the data of " + engine + " keyspaces are damaged", failed)
+          : failed;
+    }
+  }
+}

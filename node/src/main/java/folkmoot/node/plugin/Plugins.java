@@ -1,0 +1,198 @@
+package folkmoot.node.plugin;
+
+import com.typesafe.config.Config;
+import folkmoot.node.engine.Engine;
+import folkmoot.node.engine.EngineHost;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Enumeration;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceConfigurationError;
+import java.util.ServiceLoader;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.jar.JarFile;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the plug-ins of a node. A plug-in that is broken or clashes with another is left out with
+ * one line that says why, and the node runs without it.
+ */
+public final class Plugins {
+  private static final Logger LOG = LoggerFactory.getLogger(Plugins.class);
+
+  private final Config config;
+  private final Consumer<String> problems;
+  private final List<Plugin> found = new ArrayList<>();
+
+  private Plugins(Config config, Consumer<String> problems) {
+    this.config = config;
+    this.problems = problems;
+  }
+
+  /** Finds plug-ins as {@link #find(Config, Consumer)} does, and logs the problems. */
+  public static Plugins find(Config config) {
+    return find(config, LOG::error);
+  }
+
+  /**
+   * Finds the plug-ins on the class path and in the jars of {@code folkmoot.plugins-dir}.
+   *
+   * @param problems gets a line for each one that is left out
+   */
+  public static Plugins find(Config config, Consumer<String> problems) {
+    Plugins plugins = new Plugins(config, problems);
+    plugins.load("on the class path", Plugins.class.getClassLoader());
+    String folder = config.getString("folkmoot.plugins-dir").strip();
+    if (!folder.isEmpty()) plugins.loadFolder(folder);
+    plugins.removeClashes();
+    return plugins;
+  }
+
+  /** Returns exactly these plug-ins, for tests. */
+  public static Plugins of(Config config, List<EnginePlugin> providers, Consumer<String> problems) {
+    Plugins plugins = new Plugins(config, problems);
+    for (EnginePlugin provider : providers) {
+      String source = provider.getClass().getName();
+      plugins.attempt(source, () -> plugins.found.add(Plugin.of(source, provider, config)));
+    }
+    plugins.removeClashes();
+    return plugins;
+  }
+
+  public List<Plugin> all() {
+    return List.copyOf(found);
+  }
+
+  /**
+   * Creates the engines of all plug-ins that can run.
+   *
+   * @param builtIn the strategies that every node has
+   */
+  public List<Engine> engines(List<String> builtIn, Function<Plugin, EngineHost> hosts) {
+    List<Engine> engines = new ArrayList<>();
+    for (Plugin plugin : found) {
+      Optional<String> taken = plugin.strategies().stream().filter(builtIn::contains).findFirst();
+      if (taken.isPresent())
+        refuse(plugin.source(), "the strategy \"" + taken.get() + "\" is built in");
+      else
+        attempt(
+            plugin.source(),
+            () -> {
+              engines.add(plugin.engine(hosts.apply(plugin)));
+              LOG.info(
+                  "the plug-in {} adds {}",
+                  plugin.source(),
+                  String.join(", ", plugin.strategies()));
+            });
+    }
+    return engines;
+  }
+
+  private void loadFolder(String folder) {
+    try (Stream<Path> files = Files.list(Path.of(folder))) {
+      files.filter(file -> file.toString().endsWith(".jar")).sorted().forEach(this::loadJar);
+    } catch (IOException | InvalidPathException unreadable) {
+      problems.accept(
+          "PLUGINS_DIR (folkmoot.plugins-dir) is no folder that can be read: " + folder);
+    }
+  }
+
+  /** Each jar has its own class loader, so the libraries inside two jars do not clash. */
+  private void loadJar(Path jar) {
+    String services = "META-INF/services/" + EnginePlugin.class.getName();
+    try {
+      new JarFile(jar.toFile()).close();
+      URLClassLoader classes =
+          new URLClassLoader(new URL[] {jar.toUri().toURL()}, Plugins.class.getClassLoader());
+      ClassLoader onlyItsServices =
+          new ClassLoader(classes) {
+            @Override
+            public Enumeration<URL> getResources(String name) throws IOException {
+              return classes.findResources(name);
+            }
+          };
+      int before = found.size();
+      if (load(jar.toString(), onlyItsServices) && found.size() == before)
+        refuse(jar.toString(), "it names no class in " + services);
+      if (found.size() == before) classes.close();
+    } catch (IOException broken) {
+      refuse(jar.toString(), "it cannot be read as a jar: " + broken.getMessage());
+    }
+  }
+
+  private boolean load(String source, ClassLoader loader) {
+    return attempt(
+        source,
+        () ->
+            found.addAll(
+                ServiceLoader.load(EnginePlugin.class, loader).stream()
+                    .map(provider -> Plugin.of(source, provider.get(), config))
+                    .toList()));
+  }
+
+  /** Neither of two is used: they may be two versions, and the wrong one could harm the data. */
+  private void removeClashes() {
+    List<Plugin> all = all();
+    for (Plugin one : all) {
+      all.stream()
+          .filter(other -> other != one)
+          .flatMap(other -> clash(one, other).stream())
+          .findFirst()
+          .ifPresent(
+              reason -> {
+                found.remove(one);
+                refuse(one.source(), reason);
+              });
+    }
+  }
+
+  private static Optional<String> clash(Plugin one, Plugin other) {
+    Optional<String> shared =
+        one.name().equals(other.name())
+            ? Optional.of("name \"" + one.name() + "\"")
+            : one.strategies().stream()
+                .filter(other.strategies()::contains)
+                .findFirst()
+                .map(strategy -> "strategy \"" + strategy + "\"");
+    return shared.map(
+        what -> "the plug-in " + other.source() + " also has the " + what + "; remove one of them");
+  }
+
+  /** Runs code of a plug-in, and returns false if it has failed. */
+  private boolean attempt(String source, Runnable step) {
+    try {
+      step.run();
+      return true;
+    } catch (RuntimeException | LinkageError | ServiceConfigurationError failed) {
+      LOG.debug("the plug-in {} has failed", source, failed);
+      refuse(source, reason(failed));
+      return false;
+    }
+  }
+
+  private static String reason(Throwable failure) {
+    boolean isWrapper =
+        failure instanceof ServiceConfigurationError
+            || failure instanceof ExceptionInInitializerError;
+    if (isWrapper && failure.getCause() != null) return reason(failure.getCause());
+    if (failure instanceof NoSuchMethodException)
+      return "it lacks the public constructor " + failure.getMessage();
+    if (failure instanceof LinkageError)
+      return "it lacks a library, or was built for another version of Folkmoot or Java: " + failure;
+    return failure.getMessage() == null ? failure.toString() : failure.getMessage();
+  }
+
+  private void refuse(String source, String reason) {
+    problems.accept(
+        ("the plug-in " + source + " is not used: " + reason).replaceAll("\\p{Cc}+", " "));
+  }
+}
