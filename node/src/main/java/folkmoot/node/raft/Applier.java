@@ -29,6 +29,7 @@ final class Applier {
   private long handedIndex;
   private long appliedIndex;
   private boolean reading;
+  private boolean wasFull;
 
   /** A snapshot is about to take the place of what was handed over. */
   private boolean suspended;
@@ -62,6 +63,16 @@ final class Applier {
     return handedBytes;
   }
 
+  /** Returns true if an entry may be applied that the state machine does not have yet. */
+  boolean hasNext(long committed) {
+    return handedIndex < rules.apply().applicable(committed, log.durableIndex());
+  }
+
+  /** Returns true if waiting would not make the batches larger. */
+  boolean isCatchingUp() {
+    return wasFull;
+  }
+
   /** Hands over what may be applied now. */
   void pump(long committed) {
     long limit = rules.apply().applicable(committed, log.durableIndex());
@@ -75,7 +86,7 @@ final class Applier {
   /** A batch counts as full from half of its limit on: the entry after it may have been large. */
   private boolean mayHand() {
     if (handed.isEmpty()) return true;
-    return handed.peekLast().bytes() >= batchBytes / 2 && handedBytes < windowBytes;
+    return wasFull && handedBytes < windowBytes;
   }
 
   /** Hands over nothing until the state is that of the snapshot. */
@@ -105,6 +116,7 @@ final class Applier {
     handedIndex = entries.get(entries.size() - 1).index();
     handed.add(new Handed(handedIndex, bytes));
     handedBytes += bytes;
+    wasFull = bytes >= batchBytes / 2;
     stateMachine.apply(entries);
     reads.handed(entries);
   }

@@ -1,6 +1,7 @@
 package folkmoot.node.raft;
 
 import folkmoot.node.journal.Journal;
+import folkmoot.node.store.CacheBudget;
 import folkmoot.node.time.Clock;
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.raft.HardState;
@@ -81,7 +82,7 @@ final class DurableLog {
         new EntryCache(
             dependencies
                 .cacheRoom()
-                .orElseGet(() -> new LogCacheBudget(settings.limits().cacheBytes())));
+                .orElseGet(() -> new CacheBudget(settings.limits().cacheBytes())));
     this.sizes = new LogSizes(settings.snapshots().spareBytes());
     this.hardState = opened.hardState();
     this.terms = opened.log();

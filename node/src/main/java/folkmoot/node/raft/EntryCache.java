@@ -1,12 +1,13 @@
 package folkmoot.node.raft;
 
+import folkmoot.node.store.CacheBudget;
 import folkmoot.protocol.raft.LogEntry;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The end of the log in memory, as there is room; what is older is read from the journal. */
 final class EntryCache {
-  private final LogCacheBudget room;
+  private final CacheBudget room;
   private List<LogEntry> entries = new ArrayList<>();
 
   /** Entries at the front that are dropped, but not yet cut off the list. */
@@ -14,7 +15,7 @@ final class EntryCache {
 
   private long bytes;
 
-  EntryCache(LogCacheBudget room) {
+  EntryCache(CacheBudget room) {
     this.room = room;
     room.joins();
   }

@@ -345,6 +345,12 @@ final class Follower extends NonLeaderRole {
     if (leader.isPresent() && replica.candidacy().isVoter()) reads.keepFresh(leader.get());
   }
 
+  /** A busy leader sends its commit index with the next entries, or with a round of reads. */
+  @Override
+  void askForCommit() {
+    if (replica.candidacy().isVoter()) leader.ifPresent(reads::askSoon);
+  }
+
   @Override
   int waitingReads() {
     return reads.size();

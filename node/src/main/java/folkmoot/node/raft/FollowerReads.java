@@ -27,6 +27,9 @@ final class FollowerReads {
   /** A question is out, for {@code asked}: whom there may be none of any more. */
   private boolean asks;
 
+  /** Another request must follow the one that is out, even if no read arrives. */
+  private boolean asksAgain;
+
   private long askedNanos;
   private long readId;
 
@@ -50,7 +53,14 @@ final class FollowerReads {
     ask(leader);
   }
 
+  /** Has the leader start a round after this moment. */
+  void askSoon(Voter leader) {
+    if (asks) asksAgain = true;
+    else ask(leader);
+  }
+
   private void ask(Voter leader) {
+    asksAgain = false;
     asked = arrived;
     arrived = new ArrayList<>();
     asks = true;
@@ -94,7 +104,8 @@ final class FollowerReads {
         case OVERLOADED -> replica.clients().tooManyReads(read.requestId(), read.replyTo());
       }
     }
-    if (!arrived.isEmpty()) ask(reply.from());
+    replica.replicatedLog().apply();
+    if (!arrived.isEmpty() || asksAgain) ask(reply.from());
   }
 
   void refuseAll() {

@@ -319,13 +319,13 @@ final class Leader extends ReplicaRole {
     answerWrites();
   }
 
-  /** With the next batch, if there is one; followers learn it from that. */
+  /** In a busy group the commit index travels with the next entries or the next heartbeat. */
   private void tellCommitted(long committed) {
     if (proposals.isDue()) {
       appendProposals();
       return;
     }
-    replicators.tellAll(new Replicator.Committed(committed));
+    if (!replica.replicatedLog().isBusy()) replicators.tellAll(new Replicator.Committed(committed));
   }
 
   @Override

@@ -9,7 +9,6 @@ import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -18,7 +17,9 @@ import java.util.TreeSet;
 
 /** Chooses the group that this node should hand over next, by the {@link LeaderPlan}. */
 public final class LeaderBalancer {
-  /** A node hands over at most one group in this time. */
+  /** A node hands over at most so many groups in one interval. */
+  private static final int MOST_AT_ONCE = 8;
+
   static final Duration INTERVAL = Duration.ofSeconds(2);
 
   /** Since when one start of a node has answered without a break. */
@@ -33,7 +34,7 @@ public final class LeaderBalancer {
   private SortedMap<String, Steady> steady = new TreeMap<>();
   private List<Keyspace.Group> planned = List.of();
   private LeaderPlan plan = LeaderPlan.of(planned);
-  private Optional<Transfer> last = Optional.empty();
+  private List<Transfer> last = List.of();
 
   /**
    * @param after how long a node must have answered before it gets a group
@@ -50,10 +51,11 @@ public final class LeaderBalancer {
   }
 
   /** Is called once in each {@link #INTERVAL}. */
-  Optional<Transfer> next(SortedSet<Voter> others) {
+  List<Transfer> next(SortedSet<Voter> others) {
     // A node that did not take the last group may have a slow or full disk: it waits again.
-    last.filter(failed -> led.contains(failed.group()))
-        .ifPresent(failed -> steady.remove(failed.nodeId()));
+    last.stream()
+        .filter(failed -> led.contains(failed.group()))
+        .forEach(failed -> steady.remove(failed.nodeId()));
     long now = engine.clock().nanos();
     observe(others, now);
     List<Keyspace.Group> groups = groups();
@@ -68,7 +70,8 @@ public final class LeaderBalancer {
                 transfer ->
                     steady.containsKey(transfer.nodeId())
                         && now - steady.get(transfer.nodeId()).sinceNanos() >= after.toNanos())
-            .findFirst();
+            .limit(Math.min(MOST_AT_ONCE, plan.excess(engine.self().nodeId(), led)))
+            .toList();
     return last;
   }
 

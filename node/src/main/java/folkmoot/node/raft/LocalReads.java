@@ -59,6 +59,11 @@ final class LocalReads {
     return size + asked.size();
   }
 
+  /** Returns the highest index that a read waits for; 0 if none waits. */
+  long highestAwaited() {
+    return waiting.isEmpty() ? 0 : waiting.lastKey();
+  }
+
   void serveAt(long index, PendingRead read) {
     Verdict verdict = terms.judge(read.seen());
     if (verdict == Verdict.LOST) {

@@ -6,6 +6,7 @@ import folkmoot.node.engine.GroupRedirector;
 import folkmoot.node.engine.UnavailableEngine;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.statemachine.StateMachineSettings;
+import folkmoot.node.store.CacheBudget;
 import folkmoot.node.store.StateStore;
 import folkmoot.node.watch.Watches;
 import folkmoot.protocol.catalog.Catalog;
@@ -61,11 +62,12 @@ public final class RaftEngine implements Engine {
       boolean hasGrown) {}
 
   private final Dependencies dependencies;
-  private final LogCacheBudget logCacheBudget;
+  private final CacheBudget logCacheBudget;
+  private final WriteLoad load = WriteLoad.standard();
 
   public RaftEngine(Dependencies dependencies) {
     this.dependencies = dependencies;
-    this.logCacheBudget = new LogCacheBudget(dependencies.settings().limits().cacheBytes());
+    this.logCacheBudget = new CacheBudget(dependencies.settings().limits().cacheBytes());
   }
 
   @Override
@@ -149,7 +151,8 @@ public final class RaftEngine implements Engine {
             context.meters(),
             Optional.of(logCacheBudget),
             FailoverRule.inTurn(),
-            new MembershipSupport(rules, throttle, hasChanged)));
+            new MembershipSupport(rules, throttle, hasChanged),
+            load));
   }
 
   private ActorRef<StateMachine.Command> spawnStateMachine(

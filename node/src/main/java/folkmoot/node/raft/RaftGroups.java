@@ -263,12 +263,9 @@ public final class RaftGroups {
   }
 
   private Behavior<Engine.Command> onBalance() {
-    dependencies
-        .balancer()
-        .orElseThrow()
-        .next(others)
+    dependencies.balancer().orElseThrow().next(others).stream()
         .filter(transfer -> groups.containsKey(transfer.group()))
-        .ifPresent(
+        .forEach(
             transfer ->
                 groups
                     .get(transfer.group())

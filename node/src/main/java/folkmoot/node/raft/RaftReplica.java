@@ -3,6 +3,7 @@ package folkmoot.node.raft;
 import folkmoot.node.heartbeat.PeerLiveness;
 import folkmoot.node.journal.Journal;
 import folkmoot.node.statemachine.StateMachine;
+import folkmoot.node.store.CacheBudget;
 import folkmoot.node.store.StateStore.Versioned;
 import folkmoot.node.time.Clock;
 import folkmoot.node.transport.Transport;
@@ -82,6 +83,9 @@ public final class RaftReplica {
   /** No leader was heard for an election timeout. */
   record ElectionTimeout() implements Command {}
 
+  /** A busy follower has collected committed entries for long enough. */
+  record ApplyDue() implements Command {}
+
   /** A leader's pulse. */
   record HeartbeatTick() implements Command {}
 
@@ -133,9 +137,10 @@ public final class RaftReplica {
       Props diskThread,
       ReplicaObserver probe,
       Meters meters,
-      Optional<LogCacheBudget> cacheRoom,
+      Optional<CacheBudget> cacheRoom,
       FailoverRule failover,
-      MembershipSupport membership) {
+      MembershipSupport membership,
+      WriteLoad load) {
 
     /** Of a replica that keeps the end of its log in room of its own. */
     public Dependencies(
@@ -162,7 +167,8 @@ public final class RaftReplica {
           meters,
           Optional.empty(),
           FailoverRule.inTurn(),
-          MembershipSupport.standalone());
+          MembershipSupport.standalone(),
+          WriteLoad.standard());
     }
   }
 

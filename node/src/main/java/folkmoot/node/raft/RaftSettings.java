@@ -1,5 +1,6 @@
 package folkmoot.node.raft;
 
+import folkmoot.node.store.CacheBudget;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.once.Keeping;
 import folkmoot.protocol.raft.Configuration;
@@ -83,7 +84,7 @@ public record RaftSettings(
    * @param pendingReads most reads that wait for an index
    * @param applyBytes most bytes that the state machine has been given and not yet applied
    * @param cacheBytes of the ends of all logs of a node that are kept in memory, see {@link
-   *     LogCacheBudget}
+   *     CacheBudget}
    * @param applyLag most entries that are committed and not yet applied at a leader
    */
   public record Limits(

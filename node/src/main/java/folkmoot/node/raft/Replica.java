@@ -32,7 +32,8 @@ final class Replica {
     ELECTION,
     HEARTBEAT,
     SWEEP,
-    RETRY_READS
+    RETRY_READS,
+    APPLY
   }
 
   private final ActorContext<Command> context;
@@ -121,7 +122,10 @@ final class Replica {
     this.storageEventHandler = new StorageEventHandler(this, applier, compaction, stateMachine);
     this.replicatedLog =
         new ReplicatedLog(
-            this, applier, Math.max(state.appliedIndex(), log.terms().base().index()));
+            this,
+            applier,
+            dependencies.load(),
+            Math.max(state.appliedIndex(), log.terms().base().index()));
     this.peers = new Peers(this);
     this.candidacy = new Candidacy(this, dependencies.random());
     this.children = new ChildActors(context, stateMachine.actor());

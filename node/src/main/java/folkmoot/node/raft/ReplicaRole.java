@@ -44,6 +44,8 @@ abstract class ReplicaRole {
             then((role, report) -> replica.storageEvents().onStateMachine(report.event())))
         .onMessage(
             RaftReplica.AppendProposals.class, then((role, tick) -> role.onAppendProposals()))
+        .onMessage(
+            RaftReplica.ApplyDue.class, then((role, due) -> replica.replicatedLog().applyNow()))
         .onMessage(RaftReplica.EntriesWanted.class, then(ReplicaRole::onEntriesWanted))
         .onMessage(RaftReplica.Lags.class, then(ReplicaRole::onLags))
         .onMessage(
@@ -192,6 +194,9 @@ abstract class ReplicaRole {
 
   /** Sees to it that it is known how fresh the state is: it is read from. */
   void keepFresh() {}
+
+  /** A read waits for an entry that is not known to be committed. */
+  void askForCommit() {}
 
   /** Up to where nobody needs the log who is on the way to a snapshot. */
   long held() {

@@ -3,6 +3,7 @@ package folkmoot.node.raft;
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogPosition;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,11 +12,19 @@ import java.util.Optional;
  * (Raft §5.3). {@link DurableLog} knows which part of the log is on disk.
  */
 final class ReplicatedLog {
+  /** A busy follower applies at most one batch in this time, unless it is read. */
+  private static final Duration APPLY_INTERVAL = Duration.ofMillis(10);
+
   private final Replica replica;
   private final Applier applier;
+  private final WriteLoad load;
   private long commitIndex;
+  private long appendedNanos;
+  private boolean wasBusy;
 
-  ReplicatedLog(Replica replica, Applier applier, long commitIndex) {
+  ReplicatedLog(Replica replica, Applier applier, WriteLoad load, long commitIndex) {
+    this.load = load;
+    this.appendedNanos = replica.clock().nanos();
     this.replica = replica;
     this.applier = applier;
     this.commitIndex = commitIndex;
@@ -32,6 +41,10 @@ final class ReplicatedLog {
         "what is forgotten, from %s on, is not committed (up to %s)",
         truncateFrom,
         commitIndex);
+    long now = replica.clock().nanos();
+    load.appended(entries.size(), now);
+    wasBusy = load.isBusy(now) && hasAppendedRecently(now);
+    appendedNanos = now;
     replica.log().append(truncateFrom, entries);
     if (replica.configurations().appended(truncateFrom, entries)) configurationChanged();
   }
@@ -62,6 +75,32 @@ final class ReplicatedLog {
       replica.stats().committedTo(index);
       replica.observer().committed(replica.self(), commitIndex, replica.log().durableIndex());
     }
+    apply();
+  }
+
+  /** Applies what is committed: at once if somebody waits for it, else in time. */
+  void apply() {
+    if (!applier.hasNext(commitIndex)) return;
+    boolean isAwaited =
+        !(replica.role() instanceof Follower)
+            || replica.reads().size() + replica.pending().size() > 0;
+    if (isAwaited || applier.isCatchingUp() || !isBusy()) applyNow();
+    else if (!replica.timers().isTimerActive(Replica.Timer.APPLY))
+      replica
+          .timers()
+          .startSingleTimer(Replica.Timer.APPLY, new RaftReplica.ApplyDue(), APPLY_INTERVAL);
+  }
+
+  void applyNow() {
     applier.pump(commitIndex);
+  }
+
+  /** Returns true if the node gets many entries, and this group will probably get more soon. */
+  boolean isBusy() {
+    return wasBusy && hasAppendedRecently(replica.clock().nanos());
+  }
+
+  private boolean hasAppendedRecently(long now) {
+    return now - appendedNanos < WriteLoad.WINDOW.toNanos();
   }
 }

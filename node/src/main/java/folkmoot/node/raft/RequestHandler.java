@@ -71,12 +71,14 @@ final class RequestHandler {
             replica.clock().nanos(),
             deadline(request),
             request.replyTo());
+    replica.replicatedLog().applyNow();
     switch (query.level()) {
       case STRONG -> replica.role().onStrongRead(pending);
       case BOUNDED_STALENESS -> serveWithin(query.bound().orElseThrow(), pending);
       default -> {
         replica.role().keepFresh();
         reads.serveAt(0, pending);
+        if (reads.highestAwaited() > replica.commitIndex()) replica.role().askForCommit();
       }
     }
   }

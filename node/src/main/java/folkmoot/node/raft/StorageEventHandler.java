@@ -31,10 +31,10 @@ final class StorageEventHandler {
     if (event instanceof Journal.Persisted persisted) {
       replica.log().persisted(persisted.sequence());
       replica.role().onDurable();
-      applier.pump(replica.commitIndex());
+      replica.replicatedLog().apply();
     } else if (event instanceof Journal.Entries entries) {
       replica.log().entriesRead(entries);
-      applier.pump(replica.commitIndex());
+      replica.replicatedLog().apply();
     } else if (event instanceof Journal.MadeWhole) {
       replica.recovery().madeWhole();
     } else if (event instanceof Journal.RoomLeft left) {
@@ -86,7 +86,7 @@ final class StorageEventHandler {
     replica.observer().applied(replica.self(), applied.results());
     applied.results().forEach(replica.pending()::applied);
     replica.role().onApplied(applied);
-    applier.pump(replica.commitIndex());
+    replica.replicatedLog().apply();
     replica.rebuild().look();
     replica.catalogCatchUp().look();
     replica.initialCatchUp().look();
@@ -107,6 +107,6 @@ final class StorageEventHandler {
     installed
         .formation()
         .ifPresent(formation -> replica.notice(new RaftReplica.FormationApplied(formation)));
-    applier.pump(replica.commitIndex());
+    replica.replicatedLog().apply();
   }
 }

@@ -15,6 +15,7 @@ import folkmoot.node.journal.JournalSettings;
 import folkmoot.node.raft.MembershipSupport;
 import folkmoot.node.raft.RaftReplica;
 import folkmoot.node.raft.RaftSettings;
+import folkmoot.node.raft.WriteLoad;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.statemachine.StateMachineSettings;
 import folkmoot.node.store.SortedMapStateStore;
@@ -277,7 +278,9 @@ final class SimulatedNode {
         Meters.NONE,
         Optional.empty(),
         parts.decides().failover(),
-        membership);
+        membership,
+        // Simulated clients are slow, so one start in four counts as busy from the first entry on.
+        SeededRandom.mix(parts.randomSeed()) % 4 == 0 ? new WriteLoad(1) : WriteLoad.standard());
   }
 
   private void startHeart(ActorRef<Transport.Command> transport) {

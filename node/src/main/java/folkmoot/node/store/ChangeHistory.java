@@ -10,8 +10,7 @@ import folkmoot.protocol.watch.WatchRules;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
 
 /**
  * The latest changes of keys, in pages, a record each: which changes a page has and which pages are
@@ -21,9 +20,7 @@ import java.util.TreeMap;
 final class ChangeHistory {
   private final WatchRules rules;
 
-  /** What is written or about to be. */
-  private final TreeMap<Position, HistoryPage.Extent> pages = new TreeMap<>();
-
+  private final PageIndex fullPages = new PageIndex();
   private long events;
   private long bytes;
 
@@ -60,21 +57,24 @@ final class ChangeHistory {
   }
 
   private void readPages(RecordStateStore store) {
-    Position first = null;
-    byte[] latest = null;
     try (RecordCursor records = store.from(RecordLayout.HISTORY_PAGES)) {
       while (records.next() && RecordLayout.isHistoryPage(records.key())) {
-        first = RecordLayout.firstOfPage(records.key());
-        latest = records.value();
-        HistoryPage.Extent extent = HistoryPage.extent(first, latest);
-        pages.put(first, extent);
+        if (growing != null) closeGrowing();
+        Position first = RecordLayout.firstOfPage(records.key());
+        byte[] page = records.value();
+        HistoryPage.Extent extent = HistoryPage.extent(first, page);
         events += extent.events();
         bytes += extent.bytes();
+        if (rules.history().isFull(extent.events(), extent.bytes()))
+          fullPages.add(new PageIndex.Page(first, extent));
+        else growing = HistoryPage.of(first, page);
       }
     }
-    if (first == null) return;
-    HistoryPage page = HistoryPage.of(first, latest);
-    if (!rules.history().isFull(page.events(), page.size())) growing = page;
+  }
+
+  private void closeGrowing() {
+    fullPages.add(new PageIndex.Page(growing.first(), growing.extent()));
+    growing = null;
   }
 
   // ---- writing
@@ -105,11 +105,11 @@ final class ChangeHistory {
     isUnsaved = true;
     if (!rules.history().isFull(growing.events(), growing.size())) return;
     saveGrowing(records);
-    growing = null;
+    closeGrowing();
   }
 
   private void saveGrowing(StateBatch records) {
-    pages.put(growing.first(), growing.extent());
+
     records.set(RecordLayout.historyPage(growing.first()), growing.encoded());
     isUnsaved = false;
   }
@@ -126,22 +126,17 @@ final class ChangeHistory {
 
   /** All changes of an entry are noted: lets go of what is too much, but for the last page. */
   void ends(StateBatch records) {
-    while (rules.history().letsGo(events, bytes, bounds) && fullPages() > (growing == null ? 1 : 0))
-      letGo(records);
-  }
-
-  private int fullPages() {
-    boolean isWritten = growing != null && pages.containsKey(growing.first());
-    return pages.size() - (isWritten ? 1 : 0);
+    while (rules.history().letsGo(events, bytes, bounds)
+        && fullPages.size() > (growing == null ? 1 : 0)) letGo(records);
   }
 
   private void letGo(StateBatch records) {
-    Map.Entry<Position, HistoryPage.Extent> gone = pages.pollFirstEntry();
-    events -= gone.getValue().events();
-    bytes -= gone.getValue().bytes();
-    oldest = gone.getValue().last();
+    PageIndex.Page gone = fullPages.removeOldest();
+    events -= gone.extent().events();
+    bytes -= gone.extent().bytes();
+    oldest = gone.extent().last();
     headIsUnsaved = true;
-    records.remove(RecordLayout.historyPage(gone.getKey()));
+    records.remove(RecordLayout.historyPage(gone.first()));
   }
 
   /** Writes what the batch has changed. */
@@ -188,7 +183,13 @@ final class ChangeHistory {
   /** Where the page begins that has the first change after this, or would be. */
   private Position pageWithNext(Position seen) {
     Position next = new Position(seen.index(), seen.count() + 1);
-    Map.Entry<Position, HistoryPage.Extent> page = pages.floorEntry(next);
-    return page != null && seen.isBefore(page.getValue().last()) ? page.getKey() : next;
+    Optional<PageIndex.Page> floor =
+        growing == null || next.isBefore(growing.first())
+            ? fullPages.floor(next)
+            : Optional.of(new PageIndex.Page(growing.first(), growing.extent()));
+    return floor
+        .filter(page -> seen.isBefore(page.extent().last()))
+        .map(PageIndex.Page::first)
+        .orElse(next);
   }
 }

@@ -13,12 +13,13 @@ final class ExistingKeyCache {
   /** What an entry takes beside its key: map entry, buffer, array header. */
   private static final int OVERHEAD_BYTES = 128;
 
-  private final long mostBytes;
+  private final CacheBudget budget;
   private final LinkedHashMap<ByteBuffer, Boolean> latest = new LinkedHashMap<>(16, 0.75f, true);
   private long bytes;
 
-  ExistingKeyCache(long mostBytes) {
-    this.mostBytes = mostBytes;
+  ExistingKeyCache(CacheBudget budget) {
+    this.budget = budget;
+    budget.joins();
   }
 
   /** True if it is certain to be there; false says nothing. */
@@ -29,17 +30,32 @@ final class ExistingKeyCache {
   /** There is a record of this key. */
   void there(ByteBuffer key) {
     if (latest.put(key, Boolean.TRUE) != null) return;
-    bytes += size(key);
+    grow(size(key));
     Iterator<ByteBuffer> eldest = latest.keySet().iterator();
-    while (bytes > mostBytes) {
-      bytes -= size(eldest.next());
+    while (budget.isTooMuch(bytes)) {
+      grow(-size(eldest.next()));
       eldest.remove();
     }
   }
 
   /** There is none any more. */
   void gone(ByteBuffer key) {
-    if (latest.remove(key) != null) bytes -= size(key);
+    if (latest.remove(key) != null) grow(-size(key));
+  }
+
+  /** Forgets all keys: the store has another state. */
+  void clear() {
+    latest.clear();
+    grow(-bytes);
+  }
+
+  void close() {
+    budget.leaves(bytes);
+  }
+
+  private void grow(long more) {
+    bytes += more;
+    budget.take(more);
   }
 
   private static int size(ByteBuffer key) {

@@ -4,6 +4,7 @@ import folkmoot.node.store.RecordLayout.Progress;
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.store.StateRules;
 import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,10 +37,9 @@ final class RocksStateStore extends RecordStateStore {
   private final FlushOptions starting =
       new FlushOptions().setWaitForFlush(false).setAllowWriteStall(true);
 
-  private static final long KNOWN_KEYS_BYTES = 4 << 20;
-
-  private final ExistingKeyCache known = new ExistingKeyCache(KNOWN_KEYS_BYTES);
+  private final ExistingKeyCache known;
   private final byte[] firstBytes = new byte[RecordLayout.HEAD_BYTES];
+  private final WriteBuffer buffer = new WriteBuffer();
   private RocksFamily own;
   private ColumnFamilyHandle family;
   private Optional<RocksStaging> staging = Optional.empty();
@@ -55,6 +55,7 @@ final class RocksStateStore extends RecordStateStore {
     this.database = database;
     this.families = families;
     use(families.current(group));
+    this.known = new ExistingKeyCache(stores.keyCaches());
     try {
       become(progress(family, reading));
       Optional<RocksFamily> left = families.staged(group);
@@ -80,18 +81,31 @@ final class RocksStateStore extends RecordStateStore {
 
   @Override
   void write(Progress next, Map<ByteBuffer, Optional<byte[]>> changed) {
-    try (WriteBatch batch = new WriteBatch()) {
-      for (Map.Entry<ByteBuffer, Optional<byte[]>> change : changed.entrySet()) {
-        byte[] key = change.getKey().array();
-        if (change.getValue().isPresent()) batch.put(family, key, change.getValue().get());
-        else batch.delete(family, key);
-      }
-      batch.put(family, RecordLayout.PROGRESS_KEY, next.encoded());
-      database.write(unlogged, batch);
-      remember(changed);
+    changed.put(ByteBuffer.wrap(RecordLayout.PROGRESS_KEY), Optional.of(next.encoded()));
+    try {
+      if (!buffer.offer(changed)) writeThrough(changed);
     } catch (RocksDBException failed) {
       throw RocksFailure.of("cannot apply through entry " + next.applied().index(), failed);
     }
+    remember(changed);
+  }
+
+  /** Writes the buffer and a further batch at once. If that fails, the buffer stays as it was. */
+  private void writeThrough(Map<ByteBuffer, Optional<byte[]>> changed) throws RocksDBException {
+    try (WriteBatch batch = new WriteBatch()) {
+      for (var record : buffer.records().entrySet())
+        if (!changed.containsKey(record.getKey())) add(record, batch);
+      for (var record : changed.entrySet()) add(record, batch);
+      database.write(unlogged, batch);
+    }
+    buffer.clear();
+  }
+
+  private void add(Map.Entry<ByteBuffer, Optional<byte[]>> record, WriteBatch batch)
+      throws RocksDBException {
+    byte[] key = record.getKey().array();
+    if (record.getValue().isPresent()) batch.put(family, key, record.getValue().get());
+    else batch.delete(family, key);
   }
 
   private void remember(Map<ByteBuffer, Optional<byte[]>> changed) {
@@ -104,6 +118,8 @@ final class RocksStateStore extends RecordStateStore {
 
   @Override
   public byte[] value(byte[] key) {
+    Optional<byte[]> buffered = buffer.records().get(ByteBuffer.wrap(key));
+    if (buffered != null) return buffered.orElse(null);
     try {
       return database.get(family, reading, key);
     } catch (RocksDBException failed) {
@@ -114,16 +130,13 @@ final class RocksStateStore extends RecordStateStore {
   /** Reads no more of the value than fits; unlike keyExists it reports a failing disk. */
   @Override
   public boolean has(byte[] key) {
-    if (known.contains(ByteBuffer.wrap(key))) return true;
-    try {
-      return database.get(family, reading, key, firstBytes) != RocksDB.NOT_FOUND;
-    } catch (RocksDBException failed) {
-      throw RocksFailure.of("cannot look for a key", failed);
-    }
+    return known.contains(ByteBuffer.wrap(key)) || head(key) != null;
   }
 
   @Override
   public byte[] head(byte[] key) {
+    Optional<byte[]> buffered = buffer.records().get(ByteBuffer.wrap(key));
+    if (buffered != null) return buffered.orElse(null);
     try {
       int found = database.get(family, reading, key, firstBytes);
       return found == RocksDB.NOT_FOUND ? null : firstBytes;
@@ -134,7 +147,7 @@ final class RocksStateStore extends RecordStateStore {
 
   @Override
   RecordCursor from(byte[] key) {
-    return new RocksCursor(database.newIterator(family, scanning), key);
+    return buffer.over(new RocksCursor(database.newIterator(family, scanning), key), key);
   }
 
   @Override
@@ -165,6 +178,7 @@ final class RocksStateStore extends RecordStateStore {
   private void flush(FlushOptions options) {
     checkOpen();
     try {
+      if (!buffer.records().isEmpty()) writeThrough(new LinkedHashMap<>());
       database.flush(options, family);
     } catch (RocksDBException failed) {
       throw RocksFailure.of("cannot flush", failed);
@@ -236,6 +250,8 @@ final class RocksStateStore extends RecordStateStore {
       RocksFamily former = own;
       use(next);
       former.leave();
+      known.clear();
+      buffer.clear();
       flushStartedAt = 0;
       return progress(family, reading);
     } catch (RocksDBException failed) {
@@ -275,6 +291,7 @@ final class RocksStateStore extends RecordStateStore {
   private void letGo() {
     List.of(unlogged, reading, scanning, persisted, waiting, starting)
         .forEach(org.rocksdb.AbstractNativeReference::close);
+    known.close();
     own.leave();
   }
 

@@ -56,6 +56,7 @@ public final class RocksStores implements AutoCloseable {
   private final RocksFamilies families;
   private final Deque<AutoCloseable> owned;
   private final StateDirectory folder;
+  private final CacheBudget keyCaches = new CacheBudget(4 << 20);
   private final TreeSet<String> handedOut = new TreeSet<>();
   private final TreeSet<String> rebuilt = new TreeSet<>();
 
@@ -147,6 +148,10 @@ public final class RocksStores implements AutoCloseable {
   public synchronized void close() {
     closed = true;
     releaseIfUnused();
+  }
+
+  CacheBudget keyCaches() {
+    return keyCaches;
   }
 
   /** The store of a group is closed. */

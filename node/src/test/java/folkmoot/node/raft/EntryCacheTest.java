@@ -2,6 +2,7 @@ package folkmoot.node.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.node.store.CacheBudget;
 import folkmoot.protocol.raft.LogEntry;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,14 +24,14 @@ class EntryCacheTest {
 
   @Test
   void alone_it_has_all_the_room() {
-    EntryCache cache = new EntryCache(new LogCacheBudget(10L * SIZE));
+    EntryCache cache = new EntryCache(new CacheBudget(10L * SIZE));
     for (long index = 1; index <= 30; index++) cache.append(entry(index));
     assertThat(kept(cache, 30)).isEqualTo(10);
   }
 
   @Test
   void one_that_is_larger_than_the_room_is_kept_as_long_as_it_is_the_last() {
-    EntryCache cache = new EntryCache(new LogCacheBudget(1));
+    EntryCache cache = new EntryCache(new CacheBudget(1));
     cache.append(entry(1));
     cache.append(entry(2));
     assertThat(kept(cache, 2)).isEqualTo(1);
@@ -38,7 +39,7 @@ class EntryCacheTest {
 
   @Test
   void while_others_need_none_one_takes_it_all() {
-    LogCacheBudget room = new LogCacheBudget(10L * SIZE);
+    CacheBudget room = new CacheBudget(10L * SIZE);
     EntryCache busy = new EntryCache(room);
     for (int other = 0; other < 4; other++) new EntryCache(room);
     for (long index = 1; index <= 30; index++) busy.append(entry(index));
@@ -47,7 +48,7 @@ class EntryCacheTest {
 
   @Test
   void however_many_there_are_they_have_at_most_twice_of_it() {
-    LogCacheBudget room = new LogCacheBudget(100L * SIZE);
+    CacheBudget room = new CacheBudget(100L * SIZE);
     List<EntryCache> all = new ArrayList<>();
     for (int log = 0; log < 50; log++) all.add(new EntryCache(room));
     for (EntryCache cache : all)
@@ -61,7 +62,7 @@ class EntryCacheTest {
 
   @Test
   void what_one_lets_go_of_is_the_others_again() {
-    LogCacheBudget room = new LogCacheBudget(10L * SIZE);
+    CacheBudget room = new CacheBudget(10L * SIZE);
     EntryCache first = new EntryCache(room);
     EntryCache second = new EntryCache(room);
     for (long index = 1; index <= 10; index++) first.append(entry(index));

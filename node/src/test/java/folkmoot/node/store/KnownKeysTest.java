@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class KnownKeysTest {
   @Test
   void knowsWhatIsThereUntilItIsGone() {
-    ExistingKeyCache known = new ExistingKeyCache(1000);
+    ExistingKeyCache known = new ExistingKeyCache(new CacheBudget(1000));
     assertThat(known.contains(key("a"))).isFalse();
     known.there(key("a"));
     assertThat(known.contains(key("a"))).isTrue();
@@ -19,7 +19,7 @@ class KnownKeysTest {
 
   @Test
   void forgetsTheOneThatWasTouchedLongestAgoWhenItIsFull() {
-    ExistingKeyCache known = new ExistingKeyCache(3 * 129);
+    ExistingKeyCache known = new ExistingKeyCache(new CacheBudget(3 * 129));
     known.there(key("a"));
     known.there(key("b"));
     known.there(key("c"));
@@ -33,7 +33,7 @@ class KnownKeysTest {
 
   @Test
   void aKeyThatComesAgainTakesNoFurtherRoom() {
-    ExistingKeyCache known = new ExistingKeyCache(2 * 129);
+    ExistingKeyCache known = new ExistingKeyCache(new CacheBudget(2 * 129));
     for (int i = 0; i < 10; i++) known.there(key("a"));
     known.there(key("b"));
     assertThat(known.contains(key("a"))).isTrue();

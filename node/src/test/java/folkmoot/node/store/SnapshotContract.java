@@ -200,4 +200,13 @@ abstract class SnapshotContract extends OnceContract {
     }
     assertThat(text(store.get("a"))).isEqualTo("19@20");
   }
+
+  @Test
+  void a_key_that_an_installed_snapshot_lacks_is_new_again() {
+    apply(put("mine", "1"));
+    stage(store, snapshotThrough(500), 1000);
+    store.install();
+    apply(put("mine", "2"));
+    assertThat(store.size()).isEqualTo(41);
+  }
 }

@@ -44,10 +44,16 @@ public record LeaderPlan(SortedMap<String, String> leaders) {
    * share keeps all, because each transfer delays writes.
    */
   public List<String> surplus(String nodeId, SortedSet<String> led) {
-    List<String> planned = led.stream().filter(leaders::containsKey).toList();
-    int share = Math.max(1, Collections.frequency(leaders.values(), nodeId));
-    return planned.size() <= share
+    return excess(nodeId, led) == 0
         ? List.of()
-        : planned.stream().filter(group -> !leaders.get(group).equals(nodeId)).toList();
+        : led.stream()
+            .filter(group -> !leaders.getOrDefault(group, nodeId).equals(nodeId))
+            .toList();
+  }
+
+  /** Returns how many groups a node leads beyond its share. */
+  public long excess(String nodeId, SortedSet<String> led) {
+    int share = Math.max(1, Collections.frequency(leaders.values(), nodeId));
+    return Math.max(0, led.stream().filter(leaders::containsKey).count() - share);
   }
 }

@@ -1,0 +1,44 @@
+package folkmoot.node.raft;
+
+import java.time.Duration;
+
+/**
+ * Tells whether the Raft groups of a node together get many entries. Only then do replicas delay
+ * work for larger batches. It is used by many threads.
+ */
+public final class WriteLoad {
+  /** Entries are counted in windows of this length. */
+  static final Duration WINDOW = Duration.ofMillis(50);
+
+  private final int threshold;
+  private long window;
+  private long entries;
+  private volatile long busyWindow = Long.MIN_VALUE;
+
+  /**
+   * @param threshold so many entries in one window make the node busy, until the next one ends
+   */
+  public WriteLoad(int threshold) {
+    this.threshold = threshold;
+  }
+
+  /** Returns one that is busy from 1000 entries per second on. */
+  public static WriteLoad standard() {
+    return new WriteLoad(50);
+  }
+
+  synchronized void appended(int count, long nowNanos) {
+    long now = windowAt(nowNanos);
+    entries = now == window ? entries + count : count;
+    window = now;
+    if (entries >= threshold) busyWindow = now;
+  }
+
+  boolean isBusy(long nowNanos) {
+    return windowAt(nowNanos) <= busyWindow + 1;
+  }
+
+  private static long windowAt(long nanos) {
+    return Math.floorDiv(nanos, WINDOW.toNanos());
+  }
+}

@@ -1,0 +1,111 @@
+package folkmoot.node.store;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Holds whole batches that are applied, but not yet in RocksDB. Every batch changes the same few
+ * records, such as the applied index; of many small batches these are written once. A crash loses
+ * the buffer as it loses a memtable, and the log has both.
+ */
+final class WriteBuffer {
+  /** A node may have hundreds of groups, each with a buffer. */
+  private static final int MOST_BYTES = 32 << 10;
+
+  /** Heap of a record beside its key and value. */
+  private static final int OVERHEAD_BYTES = 144;
+
+  private final Map<ByteBuffer, Optional<byte[]>> records = new LinkedHashMap<>();
+  private long bytes;
+
+  /** Takes a batch, and returns false if there is no room for it. An empty value is a deletion. */
+  boolean offer(Map<ByteBuffer, Optional<byte[]>> batch) {
+    long after = bytes;
+    for (var record : batch.entrySet()) {
+      Optional<byte[]> before = records.get(record.getKey());
+      after += size(record.getValue());
+      after += before == null ? OVERHEAD_BYTES + record.getKey().remaining() : -size(before);
+      if (after > MOST_BYTES) return false;
+    }
+    records.putAll(batch);
+    bytes = after;
+    return true;
+  }
+
+  private static int size(Optional<byte[]> value) {
+    return value.isPresent() ? value.get().length : 0;
+  }
+
+  /** Returns the changed records; they must not be modified. */
+  Map<ByteBuffer, Optional<byte[]>> records() {
+    return records;
+  }
+
+  void clear() {
+    records.clear();
+    bytes = 0;
+  }
+
+  /** Returns the stored records from a key on, with the changes that this buffer has now. */
+  RecordCursor over(RecordCursor stored, byte[] from) {
+    TreeMap<byte[], Optional<byte[]>> changes = new TreeMap<>(Arrays::compareUnsigned);
+    records.forEach(
+        (key, value) -> {
+          if (Arrays.compareUnsigned(key.array(), from) >= 0) changes.put(key.array(), value);
+        });
+    return changes.isEmpty() ? stored : new Merged(stored, changes);
+  }
+
+  private static final class Merged implements RecordCursor {
+    private final RecordCursor stored;
+    private final TreeMap<byte[], Optional<byte[]>> changes;
+    private boolean mustAdvance = true;
+
+    /** Null after the last stored record. */
+    private byte[] storedKey;
+
+    /** Null while the cursor is at a stored record. */
+    private Map.Entry<byte[], Optional<byte[]>> change;
+
+    Merged(RecordCursor stored, TreeMap<byte[], Optional<byte[]>> changes) {
+      this.stored = stored;
+      this.changes = changes;
+    }
+
+    @Override
+    public boolean next() {
+      do {
+        if (mustAdvance) storedKey = stored.next() ? stored.key() : null;
+        int order = compare();
+        mustAdvance = storedKey != null && order <= 0;
+        change = order >= 0 ? changes.pollFirstEntry() : null;
+      } while (change != null && change.getValue().isEmpty());
+      return change != null || storedKey != null;
+    }
+
+    /** Is negative if the stored record comes first, and positive if the change does. */
+    private int compare() {
+      if (changes.isEmpty()) return -1;
+      return storedKey == null ? 1 : Arrays.compareUnsigned(storedKey, changes.firstKey());
+    }
+
+    @Override
+    public byte[] key() {
+      return change == null ? storedKey : change.getKey();
+    }
+
+    @Override
+    public byte[] value() {
+      return change == null ? stored.value() : change.getValue().orElseThrow();
+    }
+
+    @Override
+    public void close() {
+      stored.close();
+    }
+  }
+}
