@@ -38,6 +38,7 @@
 
     <pekko.version>1.7.0</pekko.version>
     <pekko-http.version>1.3.0</pekko-http.version>
+    <netty.version>4.2.21.Final</netty.version>
     <jackson.version>2.22.4</jackson.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <bouncycastle.version>1.87</bouncycastle.version>
@@ -82,6 +83,12 @@
         <version>${pekko-http.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <!-- The sockets, TLS and event loop under the HTTP server. -->
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-handler</artifactId>
+        <version>${netty.version}</version>
       </dependency>
       <!-- The tests. -->
       <dependency>

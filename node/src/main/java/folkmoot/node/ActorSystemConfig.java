@@ -20,6 +20,10 @@ final class ActorSystemConfig {
     if (httpInterface.equals("auto"))
       httpInterface = where.isOnLoopback() ? "127.0.0.1" : NodeAddresses.EVERYWHERE;
     return (settings.faults() ? ConfigFactory.parseResources("faults.conf") : ConfigFactory.empty())
+        .withFallback(
+            settings.eventLoop()
+                ? ConfigFactory.parseResources("event-loop.conf")
+                : ConfigFactory.empty())
         .withFallback(ConfigFactory.parseResources("node.conf"))
         .withValue("pekko.remote.artery.canonical.hostname", value(where.host()))
         .withValue("pekko.remote.artery.canonical.port", value(where.remotePort()))

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import folkmoot.gateway.Exposure;
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.metrics.PrometheusMeters;
+import folkmoot.gateway.server.EventLoop;
 import folkmoot.gateway.server.GatewayServer;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.journal.MeteredDisk;
@@ -24,6 +25,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.apache.pekko.actor.BootstrapSetup;
+import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.slf4j.LoggerFactory;
@@ -114,6 +117,7 @@ public final class RunningNode {
     DataDirectory data = null;
     ActorSystem<Node.Command> system = null;
     Node.StartupHandles handles = Node.StartupHandles.closed();
+    EventLoop loop = new EventLoop();
     try {
       data = DataDirectory.open(settings.dataDir(), settings.where().nodeId(), meters);
       NodeDependencies dependencies =
@@ -133,7 +137,11 @@ public final class RunningNode {
               ReplicaObserver.NONE,
               meters,
               plugins);
-      system = ActorSystem.create(Node.create(dependencies, handles), SYSTEM, complete);
+      system =
+          ActorSystem.create(
+              Node.create(dependencies, handles),
+              SYSTEM,
+              ActorSystemSetup.create(BootstrapSetup.create(complete), loop));
       GatewayServer server =
           wait(GatewayServer.bind(system, gateway, wait(handles.gateway(), CLOSE)), CLOSE);
       return new RunningNode(system, server, handles.ending(), data, meters);
@@ -142,6 +150,7 @@ public final class RunningNode {
         system.terminate();
         waitQuietly(system.getWhenTerminated(), CLOSE);
       }
+      loop.close();
       if (data != null) data.close();
       meters.close();
       // The journal opens while the HTTP server does: if it cannot, the server fails as well.
@@ -198,6 +207,7 @@ public final class RunningNode {
     waitQuietly(system.getWhenTerminated(), CLOSE);
     system.terminate();
     waitQuietly(system.getWhenTerminated(), CLOSE);
+    system.settings().setup().get(EventLoop.class).ifPresent(EventLoop::close);
     data.close();
     meters.close();
   }

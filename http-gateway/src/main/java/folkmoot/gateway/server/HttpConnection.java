@@ -155,11 +155,6 @@ final class HttpConnection
     response.complete(last);
   }
 
-  /** Closes the connection whatever is under way. */
-  void reset() {
-    inStream.invoke(logic::reset);
-  }
-
   @Override
   public BidiShape<SslTlsOutbound, ByteString, ByteString, SslTlsInbound> shape() {
     return shape;

@@ -1,12 +1,22 @@
 package folkmoot.gateway.server;
 
+import java.util.Optional;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.FixedRecvByteBufAllocator;
+import io.netty.channel.ServerChannelRecvByteBufAllocator;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
@@ -19,16 +29,9 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.RemoteAddress;
 import org.apache.pekko.http.javadsl.settings.ServerSettings;
-import org.apache.pekko.io.TcpSO;
-import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.TLSProtocol.SslTlsInbound;
 import org.apache.pekko.stream.TLSProtocol.SslTlsOutbound;
 import org.apache.pekko.stream.javadsl.BidiFlow;
-import org.apache.pekko.stream.javadsl.Flow;
-import org.apache.pekko.stream.javadsl.Keep;
-import org.apache.pekko.stream.javadsl.Sink;
-import org.apache.pekko.stream.javadsl.Tcp;
-import org.apache.pekko.util.ByteString;
 
 /**
  * Accepts connections, up to a number at a time, and serves HTTP on each. Further connections wait
@@ -45,9 +48,9 @@ final class HttpListener {
   private final Optional<Supplier<SSLEngine>> tls;
   private final Function<HttpRequest, CompletionStage<HttpResponse>> routes;
   private final BidiFlow<HttpResponse, SslTlsOutbound, SslTlsInbound, HttpRequest, NotUsed> http;
-  private final Set<HttpConnection> connections = ConcurrentHashMap.newKeySet();
-  private volatile Tcp.ServerBinding binding;
-  private volatile CompletionStage<Done> ended;
+  private final Map<SocketChannel, HttpConnection> connections = new ConcurrentHashMap<>();
+  private final CompletableFuture<Done> ended = new CompletableFuture<>();
+  private volatile Channel binding;
   private volatile boolean isFinishing;
 
   HttpListener(
@@ -70,32 +73,72 @@ final class HttpListener {
 
   /** Opens the port; fails if that is not possible. */
   CompletionStage<InetSocketAddress> bind(String host, int port, int backlog) {
-    Pair<CompletionStage<Tcp.ServerBinding>, CompletionStage<Done>> running =
-        Tcp.get(system)
-            .bind(host, port, backlog, List.of(TcpSO.tcpNoDelay(true)), false, Optional.empty())
-            .mapAsyncUnordered(maxConnections, this::serve)
-            .toMat(Sink.ignore(), Keep.both())
-            .run(system);
-    ended = running.second();
-    return running
-        .first()
-        .thenApply(
-            bound -> {
-              binding = bound;
-              return bound.localAddress();
-            });
+    ChannelFuture bound =
+        new ServerBootstrap()
+            .group(EventLoop.of(system).sockets())
+            .channel(NioServerSocketChannel.class)
+            .option(ChannelOption.SO_BACKLOG, backlog)
+            // One at a time, so that none is accepted beyond the limit.
+            .option(
+                ChannelOption.RECVBUF_ALLOCATOR,
+                new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(1))
+            .childOption(ChannelOption.TCP_NODELAY, true)
+            .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
+            .childOption(
+                ChannelOption.RECVBUF_ALLOCATOR,
+                new FixedRecvByteBufAllocator(SocketStage.CHUNK_BYTES).maxMessagesPerRead(1))
+            .childHandler(
+                new ChannelInitializer<SocketChannel>() {
+                  @Override
+                  protected void initChannel(SocketChannel socket) {
+                    serve(socket);
+                  }
+                })
+            .bind(host, port);
+    binding = bound.channel();
+    CompletableFuture<InetSocketAddress> address = new CompletableFuture<>();
+    bound.addListener(
+        done -> {
+          if (done.isSuccess()) address.complete((InetSocketAddress) binding.localAddress());
+          else address.completeExceptionally(done.cause());
+        });
+    return address;
   }
 
-  private CompletionStage<Done> serve(Tcp.IncomingConnection incoming) {
-    HttpConnection connection =
-        new HttpConnection(limits, () -> connections.size() >= maxConnections);
-    connections.add(connection);
-    Flow<ByteString, ByteString, NotUsed> flow =
-        connection.flow(http, from(incoming.remoteAddress()));
-    if (tls.isPresent()) flow = flow.join(BidiFlow.fromGraph(new TlsStage(tls.get())));
-    incoming.handleWith(flow, system);
+  /** Runs on the event loop. */
+  private void serve(SocketChannel socket) { tls.ifPresent(engines -> socket.pipeline().addLast(new TlsStarter(engines)));
+    HttpConnection connection = new HttpConnection(limits, this::isFull);
+    connection.flow(http, from(socket.remoteAddress())).join(new SocketStage(socket)).run(system);
+    connections.put(socket, connection);
+    onConnectionsChanged(socket.parent());
+    socket
+        .closeFuture()
+        .addListener(
+            closed -> {
+              connections.remove(socket);
+              onConnectionsChanged(socket.parent());
+            });
+    connection.closed().thenRun(() -> closeWhenIdle(socket));
     if (isFinishing) connection.finish();
-    return connection.closed().whenComplete((done, never) -> connections.remove(connection));
+  }
+
+  /** A client that does not read its last response must not keep the socket. */
+  private void closeWhenIdle(SocketChannel socket) {
+    if (!socket.isOpen()) return;
+    var timer =
+        socket
+            .eventLoop()
+            .schedule(() -> socket.close(), limits.idle().toNanos(), TimeUnit.NANOSECONDS);
+    socket.closeFuture().addListener(closed -> timer.cancel(false));
+  }
+
+  private boolean isFull() {
+    return connections.size() >= maxConnections;
+  }
+
+  private void onConnectionsChanged(Channel port) {
+    if (port.isOpen()) port.config().setAutoRead(!isFull());
+    else if (connections.isEmpty()) ended.complete(Done.getInstance());
   }
 
   /** The routes, which see the address of the client if the settings say so. */
@@ -113,10 +156,17 @@ final class HttpListener {
    */
   CompletionStage<Done> finish(Duration patience, HttpResponse last) {
     isFinishing = true;
-    binding.unbind();
-    connections.forEach(HttpConnection::finish);
-    after(patience, () -> connections.forEach(connection -> connection.answer(last)));
-    after(patience.plus(LAST), () -> connections.forEach(HttpConnection::reset));
+    // The port is free only after the next select, which comes before a scheduled task.
+    binding
+        .close()
+        .addListener(
+            closed ->
+                binding
+                    .eventLoop()
+                    .schedule(() -> onConnectionsChanged(binding), 0, TimeUnit.NANOSECONDS));
+    connections.values().forEach(HttpConnection::finish);
+    after(patience, () -> connections.values().forEach(connection -> connection.answer(last)));
+    after(patience.plus(LAST), () -> connections.keySet().forEach(SocketChannel::close));
     return ended;
   }
 

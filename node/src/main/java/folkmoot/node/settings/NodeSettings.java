@@ -30,6 +30,7 @@ import java.util.Optional;
  * @param crdt bounds and pace of values that merge
  * @param monitor the thresholds of alerts; empty if the monitor is turned off
  * @param faults whether this node has a fault lab
+ * @param eventLoop whether actors run on the thread of the HTTP sockets
  * @param openNetwork whether it may listen on a network
  * @param logFormat how lines of the log are written
  */
@@ -48,6 +49,7 @@ public record NodeSettings(
     CrdtSettings crdt,
     Optional<Thresholds> monitor,
     boolean faults,
+    boolean eventLoop,
     OpenNetwork openNetwork,
     LogFormat logFormat) {
   /** Stands where the JVM found bytes that are not in the encoding of the locale. */
@@ -80,6 +82,7 @@ public record NodeSettings(
         crdt(folkmoot),
         monitor(folkmoot),
         Setting.of(folkmoot, "faults.enabled", "FAULTS_ENABLED").flag(),
+        eventLoop(Setting.of(folkmoot, "event-loop")),
         OpenNetwork.of(Setting.of(folkmoot, "insecure", "INSECURE")),
         logFormat(folkmoot));
   }
@@ -114,6 +117,10 @@ public record NodeSettings(
       throw setting.refused(allowed, malformed);
     }
     throw setting.refused(allowed);
+  }
+
+  private static boolean eventLoop(Setting setting) {
+    return setting.isGiven() ? setting.flag() : Runtime.getRuntime().availableProcessors() <= 2;
   }
 
   private static String readQuorum(Config folkmoot, NodeAddresses where) {

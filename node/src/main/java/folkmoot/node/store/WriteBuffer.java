@@ -53,14 +53,10 @@ final class WriteBuffer {
   /** Returns the stored records from a key on, with the changes that this buffer has now. */
   RecordCursor over(RecordCursor stored, byte[] from) {
     TreeMap<byte[], Optional<byte[]>> changes = new TreeMap<>(Arrays::compareUnsigned);
-    records.forEach(
-        (key, value) -> {
-          if (Arrays.compareUnsigned(key.array(), from) >= 0) changes.put(key.array(), value);
-        });
-    return changes.isEmpty() ? stored : new Merged(stored, changes);
-  }
+    records.forEach((key, value) -> changes.put(key.array(), value));
+return changes.isEmpty() ? stored : new Merged(stored, changes, from); }
 
-  private static final class Merged implements RecordCursor {
+private static final class Merged implements RecordCursor {
     private final RecordCursor stored;
     private final TreeMap<byte[], Optional<byte[]>> changes;
     private boolean mustAdvance = true;
@@ -68,13 +64,15 @@ final class WriteBuffer {
     /** Null after the last stored record. */
     private byte[] storedKey;
 
+/** Null after the last change. */
+private Map.Entry<byte[], Optional<byte[]>> nextChange;
+
     /** Null while the cursor is at a stored record. */
     private Map.Entry<byte[], Optional<byte[]>> change;
 
-    Merged(RecordCursor stored, TreeMap<byte[], Optional<byte[]>> changes) {
-      this.stored = stored;
-      this.changes = changes;
-    }
+    Merged(RecordCursor stored, TreeMap<byte[], Optional<byte[]>> changes, byte[] from) { this.stored = stored; this.changes = changes; this.nextChange = changes.ceilingEntry(from); }
+
+@Override public void seek(byte[] key) { stored.seek(key); mustAdvance = true; nextChange = changes.ceilingEntry(key); }
 
     @Override
     public boolean next() {
@@ -82,15 +80,15 @@ final class WriteBuffer {
         if (mustAdvance) storedKey = stored.next() ? stored.key() : null;
         int order = compare();
         mustAdvance = storedKey != null && order <= 0;
-        change = order >= 0 ? changes.pollFirstEntry() : null;
+        change = order >= 0 ? nextChange : null; if (change != null) nextChange = changes.higherEntry(change.getKey());
       } while (change != null && change.getValue().isEmpty());
       return change != null || storedKey != null;
     }
 
     /** Is negative if the stored record comes first, and positive if the change does. */
     private int compare() {
-      if (changes.isEmpty()) return -1;
-      return storedKey == null ? 1 : Arrays.compareUnsigned(storedKey, changes.firstKey());
+      if (nextChange == null) return -1;
+      return storedKey == null ? 1 : Arrays.compareUnsigned(storedKey, nextChange.getKey());
     }
 
     @Override

@@ -88,6 +88,7 @@ class NodeSettingsTest {
                         5,
                         100)),
                 false,
+                Runtime.getRuntime().availableProcessors() <= 2,
                 OpenNetwork.WARNED,
                 LogFormat.TEXT));
   }

@@ -1,0 +1,50 @@
+package folkmoot.gateway.server;
+
+import io.netty.channel.IoEventLoop;
+import io.netty.channel.SingleThreadIoEventLoop;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.actor.setup.Setup;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/**
+ * The thread that reads and writes the sockets of the HTTP server. If the setup of an actor system
+ * has one, the server uses it, and actors can run on it as well. Otherwise the server starts its
+ * own.
+ */
+public final class EventLoop extends Setup implements Executor, AutoCloseable {
+  private final IoEventLoop loop =
+      new SingleThreadIoEventLoop(
+          null, new DefaultThreadFactory("event-loop", true), NioIoHandler.newFactory());
+
+  static EventLoop of(ActorSystem<?> system) {
+    Optional<EventLoop> shared = system.settings().setup().get(EventLoop.class);
+    if (shared.isPresent()) return shared.get();
+    EventLoop own = new EventLoop();
+    system.getWhenTerminated().thenRun(own::close);
+    return own;
+  }
+
+  IoEventLoop sockets() {
+    return loop;
+  }
+
+  /** Runs a task. One that submits itself again and again does not keep the sockets waiting. */
+  @Override
+  public void execute(Runnable task) {
+    // Netty empties its task queue before it polls the sockets, but takes scheduled tasks only
+    // once.
+    if (loop.inEventLoop()) loop.schedule(task, 0, TimeUnit.NANOSECONDS);
+    else loop.execute(task);
+  }
+
+  /** Closes all sockets and ends the thread. */
+  @Override
+  public void close() {
+    var ended = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    if (!loop.inEventLoop()) ended.awaitUninterruptibly(5, TimeUnit.SECONDS);
+  }
+}

@@ -1,0 +1,80 @@
+package folkmoot.node.dispatch;
+
+import com.typesafe.config.Config;
+import folkmoot.gateway.server.EventLoop;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ThreadFactory;
+import org.apache.pekko.dispatch.DispatcherPrerequisites;
+import org.apache.pekko.dispatch.ExecutionContexts;
+import org.apache.pekko.dispatch.ExecutorServiceConfigurator;
+import org.apache.pekko.dispatch.ExecutorServiceFactory;
+import org.apache.pekko.dispatch.ForkJoinExecutorConfigurator;
+import org.apache.pekko.dispatch.ThreadPoolExecutorConfigurator;
+
+/**
+ * Gives a dispatcher a {@link TurnExecutor}. The turns run on the {@link EventLoop}. With {@code
+ * blocks = true} they run on a pool, and begin when the turn of the loop has ended: by then it has
+ * sent all that belongs into one batch.
+ */
+public final class TurnConfigurator extends ExecutorServiceConfigurator {
+  /** The scheduler makes 20 ms of it. */
+  private static final Duration CHECK_INTERVAL = Duration.ofMillis(10);
+
+  private final Config config;
+  private final DispatcherPrerequisites prerequisites;
+  private final EventLoop loop;
+
+  public TurnConfigurator(Config config, DispatcherPrerequisites prerequisites) {
+    super(config, prerequisites);
+    this.config = config;
+    this.prerequisites = prerequisites;
+    this.loop = prerequisites.settings().setup().get(EventLoop.class).orElseThrow();
+  }
+
+  @Override
+  public ExecutorServiceFactory createExecutorServiceFactory(String id, ThreadFactory threads) {
+    boolean blocks = config.getBoolean("blocks");
+    ExecutorServiceConfigurator pools =
+        blocks
+            ? new ThreadPoolExecutorConfigurator(
+                config.getConfig("thread-pool-executor"), prerequisites)
+            : new ForkJoinExecutorConfigurator(
+                config.getConfig("fork-join-executor"), prerequisites);
+    Thread.UncaughtExceptionHandler failures =
+        threads.newThread(() -> {}).getUncaughtExceptionHandler();
+    return () -> {
+      ExecutorService pool =
+          pools.createExecutorServiceFactory(id, threads).createExecutorService();
+      TurnExecutor executor =
+          blocks
+              ? new TurnExecutor(afterLoop(pool), Integer.MAX_VALUE, pool, failures)
+              : new TurnExecutor(loop, config.getInt("tasks-per-turn"), pool, failures);
+      check(executor);
+      return executor;
+    };
+  }
+
+  private Executor afterLoop(ExecutorService pool) {
+    return turn ->
+        loop.execute(
+            () -> {
+              if (!pool.isShutdown()) pool.execute(turn);
+            });
+  }
+
+  /** Checks on the thread of the scheduler, which wakes up anyway. */
+  private void check(TurnExecutor executor) {
+    if (executor.isShutdown()) return;
+    executor.check();
+    try {
+      prerequisites
+          .scheduler()
+          .scheduleOnce(
+              CHECK_INTERVAL, () -> check(executor), ExecutionContexts.fromExecutor(Runnable::run));
+    } catch (IllegalStateException stopped) {
+      // The actor system has ended.
+    }
+  }
+}
