@@ -348,7 +348,8 @@ final class Follower extends NonLeaderRole {
   /** A busy leader sends its commit index with the next entries, or with a round of reads. */
   @Override
   void askForCommit() {
-    if (replica.candidacy().isVoter()) leader.ifPresent(reads::askSoon);
+    if (replica.replicatedLog().isBusy() && replica.candidacy().isVoter())
+      leader.ifPresent(reads::askSoon);
   }
 
   @Override

@@ -21,6 +21,11 @@ final class SeededRandom {
     return new Random(mix(mix(seed + GOLDEN) ^ mix(subject.hashCode() * GOLDEN) + number * GOLDEN));
   }
 
+  /** Returns true if the seed is a multiple of this number. */
+  boolean isEvery(int nth) {
+    return seed % nth == 0;
+  }
+
   /** One that depends on the time only; see {@link MomentRandom}. */
   Random ofMoments(String subject, LongSupplier nowNanos) {
     return new MomentRandom(of(subject, 0).nextLong(), nowNanos);

@@ -32,6 +32,7 @@ final class SimulatedCluster implements Machines.Processes {
   private final GroupInvariants invariants;
   private final ViolationLog log;
   private final Conditions conditions;
+  private final boolean isBusy;
   private final Rules rules;
   private final Optional<SimulatedGroups.Hosting> hosting;
   private final Machines machines;
@@ -66,6 +67,7 @@ final class SimulatedCluster implements Machines.Processes {
                 conditions.wallSkewMillis(),
                 conditions.connections()),
             this);
+    this.isBusy = world.lots().isEvery(5);
     if (hosting.isPresent() && world.lots().of("flushes", 0).nextBoolean())
       members().forEach(machine -> machine.disk().flushesLate());
   }
@@ -184,6 +186,7 @@ final class SimulatedCluster implements Machines.Processes {
 
   private SimulatedNode.Parts parts(SimulatedMachine machine) {
     return new SimulatedNode.Parts(
+        isBusy,
         new RaftSettings(
             GROUP,
             machine.voter,

@@ -69,12 +69,14 @@ final class SimulatedNode {
   /**
    * What one life is made of.
    *
+   * @param isBusy true if the node batches as under load, although simulated clients are slow
    * @param frames true if messages go through the production links, in frames
    * @param gateway what it takes to have a gateway: the latest start of each node
    * @param hosting what it takes to keep the groups of a catalog; empty for one group
    * @param watching whether somebody watches keys change
    */
   record Parts(
+      boolean isBusy,
       RaftSettings settings,
       SortedSet<Voter> voters,
       SimulatedCluster.Rules decides,
@@ -279,8 +281,7 @@ final class SimulatedNode {
         Optional.empty(),
         parts.decides().failover(),
         membership,
-        // Simulated clients are slow, so one start in four counts as busy from the first entry on.
-        SeededRandom.mix(parts.randomSeed()) % 4 == 0 ? new WriteLoad(1) : WriteLoad.standard());
+        new WriteLoad(parts.isBusy() ? 1 : Integer.MAX_VALUE));
   }
 
   private void startHeart(ActorRef<Transport.Command> transport) {
