@@ -1,6 +1,5 @@
 package folkmoot.gateway.server;
 
-import java.util.Optional;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -13,6 +12,7 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -106,7 +106,8 @@ final class HttpListener {
   }
 
   /** Runs on the event loop. */
-  private void serve(SocketChannel socket) { tls.ifPresent(engines -> socket.pipeline().addLast(new TlsStarter(engines)));
+  private void serve(SocketChannel socket) {
+    tls.ifPresent(engines -> socket.pipeline().addLast(new TlsStarter(engines)));
     HttpConnection connection = new HttpConnection(limits, this::isFull);
     connection.flow(http, from(socket.remoteAddress())).join(new SocketStage(socket)).run(system);
     connections.put(socket, connection);

@@ -54,9 +54,10 @@ final class WriteBuffer {
   RecordCursor over(RecordCursor stored, byte[] from) {
     TreeMap<byte[], Optional<byte[]>> changes = new TreeMap<>(Arrays::compareUnsigned);
     records.forEach((key, value) -> changes.put(key.array(), value));
-return changes.isEmpty() ? stored : new Merged(stored, changes, from); }
+    return changes.isEmpty() ? stored : new Merged(stored, changes, from);
+  }
 
-private static final class Merged implements RecordCursor {
+  private static final class Merged implements RecordCursor {
     private final RecordCursor stored;
     private final TreeMap<byte[], Optional<byte[]>> changes;
     private boolean mustAdvance = true;
@@ -64,15 +65,24 @@ private static final class Merged implements RecordCursor {
     /** Null after the last stored record. */
     private byte[] storedKey;
 
-/** Null after the last change. */
-private Map.Entry<byte[], Optional<byte[]>> nextChange;
+    /** Null after the last change. */
+    private Map.Entry<byte[], Optional<byte[]>> nextChange;
 
     /** Null while the cursor is at a stored record. */
     private Map.Entry<byte[], Optional<byte[]>> change;
 
-    Merged(RecordCursor stored, TreeMap<byte[], Optional<byte[]>> changes, byte[] from) { this.stored = stored; this.changes = changes; this.nextChange = changes.ceilingEntry(from); }
+    Merged(RecordCursor stored, TreeMap<byte[], Optional<byte[]>> changes, byte[] from) {
+      this.stored = stored;
+      this.changes = changes;
+      this.nextChange = changes.ceilingEntry(from);
+    }
 
-@Override public void seek(byte[] key) { stored.seek(key); mustAdvance = true; nextChange = changes.ceilingEntry(key); }
+    @Override
+    public void seek(byte[] key) {
+      stored.seek(key);
+      mustAdvance = true;
+      nextChange = changes.ceilingEntry(key);
+    }
 
     @Override
     public boolean next() {
@@ -80,7 +90,8 @@ private Map.Entry<byte[], Optional<byte[]>> nextChange;
         if (mustAdvance) storedKey = stored.next() ? stored.key() : null;
         int order = compare();
         mustAdvance = storedKey != null && order <= 0;
-        change = order >= 0 ? nextChange : null; if (change != null) nextChange = changes.higherEntry(change.getKey());
+        change = order >= 0 ? nextChange : null;
+        if (change != null) nextChange = changes.higherEntry(change.getKey());
       } while (change != null && change.getValue().isEmpty());
       return change != null || storedKey != null;
     }
