@@ -5,15 +5,17 @@ import folkmoot.pow.chain.Chain;
 import folkmoot.pow.chain.Ledger;
 import folkmoot.pow.rules.Block;
 import folkmoot.pow.rules.BlockId;
+import folkmoot.pow.rules.Hash;
 import folkmoot.pow.rules.Header;
 import folkmoot.pow.rules.Write;
-import folkmoot.protocol.pbft.Hash;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -78,7 +80,7 @@ final class PowJudge {
     private final int power;
     private final List<Block> blocks = new ArrayList<>();
     private final SortedMap<UUID, Integer> heights = new TreeMap<>();
-    private final SortedSet<Hash> everHad = new TreeSet<>();
+    private final Set<Hash> everHad = new LinkedHashSet<>();
 
     /** Has a stack of values for each key. */
     private final SortedMap<String, Deque<byte[]>> values = new TreeMap<>();

@@ -20,6 +20,9 @@ import org.apache.pekko.actor.typed.ActorRef;
 
 /** Answers each request of a client once: a read at once, a write when it is deep enough. */
 final class Requests {
+  private static final List<String> VERBS =
+      PowStrategy.INSTANCE.features().stream().map(Feature::label).toList();
+
   /** Holds no value, so a waiting write takes little memory once it is mined. */
   private record Waiting(
       UUID write,
@@ -47,7 +50,8 @@ final class Requests {
 
   void execute(ClientRequest request, boolean isDiskFull) {
     long id = request.requestId();
-    if (!(request.operation() instanceof Operation.EngineCall call)) {
+    if (!(request.operation() instanceof Operation.EngineCall call)
+        || !VERBS.contains(call.verb())) {
       request
           .replyTo()
           .tell(

@@ -2,11 +2,11 @@ package folkmoot.pow.chain;
 
 import folkmoot.pow.rules.Block;
 import folkmoot.pow.rules.BlockId;
+import folkmoot.pow.rules.Hash;
 import folkmoot.pow.rules.Header;
 import folkmoot.pow.rules.PowRules;
 import folkmoot.pow.rules.Write;
 import folkmoot.protocol.ByteWriter;
-import folkmoot.protocol.pbft.Hash;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
-import folkmoot.protocol.pbft.Hash;
 import java.util.List;
 
 /** Puts some writes into an order, after those of all its ancestors. */

@@ -2,7 +2,6 @@ package folkmoot.pow.rules;
 
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
-import folkmoot.protocol.pbft.Hash;
 
 /** Names a block. With the height, one look-up tells whether a chain has it. */
 public record BlockId(long height, Hash hash) {
@@ -11,6 +10,6 @@ public record BlockId(long height, Hash hash) {
   }
 
   public static BlockId read(ByteReader in) {
-    return new BlockId(in.number(), Header.readHash(in));
+    return new BlockId(in.number(), Hash.read(in));
   }
 }

@@ -2,7 +2,6 @@ package folkmoot.pow.rules;
 
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
-import folkmoot.protocol.pbft.Hash;
 
 /**
  * Links a block to its parent and to its writes. Miners hash only this part.
@@ -36,10 +35,12 @@ public record Header(
 
   public static Header read(ByteReader in) {
     return new Header(
-        readHash(in), in.number(), readHash(in), in.number(), in.number(), in.number(), in.bits());
-  }
-
-  static Hash readHash(ByteReader in) {
-    return Hash.ofDigest(in.fixed(Hash.BYTES));
+        Hash.read(in),
+        in.number(),
+        Hash.read(in),
+        in.number(),
+        in.number(),
+        in.number(),
+        in.bits());
   }
 }
