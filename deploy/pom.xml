@@ -143,6 +143,7 @@
             <exclude>**/MembershipIT.java</exclude>
             <exclude>**/NothingLostIT.java</exclude>
             <exclude>**/ServicesIT.java</exclude>
+            <exclude>**/TlsIT.java</exclude>
             <exclude>**/UpgradeIT.java</exclude>
           </excludes>
         </configuration>

@@ -2462,9 +2462,10 @@ components:
           enum: [ample, low, none, null]
           description: Room on the disk; with less than ample the node refuses writes. null while it starts.
         security:
-          enum: [loopback, none]
+          enum: [loopback, tls_and_tokens, none]
           description: >-
-            What protects the node: only programs on its machine reach it, or nothing. With none, anybody who reaches it over the
+            What protects the node: only programs on its machine reach it, TLS and tokens together, or neither of these.
+            With none, anybody who reaches it over the
             network can read and change all data.
         release: { type: string, description: The release that the node runs. }
         level:

@@ -1,5 +1,6 @@
 # Three nodes on this machine: docker compose -f share/compose.yaml up --build, then curl localhost:4001/status
-# Their ports are published on the loopback interface only, since nodes do not authenticate anybody.
+# Their ports are published on the loopback interface only, since these nodes authenticate nobody.
+# compose-secure.yaml adds TLS and tokens.
 x-node: &node
   image: folkmoot
   build:

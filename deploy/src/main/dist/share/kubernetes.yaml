@@ -1,4 +1,5 @@
 # Three nodes in one namespace: set the image, then kubectl apply -f kubernetes.yaml. Clients use http://folkmoot:4000.
+# kustomization.yaml adds TLS and tokens.
 
 # Names of the nodes: folkmoot-0.folkmoot-nodes and so on.
 apiVersion: v1
@@ -110,7 +111,7 @@ spec:
   selector:
     matchLabels: { app: folkmoot }
 ---
-# Nodes do not authenticate anybody. Pods of this namespace reach HTTP; only nodes reach the port for nodes.
+# Pods of this namespace reach HTTP; only nodes reach the port for nodes.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

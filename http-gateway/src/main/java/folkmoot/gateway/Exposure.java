@@ -1,9 +1,12 @@
 package folkmoot.gateway;
 
-/** Who reaches a node. Nodes do not authenticate anybody. */
+/** Says who can use a node. */
 public enum Exposure {
   /** Only programs on its machine. */
   LOOPBACK("loopback"),
+
+  /** Clients with a token and nodes with a certificate, wherever it listens. */
+  SECURED("tls_and_tokens"),
 
   /** A network, though no setting allows it. */
   NETWORK("none"),

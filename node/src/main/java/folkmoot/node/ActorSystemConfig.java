@@ -25,6 +25,7 @@ final class ActorSystemConfig {
                 ? ConfigFactory.parseResources("event-loop.conf")
                 : ConfigFactory.empty())
         .withFallback(ConfigFactory.parseResources("node.conf"))
+        .withValue("pekko.remote.artery.transport", value(where.tls() ? "tls-tcp" : "tcp"))
         .withValue("pekko.remote.artery.canonical.hostname", value(where.host()))
         .withValue("pekko.remote.artery.canonical.port", value(where.remotePort()))
         .withValue("pekko.remote.artery.bind.hostname", value(where.bindHost()))

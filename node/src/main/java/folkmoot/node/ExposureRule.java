@@ -19,7 +19,10 @@ final class ExposureRule {
    * @param httpInterface name or address on which HTTP listens
    * @throws IOException if the node would listen on a network, and must not
    */
-  static Exposure require(NodeSettings settings, String httpInterface) throws IOException {
+  static Exposure require(NodeSettings settings, String httpInterface, boolean hasTokens)
+      throws IOException {
+    boolean hasTls = settings.where().tls();
+    if (hasTls && hasTokens) return Exposure.SECURED;
     String bindHost = settings.where().bindHost();
     if (isLoopback(httpInterface) && isLoopback(bindHost)) return Exposure.LOOPBACK;
     String ports =
@@ -30,20 +33,26 @@ final class ExposureRule {
             settings.where().httpPort(),
             bindHost,
             settings.where().remotePort());
+    String missing = hasTls ? "ACCESS_FILE" : hasTokens ? "TLS_DIR" : "TLS_DIR and ACCESS_FILE";
     return switch (settings.openNetwork()) {
       case ALLOWED -> Exposure.ALLOWED_NETWORK;
       case WARNED -> {
         LOG.warn(
-            "this node listens on a network without authentication ({}): whoever reaches these ports"
-                + " can change all data; protect them by a firewall and set INSECURE=true",
+            "this node listens on a network without {} ({}): whoever reaches these ports can change"
+                + " all data; set TLS_DIR and ACCESS_FILE, or protect the ports by a firewall and"
+                + " set INSECURE=true",
+            missing,
             ports);
         yield Exposure.NETWORK;
       }
       case REFUSED ->
           throw new IOException(
-              "this node would listen on a network without authentication ("
+              "this node would listen on a network without "
+                  + missing
+                  + " ("
                   + ports
-                  + "): protect these ports by a firewall and set INSECURE=true, or set HOST and"
+                  + "): set TLS_DIR and ACCESS_FILE, or protect these ports by a firewall and set"
+                  + " INSECURE=true, or set HOST and"
                   + " BIND_HOST to 127.0.0.1");
     };
   }

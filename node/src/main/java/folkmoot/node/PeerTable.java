@@ -36,7 +36,7 @@ final class PeerTable {
     String address = hello.address();
     String host = address.substring(0, address.lastIndexOf(':'));
     String url =
-        configuredUrl(address).or(() -> httpPort.map(port -> Peer.url(host, port))).orElse("");
+        configuredUrl(address).or(() -> httpPort.map(port -> where.urlOf(host, port))).orElse("");
     PeerEntry entry =
         new PeerEntry(
             hello.self().nodeId(),
@@ -85,14 +85,18 @@ final class PeerTable {
     for (Peer peer : where.peers())
       if (heard.values().stream().noneMatch(entry -> entry.address().equals(peer.address())))
         peers.add(
-            new PeerEntry(peer.id().orElse(""), peer.address(), peer.url(), Optional.empty()));
+            new PeerEntry(peer.id().orElse(""), peer.address(), urlOf(peer), Optional.empty()));
     return peers;
   }
 
   private Optional<String> configuredUrl(String address) {
     return where.peers().stream()
         .filter(peer -> peer.address().equals(address))
-        .map(Peer::url)
+        .map(this::urlOf)
         .findFirst();
+  }
+
+  private String urlOf(Peer peer) {
+    return where.urlOf(peer.host(), peer.httpPort());
   }
 }

@@ -11,7 +11,9 @@ import folkmoot.node.journal.MeteredDisk;
 import folkmoot.node.plugin.Plugins;
 import folkmoot.node.raft.ReplicaObserver;
 import folkmoot.node.settings.NodeSettings;
+import folkmoot.node.settings.TlsSettings;
 import folkmoot.node.time.Clock;
+import folkmoot.node.tls.NodeTls;
 import folkmoot.protocol.raft.RaftRules;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -28,7 +30,9 @@ import java.util.concurrent.TimeoutException;
 import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
+import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -105,7 +109,10 @@ public final class RunningNode {
     NodeSettings settings = NodeSettings.read(config);
     Config complete = ActorSystemConfig.of(config, settings);
     Exposure exposure =
-        ExposureRule.require(settings, complete.getString("folkmoot.gateway.interface"));
+        ExposureRule.require(
+            settings,
+            complete.getString("folkmoot.gateway.interface"),
+            !complete.getString("folkmoot.gateway.access.file").isBlank());
     GatewaySettings gateway =
         GatewaySettings.read(
             complete,
@@ -119,6 +126,7 @@ public final class RunningNode {
     Node.StartupHandles handles = Node.StartupHandles.closed();
     EventLoop loop = new EventLoop();
     try {
+      Optional<NodeTls> tls = tls(config, meters);
       data = DataDirectory.open(settings.dataDir(), settings.where().nodeId(), meters);
       NodeDependencies dependencies =
           new NodeDependencies(
@@ -139,11 +147,16 @@ public final class RunningNode {
               plugins);
       system =
           ActorSystem.create(
-              Node.create(dependencies, handles),
-              SYSTEM,
-              ActorSystemSetup.create(BootstrapSetup.create(complete), loop));
+              Node.create(dependencies, handles), SYSTEM, setup(complete, tls).withSetup(loop));
+      if (tls.isPresent()) keepReloading(tls.get(), system);
       GatewayServer server =
-          wait(GatewayServer.bind(system, gateway, wait(handles.gateway(), CLOSE)), CLOSE);
+          wait(
+              GatewayServer.bind(
+                  system,
+                  gateway,
+                  wait(handles.gateway(), CLOSE),
+                  tls.map(each -> each::createHttpEngine)),
+              CLOSE);
       return new RunningNode(system, server, handles.ending(), data, meters);
     } catch (IOException | RuntimeException failed) {
       if (system != null) {
@@ -159,6 +172,30 @@ public final class RunningNode {
       if (refused.isPresent()) throw refused.get();
       throw failed;
     }
+  }
+
+  private static Optional<NodeTls> tls(Config config, PrometheusMeters meters) throws IOException {
+    Optional<TlsSettings> settings = TlsSettings.read(config);
+    return settings.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new NodeTls(settings.get(), Clock.system(), meters));
+  }
+
+  private static ActorSystemSetup setup(Config config, Optional<NodeTls> tls) {
+    ActorSystemSetup plain = ActorSystemSetup.create(BootstrapSetup.create(config));
+    return tls.isEmpty()
+        ? plain
+        : plain.withSetup(SSLEngineProviderSetup.create(system -> tls.get()));
+  }
+
+  private static void keepReloading(NodeTls tls, ActorSystem<?> system) {
+    system
+        .scheduler()
+        .scheduleWithFixedDelay(
+            tls.reloadInterval(),
+            tls.reloadInterval(),
+            tls::reload,
+            system.dispatchers().lookup(DispatcherSelector.blocking()));
   }
 
   /**

@@ -3,6 +3,7 @@ package folkmoot.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import folkmoot.gateway.Exposure;
 import folkmoot.node.settings.NodeSettings;
@@ -20,7 +21,7 @@ class ExposureRuleTest {
         Map.of("folkmoot.bind-host", bindHost, "folkmoot.insecure", insecure);
     NodeSettings settings =
         NodeSettings.read(ConfigFactory.parseMap(given).withFallback(ConfigFactory.load()));
-    return ExposureRule.require(settings, http);
+    return ExposureRule.require(settings, http, false);
   }
 
   @ParameterizedTest
@@ -45,5 +46,19 @@ class ExposureRuleTest {
     assertThatThrownBy(() -> exposure("127.0.0.1", "0.0.0.0", "false"))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("other nodes on 0.0.0.0:14000");
+  }
+
+  @Test
+  void aNetworkNeedsBothTlsAndTokens() throws IOException {
+    Config plain =
+        ConfigFactory.parseString("folkmoot.insecure = false").withFallback(ConfigFactory.load());
+    NodeSettings tls =
+        NodeSettings.read(ConfigFactory.parseString("folkmoot.tls.dir = tls").withFallback(plain));
+    assertThat(ExposureRule.require(tls, "0.0.0.0", true)).isEqualTo(Exposure.SECURED);
+    assertThat(ExposureRule.require(tls, "127.0.0.1", false)).isEqualTo(Exposure.LOOPBACK);
+    assertThatThrownBy(() -> ExposureRule.require(tls, "0.0.0.0", false))
+        .hasMessageContaining("without ACCESS_FILE (");
+    assertThatThrownBy(() -> ExposureRule.require(NodeSettings.read(plain), "0.0.0.0", true))
+        .hasMessageContaining("without TLS_DIR (");
   }
 }

@@ -63,6 +63,7 @@ public final class Commands {
     commands.put("keyspace", KsCommand::new);
     commands.put("node", NodeCommand::new);
     commands.put("recover", RecoverCommand::new);
+    commands.put("certs", CertsCommand::new);
     commands.put("kill", KillCommand::new);
     commands.put("restart", RestartCommand::new);
     commands.put("pause", PauseCommand::new);

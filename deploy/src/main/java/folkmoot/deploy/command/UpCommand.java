@@ -1,11 +1,15 @@
 package folkmoot.deploy.command;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import folkmoot.deploy.certs.ClusterSecrets;
 import folkmoot.deploy.client.ClusterSnapshot;
+import folkmoot.deploy.client.CredentialFiles;
 import folkmoot.deploy.cluster.Cluster;
 import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.cluster.NodeProcess;
 import folkmoot.deploy.cluster.Placement;
 import folkmoot.deploy.cluster.Ports;
+import folkmoot.deploy.cluster.SecureFolder;
 import folkmoot.deploy.lifecycle.BrowserLauncher;
 import folkmoot.deploy.lifecycle.Startup;
 import folkmoot.deploy.terminal.ExitCode;
@@ -61,6 +65,11 @@ final class UpCommand extends MootCommand {
   @Option(names = "--open", description = "Open the dashboard in a browser.")
   boolean open;
 
+  @Option(
+      names = "--secure",
+      description = "With TLS and tokens, from now on. Given again, it renews the certificate.")
+  boolean secure;
+
   UpCommand(Dependencies dependencies) {
     super(dependencies);
   }
@@ -75,9 +84,24 @@ final class UpCommand extends MootCommand {
     if (startup[0].startedCount() == 0) terminal.say("it runs already");
     StatusReport.placeTable(clusterSnapshot).lines().forEach(terminal::say);
     new LocalMembers(Optional.of(surroundings.home())).unfinished().forEach(terminal::say);
+    ObjectNode result = StatusReport.json(clusterSnapshot);
+    showSecrets(result, terminal);
     showDashboard(terminal);
-    terminal.result(StatusReport.json(clusterSnapshot));
+    terminal.result(result);
     return ExitCode.OK;
+  }
+
+  private void showSecrets(ObjectNode result, Terminal terminal) {
+    Cluster cluster = surroundings.home().existing();
+    if (!cluster.secure()) return;
+    SecureFolder files = cluster.secureFolder();
+    terminal.say("CA:          " + files.authority());
+    terminal.say("admin token: " + files.adminToken());
+    terminal.say("access file: " + files.accessFile());
+    result
+        .put("ca", files.authority().toString())
+        .put("tokenFile", files.adminToken().toString())
+        .put("accessFile", files.accessFile().toString());
   }
 
   /** The cluster runs also where there is no browser, so that is no failure. */
@@ -98,10 +122,18 @@ final class UpCommand extends MootCommand {
   }
 
   private Startup begin(Terminal terminal) {
-    Cluster cluster = cluster(surroundings.home().cluster());
+    Cluster planned = cluster(surroundings.home().cluster());
+    if (secure && !planned.secure() && anyLives(planned))
+      throw Failure.usage("it runs without TLS: `moot down` first to change that");
+    Cluster cluster = secure ? planned.secured() : planned;
     Duration patience = Duration.ofSeconds(timeoutSeconds);
     Startup startup = new Startup(cluster, surroundings.installation(), terminal, patience);
-    startup.begin(() -> surroundings.home().keep(cluster));
+    startup.begin(
+        () -> {
+          if (secure) ClusterSecrets.prepare(cluster.secureFolder());
+          CredentialFiles.check(cluster.nodes().get(0).endpoint());
+          surroundings.home().keep(cluster);
+        });
     return startup;
   }
 

@@ -11,6 +11,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Runs command lines in this process and keeps what they said. */
 final class Shell {
@@ -19,6 +20,7 @@ final class Shell {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
   private byte[] input = {};
+  private final Map<String, String> environment = new TreeMap<>();
 
   Shell(Path folder, Installation installation) {
     this.home = new Home(folder);
@@ -35,6 +37,11 @@ final class Shell {
 
   Installation installation() {
     return installation;
+  }
+
+  Shell export(String name, Object value) {
+    environment.put(name, value.toString());
+    return this;
   }
 
   Shell input(String text) {
@@ -58,7 +65,7 @@ final class Shell {
             new PrintStream(out, true, StandardCharsets.UTF_8),
             new PrintStream(err, true, StandardCharsets.UTF_8),
             false,
-            Map.of());
+            environment);
     return Commands.run(dependencies, words);
   }
 

@@ -28,7 +28,10 @@ final class DistributionFiles {
   /** The names of the environment variables that a node reads. */
   static Set<String> variables() throws IOException {
     Set<String> names = new TreeSet<>();
-    Matcher found = VARIABLE.matcher(Files.readString(REFERENCE));
+    Matcher found =
+        VARIABLE.matcher(
+            Files.readString(REFERENCE)
+                + Files.readString(Path.of("../http-gateway/src/main/resources/reference.conf")));
     while (found.find()) names.add(found.group(1));
     return names;
   }

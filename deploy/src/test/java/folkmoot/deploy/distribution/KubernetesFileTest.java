@@ -3,6 +3,7 @@ package folkmoot.deploy.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
@@ -117,5 +118,37 @@ class KubernetesFileTest {
   void aMajorityStaysDuringMaintenance() throws IOException {
     int least = only(PodDisruptionBudget.class).getSpec().getMinAvailable().getIntVal();
     assertThat(least).isEqualTo(only(StatefulSet.class).getSpec().getReplicas() / 2 + 1);
+  }
+
+  @Test
+  void theSecurePatchMountsWhatItNames() throws IOException {
+    JsonNode file =
+        STRICT.valueToTree(
+            new Yaml()
+                .load(
+                    Files.readString(
+                        DistributionFiles.FOLDER.resolve("share/kustomization.yaml"))));
+    StatefulSet patch = (StatefulSet) parsed(new Yaml().load(file.at("/patches/0/patch").asText()));
+    Container node = patch.getSpec().getTemplate().getSpec().getContainers().get(0);
+    assertThat(node.getName())
+        .isEqualTo(
+            only(StatefulSet.class)
+                .getSpec()
+                .getTemplate()
+                .getSpec()
+                .getContainers()
+                .get(0)
+                .getName());
+    assertThat(node.getEnv()).map(EnvVar::getName).isSubsetOf(DistributionFiles.variables());
+    assertThat(node.getEnv())
+        .map(EnvVar::getValue)
+        .filteredOn(value -> value.startsWith("/"))
+        .hasSize(2)
+        .allMatch(
+            path ->
+                node.getVolumeMounts().stream()
+                    .anyMatch(mount -> path.startsWith(mount.getMountPath())));
+    assertThat(List.of(node.getStartupProbe(), node.getLivenessProbe(), node.getReadinessProbe()))
+        .allMatch(probe -> probe.getHttpGet().getScheme().equals("HTTPS"));
   }
 }

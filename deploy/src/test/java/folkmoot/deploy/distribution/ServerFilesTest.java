@@ -59,6 +59,12 @@ class ServerFilesTest {
   void composeAcceptsTheFile() throws IOException, InterruptedException {
     String file = FOLDER.resolve("share/compose.yaml").toString();
     assertThat(DistributionFiles.said("docker-compose", "-f", file, "config", "-q")).isEmpty();
+    String secure = FOLDER.resolve("share/compose-secure.yaml").toString();
+    assertThat(
+            DistributionFiles.said(
+                "env", "SECRETS=/certs", "docker-compose", "-f", file, "-f", secure, "config"))
+        .contains("TLS_DIR: /etc/folkmoot/tls", "/certs/node3", "NODE_ID: node-3")
+        .doesNotContainPattern("INSECURE: .true");
   }
 
   @Test

@@ -95,7 +95,7 @@ final class NodeTable {
     SortedMap<String, KnownNode> before = new TreeMap<>(peersById);
     peersById.clear();
     for (PeerEntry peer : peers) {
-      String id = peer.id().isEmpty() ? peer.url().replace("http://", "") : peer.id();
+      String id = peer.id().isEmpty() ? peer.url().replaceFirst("https?://", "") : peer.id();
       KnownNode known = before.get(id);
       // The numbers of reports begin again on a new disk.
       if (known == null

@@ -21,6 +21,7 @@ import java.util.TreeSet;
  * @param remotePort where its links listen
  * @param peers the others, in the order in which they were given
  * @param joins true if JOIN is given: the peers are some members of a cluster that exists
+ * @param tls true if this node, and so every node, speaks TLS
  */
 public record NodeAddresses(
     String nodeId,
@@ -29,7 +30,8 @@ public record NodeAddresses(
     int httpPort,
     int remotePort,
     List<Peer> peers,
-    boolean joins) {
+    boolean joins,
+    boolean tls) {
   /** All interfaces, of IPv4 and IPv6. */
   public static final String EVERYWHERE = "0.0.0.0";
 
@@ -46,7 +48,12 @@ public record NodeAddresses(
 
   /** Returns the address of the HTTP API of this node. */
   public String url() {
-    return Peer.url(host, httpPort);
+    return urlOf(host, httpPort);
+  }
+
+  /** Returns the address of the HTTP API of any node of this cluster. */
+  public String urlOf(String otherHost, int port) {
+    return (tls ? "https://" : "http://") + otherHost + ":" + port;
   }
 
   /** True if only this machine reaches the node. */
@@ -87,6 +94,9 @@ public record NodeAddresses(
   static NodeAddresses read(Config folkmoot, Machine machine) {
     Setting join = Setting.of(folkmoot, "join", "JOIN");
     Setting peersSetting = join.isGiven() ? join : Setting.of(folkmoot, "peers", "PEERS");
+    boolean tls = TlsSettings.folder(folkmoot).isGiven();
+    if (!tls && peersSetting.text().contains("https://"))
+      throw peersSetting.refused("https:// needs TLS_DIR");
     List<Peer> entries = new ArrayList<>();
     for (String entry : peersSetting.text().split(",")) {
       if (!entry.isBlank()) entries.add(Peer.parse(entry.strip(), peersSetting));
@@ -103,7 +113,8 @@ public record NodeAddresses(
     String nodeId = nodeId(folkmoot, peers, join.isGiven() ? "JOIN" : "PEERS");
     refuseOwnId(nodeId, entries, Peer.address(host, remotePort), peersSetting);
     String bindHost = bindHost(folkmoot, host, peers, machine);
-    return new NodeAddresses(nodeId, host, bindHost, httpPort, remotePort, peers, join.isGiven());
+    return new NodeAddresses(
+        nodeId, host, bindHost, httpPort, remotePort, peers, join.isGiven(), tls);
   }
 
   private static String host(Config folkmoot, List<Peer> entries, Machine machine) {
@@ -133,7 +144,7 @@ public record NodeAddresses(
     }
   }
 
-  /** Nodes on one machine stay on the interface that they share: there is no authentication. */
+  /** Nodes on one machine stay on the interface that they share. */
   private static String bindHost(Config folkmoot, String host, List<Peer> peers, Machine machine) {
     Setting setting = Setting.of(folkmoot, "bind-host", "BIND_HOST");
     if (setting.isGiven()) return host(setting, setting.text(), "it is where this node listens: ");

@@ -18,22 +18,12 @@ public record Peer(Optional<String> id, String host, int httpPort, int remotePor
 
   private static final Pattern ENTRY =
       Pattern.compile(
-          "(?:(?<id>[^=]*)=)?(?:http://)?(?<host>\\[[^\\]]*\\]|[^:/\\[\\]]+):(?<port>\\d{1,5})"
+          "(?:(?<id>[^=]*)=)?(?:https?://)?(?<host>\\[[^\\]]*\\]|[^:/\\[\\]]+):(?<port>\\d{1,5})"
               + "(?:/(?<remote>\\d{1,5})?)?");
 
   /** Where its links listen, {@code host:remotePort}. */
   public String address() {
     return address(host, remotePort);
-  }
-
-  /** Returns the address of its HTTP API. */
-  public String url() {
-    return url(host, httpPort);
-  }
-
-  /** Returns the address of an HTTP API. */
-  public static String url(String host, int httpPort) {
-    return "http://" + host + ":" + httpPort;
   }
 
   static String address(String host, int remotePort) {

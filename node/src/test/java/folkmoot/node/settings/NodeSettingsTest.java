@@ -52,7 +52,7 @@ class NodeSettingsTest {
         .isEqualTo(
             new NodeSettings(
                 new NodeAddresses(
-                    "node-1", "127.0.0.1", "127.0.0.1", 4000, 14000, List.of(), false),
+                    "node-1", "127.0.0.1", "127.0.0.1", 4000, 14000, List.of(), false, false),
                 "majority",
                 "majority",
                 "default",

@@ -70,7 +70,7 @@ class WhereaboutsTest {
     return Stream.of(
         Arguments.of("n2", "'n2' " + forms),
         Arguments.of("n2:", "'n2:' " + forms),
-        Arguments.of("https://n2:4002", "'https://n2:4002' " + forms),
+        Arguments.of("https://n2:4002", "https:// needs TLS_DIR"),
         Arguments.of("n 2:4002", isNoHost("n 2")),
         Arguments.of("folkmoot_node_1:4002", isNoHost("folkmoot_node_1")),
         Arguments.of("0.0.0.0:4002", "'0.0.0.0:4002' names no node: it means all interfaces"),
