@@ -8,7 +8,9 @@ import folkmoot.protocol.crdt.Copies;
 import folkmoot.protocol.merge.Update;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -95,7 +97,7 @@ final class ChunkWrites {
             .intValue();
     int more = written.all().size() - counted;
     if (more <= 0) {
-      keep(written, false, then);
+      keep(written, then);
       return;
     }
     count(
@@ -105,7 +107,7 @@ final class ChunkWrites {
         new BucketWrite.Then() {
           @Override
           public void done(UpdateResult updateResult) {
-            keep(written, !written.like().copies().isLocal(), then);
+            keep(written, then);
           }
 
           @Override
@@ -133,10 +135,7 @@ final class ChunkWrites {
             then));
   }
 
-  /**
-   * @param tellsCount whether their number is to be told, too
-   */
-  private void keep(Written written, boolean tellsCount, Then then) {
+  private void keep(Written written, Then then) {
     List<RocksDurableStore.Change> changes = new ArrayList<>();
     for (int i = written.first(); i < written.all().size(); i++) {
       changes.add(new RocksDurableStore.Change(written.name(i).id(), written.all().get(i)));
@@ -144,27 +143,77 @@ final class ChunkWrites {
     writeAhead.append(
         changes,
         isKept -> {
-          if (isKept) spread(written, tellsCount, then::made);
+          if (isKept) spread(written, then::made);
           else then.notKept();
         });
   }
 
-  private void spread(Written written, boolean tellsCount, Consumer<Optional<String>> then) {
+  private void spread(Written written, Consumer<Optional<String>> then) {
+    Document document = written.document();
+    Copies copies = written.like().copies();
+    SortedMap<ReplicaId, BigInteger> counts = counts(document.group(), document.name());
+    boolean tellsCount = !copies.isLocal() && !document.wasCounted(counts, copies);
+    Map<ChunkName, TextDocument> earlier =
+        copies.isLocal() ? new LinkedHashMap<>() : earlierChunks(written);
     int changed = written.all().size() - written.first();
-    PendingAcks pendingAcks = new PendingAcks(changed + (tellsCount ? 1 : 0), then);
+    PendingAcks pendingAcks =
+        new PendingAcks(
+            changed + earlier.size() + (tellsCount ? 1 : 0),
+            trouble -> {
+              if (tellsCount && trouble.isEmpty()) document.counted(counts, copies);
+              then.accept(trouble);
+            });
+    earlier.forEach((name, chunk) -> spreadEarlier(written, name, chunk, pendingAcks));
     for (int i = written.first(); i < written.all().size(); i++) {
       TextDocument chunk = written.all().get(i);
       quorums.update(
           new ReplicatorClient.Named<TextDocument>(written.name(i).id()),
           TextDocument.EMPTY,
           chunk,
-          Math.min(written.change(), CHUNK_BYTES),
-          written.like().copies(),
+          copies.isLocal() ? Math.min(written.change(), CHUNK_BYTES) : CHUNK_BYTES,
+          copies,
           written.like().timeLeft(),
-          chunk::changedFrom,
+
+          // Nodes that must confirm get the whole chunk: they may lack its beginning.
+          before -> chunk.changedFrom(copies.isLocal() ? before : TextDocument.EMPTY),
           response -> onSpread(pendingAcks, response));
     }
     if (tellsCount) count(written, 0, written.like().copies(), counted(pendingAcks));
+  }
+
+  /** An edit shows only with the text before it, which fewer nodes may have. */
+  private Map<ChunkName, TextDocument> earlierChunks(Written written) {
+    Document document = written.document();
+    Map<ChunkName, TextDocument> earlier = new LinkedHashMap<>();
+    for (ReplicaId author : counts(document.group(), document.name()).keySet()) {
+      List<TextDocument> chunks =
+          author.equals(written.by())
+              ? written.all().subList(0, written.first())
+              : document.text().parts(author);
+      for (int i = 0; i < chunks.size(); i++) {
+        ChunkName name = new ChunkName(document.group(), document.name(), author, i);
+        if (!document.wasSent(name, chunks.get(i), written.like().copies()))
+          earlier.put(name, chunks.get(i));
+      }
+    }
+    return earlier;
+  }
+
+  private void spreadEarlier(
+      Written written, ChunkName name, TextDocument chunk, PendingAcks pendingAcks) {
+    Copies copies = written.like().copies();
+    quorums.update(
+        new ReplicatorClient.Named<TextDocument>(name.id()),
+        TextDocument.EMPTY,
+        chunk,
+        0,
+        copies,
+        written.like().timeLeft(),
+        same -> same,
+        response -> {
+          if (response instanceof UpdateSuccess) written.document().sent(name, chunk, copies);
+          onSpread(pendingAcks, response);
+        });
   }
 
   private void onSpread(PendingAcks pendingAcks, UpdateResponse<?> response) {

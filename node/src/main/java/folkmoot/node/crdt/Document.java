@@ -4,6 +4,7 @@ import folkmoot.crdt.ReplicaId;
 import folkmoot.crdt.text.TextDocument;
 import folkmoot.protocol.crdt.Copies;
 import folkmoot.protocol.merge.Update;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,9 +19,13 @@ final class Document {
   /** An edit that waits for its turn. */
   record Edit(Update update, Copies copies, Duration timeLeft, BucketWrite.Then then) {}
 
+  private record Sent(TextDocument chunk, Copies copies) {}
+
   private final String group;
   private final String name;
   private final Map<ChunkName, Key<TextDocument>> chunks = new HashMap<>();
+  private final Map<ChunkName, Sent> sent = new HashMap<>();
+  private final Map<Copies, Map<ReplicaId, BigInteger>> counted = new HashMap<>();
   private final Deque<Edit> waiting = new ArrayDeque<>();
   private List<Runnable> whenOpen = new ArrayList<>();
   private TextDocument text = TextDocument.EMPTY;
@@ -61,6 +66,24 @@ final class Document {
 
   void hasOwnParts(int many) {
     ownParts = many;
+  }
+
+  /** These copies have confirmed this state of a chunk. */
+  void sent(ChunkName name, TextDocument chunk, Copies copies) {
+    sent.put(name, new Sent(chunk, copies));
+  }
+
+  boolean wasSent(ChunkName name, TextDocument chunk, Copies copies) {
+    return new Sent(chunk, copies).equals(sent.get(name));
+  }
+
+  /** These copies have confirmed how many chunks each author has. */
+  void counted(Map<ReplicaId, BigInteger> counts, Copies copies) {
+    counted.put(copies, counts);
+  }
+
+  boolean wasCounted(Map<ReplicaId, BigInteger> counts, Copies copies) {
+    return counts.equals(counted.get(copies));
   }
 
   void merge(TextDocument more) {

@@ -9,6 +9,7 @@ import folkmoot.node.crdt.Peers.Peer;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.merge.Breadth;
+import folkmoot.protocol.merge.Shown;
 import folkmoot.protocol.merge.Update;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -106,6 +107,30 @@ class CrdtBreadthTest {
           .isInstanceOf(ClientReply.Unavailable.class);
       b.deafTo();
       b.awaitNumber("c", 3);
+    }
+  }
+
+  @Test
+  void an_edit_takes_the_text_that_it_depends_on_to_the_other_nodes() throws IOException {
+    CrdtSettings silent =
+        new CrdtSettings(
+            8 << 10,
+            Limits.DEFAULT,
+            10_000,
+            16,
+            Duration.ofMinutes(10),
+            Duration.ofMillis(20),
+            500);
+    try (Peers peers = new Peers(folder, 2, silent)) {
+      Peer a = peers.start("a");
+      Peer b = peers.start("b");
+      peers.form(a, b);
+      String chunks = "x".repeat(50_000);
+      a.update("text", "text", new Update.Insert(0, chunks), LOCAL);
+      assertThat(a.update("text", "text", new Update.Insert(chunks.length(), "!"), MAJORITY))
+          .isInstanceOf(ClientReply.Merged.class);
+      a.kill();
+      b.awaitShown("text", new Shown.Text(chunks + "!"));
     }
   }
 }
