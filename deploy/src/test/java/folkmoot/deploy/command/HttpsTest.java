@@ -10,7 +10,9 @@ import folkmoot.deploy.TlsSockets;
 import folkmoot.deploy.certs.ClusterSecrets;
 import folkmoot.deploy.cluster.SecureFolder;
 import folkmoot.node.RunningNode;
+import java.io.DataInputStream;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -139,6 +141,22 @@ class HttpsTest {
     try (SSLSocket socket = TlsSockets.open(node.httpPort(), files.authority(), Optional.empty())) {
       socket.setEnabledCipherSuites(new String[] {"TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA"});
       assertThatThrownBy(socket::startHandshake).hasMessageContaining("handshake_failure");
+    }
+  }
+
+  @Test
+  void aRenegotiationEndsTheConnection() throws Exception {
+    try (SSLSocket socket = TlsSockets.open(node.httpPort(), files.authority(), Optional.empty())) {
+      socket.setEnabledProtocols(new String[] {"TLSv1.2"});
+      socket.startHandshake();
+      assertThatThrownBy(
+              () -> {
+                socket.startHandshake();
+                socket.getOutputStream().write((LIVE + "\r\n").getBytes(UTF_8));
+                new DataInputStream(socket.getInputStream()).readByte();
+              })
+          .isInstanceOf(IOException.class)
+          .isNotInstanceOf(SocketTimeoutException.class);
     }
   }
 }

@@ -4,10 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 
@@ -27,7 +31,18 @@ final class TlsStarter extends ChannelInboundHandlerAdapter {
           + "\r\n\r\n"
           + ERROR;
 
+  /** A client sends no more than this while it waits for the answer to its hello. */
+  private static final int MOST_EARLY_BYTES = 32 << 10;
+
+  /** Answering a hello takes milliseconds. On the event loop, many new clients would stall Raft. */
+  private static final Executor HELLOS =
+      Executors.newSingleThreadExecutor(new DefaultThreadFactory("tls-hello", true));
+
   private final Supplier<SSLEngine> engines;
+  private SslHandler tls;
+  private int earlyBytes;
+  private boolean hasHello;
+  private volatile boolean isHelloAnswered;
 
   TlsStarter(Supplier<SSLEngine> engines) {
     this.engines = engines;
@@ -36,14 +51,41 @@ final class TlsStarter extends ChannelInboundHandlerAdapter {
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
     ByteBuf bytes = (ByteBuf) message;
-    if (bytes.getByte(bytes.readerIndex()) == HANDSHAKE) {
-      context.pipeline().replace(this, "tls", new SslHandler(engines.get()));
+    if (tls == null && bytes.getByte(bytes.readerIndex()) == HANDSHAKE) {
+      tls = new SslHandler(engines.get(), task -> run(task, context.channel()));
+      context.pipeline().addAfter(context.name(), "tls", tls);
+    }
+    if (!isHelloAnswered) earlyBytes += bytes.readableBytes();
+    if (tls != null && earlyBytes <= MOST_EARLY_BYTES) {
       context.fireChannelRead(bytes);
+      return;
+    }
+    bytes.release();
+    if (tls != null) {
+      context.close();
     } else {
-      bytes.release();
       context
           .writeAndFlush(Unpooled.copiedBuffer(REFUSAL, UTF_8))
           .addListener(ChannelFutureListener.CLOSE);
+    }
+  }
+
+  /**
+   * Runs a step of a handshake. TLS 1.2 has further steps only to renegotiate, which is refused.
+   */
+  private void run(Runnable task, Channel channel) {
+    if (!hasHello) {
+      hasHello = true;
+      HELLOS.execute(
+          () -> {
+            isHelloAnswered = true;
+            if (channel.isOpen()) task.run();
+          });
+    } else if (tls.handshakeFuture().isDone()
+        && tls.engine().getSession().getProtocol().equals("TLSv1.2")) {
+      channel.eventLoop().execute(channel::close);
+    } else {
+      task.run();
     }
   }
 }
