@@ -13,7 +13,6 @@ import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.placement.PlacementRule;
 import folkmoot.protocol.placement.RemovalRule;
 import folkmoot.protocol.raft.Voter;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +30,7 @@ class CatalogPlannerTest {
 
   /** The strategy {@code memory} needs the public keys of nodes. */
   private static final EngineTypes TYPES =
-      new EngineTypes(new MemoryEngine(Path.of("unused")).types());
+      new EngineTypes(new MemoryEngine().types());
 
   private final TestInbox<CatalogReply> client = TestInbox.create();
 

@@ -25,7 +25,6 @@ import folkmoot.protocol.data.Precondition;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.placement.RemovalRule;
 import folkmoot.protocol.raft.Voter;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +54,7 @@ class KeyspacesTest {
 
   private ActorRef<Keyspaces.Command> start() {
     KeyspaceCache cache =
-        new KeyspaceCache(new EngineTypes(new MemoryEngine(Path.of("unused")).types()));
+        new KeyspaceCache(new EngineTypes(new MemoryEngine().types()));
     return kit.spawn(
         Keyspaces.create(
             new Keyspaces.Dependencies(
