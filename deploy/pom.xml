@@ -138,6 +138,7 @@
             <exclude>**/LostDiskUpgradeIT.java</exclude>
             <!-- These take about ten minutes together: the profile `long` runs them. -->
             <exclude>**/AbsentIT.java</exclude>
+            <exclude>**/BackupIT.java</exclude>
             <exclude>**/BrokenPromiseIT.java</exclude>
             <exclude>**/DashboardIT.java</exclude>
             <exclude>**/MembershipIT.java</exclude>

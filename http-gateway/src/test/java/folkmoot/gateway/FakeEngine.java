@@ -1,5 +1,7 @@
 package folkmoot.gateway;
 
+import folkmoot.protocol.backup.ExportPage;
+import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientReply.Absent;
 import folkmoot.protocol.client.ClientReply.Conflict;
@@ -98,6 +100,8 @@ public final class FakeEngine {
       return Optional.of(new SeenLost(id, new Point(TERM, index + 1), self));
     if (request.operation() instanceof Operation.Read read)
       return trouble(id, read.key()).orElseGet(() -> Optional.of(read(id, read)));
+    if (request.operation() instanceof Operation.Scan && request.group().startsWith("export-"))
+      return export(id, Keyspace.nameOf(request.group()).replace("export-", "!"));
     if (request.operation() instanceof Operation.Scan scan)
       return trouble(id, scan.range().prefix()).orElseGet(() -> Optional.of(scan(id, scan)));
     if (request.operation() instanceof Operation.Put put)
@@ -135,6 +139,18 @@ public final class FakeEngine {
       return Optional.of(new Written(id, 1, 2, 0, self));
 
     return Optional.of(status(id, ((Operation.Describe) request.operation()).keys()));
+  }
+
+  /** An export has no key, so its keyspace names the trouble. */
+  private Optional<ClientReply> export(long id, String trouble) {
+    ExportPage page =
+        ExportPage.empty(
+            trouble.equals("!lost") ? ExportPage.Status.LOST : ExportPage.Status.READ, 1);
+    return trouble(id, trouble)
+        .orElse(
+            Optional.of(
+                new ClientReply.Page(
+                    id, List.of(page.asItem()), false, 1, ReadLevel.STRONG, self)));
   }
 
   /** Empty: no trouble; an empty answer in it: silence. */

@@ -93,15 +93,15 @@ public final class RetryingClient implements Closeable {
   /** The same with more headers. */
   public Delivery deliver(String method, String path, byte[] body, Map<String, String> more) {
     long deadline = System.nanoTime() + patience.toNanos();
-    String key = keys + ++shipments;
+    String key = keys + ++shipments; boolean isRead = method.equals("GET");
     boolean perhapsApplied = false;
     for (Duration rest = FIRST_REST; ; rest = longer(rest)) {
-      Attempt attempt = attempt(method, path, body, headers(key, more));
+      Attempt attempt = attempt(method, path, body, isRead ? more : headers(key, more));
       if (takesKeys && isAboutKeys(attempt)) {
         takesKeys = false;
         attempt = attempt(method, path, body, headers(key, more));
       }
-      boolean isRisky = !takesKeys && attempt.code() == ExitCode.UNKNOWN_OUTCOME;
+      boolean isRisky = !isRead && !takesKeys && attempt.code() == ExitCode.UNKNOWN_OUTCOME;
       if (attempt.isFinal() || isRisky && attempt.answer().isPresent())
         return new Delivery(attempt.answer(), attempt.code(), Optional.empty());
       boolean unknown = attempt.code() == ExitCode.UNKNOWN_OUTCOME;

@@ -23,8 +23,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Lists the commands of {@code moot}, and runs a command line to its exit code. */
 public final class Commands {
-  /** Of the contract, but not in this version. */
-  private static final List<String> LATER = List.of("backup");
 
   /** Commands that got a clearer name, with the old one, which still works. */
   private static final Map<String, String> OLD_COMMANDS =
@@ -54,6 +52,8 @@ public final class Commands {
     commands.put("increment", IncrCommand::new);
     commands.put("crdt", CrdtCommand::new);
     commands.put("load", LoadCommand::new);
+    commands.put("backup", BackupCommand::new);
+    commands.put("restore", RestoreCommand::new);
     commands.put("lock", LockCommand::new);
     commands.put("saga", SagaCommand::new);
     commands.put("check", CheckCommand::new);
@@ -92,21 +92,12 @@ public final class Commands {
   /** Runs one command line; says what is wrong with it in one line. */
   public static int run(Dependencies dependencies, String... arguments) {
     Terminal terminal = dependencies.terminal(Arrays.asList(arguments).contains("--json"));
-    Optional<String> later = later(arguments);
-    if (later.isPresent()) {
-      String sentence = "'" + later.get() + "': this version has not got it yet";
-      return MootCommand.report(Failure.usage(sentence), terminal).number();
-    }
+
     CommandLine line = commandLine(dependencies, terminal, arguments);
     int code = line.execute(arguments);
     line.getOut().flush();
     line.getErr().flush();
     return code;
-  }
-
-  private static Optional<String> later(String... arguments) {
-    String line = String.join(" ", arguments) + " ";
-    return LATER.stream().filter(words -> line.startsWith(words + " ")).findFirst();
   }
 
   static CommandLine commandLine(

@@ -14,17 +14,6 @@ class CommandLineTest {
   @TempDir Path home;
 
   @ParameterizedTest
-  @ValueSource(strings = {"backup", "backup now"})
-  void whatComesLaterIsRefusedInOneLine(String line) {
-    Shell shell = new Shell(home);
-    assertThat(shell.run(line.split(" "))).isEqualTo(2);
-    assertThat(shell.err().lines()).hasSize(1);
-    assertThat(shell.err()).contains("this version has not got it yet");
-    assertThat(shell.run((line + " --json").split(" "))).isEqualTo(2);
-    assertThat(shell.json().get("exitCode").asInt()).isEqualTo(2);
-  }
-
-  @ParameterizedTest
   @ValueSource(
       strings = {
         "foo",

@@ -37,6 +37,8 @@ class ContractTest {
   private static final String NODES = "/v1/cluster/nodes";
   private static final String NODE = "/v1/cluster/nodes/{id}";
   private static final String DISK = "/v1/cluster/nodes/{id}/disk";
+  private static final String EXPORT = "/v1/keyspaces/{keyspace}/export";
+  private static final String IMPORT = "/v1/keyspaces/{keyspace}/import";
   private static final String BATCH = "/v1/keyspaces/{keyspace}/batch";
 
   /**
@@ -50,6 +52,7 @@ class ContractTest {
               "PUT " + V1_KEY + " 408",
               "POST " + BATCH + " 408",
               "POST " + TXN + " 408",
+              "POST " + IMPORT + " 408",
               "POST " + INCREMENT + " 408",
               "POST " + OPS + " 408",
               "POST " + FAULTS + " 408",
@@ -123,6 +126,7 @@ class ContractTest {
     nodes();
     disk();
     watch();
+    backup();
     noKeyspace();
     faults();
     monitor();
@@ -265,6 +269,34 @@ class ContractTest {
           "{\"updates\":{\"%s\":1}}".formatted(trouble));
   }
 
+  private void backup() {
+    for (String trouble : new String[] {"none", "lost", "overloaded", "unavailable", "silence"}) {
+      door.send("POST", KEYSPACES, "{\"name\":\"export-" + trouble + "\"}");
+      probe(
+          door,
+          "GET",
+          EXPORT,
+          EXPORT.replace("{keyspace}", "export-" + trouble) + "?timeout=200",
+          "");
+    }
+    // This keyspace answers as a release without exports does.
+    probe(door, "GET", EXPORT, EXPORT, "");
+    probe(door, "GET", EXPORT, EXPORT + "?partition=1", "");
+    for (String key : new String[] {"a", "", "!overloaded", "!unavailable", "!unknown", "!reused"})
+      probe(
+          door,
+          "POST",
+          IMPORT,
+          IMPORT + "?timeout=200",
+          "{\"key\":\"" + key + "\",\"value\":1}\r\n");
+    probe(
+        door,
+        "POST",
+        IMPORT,
+        IMPORT,
+        "{\"key\":\"a\",\"value\":\"" + "x".repeat(1_100_000) + "\"}");
+  }
+
   private void keyspaces() {
     probe(door, "POST", KEYSPACES, KEYSPACES, "{\"name\":\"made\",\"partitions\":2}");
     probe(door, "POST", KEYSPACES, KEYSPACES, "{\"name\":\"made\"}");
@@ -338,9 +370,9 @@ class ContractTest {
   }
 
   private void noKeyspace() {
-    for (String path : new String[] {SCAN, REPLICAS, WATCH})
+    for (String path : new String[] {SCAN, REPLICAS, WATCH, EXPORT})
       probe(door, "GET", path, elsewhere(path), "");
-    for (String path : new String[] {INCREMENT, OPS, TXN, BATCH})
+    for (String path : new String[] {INCREMENT, OPS, TXN, BATCH, IMPORT})
       probe(door, "POST", path, elsewhere(path), "");
     probe(door, "PUT", V1_KEY, elsewhere(V1_KEY), "1");
   }

@@ -1,0 +1,94 @@
+package folkmoot.deploy.backup;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import folkmoot.deploy.terminal.Failure;
+import folkmoot.deploy.terminal.Terminal;
+import folkmoot.protocol.backup.BackupRecord;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+/** Reads a backup whose checksum and records are all checked. */
+public final class BackupFile implements Closeable {
+  private static final int LARGEST_MANIFEST = 8 << 20;
+  private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
+
+  private final String checksum;
+  private final ZipFile zip;
+  private final Manifest manifest;
+
+  private BackupFile(Path path, String name, String checksum) throws IOException {
+    this.checksum = checksum;
+    this.zip = new ZipFile(path.toFile());
+    try {
+      this.manifest = readManifest(name);
+      for (Manifest.Entry keyspace : manifest.keyspaces())
+        for (int partition = 0; partition < keyspace.partitions().size(); partition++) check(keyspace, partition);
+    } catch (IOException | RuntimeException failed) {
+      zip.close();
+      throw failed;
+    }
+  }
+
+  /**
+   * Opens a backup after reading all of it.
+   *
+   * @param name of the file, for errors
+   * @throws Failure if it cannot be restored
+   */
+  public static BackupFile open(Path path, String name) throws IOException {
+    String checksum = Checksum.verify(path).orElseThrow(() -> Failure.usage(name + " is damaged, cut short or no backup: its checksum is wrong"));
+    try {
+      return new BackupFile(path, name, checksum);
+    } catch (IOException | UncheckedIOException | IllegalArgumentException malformed) {
+      throw Failure.usage(name + " is no valid backup: " + Terminal.plain(String.valueOf(malformed.getMessage())));
+    }
+  }
+
+  private Manifest readManifest(String name) throws IOException {
+    JsonNode json = JSON.readTree(stream(Manifest.FILE).readNBytes(LARGEST_MANIFEST));
+    int format = json.path("format").asInt();
+    if (format != Manifest.FORMAT)
+      throw Failure.usage(name + " has format " + format + ", and this release reads format " + Manifest.FORMAT + ": use the release that made it, or a later one");
+    return JSON.treeToValue(json, Manifest.class);
+  }
+
+  private void check(Manifest.Entry keyspace, int partition) {
+    String file = Manifest.fileOf(keyspace.name(), partition);
+    Comparator<BackupRecord> order = Records.order(keyspace.kind());
+    Records records = records(keyspace, partition);
+    long count = 0;
+    BackupRecord last = null;
+    for (BackupRecord record = records.next(); record != null; record = records.next()) {
+      if (last != null && order.compare(last, record) > 0) throw new IllegalArgumentException("the keys of " + file + " are not in order");
+      last = record;
+      count++;
+    }
+    long listed = keyspace.partitions().get(partition).records();
+    if (count != listed) throw new IllegalArgumentException(file + " has " + count + " records instead of " + listed);
+  }
+
+  public Manifest manifest() { return manifest; }
+
+  public String checksum() { return checksum; }
+
+  Records records(Manifest.Entry keyspace, int partition) { return new StoredRecords(stream(Manifest.fileOf(keyspace.name(), partition))); }
+
+  private InputStream stream(String file) {
+    ZipEntry entry = zip.getEntry(file);
+    if (entry == null) throw new IllegalArgumentException(file + " is missing");
+    try {
+      return zip.getInputStream(entry);
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+
+  @Override public void close() throws IOException { zip.close(); }
+}

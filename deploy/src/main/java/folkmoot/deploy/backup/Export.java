@@ -1,0 +1,88 @@
+package folkmoot.deploy.backup;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import folkmoot.deploy.client.HttpAnswer;
+import folkmoot.deploy.client.KeyPath;
+import folkmoot.deploy.terminal.ExitCode;
+import folkmoot.deploy.terminal.Failure;
+import folkmoot.gateway.json.BackupLine;
+import folkmoot.protocol.backup.ExportKind;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+/** Reads the export of one partition, page by page. */
+final class Export {
+  private final ClusterAccess cluster;
+  private final String keyspace;
+  private final String path;
+  private HttpAnswer first;
+  private JsonNode head;
+
+  /** Asks for the first page. */
+  private Export(ClusterAccess cluster, String keyspace, int partition, String purpose) {
+    this.cluster = cluster; this.keyspace = keyspace;
+    this.path = ClusterAccess.path(keyspace) + "/export?purpose=" + purpose + "&partition=" + partition;
+    this.first = cluster.get(keyspace, path);
+    if (isRefused("not_found")) throw Failure.of(ExitCode.PRECONDITION, "this node has a release without backups: update it first");
+  }
+
+  static Export forBackup(ClusterAccess cluster, String keyspace, int partition) { return new Export(cluster, keyspace, partition, "backup"); }
+
+  /** Returns all that a partition has at any copy; nothing if its keyspace does not exist. */
+  static Records forComparison(ClusterAccess cluster, String keyspace, int partition, ExportKind kind) {
+    Export export = new Export(cluster, keyspace, partition, "comparison");
+    if (export.isRefused("keyspace_not_found")) return () -> null;
+    Deque<byte[]> lines = new ArrayDeque<>();
+    return () -> {
+      while (lines.isEmpty() && export.hasPage()) {
+        lines.addAll(BackupLine.split(export.nextPage(), Integer.MAX_VALUE));
+        export.requireWhole(kind);
+      }
+      return lines.isEmpty() ? null : BackupLine.read(lines.remove());
+    };
+  }
+
+  /** A counter that only an absent copy has would be counted twice. */
+  private void requireWhole(ExportKind kind) {
+    if (kind() != kind)
+      throw Failure.of(ExitCode.PRECONDITION, keyspace + " exists with a strategy that cannot take these records: drop it, or restore under another name");
+    if (!absent().isEmpty())
+      throw new ClusterAccess.Interrupted(keyspace + " needs all copies for a restore, and there is no answer from " + String.join(", ", absent()));
+  }
+
+  /** Tells, before any page is taken, whether the export is refused with this code. */
+  boolean isRefused(String code) { return ClusterAccess.isError(first, code); }
+
+  boolean hasPage() { return head == null || head.hasNonNull("cursor"); }
+
+  /** Returns the lines of the next records. */
+  byte[] nextPage() {
+    HttpAnswer answer = head == null ? first : cluster.get(keyspace, path + "&" + KeyPath.query("cursor", head.get("cursor").asText()));
+    first = null;
+    if (ClusterAccess.isError(answer, "export_lost")) throw new ClusterAccess.Interrupted("the export of " + keyspace + " was lost");
+    byte[] body = ClusterAccess.requireOk(keyspace, answer).body();
+    int end = 0;
+    while (end < body.length && body[end] != '\n') end++;
+    head = new HttpAnswer(answer.status(), answer.headers(), Arrays.copyOf(body, end)).json();
+    if (end == body.length || !head.has("cursor")) throw Failure.unavailable(keyspace + ": the answer is no export of a Folkmoot node");
+    return Arrays.copyOfRange(body, end + 1, body.length);
+  }
+
+  ExportKind kind() { return ExportKind.valueOf(head.path("kind").asText().toUpperCase(Locale.ROOT)); }
+
+  private List<String> absent() {
+    List<String> nodes = new ArrayList<>();
+    head.path("absent").forEach(node -> nodes.add(node.asText()));
+    return nodes;
+  }
+
+  /** Describes the keyspace with this partition alone, after the last page. */
+  Manifest.Entry entry(long records) {
+    Manifest.Part part = new Manifest.Part(head.path("group").asText(), head.path("index").asLong(), records, absent());
+    return new Manifest.Entry(keyspace, kind(), (ObjectNode) head.get("settings"), List.of(part));
+  }
+}

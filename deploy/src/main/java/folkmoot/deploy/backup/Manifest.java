@@ -1,0 +1,45 @@
+package folkmoot.deploy.backup;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import folkmoot.protocol.backup.ExportKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+/**
+ * Lists the content of a backup.
+ *
+ * @param createdAt when the backup began, in ISO 8601
+ * @param leftOut the keyspaces whose strategies have no export
+ */
+public record Manifest(int format, String createdAt, List<Entry> keyspaces, List<String> leftOut) {
+  static final int FORMAT = 1;
+  static final String FILE = "manifest.json";
+
+  /** Describes one keyspace. */
+  public record Entry(String name, ExportKind kind, ObjectNode settings, List<Part> partitions) {
+    public long records() { return partitions.stream().mapToLong(Part::records).sum(); }
+  }
+
+  /**
+   * Describes one partition.
+   *
+   * @param index of the last log entry in it; 0 without a log
+   * @param absent the nodes whose copies were not read
+   */
+  public record Part(String group, long index, long records, List<String> absent) {}
+
+  static String fileOf(String keyspace, int partition) { return keyspace + "/" + partition + ".jsonl"; }
+
+  /** Returns a sentence for each thing that the backup may lack. */
+  public List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
+    leftOut.forEach(name -> warnings.add(name + " is left out: its strategy has no export"));
+    for (Entry keyspace : keyspaces) {
+      Set<String> absent = new TreeSet<>();
+      keyspace.partitions().forEach(part -> absent.addAll(part.absent()));
+      if (!absent.isEmpty()) warnings.add(keyspace.name() + " was read without " + String.join(", ", absent) + ": writes that were only there are missing");
+    }
+    return warnings;
+  }
+}

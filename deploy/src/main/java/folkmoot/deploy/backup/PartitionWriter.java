@@ -1,0 +1,74 @@
+package folkmoot.deploy.backup;
+
+import folkmoot.deploy.client.HttpAnswer;
+import folkmoot.deploy.client.KeyPath;
+import folkmoot.deploy.client.RetryingClient;
+import folkmoot.gateway.json.BackupLine;
+import folkmoot.protocol.backup.BackupRecord;
+import folkmoot.protocol.backup.ExportKind;
+import java.io.ByteArrayOutputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+/** Sends {@link MissingWrites} to a partition: in batches if it has a log, else key by key to all copies. */
+final class PartitionWriter implements AutoCloseable {
+  /** A PBFT request has at most 256 KiB. */
+  private static final int BATCH_BYTES = 192 << 10;
+
+  private static final int BATCH_RECORDS = 1000;
+
+  private final String keyspace;
+  private final int partition;
+  private final ExportKind kind;
+  private final ParallelWrites writes;
+  private final Set<String> tooLarge = ConcurrentHashMap.newKeySet();
+  private final ByteArrayOutputStream batch = new ByteArrayOutputStream();
+  private int batched;
+
+  PartitionWriter(ClusterAccess cluster, String keyspace, int partition, ExportKind kind) {
+    this.keyspace = keyspace; this.partition = partition; this.kind = kind; this.writes = new ParallelWrites(cluster);
+  }
+
+  /** Writes records in their order; with a log, in one entry. */
+  void write(List<BackupRecord> records) {
+    if (records.isEmpty()) return;
+    long bytes = records.stream().mapToLong(record -> record.value().length).sum();
+    if (kind != ExportKind.SNAPSHOT) {
+      writes.start(bytes, client -> update(records, client));
+      return;
+    }
+    if (batch.size() + bytes > BATCH_BYTES || batched + records.size() > BATCH_RECORDS) sendBatch();
+    records.forEach(record -> BackupLine.write(record, batch));
+    batched += records.size();
+  }
+
+  private void sendBatch() {
+    if (batched == 0) return;
+    byte[] body = batch.toByteArray();
+    batch.reset();
+    batched = 0;
+    String path = ClusterAccess.path(keyspace) + "/import?partition=" + partition;
+    writes.start(body.length, client -> ClusterAccess.requireOk(keyspace, ClusterAccess.settled(keyspace, client.deliver("POST", path, body))));
+  }
+
+  private void update(List<BackupRecord> records, RetryingClient client) {
+    for (BackupRecord record : records) {
+      String path = KeyPath.ofKeyspace(keyspace, record.key());
+      // With an empty context a value replaces none of its siblings.
+      HttpAnswer answer = ClusterAccess.written(keyspace, kind == ExportKind.CRDT
+          ? client.deliver("POST", path + "/ops?w=all", record.value())
+          : client.deliver("PUT", path + "?w=all", record.value(), Map.of("X-Causal-Context", "")));
+      if (ClusterAccess.isError(answer, "too_large") || ClusterAccess.isError(answer, "too_many_siblings")) {
+        tooLarge.add(record.key());
+        return;
+      }
+      ClusterAccess.requireOk(keyspace, answer);
+    }
+  }
+
+  /** Waits for all writes. Returns the keys that merges had made larger than writes may. */
+  Set<String> finish() { sendBatch(); writes.finish(); return tooLarge; }
+
+  @Override public void close() { writes.close(); }
+}

@@ -1,0 +1,73 @@
+package folkmoot.deploy.command;
+
+import folkmoot.deploy.backup.Backup;
+import folkmoot.deploy.backup.ClusterAccess;
+import folkmoot.deploy.terminal.ExitCode;
+import folkmoot.deploy.terminal.Failure;
+import folkmoot.deploy.terminal.FileProblem;
+import folkmoot.deploy.terminal.Terminal;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import folkmoot.deploy.backup.Manifest;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+@Command(name = "backup", description = "Writes all keyspaces and the services to a zip file.")
+final class BackupCommand extends BackupFileCommand {
+  @Parameters(paramLabel = "FILE", description = "It is replaced when the new backup is whole; - for standard output.")
+  String file;
+
+  @Option(names = "--keyspace", split = ",", paramLabel = "NAME", description = "Only these keyspaces; _services names the services (all).")
+  List<String> keyspaces = List.of();
+
+  BackupCommand(Dependencies dependencies) { super(dependencies); }
+
+  @Override ExitCode run(Terminal terminal) {
+    keyspaces.forEach(BackupFileCommand::requireName);
+    try {
+      if (file.equals("-")) write(temporaryFolder(), new Terminal(surroundings.err(), surroundings.err(), terminal.live(), json));
+      else write(destination().getParent(), terminal);
+      return ExitCode.OK;
+    } catch (IOException failed) {
+      throw Failure.unavailable("cannot write " + file + ": " + FileProblem.reason(failed));
+    }
+  }
+
+  private Path destination() throws IOException {
+    Path path = Path.of(file).toAbsolutePath();
+    if (Files.isRegularFile(path)) return path.toRealPath();
+    if (Files.exists(path) || !Files.isDirectory(path.getParent()))
+      throw Failure.usage("'" + file + "': a plain file in a folder that exists is allowed, or - for standard output");
+    return path;
+  }
+
+  private void write(Path folder, Terminal terminal) throws IOException {
+    Path part = temporaryFile(folder);
+    try (ClusterAccess cluster = connect()) {
+      Manifest manifest = Backup.write(cluster, keyspaces, part, terminal);
+      long bytes = Files.size(part);
+      publish(part);
+      warn(manifest.warnings(), terminal);
+      terminal.result(summary(manifest, byName(manifest), manifest.warnings(), terminal).put("bytes", bytes));
+      terminal.say("wrote and checked " + bytes + " bytes");
+    } finally {
+      Files.deleteIfExists(part);
+    }
+  }
+
+  private void publish(Path part) throws IOException {
+    if (file.equals("-")) {
+      Files.copy(part, surroundings.out());
+      if (surroundings.out().checkError()) throw new IOException("standard output is closed or full");
+      return;
+    }
+    Files.move(part, destination(), StandardCopyOption.ATOMIC_MOVE);
+    try (FileChannel folder = FileChannel.open(part.getParent())) {
+      folder.force(true);
+    }
+  }
+}
