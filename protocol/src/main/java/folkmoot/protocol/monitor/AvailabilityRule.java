@@ -60,6 +60,21 @@ public final class AvailabilityRule {
     return rule.judge(false);
   }
 
+  /**
+   * Returns whether the observer can change keyspaces and nodes. That needs the group {@code
+   * system}, which belongs to no keyspace. Empty while the observer does not know the catalog.
+   */
+  static Optional<Availability> ofCatalog(Observation seen) {
+    Keyspace.Group system = seen.layout().groups().get(Keyspace.SYSTEM);
+    if (system == null || seen.keyspaces().isEmpty()) return Optional.empty();
+    KeyspaceSettings settings =
+        new KeyspaceSettings("raft", system.settled().size(), 1, new TreeSet<>())
+            .withConcern("majority");
+    Keyspace catalog = new Keyspace("the catalog", 0, settings, List.of(system));
+    AvailabilityRule rule = new AvailabilityRule(seen, seen.observer(), seen.reachable());
+    return seen.types().of(catalog).map(type -> rule.judge(catalog, type, false));
+  }
+
   /** Returns what a node would serve if it reached only the nodes of this side. */
   static List<Availability> within(Observation seen, String node, SortedSet<String> side) {
     return new AvailabilityRule(seen, node, side).judge(true);

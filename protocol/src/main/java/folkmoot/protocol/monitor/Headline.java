@@ -75,7 +75,15 @@ public record Headline(State state, String text) {
   static Optional<String> rejection(Observation seen, List<Availability> keyspaces) {
     List<String> writes = Availability.names(keyspaces, each -> each.writes().rejects());
     List<String> reads = Availability.names(keyspaces, each -> each.reads().rejects());
-    if (writes.isEmpty() && reads.isEmpty()) return Optional.empty();
+    if (writes.isEmpty() && reads.isEmpty())
+      return AvailabilityRule.ofCatalog(seen)
+          .filter(catalog -> catalog.writes().rejects())
+          .map(
+              catalog ->
+                  seen.observer()
+                      + " rejects changes of keyspaces and nodes: "
+                      + catalog.problems().first().text()
+                      + ".");
     String what =
         writes.isEmpty() ? "reads of " + Phrases.list(reads) : "writes to " + Phrases.list(writes);
     Availability.Problem why =

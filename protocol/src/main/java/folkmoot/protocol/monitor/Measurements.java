@@ -24,7 +24,8 @@ final class Measurements {
 
   Measurements(Observation seen, List<Availability> keyspaces) {
     this.seen = seen;
-    this.keyspaces = keyspaces;
+    this.keyspaces = new ArrayList<>(keyspaces);
+    AvailabilityRule.ofCatalog(seen).ifPresent(this.keyspaces::add);
     this.reports = seen.reports();
     this.missing = seen.missing();
   }

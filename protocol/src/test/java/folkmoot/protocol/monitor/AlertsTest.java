@@ -2,8 +2,10 @@ package folkmoot.protocol.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.DiskRoom;
 import folkmoot.protocol.monitor.Alert.State;
+import folkmoot.protocol.raft.Voter;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -156,5 +158,31 @@ class AlertsTest {
   void aPbftPrimaryThatHasNotHeardOfTheNextViewIsNoSplitBrain() {
     cluster.keyspace("k", "pbft", "majority", new int[] {1, 2, 3, 4}).replica(2, "k.1.0", 6, 2);
     assertThat(cluster.after(Alerts.NONE, 5).state(AlertType.SPLIT_BRAIN)).isEqualTo(State.OK);
+  }
+
+  /** Three of the five nodes keep the catalog, so it can fail while all keyspaces are served. */
+  @ParameterizedTest
+  @EnumSource(names = {"MINORITY", "NO_LEADER", "NO_REDUNDANCY"})
+  void theCatalogAloneRaisesAnAlert(AlertType type) {
+    for (int number = 3; number <= 5; number++) {
+      cluster.founders.add(new Voter("node-" + number, "first"));
+      cluster.replica(number, Keyspace.SYSTEM, 7, 3);
+    }
+    assertThat(cluster.after(Alerts.NONE, 11).all())
+        .extracting(Alert::state)
+        .containsOnly(State.OK);
+    switch (type) {
+      case MINORITY -> cluster.cut(4, 5);
+      case NO_LEADER -> cluster.replica(3, Keyspace.SYSTEM, 8, 0);
+      default -> cluster.cut(5);
+    }
+    Alert alert = cluster.after(Alerts.NONE, 11).get(type);
+    assertThat(alert.state()).isEqualTo(State.FIRING);
+    assertThat(alert.text()).endsWith(" the catalog.");
+    assertThat(cluster.assessment().keyspaces())
+        .extracting(Availability::writes)
+        .containsExactly(Availability.State.AVAILABLE);
+    assertThat(new Diagnosis(cluster.assessment()).rejections().remedy().isPresent())
+        .isEqualTo(type != AlertType.NO_REDUNDANCY);
   }
 }

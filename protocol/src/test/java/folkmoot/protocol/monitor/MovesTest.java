@@ -50,6 +50,7 @@ class MovesTest {
     beginMove();
     learner(1, GROUP);
     cluster.founders = copies(1, 2, 3);
+    cluster.replica(1, Keyspace.SYSTEM, 7, 3);
     learner(5, Keyspace.SYSTEM);
     cluster.replica(3, GROUP, 7, 3, new ReplicaReport.Peer("node-4", 900, 60_000, true));
     assertThat(cluster.after(Alerts.NONE, 30).all())
