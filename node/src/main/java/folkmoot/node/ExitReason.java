@@ -1,5 +1,6 @@
 package folkmoot.node;
 
+import folkmoot.node.catalog.ReleaseTooOldException;
 import folkmoot.node.engine.LostDataException;
 import folkmoot.node.journal.CorruptJournalException;
 import folkmoot.node.journal.VoteLostException;
@@ -22,7 +23,7 @@ sealed interface ExitReason {
   /** The node must start again without its state, which is damaged. */
   record StateDamaged(String reason) implements ExitReason {}
 
-  /** The cluster has removed this node, or assigned it to another disk. */
+  /** This node may not run on this disk, until an operator does what the reason says. */
   record WrongDisk(String reason) implements ExitReason {}
 
   /** A part of the node failed; a part that merely stopped has no cause. */
@@ -33,7 +34,9 @@ sealed interface ExitReason {
    * while an actor starts, so this looks at the causes as well.
    */
   static ExitReason of(ChildFailed failed) {
-    Optional<VoteLostException> voteLost = find(VoteLostException.class, failed.cause());
+    Optional<ReleaseTooOldException> tooOld = find(ReleaseTooOldException.class, failed.cause());
+if (tooOld.isPresent()) return new WrongDisk(tooOld.get().getMessage());
+Optional<VoteLostException> voteLost = find(VoteLostException.class, failed.cause());
     if (voteLost.isPresent()) return new RestartEmpty(voteLost.get().getMessage());
     Optional<LostDataException> lost = find(LostDataException.class, failed.cause());
     if (lost.isPresent()) return new RestartEmpty(lost.get().getMessage());

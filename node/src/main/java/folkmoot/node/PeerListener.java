@@ -1,5 +1,6 @@
 package folkmoot.node;
 
+import folkmoot.node.membership.Bootstrap;
 import folkmoot.gateway.Gateway;
 import folkmoot.node.catalog.Keyspaces;
 import folkmoot.node.engine.Engine;
@@ -147,7 +148,7 @@ final class PeerListener {
   Behavior<Node.Command> onLevel(Node.HeardLevel heard) {
     if (spoken.size() > KnownPeers.MOST_ADDRESSES) spoken.clear();
     if (heard.received().message() instanceof Speaks speaks)
-      spoken.put(heard.received().fromAddress(), speaks);
+      { spoken.put(heard.received().fromAddress(), speaks); speaks.heard().map(Bootstrap.HeardAs::new).ifPresent(actors.bootstrap::tell); }
     return Behaviors.same();
   }
 

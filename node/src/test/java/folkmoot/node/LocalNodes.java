@@ -1,5 +1,6 @@
 package folkmoot.node;
 
+import java.util.concurrent.TimeUnit;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.Config;
@@ -70,7 +71,17 @@ final class LocalNodes implements AutoCloseable {
     awaitReady(node);
   }
 
-  void restart(int node) throws IOException {
+  /** Starts a node that must end by itself. */
+ExitReason runToItsEnd(int node) throws IOException {
+ try {
+  running.put(node, run(node));
+ } catch (RunningNode.EndedAtStart early) { return early.how(); }
+ ExitReason how = running.get(node).ending().orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+ running.remove(node).release();
+ return how;
+}
+
+void restart(int node) throws IOException {
     stop(node);
     start(node);
   }

@@ -130,7 +130,9 @@ public final class CatalogCodec {
   public static Catalog decode(byte[] bytes) {
     try {
       JsonNode root = JSON.readTree(bytes);
-      int format = root.required("format").asInt();
+      int level = root.path("level").asInt(Release.FIRST_LEVEL);
+if (level > Release.LEVEL) throw new ReleaseTooOldException(level);
+int format = root.required("format").asInt();
       Invariants.check(
           format == FORMAT || format == FORMAT_WITH_TOPOLOGY,
           "the catalog is in format %s, not 1 or 2",
@@ -144,7 +146,7 @@ public final class CatalogCodec {
           root.required("created").asLong(),
           Optional.ofNullable(root.get("seal")).map(JsonNode::asText),
           disks(root.path("disks")),
-          root.path("level").asInt(Release.FIRST_LEVEL),
+          level,
           keys(root.path("keys")),
           keyspaces,
           Optional.ofNullable(root.get("topology")).map(TopologyCodec::topology));

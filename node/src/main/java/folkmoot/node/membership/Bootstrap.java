@@ -1,5 +1,6 @@
 package folkmoot.node.membership;
 
+import folkmoot.protocol.membership.Start;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.membership.BootstrapRule;
 import folkmoot.protocol.membership.DiskAssignments;
@@ -45,7 +46,10 @@ public final class Bootstrap {
   /** The catalog names these members. */
   public record Members(NodeRoster roster) implements Command {}
 
-  private record Heard(Transport.Received received) implements Command {}
+  /** Another node has last heard this start at the address of this node. */
+public record HeardAs(Start start) implements Command {}
+
+private record Heard(Transport.Received received) implements Command {}
 
   private record SayHello() implements Command {}
 
@@ -86,7 +90,7 @@ public final class Bootstrap {
   public record PeerRefused(Hello hello) implements Outcome {}
 
   /**
-   * This node belongs to a cluster, which has removed it or assigned it another disk: it may not go
+   * This node was removed, was assigned another disk, or runs on an old copy of its disk: it may not go
    * on.
    *
    * @param reason one sentence for a human
@@ -165,7 +169,7 @@ public final class Bootstrap {
         .onMessage(Heard.class, this::hearAlone)
         .onMessage(SayHello.class, this::sayHello)
         .onMessage(InFormation.class, this::enterFormation)
-        .onMessage(Knows.class, this::know)
+        .onMessage(Knows.class, this::know).onMessage(HeardAs.class, this::stopOnAnOldCopy)
         .build();
   }
 
@@ -175,7 +179,7 @@ public final class Bootstrap {
         .onMessage(Members.class, this::onMembers)
         .onMessage(SayHello.class, this::sayHello)
         .onMessage(InFormation.class, this::enterFormation)
-        .onMessage(Knows.class, this::know)
+        .onMessage(Knows.class, this::know).onMessage(HeardAs.class, this::stopOnAnOldCopy)
         .build();
   }
 
@@ -270,7 +274,13 @@ public final class Bootstrap {
         .ifPresent(why -> parent.tell(new NotTheDisk(why + remedy)));
   }
 
-  private Behavior<Command> know(Knows known) {
+  private Behavior<Command> stopOnAnOldCopy(HeardAs heard) throws IOException {
+ if (!identity.start().isOutdatedBy(heard.start())) return Behaviors.same();
+ parent.tell(new NotTheDisk(identity.markAsOldCopy()));
+ return Behaviors.ignore();
+}
+
+private Behavior<Command> know(Knows known) {
     learn(known.successions().disks());
     return Behaviors.same();
   }

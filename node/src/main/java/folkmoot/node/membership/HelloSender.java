@@ -1,5 +1,6 @@
 package folkmoot.node.membership;
 
+import java.util.Optional;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.membership.Hello;
@@ -90,7 +91,7 @@ final class HelloSender {
             Release.CURRENT.level(),
             Release.CURRENT.name(),
             settings.publicKey(),
-            settings.httpPort());
+            settings.httpPort(), identity.start().id(), Optional.empty());
     transport.tell(new Transport.SendTo(address, speaks));
     transport.tell(new Transport.SendTo(address, hello));
     greeted.put(address, book.round());

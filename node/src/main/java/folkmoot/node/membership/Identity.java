@@ -1,5 +1,7 @@
 package folkmoot.node.membership;
 
+import folkmoot.protocol.membership.Start;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import folkmoot.node.journal.Disk;
 import folkmoot.node.journal.DiskFile;
 import folkmoot.protocol.Invariants;
@@ -23,10 +25,14 @@ public final class Identity {
 
   private static final String UNFINISHED = FILE + SmallFile.UNFINISHED;
 
-  private final Disk disk;
+  /** This file keeps restarts from counting up to a number that the other nodes accept. */
+private static final String OLD_COPY = "old-copy";
+
+private final Disk disk;
+private final long startId;
   private IdentityContent content;
 
-  private Identity(Disk disk, IdentityContent content) {
+  private Identity(Disk disk, IdentityContent content, long startId) { this.startId = startId;
     this.disk = disk;
     this.content = content;
   }
@@ -35,7 +41,7 @@ public final class Identity {
    * Begins an incarnation: when this returns, its number is durable and was never used before.
    *
    * @param disk holds this node's journal and nothing else
-   * @param random draws the disk id if the disk is empty; to be unpredictable in production
+   * @param random draws the id of this start, and the disk id if the disk is empty; to be unpredictable in production
    * @throws IdentityRefused if the file is damaged, belongs to another node, or is missing where
    *     there is a journal: such a disk has given promises as a voter that it cannot name
    */
@@ -43,7 +49,8 @@ public final class Identity {
     List<String> files = disk.list();
     IdentityContent content =
         files.contains(FILE) ? read(disk, nodeId) : drawn(files, nodeId, random);
-    Identity identity = new Identity(disk, content);
+    if (files.contains(OLD_COPY)) throw new IOException(oldCopy(nodeId));
+Identity identity = new Identity(disk, content, random.nextLong());
     identity.write(content.startedAgain());
     return identity;
   }
@@ -60,7 +67,21 @@ public final class Identity {
     return content.incarnation();
   }
 
-  public Optional<InitialMembers> founding() {
+  Start start() { return new Start(content.diskId(), content.incarnation(), Optional.of(startId)); }
+
+/** Refuses all later starts on this disk, durably, and returns the reason. */
+String markAsOldCopy() throws IOException {
+ String reason = oldCopy(content.nodeId());
+ SmallFile.replace(disk, OLD_COPY, (reason + "\n").getBytes(UTF_8));
+ return reason;
+}
+
+private static String oldCopy(String nodeId) {
+ return "this data folder is an old copy, so it lacks votes and acknowledged writes: start the node"
+  + " on its latest folder, or on an empty one and then run `moot node replace " + nodeId + "`";
+}
+
+public Optional<InitialMembers> founding() {
     return content.founding();
   }
 

@@ -1,5 +1,7 @@
 package folkmoot.node.transport;
 
+import folkmoot.protocol.membership.Start;
+import java.util.Optional;
 import folkmoot.protocol.raft.Voter;
 import java.util.LinkedHashMap;
 
@@ -21,6 +23,8 @@ final class IncarnationFilter {
   private final LinkedHashMap<Voter, Long> incarnations = new LinkedHashMap<>();
   private Voter current;
   private int contradictions;
+private Optional<Start> start = Optional.empty();
+private boolean isOldCopy;
 
   enum Verdict {
     /** Of the life that was heard last. */
@@ -46,6 +50,20 @@ final class IncarnationFilter {
       incarnations.remove(incarnations.keySet().iterator().next());
     }
     current = from;
+start = Optional.empty();
+isOldCopy = false;
     return Verdict.NEW;
   }
+
+
+/** Notes how the current life names its start. The first name counts. */
+void hear(Start named) {
+ if (start.isEmpty()) start = Optional.of(named);
+ isOldCopy |= named.isOutdatedBy(start.get());
+}
+
+Optional<Start> start() { return start; }
+
+/** Tells whether a second process has used the current incarnation. */
+boolean isOldCopy() { return isOldCopy; }
 }

@@ -138,7 +138,7 @@ final class PeerConnection {
     }
     byte[] message;
     try {
-      message = shared.codec().encode(send.message());
+      message = shared.codec().encode(withHeardStart(send.message()));
     } catch (IllegalArgumentException refused) {
       return fail(send.message().channel(), "could not be encoded", refused);
     }
@@ -153,7 +153,10 @@ final class PeerConnection {
     return Behaviors.same();
   }
 
-  private Behavior<Command> onFlush(Flush flush) {
+  /** Lets the peer find out that it runs on an old copy of its data folder. */
+private WireMessage withHeardStart(WireMessage message) { return message instanceof Speaks speaks ? speaks.withHeard(lives.start()) : message; }
+
+private Behavior<Command> onFlush(Flush flush) {
     flush();
     return Behaviors.same();
   }
@@ -228,11 +231,11 @@ final class PeerConnection {
       fail("(unknown)", "could not be read", refused);
       return;
     }
-    if (message instanceof Speaks speaks) peerLevel = speaks.level();
+    if (message instanceof Speaks speaks) { peerLevel = speaks.level(); lives.hear(speaks.start()); }
     String channel = message.channel();
     ActorRef<Transport.Received> recipient = subscriptions.recipients().get(channel);
     boolean isGreeting = channel.equals(Hello.CHANNEL) || channel.equals(Speaks.CHANNEL);
-    if (!isGreeting && !(receive.isAdmitted() && isOfOurCluster(frame))) {
+    if (!isGreeting && !(receive.isAdmitted() && !lives.isOldCopy() && isOfOurCluster(frame))) {
       context.getLog().debug("not of our cluster: {} in {}", channel, frame);
     } else if (recipient == null) {
       context.getLog().debug("nobody is registered for channel {}", channel);

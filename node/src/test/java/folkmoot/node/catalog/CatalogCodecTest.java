@@ -1,5 +1,7 @@
 package folkmoot.node.catalog;
 
+import folkmoot.protocol.Release;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -92,7 +94,7 @@ class CatalogCodecTest {
   void whatALaterReleaseHasAddedIsKept() throws IOException {
     String later =
         """
-        {"format":1,"created":7,"level":9,"added":{"a":[1]},"disks":{"decisions":1,"byNode":{},"more":2},
+        {"format":1,"created":7,"level":6,"added":{"a":[1]},"disks":{"decisions":1,"byNode":{},"more":2},
          "keyspaces":[
           {"name":"ledger","number":7,"strategy":"LATER","replicas":1,"members":[],"since":3,
            "options":{"f":"1"},"placement":[[["node-1","disk-1"]]]},
@@ -109,7 +111,7 @@ class CatalogCodecTest {
     JsonNode tree = new ObjectMapper().readTree(written);
     assertThat(tree.at("/added/a/0").asInt()).isEqualTo(1);
     assertThat(tree.at("/disks/more").asInt()).isEqualTo(2);
-    assertThat(tree.at("/level").asInt()).isEqualTo(9);
+    assertThat(tree.at("/level").asInt()).isEqualTo(6);
     assertThat(tree.at("/keyspaces/0"))
         .isEqualTo(new ObjectMapper().readTree(before).at("/keyspaces/0"));
     assertThat(tree.at("/keyspaces/1/name").asText()).isEqualTo("stock");
@@ -153,4 +155,13 @@ class CatalogCodecTest {
         .isInstanceOf(InvariantBroken.class)
         .hasMessageContaining("format 3");
   }
+
+
+@Test
+void aCatalogOfALaterLevelNamesTheReleaseToUse() {
+ Catalog known = Catalog.EMPTY.atLevel(Release.LEVEL);
+ assertThat(CatalogCodec.decode(CatalogCodec.encode(known))).isEqualTo(known);
+ byte[] later = "{\"format\":9,\"level\":99}".getBytes(UTF_8);
+ assertThatThrownBy(() -> CatalogCodec.decode(later)).isInstanceOf(ReleaseTooOldException.class).hasMessageContainingAll("level 99", "moot status");
+}
 }

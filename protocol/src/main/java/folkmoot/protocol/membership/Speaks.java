@@ -17,6 +17,8 @@ import java.util.regex.Pattern;
  * @param release the name of the sender's build
  * @param publicKey of the sender, in hexadecimal: at most 64 bytes, since the catalog keeps it
  * @param httpPort of the sender; empty below level 5
+ * @param startId see {@link Start#id}
+ * @param heard the latest start that the sender has heard at the address of the receiver
  */
 public record Speaks(
     String diskId,
@@ -24,7 +26,7 @@ public record Speaks(
     int level,
     String release,
     Optional<String> publicKey,
-    Optional<Integer> httpPort)
+    Optional<Integer> httpPort, Optional<Long> startId, Optional<Start> heard)
     implements WireMessage {
   /** The channel on which a node expects it. */
   public static final String CHANNEL = "speaks";
@@ -45,7 +47,17 @@ public record Speaks(
     this(diskId, incarnation, level, release, publicKey, Optional.empty());
   }
 
-  @Override
+  /** Creates one that names no starts. */
+public Speaks(String diskId, long incarnation, int level, String release, Optional<String> publicKey, Optional<Integer> httpPort) {
+ this(diskId, incarnation, level, release, publicKey, httpPort, Optional.empty(), Optional.empty());
+}
+
+/** Returns the start of the sender. */
+public Start start() { return new Start(diskId, incarnation, startId); }
+
+public Speaks withHeard(Optional<Start> ofReceiver) { return new Speaks(diskId, incarnation, level, release, publicKey, httpPort, startId, ofReceiver); }
+
+@Override
   @JsonIgnore
   public String channel() {
     return CHANNEL;

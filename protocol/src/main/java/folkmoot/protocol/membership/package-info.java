@@ -12,7 +12,8 @@
  * <tr><td>Hello, {@code answer}</td><td>Bootstrap</td><td>the sender of a Hello</td>
  *     <td>the same; not answered</td></tr>
  * <tr><td>Speaks</td><td>Bootstrap</td><td>guardian of the other node</td>
- *     <td>the messages and formats that the sender understands; its public key</td></tr>
+ *     <td>the messages and formats that the sender understands; its public key; the latest start
+ *     that it has heard of the receiver</td></tr>
  * <tr><td>JoinBlocked</td><td>Membership</td><td>Membership of a node that waits to join the Pekko
  *     Cluster</td>
  *     <td>the unreachable members that prevent it</td></tr>
