@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.HttpConnection;
 import folkmoot.deploy.client.KeptConnections;
+import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.cluster.Endpoint;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,6 +23,15 @@ final class Http {
 
   static HttpAnswer get(int port, String target) {
     return send(port, "GET", target, "");
+  }
+
+  /** Uses TLS and the token if the cluster is secure. */
+  static HttpAnswer get(ClusterNode node, String target) {
+    try (HttpConnection connection = HttpConnection.open(node.endpoint(), PATIENCE)) {
+      return connection.exchange("GET", target, new byte[0], PATIENCE);
+    } catch (IOException failed) {
+      throw new UncheckedIOException(target + " at " + node.id(), failed);
+    }
   }
 
   static HttpAnswer put(int port, String target, String body) {

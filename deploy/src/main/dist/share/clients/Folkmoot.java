@@ -1,0 +1,463 @@
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+
+/**
+ * This is a client of Folkmoot for Java 17 or newer. Copy the file into a package of your project.
+ *
+ * <pre>
+ * var store = new Folkmoot(List.of("http://127.0.0.1:4001", "http://127.0.0.1:4002"));
+ * store.put("name", "\"Alice\"");
+ * System.out.println(store.get("name").orElseThrow().json().string("value"));
+ * </pre>
+ *
+ * <p>One client is one session in one keyspace. Set its options before the first call. Threads may
+ * share it, but the session may forget one of two calls that overlap.
+ */
+public final class Folkmoot {
+  /**
+   * An attempt gets this share of the timeout, so that a silent node leaves time for the others.
+   */
+  private static final double ATTEMPT_SHARE = 0.4;
+
+  private static final int SHORTEST_ATTEMPT_MILLIS = 100;
+
+  /** The client does not follow a leader that has failed it within this time. */
+  private static final int AVOID_MILLIS = 10_000;
+
+  /** A node sends each watch an event every 10 s. */
+  private static final int SILENCE_MILLIS = 30_000;
+
+  private final List<Node> nodes;
+  private String keyspace = "/v1/keyspaces/default";
+  private Map<String, String> authorization = Map.of();
+  private HttpClient http = HttpClient.newHttpClient();
+  private long timeoutMillis = 5000;
+  private boolean idempotencyKeys = true;
+  private volatile Node current;
+  private volatile String session = "";
+
+  public Folkmoot(List<String> urls) {
+    if (urls.isEmpty()) throw new IllegalArgumentException("At least one URL is needed");
+    nodes = urls.stream().map(Node::new).toList();
+    current = nodes.get(0);
+  }
+
+  public Folkmoot keyspace(String name) {
+    keyspace = "/v1/keyspaces/" + encode(name);
+    return this;
+  }
+
+  public Folkmoot token(String token) {
+    if (!token.strip().matches("[!-~]+"))
+      throw new IllegalArgumentException("A token must have only visible ASCII characters");
+    authorization = Map.of("Authorization", "Bearer " + token.strip());
+    return this;
+  }
+
+  /** Trusts only the certificates in this PEM file. */
+  public Folkmoot ca(Path file) throws IOException, GeneralSecurityException {
+    KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
+    trusted.load(null, null);
+    try (InputStream pem = Files.newInputStream(file)) {
+      for (var certificate : CertificateFactory.getInstance("X.509").generateCertificates(pem))
+        trusted.setCertificateEntry("ca" + trusted.size(), certificate);
+    }
+    var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+    trust.init(trusted);
+    SSLContext tls = SSLContext.getInstance("TLS");
+    tls.init(null, trust.getTrustManagers(), null);
+    http = HttpClient.newBuilder().sslContext(tls).build();
+    return this;
+  }
+
+  /** Limits each call with all its attempts. */
+  public Folkmoot timeout(Duration timeout) {
+    timeoutMillis = timeout.toMillis();
+    return this;
+  }
+
+  /** CRDT and quorum keyspaces need {@code false}. */
+  public Folkmoot idempotencyKeys(boolean areSent) {
+    idempotencyKeys = areSent;
+    return this;
+  }
+
+  public String session() {
+    return session;
+  }
+
+  /** Continues the session of another client. */
+  public Folkmoot session(String token) {
+    session = token;
+    return this;
+  }
+
+  public Optional<Answer> get(String key) {
+    return get(key, Map.of());
+  }
+
+  /** Returns nothing if the key does not exist. */
+  public Optional<Answer> get(String key, Map<String, String> query) {
+    return unlessMissing("GET", key, query, Map.of());
+  }
+
+  public Answer put(String key, String json) {
+    return put(key, json, Map.of(), Map.of());
+  }
+
+  public Answer put(
+      String key, String json, Map<String, String> query, Map<String, String> headers) {
+    return call("PUT", path(key), json, query, headers);
+  }
+
+  public Optional<Answer> delete(String key) {
+    return delete(key, Map.of(), Map.of());
+  }
+
+  /** Returns nothing if the key did not exist. */
+  public Optional<Answer> delete(
+      String key, Map<String, String> query, Map<String, String> headers) {
+    return unlessMissing("DELETE", key, query, headers);
+  }
+
+  public Answer increment(String key, long by) {
+    return call("POST", path(key) + "/increment", "{\"by\":" + by + "}", Map.of(), Map.of());
+  }
+
+  /** Sends any request about data. The body is JSON text, or empty. */
+  public Answer call(
+      String method,
+      String path,
+      String body,
+      Map<String, String> query,
+      Map<String, String> headers) {
+    long deadline = now() + timeoutMillis;
+    boolean writes = !method.equals("GET") && !method.equals("HEAD");
+    Map<String, String> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    all.putAll(authorization);
+    all.putAll(headers);
+    if (writes && idempotencyKeys) all.putIfAbsent("Idempotency-Key", UUID.randomUUID().toString());
+    if (!session.isEmpty()) all.put("X-Session-Token", session);
+    var request = HttpRequest.newBuilder().method(method, BodyPublishers.ofString(body));
+    all.forEach(request::header);
+    boolean uncertain = false;
+    for (int failures = 0; ; failures++) {
+      Node node = current;
+      Answer answer =
+          attempt(node, request, path, query, Math.min(deadline, now() + attemptMillis()));
+      answer.header("X-Session-Token").ifPresent(this::session);
+      if (answer.status() / 100 == 2 || answer.status() == 304) {
+        if (writes) answer.header("X-Leader-Id").ifPresent(this::follow);
+        return answer;
+      }
+      String code = answer.json().string("code");
+      if (code.equals("invalid_session_token")) session = "";
+      // The log judges a condition for all attempts. Other refusals are about this one only.
+      if (!answer.isTemporary())
+        throw new Failure(answer, uncertain && !code.equals("precondition_failed"));
+      uncertain |=
+          writes
+              && answer.status() != 429
+              && !answer.json().string("outcome").equals("not_applied");
+      node.id = Optional.empty();
+      node.avoidUntil = now() + AVOID_MILLIS;
+      current = after(node);
+      if (uncertain && !all.containsKey("Idempotency-Key") || !pause(answer, failures, deadline))
+        throw new Failure(answer, uncertain);
+    }
+  }
+
+  /**
+   * Gives the listener each change once and in order, and {@code progress} events between them,
+   * until it returns false. Once the watch has begun, it reconnects for as long as it takes. After
+   * the failure {@code compacted}, scan the keys again.
+   *
+   * @param after the id of an event; empty text for the next change
+   */
+  public void watch(String prefix, String after, Predicate<Event> listener) {
+    Map<String, String> query = new TreeMap<>(Map.of("prefix", prefix));
+    if (!after.isEmpty()) query.put("from", after);
+    long deadline = now() + timeoutMillis;
+    int failures = 0;
+    for (Node node = current; ; node = after(node)) {
+      Answer answer = node.noAnswer("the stream has ended", "not_applied");
+      HttpURLConnection connection = null;
+      try {
+        // A silent node would keep the stream waiting for much longer.
+        identify(node, Math.min(deadline, now() + attemptMillis()));
+        connection = openStream(node.uri(keyspace + "/watch", query));
+        if (connection.getResponseCode() == 200) {
+          var lines = new BufferedReader(new InputStreamReader(connection.getInputStream(), UTF_8));
+          for (Event event; (event = nextEvent(lines)) != null; ) {
+            failures = 0;
+            deadline = Long.MAX_VALUE;
+            if (!event.id().isEmpty()) query.put("from", event.id());
+            if (event.type().equals("compacted"))
+              throw new Failure(new Answer(410, Map.of(), event.json()), false);
+            if (!event.type().equals("end") && !listener.test(event)) return;
+          }
+        } else {
+          InputStream error = connection.getErrorStream();
+          Json json = new Json(error == null ? "" : new String(error.readAllBytes(), UTF_8));
+          answer = new Answer(connection.getResponseCode(), connection.getHeaderFields(), json);
+        }
+      } catch (IOException cause) {
+        answer = node.noAnswer(cause, "not_applied");
+      } finally {
+        if (connection != null) connection.disconnect();
+      }
+      if (!answer.isTemporary() || !pause(answer, failures++, deadline))
+        throw new Failure(answer, false);
+    }
+  }
+
+  private Answer attempt(
+      Node node, HttpRequest.Builder request, String path, Map<String, String> query, long end) {
+    String outcome = "not_applied";
+    try {
+      if (node.id.isEmpty()) identify(node, end);
+      Map<String, String> all = new TreeMap<>(query);
+      // The node gives up a little earlier, so that its reason arrives.
+      all.putIfAbsent("timeout", "" + Math.min(30_000, Math.max(1, (end - now()) * 9 / 10)));
+      outcome = "unknown";
+      return exchange(request.uri(node.uri(path, all)), end);
+    } catch (IOException cause) {
+      return node.noAnswer(cause, outcome);
+    }
+  }
+
+  private void identify(Node node, long end) throws IOException {
+    Answer live = exchange(HttpRequest.newBuilder(node.url.resolve("/health/live")), end);
+    node.id = Optional.of(live.header("X-Served-By").orElse(""));
+  }
+
+  /** The timeout of an HttpRequest does not cover the body of its answer. That of a future does. */
+  private Answer exchange(HttpRequest.Builder request, long end) throws IOException {
+    var pending =
+        http.sendAsync(
+            request.version(HttpClient.Version.HTTP_1_1).build(), BodyHandlers.ofString());
+    try {
+      var response = pending.get(end - now(), TimeUnit.MILLISECONDS);
+      return new Answer(response.statusCode(), response.headers().map(), new Json(response.body()));
+    } catch (ExecutionException failed) {
+      throw new IOException(failed.getCause());
+    } catch (TimeoutException | InterruptedException ended) {
+      pending.cancel(true);
+      if (ended instanceof InterruptedException) Thread.currentThread().interrupt();
+      throw new IOException(ended);
+    }
+  }
+
+  /** Unlike HttpClient, this older class notices that a stream has fallen silent. */
+  private HttpURLConnection openStream(URI uri) throws IOException {
+    var connection = (HttpURLConnection) uri.toURL().openConnection();
+    if (connection instanceof HttpsURLConnection secure)
+      secure.setSSLSocketFactory(http.sslContext().getSocketFactory());
+    connection.setInstanceFollowRedirects(false);
+    connection.setConnectTimeout(attemptMillis());
+    connection.setReadTimeout(SILENCE_MILLIS);
+    authorization.forEach(connection::setRequestProperty);
+    return connection;
+  }
+
+  private static Event nextEvent(BufferedReader lines) throws IOException {
+    Map<String, String> fields = new HashMap<>();
+    for (String line; (line = lines.readLine()) != null; ) {
+      if (Thread.currentThread().isInterrupted()) throw new IOException("interrupted");
+      String[] parts = line.split(": ", 2);
+      if (parts.length == 2) fields.put(parts[0], parts[1]);
+      if (line.isEmpty() && fields.containsKey("data"))
+        return new Event(
+            fields.get("event"), fields.getOrDefault("id", ""), new Json(fields.get("data")));
+    }
+    return null;
+  }
+
+  private Optional<Answer> unlessMissing(
+      String method, String key, Map<String, String> query, Map<String, String> headers) {
+    try {
+      return Optional.of(call(method, path(key), "", query, headers));
+    } catch (Failure failure) {
+      if (failure.code.equals("key_not_found")) return Optional.empty();
+      throw failure;
+    }
+  }
+
+  /** Changes to the leader, or else to a node that may turn out to be the leader. */
+  private void follow(String leader) {
+    if (current.id.equals(Optional.of(leader))) return;
+    current = usable(Optional.of(leader)).or(() -> usable(Optional.empty())).orElse(current);
+  }
+
+  private Optional<Node> usable(Optional<String> id) {
+    return nodes.stream().filter(node -> node.id.equals(id) && node.avoidUntil <= now()).findAny();
+  }
+
+  private Node after(Node node) {
+    return nodes.get((nodes.indexOf(node) + 1) % nodes.size());
+  }
+
+  /** Waits for the next attempt. Returns false at once if there is no time for one. */
+  private static boolean pause(Answer answer, int failures, long deadline) {
+    String asked =
+        answer.header("Retry-After").filter(text -> text.matches("\\d{1,9}")).orElse("0");
+    long millis =
+        1000 * Long.parseLong(asked) + (long) ((10 << Math.min(failures, 5)) * (1 + Math.random()));
+    if (now() + millis + SHORTEST_ATTEMPT_MILLIS > deadline) return false;
+    try {
+      Thread.sleep(millis);
+      return true;
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  private int attemptMillis() {
+    return (int) (timeoutMillis * ATTEMPT_SHARE);
+  }
+
+  private String path(String key) {
+    return keyspace + "/keys/" + encode(key);
+  }
+
+  private static String encode(String text) {
+    return URLEncoder.encode(text, UTF_8).replace("+", "%20");
+  }
+
+  private static long now() {
+    return System.nanoTime() / 1_000_000;
+  }
+
+  /** Holds what a node has answered. The status is 0 if it has not. */
+  public record Answer(int status, Map<String, List<String>> headers, Json json) {
+    public Optional<String> header(String name) {
+      return headers.keySet().stream()
+          .filter(name::equalsIgnoreCase)
+          .findAny()
+          .map(found -> headers.get(found).get(0));
+    }
+
+    private boolean isTemporary() {
+      return status <= 0 || status == 408 || status == 429 || status >= 500;
+    }
+  }
+
+  /** Holds one event of a watch. */
+  public record Event(String type, String id, Json json) {}
+
+  /** A call has failed. If the outcome is "unknown", its write may be applied, now or later. */
+  public static final class Failure extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    public final transient Answer answer;
+    public final String code;
+    public final String outcome;
+
+    private Failure(Answer answer, boolean uncertain) {
+      super(answer.json().string("error") + " (status " + answer.status() + ")");
+      this.answer = answer;
+      this.code = answer.json().string("code");
+      this.outcome = uncertain ? "unknown" : "not_applied";
+    }
+  }
+
+  /** Finds the fields of a JSON object. For more, give the text to your JSON library. */
+  public record Json(String text) {
+    /** Returns the JSON text of a field, or empty text if there is no such field. */
+    public String raw(String name) {
+      String wanted = '"' + name + '"';
+      int depth = 0;
+      int lastString = 0;
+      int start = -1;
+      for (int at = 0; at < text.length(); at++) {
+        char next = text.charAt(at);
+        if (depth == 1 && start >= 0 && (next == ',' || next == '}'))
+          return text.substring(start, at).strip();
+        if (depth == 1 && next == ':' && text.startsWith(wanted, lastString)) start = at + 1;
+        if (next == '{' || next == '[') depth++;
+        if (next == '}' || next == ']') depth--;
+        if (next != '"') continue;
+        lastString = at++;
+        while (at < text.length() && text.charAt(at) != '"') at += text.charAt(at) == '\\' ? 2 : 1;
+      }
+      return "";
+    }
+
+    /** Returns the same, but a string without its quotes and escapes. */
+    public String string(String name) {
+      String raw = raw(name);
+      if (!raw.startsWith("\"")) return raw;
+      StringBuilder plain = new StringBuilder();
+      for (int at = 1; at < raw.length() - 1; at++) {
+        if (raw.charAt(at) != '\\') {
+          plain.append(raw.charAt(at));
+        } else if (raw.charAt(++at) == 'u') {
+          plain.append((char) Integer.parseInt(raw, at + 1, at + 5, 16));
+          at += 4;
+        } else {
+          plain.append("\"\\/\b\f\n\r\t".charAt("\"\\/bfnrt".indexOf(raw.charAt(at))));
+        }
+      }
+      return plain.toString();
+    }
+  }
+
+  /** Keeps one URL, and the id of the node that answers there. */
+  private static final class Node {
+    final URI url;
+    volatile Optional<String> id = Optional.empty();
+    volatile long avoidUntil = now();
+
+    Node(String url) {
+      if (!url.matches("https?://[^/?#@\\s]+/?"))
+        throw new IllegalArgumentException(
+            "A URL must be http://host:port or https://host:port, not " + url);
+      this.url = URI.create(url.replaceFirst("/$", ""));
+    }
+
+    URI uri(String path, Map<String, String> query) {
+      if (!path.startsWith("/")) throw new IllegalArgumentException("A path must begin with /");
+      StringJoiner all = new StringJoiner("&", url + path + "?", "");
+      query.forEach((name, value) -> all.add(encode(name) + "=" + encode(value)));
+      return URI.create(all.toString());
+    }
+
+    Answer noAnswer(Object cause, String outcome) {
+      String error = (url + " does not answer: " + cause).replaceAll("[\"\\\\\\p{Cntrl}]", " ");
+      String json = "{\"error\":\"%s\",\"code\":\"no_answer\",\"outcome\":\"%s\"}";
+      return new Answer(0, Map.of(), new Json(json.formatted(error, outcome)));
+    }
+  }
+}

@@ -1,0 +1,243 @@
+// This is a client of Folkmoot for Node.js 18 or newer. Copy the file into your project.
+//
+//   const store = new Folkmoot(['http://127.0.0.1:4001', 'http://127.0.0.1:4002']);
+//   await store.put('name', 'Alice');
+//   console.log((await store.get('name')).json.value);
+//
+// One client is one session in one keyspace. Calls may overlap, but then the session may forget one of them.
+
+import { randomUUID } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import http from 'node:http';
+import https from 'node:https';
+import { text as readText } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
+
+const ATTEMPT_SHARE = 0.4; // of the timeout, so that a silent node leaves time for the others
+const SHORTEST_ATTEMPT_MS = 100;
+const AVOID_MS = 10_000; // The client does not follow a leader that has failed it within this time.
+const SILENCE_MS = 30_000; // A node sends each watch an event every 10 s.
+
+/** A call has failed. If `outcome` is 'unknown', its write may be applied, now or later. */
+export class FolkmootError extends Error {
+  constructor(answer, outcome = 'not_applied') {
+    super(answer.json.error ?? `The status is ${answer.status}`);
+    Object.assign(this, { name: 'FolkmootError', answer, code: answer.json.code ?? '', outcome });
+  }
+}
+
+/** Sends each call to one node after the other, until one serves it or `timeoutMs` is over. */
+export class Folkmoot {
+  session;
+  #nodes;
+  #node;
+  #keyspace;
+  #authorization;
+  #timeoutMs;
+  #idempotencyKeys;
+
+  /** `ca` names a PEM file. CRDT and quorum keyspaces need `idempotencyKeys: false`. */
+  constructor(urls, { keyspace = 'default', token, ca, timeoutMs = 5000, idempotencyKeys = true } = {}) {
+    if (!Array.isArray(urls) || urls.length === 0) throw new TypeError('urls must be an array with at least one URL');
+    if (token && !/^[!-~]+$/.test(token.trim())) throw new TypeError('A token must have only visible ASCII characters');
+    this.#nodes = urls.map((url) => new Node(url, ca ? readFileSync(ca) : undefined));
+    this.#node = this.#nodes[0];
+    this.#keyspace = `/v1/keyspaces/${encodeURIComponent(keyspace)}`;
+    this.#authorization = token ? { authorization: `Bearer ${token.trim()}` } : {};
+    this.#timeoutMs = timeoutMs;
+    this.#idempotencyKeys = idempotencyKeys;
+  }
+
+  /** Returns null if the key does not exist. */
+  get(key, query) {
+    return this.call('GET', this.#path(key), undefined, query).catch(nullIfMissing);
+  }
+
+  put(key, value, query, headers) {
+    return this.call('PUT', this.#path(key), JSON.stringify(value), query, headers);
+  }
+
+  /** Returns null if the key did not exist. */
+  delete(key, query, headers) {
+    return this.call('DELETE', this.#path(key), undefined, query, headers).catch(nullIfMissing);
+  }
+
+  increment(key, by = 1) {
+    return this.call('POST', `${this.#path(key)}/increment`, JSON.stringify({ by }));
+  }
+
+  /** Sends any request about data. The body is JSON text. */
+  async call(method, path, body, query = {}, moreHeaders = {}) {
+    const deadline = performance.now() + this.#timeoutMs;
+    const writes = method !== 'GET' && method !== 'HEAD';
+    const headers = { ...this.#authorization, ...Object.fromEntries(new Headers(moreHeaders)) };
+    if (writes && this.#idempotencyKeys) headers['idempotency-key'] ??= randomUUID();
+    if (this.session) headers['x-session-token'] = this.session;
+    let uncertain = false;
+    let answer;
+    for (let failures = 0; ; failures++) {
+      const node = this.#node;
+      const end = Math.min(deadline, performance.now() + this.#timeoutMs * ATTEMPT_SHARE);
+      answer = await node.attempt(method, path, body, query, headers, end);
+      this.session = answer.headers['x-session-token'] ?? this.session;
+      if (answer.json.code === 'invalid_session_token') this.session = undefined;
+      if ((answer.status >= 200 && answer.status < 300) || answer.status === 304) {
+        if (writes) this.#follow(answer.headers['x-leader-id']);
+        return answer;
+      }
+      if (!isTemporary(answer)) {
+        // The log has judged the condition for all attempts. Other refusals are about this one only.
+        uncertain &&= answer.json.code !== 'precondition_failed';
+        break;
+      }
+      uncertain ||= writes && answer.status !== 429 && answer.json.outcome !== 'not_applied';
+      node.id = undefined;
+      node.avoidUntil = performance.now() + AVOID_MS;
+      this.#node = this.#after(node);
+      if ((uncertain && !headers['idempotency-key']) || !(await pause(answer, failures, deadline))) break;
+    }
+    throw new FolkmootError(answer, uncertain ? 'unknown' : 'not_applied');
+  }
+
+  /**
+   * Yields each change once and in order, and `progress` events between them. Once it has begun, it reconnects until
+   * `signal` aborts it. After the error `compacted`, scan the keys again.
+   */
+  async *watch(prefix = '', after = undefined, signal = undefined) {
+    let deadline = performance.now() + this.#timeoutMs;
+    for (let node = this.#node, failures = 0; ; node = this.#after(node), failures++) {
+      const path = `${this.#keyspace}/watch?${new URLSearchParams(after == null ? { prefix } : { prefix, from: after })}`;
+      const timeout = this.#timeoutMs * ATTEMPT_SHARE;
+      let answer = node.noAnswer('the stream has ended');
+      try {
+        const response = await node.send({ path, headers: this.#authorization, timeout, signal });
+        if (response.statusCode === 200) {
+          for await (const event of events(response.setTimeout(SILENCE_MS))) {
+            [after, failures, deadline] = [event.id || after, 0, Infinity];
+            if (event.type === 'compacted') throw new FolkmootError({ ...event, status: 410, headers: {} });
+            if (event.type !== 'end') yield event;
+          }
+        } else {
+          answer = await read(response);
+        }
+      } catch (cause) {
+        if (cause instanceof FolkmootError) throw cause;
+        answer = node.noAnswer(cause.message);
+      }
+      if (signal?.aborted) return;
+      if (!isTemporary(answer) || !(await pause(answer, failures, deadline))) throw new FolkmootError(answer);
+    }
+  }
+
+  #path(key) {
+    return `${this.#keyspace}/keys/${encodeURIComponent(key)}`;
+  }
+
+  #after(node) {
+    return this.#nodes[(this.#nodes.indexOf(node) + 1) % this.#nodes.length];
+  }
+
+  /** Changes to the leader, or else to a node that may turn out to be the leader. */
+  #follow(leader) {
+    if (!leader || leader === this.#node.id) return;
+    const usable = (id) => this.#nodes.find((node) => node.id === id && node.avoidUntil <= performance.now());
+    this.#node = usable(leader) ?? usable(undefined) ?? this.#node;
+  }
+}
+
+/** Keeps the connections to one URL, and the id of the node that answers there. */
+class Node {
+  id;
+  avoidUntil = 0;
+
+  constructor(url, ca) {
+    if (!/^https?:\/\/[^/?#@\s]+\/?$/.test(url))
+      throw new TypeError(`A URL must be http://host:port or https://host:port, not '${url}'`);
+    this.url = new URL(url);
+    this.protocol = this.url.protocol === 'https:' ? https : http;
+    this.agent = new this.protocol.Agent({ keepAlive: true, ca });
+  }
+
+  async attempt(method, path, body, query, headers, end) {
+    let outcome = 'not_applied';
+    try {
+      this.id ??= (await this.#exchange({ path: '/health/live' }, undefined, end)).headers['x-served-by'] ?? '';
+      // The node gives up a little earlier, so that its reason arrives.
+      const timeout = Math.min(30_000, Math.max(1, Math.floor(0.9 * (end - performance.now()))));
+      const target = `${path}?${new URLSearchParams({ timeout, ...query })}`;
+      outcome = 'unknown';
+      return await this.#exchange({ method, path: target, headers }, body, end);
+    } catch (cause) {
+      if (cause instanceof TypeError) throw cause;
+      return this.noAnswer(cause.message, outcome);
+    }
+  }
+
+  noAnswer(cause, outcome = 'not_applied') {
+    const json = { error: `${this.url.origin} does not answer: ${cause}`, code: 'no_answer', outcome };
+    return { status: 0, headers: {}, text: '', json };
+  }
+
+  send(options, body) {
+    return new Promise((resolve, reject) => {
+      const request = this.protocol.request(this.url, { ...options, agent: this.agent }, resolve);
+      if (body) request.setHeader('content-length', Buffer.byteLength(body));
+      request.on('error', reject).on('timeout', () => request.destroy(new Error('it is silent')));
+      request.end(body);
+    });
+  }
+
+  async #exchange(options, body, end) {
+    const late = new AbortController();
+    const timer = setTimeout(() => late.abort(), Math.max(1, end - performance.now()));
+    try {
+      return await read(await this.send({ ...options, signal: late.signal }, body));
+    } finally {
+      clearTimeout(timer);
+    }
+  }
+}
+
+async function read(response) {
+  const answer = { status: response.statusCode, headers: response.headers, text: await readText(response) };
+  try {
+    return { ...answer, json: JSON.parse(answer.text) };
+  } catch {
+    return { ...answer, json: {} }; // The answer has no body, or comes from a proxy.
+  }
+}
+
+async function* events(response) {
+  let fields = {};
+  let unfinished = '';
+  for await (const chunk of response.setEncoding('utf8')) {
+    const lines = chunk.split('\n');
+    lines[0] = unfinished + lines[0];
+    unfinished = lines.pop();
+    for (const line of lines) {
+      const colon = line.indexOf(': ');
+      if (colon > 0) fields[line.slice(0, colon)] = line.slice(colon + 2);
+      if (line || !fields.data) continue;
+      yield { type: fields.event, id: fields.id ?? '', text: fields.data, json: JSON.parse(fields.data) };
+      fields = {};
+    }
+  }
+}
+
+function nullIfMissing(error) {
+  if (error.code === 'key_not_found') return null;
+  throw error;
+}
+
+function isTemporary({ status }) {
+  return [0, 408, 429].includes(status) || status >= 500;
+}
+
+/** Waits for the next attempt. Returns false at once if there is no time for one. */
+async function pause(answer, failures, deadline) {
+  const asked = 1000 * (Number(answer.headers['retry-after']) || 0);
+  const millis = asked + 10 * 2 ** Math.min(failures, 5) * (1 + Math.random());
+  if (performance.now() + millis + SHORTEST_ATTEMPT_MS > deadline) return false;
+  await sleep(millis);
+  return true;
+}

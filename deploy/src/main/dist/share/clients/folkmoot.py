@@ -1,0 +1,271 @@
+"""This is a client of Folkmoot for Python 3.8 or newer. Copy the file into your project.
+
+    with Folkmoot(["http://127.0.0.1:4001", "http://127.0.0.1:4002"]) as store:
+        store.put("name", "Alice")
+        print(store.get("name").json["value"])
+
+One client is one session in one keyspace. Give each thread a client of its own.
+"""
+
+import contextlib
+import http.client
+import itertools
+import json
+import random
+import re
+import selectors
+import socket
+import ssl
+import threading
+import time
+import uuid
+from collections import namedtuple
+from urllib.parse import quote, urlencode, urlsplit
+
+_ATTEMPT_SHARE = 0.4  # of the timeout, so that a silent node leaves time for the others
+_SHORTEST_ATTEMPT = 0.1
+_AVOID_SECONDS = 10  # The client does not follow a leader that has failed it within this time.
+_SILENCE_SECONDS = 30  # A node sends each watch an event every 10 s.
+_NETWORK_ERRORS = (OSError, http.client.HTTPException)
+
+Answer = namedtuple("Answer", "status headers json")
+Event = namedtuple("Event", "type id json")
+
+
+class FolkmootError(Exception):
+    """A call has failed. If `outcome` is "unknown", its write may be applied, now or later."""
+
+    def __init__(self, answer, outcome="not_applied"):
+        super().__init__(answer.json.get("error", f"The status is {answer.status}"))
+        self.answer = answer
+        self.code = answer.json.get("code", "")
+        self.outcome = outcome
+
+
+class Folkmoot:
+    """Sends each call to one node after the other, until one serves it or `timeout` seconds are over.
+
+    `ca` names a PEM file. CRDT and quorum keyspaces need `idempotency_keys=False`.
+    """
+
+    def __init__(self, urls, keyspace="default", *, token=None, ca=None, timeout=5.0, idempotency_keys=True):
+        if isinstance(urls, str) or not urls:
+            raise ValueError("urls must be a list with at least one URL")
+        if token and not re.fullmatch(r"[!-~]+", token.strip()):
+            raise ValueError("A token must have only visible ASCII characters")
+        tls = ssl.create_default_context(cafile=ca)
+        self._nodes = [_Node(url, tls) for url in urls]
+        self._node = self._nodes[0]
+        self._keyspace = "/v1/keyspaces/" + quote(keyspace, safe="")
+        self._authorization = {"Authorization": "Bearer " + token.strip()} if token else {}
+        self._timeout = timeout
+        self._idempotency_keys = idempotency_keys
+        self.session = None
+
+    def get(self, key, query=None):
+        """Returns None if the key does not exist."""
+        return self._unless_missing("GET", key, query, None)
+
+    def put(self, key, value, query=None, headers=None):
+        return self.call("PUT", self._path(key), json.dumps(value), query, headers)
+
+    def delete(self, key, query=None, headers=None):
+        """Returns None if the key did not exist."""
+        return self._unless_missing("DELETE", key, query, headers)
+
+    def increment(self, key, by=1):
+        return self.call("POST", self._path(key) + "/increment", json.dumps({"by": by}))
+
+    def call(self, method, path, body=None, query=None, headers=None):
+        """Sends any request about data. The body is JSON text."""
+        deadline = time.monotonic() + self._timeout
+        writes = method not in ("GET", "HEAD")
+        headers = {**self._authorization, **{name.title(): value for name, value in (headers or {}).items()}}
+        if writes and self._idempotency_keys:
+            headers.setdefault("Idempotency-Key", str(uuid.uuid4()))
+        if self.session:
+            headers["X-Session-Token"] = self.session
+        uncertain = False
+        for failures in itertools.count():
+            node = self._node
+            end = min(deadline, time.monotonic() + self._timeout * _ATTEMPT_SHARE)
+            answer = node.attempt(method, path, body, query or {}, headers, end)
+            code = answer.json.get("code")
+            self.session = answer.headers.get("X-Session-Token", self.session)
+            if code == "invalid_session_token":
+                self.session = None
+            if 200 <= answer.status < 300 or answer.status == 304:
+                if writes:
+                    self._follow(answer.headers.get("X-Leader-Id"))
+                return answer
+            if not _is_temporary(answer):
+                # The log has judged the condition for all attempts. Other refusals are about this one only.
+                uncertain &= code != "precondition_failed"
+                break
+            uncertain |= writes and answer.status != 429 and answer.json.get("outcome") != "not_applied"
+            node.id, node.avoid_until = None, time.monotonic() + _AVOID_SECONDS
+            self._node = self._after(node)
+            if (uncertain and "Idempotency-Key" not in headers) or not _pause(answer, failures, deadline):
+                break
+        raise FolkmootError(answer, "unknown" if uncertain else "not_applied")
+
+    def watch(self, prefix="", after=None):
+        """Yields each change once and in order, and `progress` events between them.
+
+        Once it has begun, it reconnects for as long as it takes. After the error `compacted`, scan the keys again.
+        """
+        node, failures, deadline = self._node, 0, time.monotonic() + self._timeout
+        while True:
+            query = {"prefix": prefix} if after is None else {"prefix": prefix, "from": after}
+            try:
+                with contextlib.closing(node.connect(self._timeout * _ATTEMPT_SHARE)) as connection:
+                    sock = connection.sock
+                    connection.request("GET", f"{self._keyspace}/watch?{urlencode(query)}", None, self._authorization)
+                    with connection.getresponse() as response:
+                        if response.status == 200:
+                            sock.settimeout(_SILENCE_SECONDS)
+                            for event in _events(response):
+                                after, failures, deadline = event.id or after, 0, float("inf")
+                                if event.type == "compacted":
+                                    raise FolkmootError(Answer(410, {}, event.json))
+                                if event.type != "end":
+                                    yield event
+                            answer = node.no_answer("the stream has ended")
+                        else:
+                            answer = _read(response)
+            except _NETWORK_ERRORS as cause:
+                answer = node.no_answer(cause)
+            if not _is_temporary(answer) or not _pause(answer, failures, deadline):
+                raise FolkmootError(answer)
+            node, failures = self._after(node), failures + 1
+
+    def close(self):
+        for node in self._nodes:
+            node.close()
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, *_):
+        self.close()
+
+    def _path(self, key):
+        return f"{self._keyspace}/keys/{quote(key, safe='')}"
+
+    def _unless_missing(self, method, key, query, headers):
+        try:
+            return self.call(method, self._path(key), None, query, headers)
+        except FolkmootError as error:
+            if error.code == "key_not_found":
+                return None
+            raise
+
+    def _after(self, node):
+        return self._nodes[(self._nodes.index(node) + 1) % len(self._nodes)]
+
+    def _follow(self, leader):
+        """Changes to the leader, or else to a node that may turn out to be the leader."""
+        if leader and leader != self._node.id:
+            usable = [node for node in self._nodes if node.avoid_until <= time.monotonic()]
+            self._node = next((node for wanted in (leader, None) for node in usable if node.id == wanted), self._node)
+
+
+class _Node:
+    """Keeps the connection to one URL, and the id of the node that answers there."""
+
+    def __init__(self, url, tls):
+        if not re.fullmatch(r"https?://[^/?#@\s]+/?", url):
+            raise ValueError(f"A URL must be http://host:port or https://host:port, not {url!r}")
+        self._url, self._tls, self._connection = urlsplit(url), tls, None
+        self.id, self.avoid_until = None, time.monotonic()
+
+    def attempt(self, method, path, body, query, headers, end):
+        outcome = "not_applied"
+        try:
+            if self.id is None:
+                self.id = self._exchange("GET", "/health/live", None, {}, end).headers.get("X-Served-By", "")
+            # The node gives up a little earlier, so that its reason arrives.
+            query = {"timeout": min(30_000, max(1, int(900 * (end - time.monotonic())))), **query}
+            outcome = "unknown"
+            return self._exchange(method, f"{path}?{urlencode(query)}", body and body.encode(), headers, end)
+        except _NETWORK_ERRORS as cause:
+            return self.no_answer(cause, outcome)
+
+    def no_answer(self, cause, outcome="not_applied"):
+        error = f"{self._url.geturl()} does not answer: {cause}"
+        return Answer(0, {}, {"error": error, "code": "no_answer", "outcome": outcome})
+
+    def connect(self, timeout):
+        if self._url.scheme == "https":
+            connection = http.client.HTTPSConnection(self._url.netloc, timeout=timeout, context=self._tls)
+        else:
+            connection = http.client.HTTPConnection(self._url.netloc, timeout=timeout)
+        connection.connect()
+        return connection
+
+    def close(self):
+        if self._connection:
+            self._connection.close()
+
+    def _exchange(self, method, target, body, headers, end):
+        if not self._is_connected():
+            self.close()
+            self._connection = self.connect(max(0.001, end - time.monotonic()))
+            self._connection.sock.settimeout(None)
+        # The timeout of a socket starts again with each byte, so a timer ends the exchange.
+        timer = threading.Timer(end - time.monotonic(), _shut_down, [self._connection.sock])
+        timer.start()
+        try:
+            self._connection.request(method, target, body, headers)
+            return _read(self._connection.getresponse())
+        except BaseException:
+            self.close()
+            raise
+        finally:
+            timer.cancel()
+
+    def _is_connected(self):
+        """An idle connection is readable only if the node has closed it."""
+        if not self._connection or not self._connection.sock:
+            return False
+        with selectors.DefaultSelector() as selector:
+            selector.register(self._connection.sock, selectors.EVENT_READ)
+            return not selector.select(0)
+
+
+def _shut_down(sock):
+    with contextlib.suppress(OSError):
+        socket.socket.shutdown(sock, socket.SHUT_RDWR)
+
+
+def _read(response):
+    try:
+        fields = json.loads(response.read())
+    except ValueError:  # The answer has no body, or comes from a proxy.
+        fields = {}
+    return Answer(response.status, response.headers, fields)
+
+
+def _events(response):
+    fields = {}
+    for line in response:
+        if line != b"\n":
+            name, _, value = line.rstrip(b"\n").partition(b": ")
+            fields[name] = value
+        elif b"data" in fields:
+            yield Event(fields[b"event"].decode(), fields.get(b"id", b"").decode(), json.loads(fields[b"data"]))
+            fields = {}
+
+
+def _is_temporary(answer):
+    return answer.status in (0, 408, 429) or answer.status >= 500
+
+
+def _pause(answer, failures, deadline):
+    """Waits for the next attempt. Returns False at once if there is no time for one."""
+    asked = answer.headers.get("Retry-After", "")
+    seconds = (int(asked) if asked.isdecimal() else 0) + 0.02 * 2 ** min(failures, 5) * random.uniform(0.5, 1)
+    if time.monotonic() + seconds + _SHORTEST_ATTEMPT > deadline:
+        return False
+    time.sleep(seconds)
+    return True

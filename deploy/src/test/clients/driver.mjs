@@ -1,0 +1,34 @@
+// Runs the commands of ClientProcess with the JavaScript client.
+
+import { createInterface } from 'node:readline';
+import { Folkmoot, FolkmootError } from '../../main/dist/share/clients/folkmoot.mjs';
+
+let store;
+const value = (found) => (found ? JSON.stringify(found.json.value) : 'missing');
+const commands = {
+  connect(urls, keyspace, millis, keys, token, ca) {
+    const options = { keyspace, token, ca, timeoutMs: Number(millis), idempotencyKeys: keys === 'true' };
+    store = new Folkmoot(urls.split(','), options);
+    return 'connected';
+  },
+  get: async (key) => value(await store.get(key, { consistency: 'session' })),
+  put: async (key, json, name, text) => (await store.put(key, JSON.parse(json), {}, name && { [name]: text })).status,
+  delete: async (key) => ((await store.delete(key)) ? 'deleted' : 'missing'),
+  increment: async (key) => value(await store.increment(key)),
+  async watch(prefix, after) {
+    for await (const event of store.watch(prefix, after || undefined)) {
+      if (event.type === 'delete') break;
+      if (event.type === 'put') console.log(`${event.json.key}=${value(event)}`);
+    }
+    return 'ended';
+  },
+};
+
+for await (const line of createInterface({ input: process.stdin })) {
+  const [command, ...words] = line.split('\t');
+  try {
+    console.log(String(await commands[command](...words)));
+  } catch (error) {
+    console.log(error instanceof FolkmootError ? `${error.answer.status} ${error.code} ${error.outcome}` : 'invalid');
+  }
+}

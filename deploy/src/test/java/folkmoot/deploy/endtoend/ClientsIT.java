@@ -1,0 +1,149 @@
+package folkmoot.deploy.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import folkmoot.deploy.cluster.ClusterNode;
+import folkmoot.deploy.cluster.NodeProcess;
+import folkmoot.deploy.endtoend.ClientProcess.Language;
+import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The three single-file clients work with a secure cluster, also while its leaders are killed. */
+class ClientsIT {
+  private static final int ROUNDS = 2;
+  private static final int INCREMENTS_PER_ROUND = 500;
+
+  @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(3);
+
+  private static String token;
+  private static String ca;
+  private final List<ClientProcess> started = new ArrayList<>();
+
+  @BeforeAll
+  static void startASecureCluster() throws IOException {
+    moot("up", "--secure", "-n", "3");
+    moot("ks", "create", "carts", "--strategy", "quorum");
+    token = Files.readString(ground.home().resolve("secure/admin.token")).strip();
+    ca = ground.home().resolve("secure/ca.crt").toString();
+  }
+
+  @AfterEach
+  void stopClients() {
+    started.forEach(ClientProcess::close);
+  }
+
+  @Test
+  void eachIncrementIsAppliedAndWatchedOnceWhileLeadersAreKilled() {
+    Map<String, ClientProcess> writers = new TreeMap<>();
+    Map<String, ClientProcess> watchers = new TreeMap<>();
+    for (Language language : Language.values()) {
+      String key = "count-" + language;
+      writers.put(key, client(language));
+      watchers.put(key, client(language).send("watch", key, "0"));
+    }
+    for (int round = 0; round < ROUNDS; round++) {
+      int first = round * INCREMENTS_PER_ROUND + 1;
+      ClusterNode leader = leader();
+      writers.forEach((key, writer) -> writer.send("increment", key).expect("" + first));
+      watchers.forEach((key, watcher) -> watcher.expect(key + "=" + first));
+      for (int i = 1; i < INCREMENTS_PER_ROUND; i++)
+        writers.forEach((key, writer) -> writer.send("increment", key));
+      for (int i = 1; i < INCREMENTS_PER_ROUND; i++) {
+        String count = Integer.toString(first + i);
+        writers.values().forEach(writer -> writer.expect(count));
+        watchers.forEach((key, watcher) -> watcher.expect(key + "=" + count));
+        // The command `moot kill` might come only after the last increment.
+        if (i == 20) assertThat(new NodeProcess(leader).signal("KILL")).isTrue();
+      }
+      moot("restart", leader.id());
+    }
+    writers.forEach(
+        (key, writer) -> writer.send("get", key).send("delete", key).expect("1000", "deleted"));
+    watchers.values().forEach(watcher -> watcher.expect("ended"));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void keysAndValuesStayAsTheyAre(Language language) {
+    String key = language + " ../a+b%20?&#\"\\größe😀";
+    String value = "{\"value\":[\"}\\\",\\n😀\",null],\"code\":\"" + "ß".repeat(100_000) + "\"}";
+    ClientProcess client = client(language);
+    client.send("put", key, value).send("get", key).expect("200", value);
+    client
+        .send("put", key, "1", "If-None-Match", "*")
+        .expect("412 precondition_failed not_applied");
+    client
+        .send("delete", key)
+        .send("delete", key)
+        .send("get", key)
+        .expect("deleted", "missing", "missing");
+    client.send("watch", key, "0").expect(key + "=" + value, "ended");
+    client.connect(urls(), "carts", 60_000, false, token, ca);
+    client.send("put", key, "1").expect("200");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aWrongTokenAndAnUnknownCaAreRefused(Language language) {
+    ClientProcess client = client(language);
+    client.connect(urls(), "default", 60_000, true, "fmt_wrong", ca);
+    client.send("put", "a", "1").expect("401 unauthorized not_applied");
+    client.send("watch", "a", "").expect("401 unauthorized not_applied");
+    client.connect(urls(), "default", 700, true, token, "");
+    client.send("put", "a", "1").expect("0 no_answer not_applied");
+    client.send("watch", "a", "").expect("0 no_answer not_applied");
+  }
+
+  private ClientProcess client(Language language) {
+    ClientProcess client = new ClientProcess(language);
+    started.add(client);
+    client.connect(urls(), "default", 60_000, true, token, ca);
+    return client;
+  }
+
+  /** The leader comes first, so that its end cuts the watches. */
+  private static String urls() {
+    return String.join(
+        ",",
+        Stream.concat(Stream.of(leader()), ground.cluster().nodes().stream())
+            .map(ClusterNode::url)
+            .distinct()
+            .toList());
+  }
+
+  private static ClusterNode leader() {
+    List<ClusterNode> found = new ArrayList<>();
+    Poll.until(
+        "a leader",
+        Duration.ofSeconds(60),
+        () -> {
+          for (ClusterNode node : ground.cluster().nodes()) {
+            // Clients learn the ids of the nodes in this way.
+            assertThat(Http.get(node, "/health/live").headers())
+                .containsEntry("x-served-by", node.id());
+            if (Http.get(node, "/status").json().path("role").asText().equals("leader"))
+              return found.add(node);
+          }
+          return false;
+        });
+    return found.get(0);
+  }
+
+  private static void moot(String... words) {
+    Said said = ground.moot(words);
+    assertThat(said.code()).as(said.toString()).isZero();
+  }
+}

@@ -1,0 +1,90 @@
+package folkmoot.deploy.endtoend;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** Plays three nodes. Whichever of them is asked gives the next answer of one script. */
+final class ScriptedNodes implements AutoCloseable {
+  /** Closes the connection without an answer. */
+  static final HttpHandler HANG_UP = HttpExchange::close;
+
+  /** Sends the head of an answer, and never its body. */
+  static final HttpHandler STALL =
+      exchange -> {
+        exchange.sendResponseHeaders(200, 10);
+        exchange.getResponseBody().flush();
+      };
+
+  record Request(int node, String query, Headers headers, long nanos) {}
+
+  final List<Request> requests = new CopyOnWriteArrayList<>();
+  private final Queue<HttpHandler> script = new ConcurrentLinkedQueue<>();
+  private final List<HttpServer> servers = new ArrayList<>();
+
+  ScriptedNodes() throws IOException {
+    for (int node : List.of(1, 2, 3)) {
+      HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+      server.createContext("/health/live", answer(200, "{}", "X-Served-By", "node-" + node));
+      server.createContext(
+          "/v1",
+          exchange -> {
+            exchange.getRequestBody().readAllBytes();
+            requests.add(
+                new Request(
+                    node,
+                    exchange.getRequestURI().getQuery(),
+                    exchange.getRequestHeaders(),
+                    System.nanoTime()));
+            script.remove().handle(exchange);
+          });
+      server.start();
+      servers.add(server);
+    }
+  }
+
+  static HttpHandler answer(int status, String body, String... headers) {
+    return exchange -> {
+      for (int i = 0; i < headers.length; i += 2)
+        exchange.getResponseHeaders().add(headers[i], headers[i + 1]);
+      exchange.sendResponseHeaders(status, 0);
+      exchange.getResponseBody().write(body.getBytes(UTF_8));
+      exchange.close();
+    };
+  }
+
+  static HttpHandler refusal(int status, String code, String... headers) {
+    return answer(status, "{\"code\":\"" + code + "\",\"outcome\":\"not_applied\"}", headers);
+  }
+
+  void play(HttpHandler... answers) {
+    script.addAll(List.of(answers));
+  }
+
+  String urls() {
+    return String.join(
+        ",",
+        servers.stream()
+            .map(server -> "http://127.0.0.1:" + server.getAddress().getPort())
+            .toList());
+  }
+
+  List<String> headers(String name) {
+    return requests.stream().map(request -> request.headers().getFirst(name)).toList();
+  }
+
+  @Override
+  public void close() {
+    servers.forEach(server -> server.stop(0));
+  }
+}
