@@ -35,8 +35,8 @@ sealed interface ExitReason {
    */
   static ExitReason of(ChildFailed failed) {
     Optional<ReleaseTooOldException> tooOld = find(ReleaseTooOldException.class, failed.cause());
-if (tooOld.isPresent()) return new WrongDisk(tooOld.get().getMessage());
-Optional<VoteLostException> voteLost = find(VoteLostException.class, failed.cause());
+    if (tooOld.isPresent()) return new WrongDisk(tooOld.get().getMessage());
+    Optional<VoteLostException> voteLost = find(VoteLostException.class, failed.cause());
     if (voteLost.isPresent()) return new RestartEmpty(voteLost.get().getMessage());
     Optional<LostDataException> lost = find(LostDataException.class, failed.cause());
     if (lost.isPresent()) return new RestartEmpty(lost.get().getMessage());

@@ -1,12 +1,12 @@
 package folkmoot.node;
 
-import folkmoot.node.membership.Bootstrap;
 import folkmoot.gateway.Gateway;
 import folkmoot.node.catalog.Keyspaces;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.faults.FaultInjector;
 import folkmoot.node.heartbeat.HeartbeatSender;
 import folkmoot.node.membership.Admission;
+import folkmoot.node.membership.Bootstrap;
 import folkmoot.node.membership.Membership;
 import folkmoot.node.membership.PeerEntry;
 import folkmoot.node.monitor.Monitor;
@@ -147,8 +147,10 @@ final class PeerListener {
 
   Behavior<Node.Command> onLevel(Node.HeardLevel heard) {
     if (spoken.size() > KnownPeers.MOST_ADDRESSES) spoken.clear();
-    if (heard.received().message() instanceof Speaks speaks)
-      { spoken.put(heard.received().fromAddress(), speaks); speaks.heard().map(Bootstrap.HeardAs::new).ifPresent(actors.bootstrap::tell); }
+    if (heard.received().message() instanceof Speaks speaks) {
+      spoken.put(heard.received().fromAddress(), speaks);
+      speaks.heard().map(Bootstrap.HeardAs::new).ifPresent(actors.bootstrap::tell);
+    }
     return Behaviors.same();
   }
 

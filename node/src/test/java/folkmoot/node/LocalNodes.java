@@ -1,6 +1,5 @@
 package folkmoot.node;
 
-import java.util.concurrent.TimeUnit;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.Config;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -72,16 +72,19 @@ final class LocalNodes implements AutoCloseable {
   }
 
   /** Starts a node that must end by itself. */
-ExitReason runToItsEnd(int node) throws IOException {
- try {
-  running.put(node, run(node));
- } catch (RunningNode.EndedAtStart early) { return early.how(); }
- ExitReason how = running.get(node).ending().orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
- running.remove(node).release();
- return how;
-}
+  ExitReason runToItsEnd(int node) throws IOException {
+    try {
+      running.put(node, run(node));
+    } catch (RunningNode.EndedAtStart early) {
+      return early.how();
+    }
+    ExitReason how =
+        running.get(node).ending().orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+    running.remove(node).release();
+    return how;
+  }
 
-void restart(int node) throws IOException {
+  void restart(int node) throws IOException {
     stop(node);
     start(node);
   }

@@ -309,4 +309,13 @@ class MetricsTest {
             nodes.status(nodes.withRole(true)).get("metrics").get("leadershipChanges").asDouble())
         .isGreaterThan(1);
   }
+
+  @Test
+  @Order(10)
+  void theLastNodeIsNotReady() throws IOException {
+    int left = nodes.withRole(false);
+    awaitAbove(left, 0, "folkmoot_ready");
+    nodes.stop(nodes.withRole(true));
+    await("not ready", () -> now(left, "folkmoot_ready") == 0);
+  }
 }

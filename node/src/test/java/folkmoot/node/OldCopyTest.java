@@ -1,14 +1,16 @@
 package folkmoot.node;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.junit.jupiter.api.Tag;
+
 /** A node whose data folder was replaced by an older copy stops, and stays stopped. */
 @Tag("slow")
 class OldCopyTest {
@@ -26,13 +28,22 @@ class OldCopyTest {
       Files.move(data, folder.resolve("present"));
       Files.move(folder.resolve("copy"), data);
 
-      assertThat(nodes.runToItsEnd(1)).isInstanceOfSatisfying(ExitReason.WrongDisk.class, end -> assertThat(end.reason()).contains("old copy", "moot node replace node-2").hasLineCount(1));
-      assertThatThrownBy(() -> nodes.start(1)).as("the next start would have a new number").hasMessageContaining("old copy");
+      assertThat(nodes.runToItsEnd(1))
+          .isInstanceOfSatisfying(
+              ExitReason.WrongDisk.class,
+              end ->
+                  assertThat(end.reason())
+                      .contains("old copy", "moot node replace node-2")
+                      .hasLineCount(1));
+      assertThatThrownBy(() -> nodes.start(1))
+          .as("the next start would have a new number")
+          .hasMessageContaining("old copy");
 
       Files.move(data, folder.resolve("copy"));
       Files.move(folder.resolve("present"), data);
       nodes.start(1);
-      assertThat(nodes.send("GET", 1, "/key/a?consistency=strong&timeout=30000", "").statusCode()).isEqualTo(200);
+      assertThat(nodes.send("GET", 1, "/key/a?consistency=strong&timeout=30000", "").statusCode())
+          .isEqualTo(200);
     }
   }
 

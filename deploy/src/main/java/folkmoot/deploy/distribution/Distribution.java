@@ -1,5 +1,7 @@
 package folkmoot.deploy.distribution;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import folkmoot.deploy.cluster.Folders;
 import folkmoot.deploy.cluster.Installation;
 import java.io.File;
@@ -57,7 +59,24 @@ public final class Distribution {
     Distribution distribution = new Distribution(new Installation(folder.toRealPath()));
     distribution.texts(Path.of(arguments[1]));
     Changed.copy(Path.of(arguments[2]), folder.resolve("LICENSE"));
+    Changed.lines(
+        folder.resolve("lib/commit"), List.of(commitOf(Path.of(arguments[2]).getParent())));
     distribution.make(jars, Instant.parse(arguments[5]));
+  }
+
+  /** Asks git. Sources without a history of their own may lie inside another repository. */
+  private static String commitOf(Path sources) throws InterruptedException {
+    try {
+      Process git =
+          new ProcessBuilder(
+                  "git", "--git-dir", sources.resolve(".git").toString(), "rev-parse", "HEAD")
+              .redirectError(ProcessBuilder.Redirect.DISCARD)
+              .start();
+      String commit = new String(git.getInputStream().readAllBytes(), UTF_8).strip();
+      return git.waitFor() == 0 ? commit : "unknown";
+    } catch (IOException noGit) {
+      return "unknown";
+    }
   }
 
   /** Copies the folder, and makes the launchers in {@code bin} executable. */

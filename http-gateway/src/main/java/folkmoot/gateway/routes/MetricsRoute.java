@@ -3,12 +3,16 @@ package folkmoot.gateway.routes;
 import static folkmoot.gateway.routes.Responses.header;
 
 import folkmoot.gateway.metrics.PrometheusMeters;
+import folkmoot.protocol.Release;
+import folkmoot.protocol.metrics.Metric;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.HttpCharsets;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.MediaTypes;
+import org.apache.pekko.util.ByteString;
 
 /** What the node counts and measures of itself, for Prometheus. */
 final class MetricsRoute {
@@ -17,16 +21,40 @@ final class MetricsRoute {
               "text", "plain", Map.of("version", PrometheusMeters.FORMAT_VERSION), false)
           .toContentType(HttpCharsets.UTF_8);
 
+  private static final Metric BUILD =
+      Metric.gauge(
+          "folkmoot_build_info",
+          "Always 1; the labels name the build.",
+          "version",
+          "commit",
+          "level");
+  private static final String READY =
+      "# HELP folkmoot_ready 1 if /health/ready answers 200.\n"
+          + "# TYPE folkmoot_ready gauge\nfolkmoot_ready ";
+
   private final PrometheusMeters meters;
+  private final NodeRoutes node;
   private final Responses responses;
 
-  MetricsRoute(PrometheusMeters meters, Responses responses) {
+  MetricsRoute(PrometheusMeters meters, NodeRoutes node, Responses responses) {
+    this.node = node;
     this.meters = meters;
     this.responses = responses;
+    String commit = System.getProperty("moot.commit", "unknown");
+    meters.gauge(BUILD, Release.CURRENT.name(), commit, Integer.toString(Release.LEVEL)).set(1);
   }
 
-  HttpResponse serve(RequestInfo request) {
+  /** Asks for the readiness last, so that the gauges do not count this question as waiting. */
+  CompletionStage<HttpResponse> serve(RequestInfo request) {
+    byte[] scraped = meters.scrape();
+    return node.whyNotReady(request)
+        .thenApply(against -> answer(request, scraped, against.isEmpty()));
+  }
+
+  private HttpResponse answer(RequestInfo request, byte[] scraped, boolean isReady) {
+    ByteString ready = ByteString.fromString(READY + (isReady ? "1.0\n" : "0.0\n"));
+    byte[] text = ByteString.fromArrayUnsafe(scraped).concat(ready).toArray();
     return responses.bytes(
-        request, 200, TEXT, meters.scrape(), List.of(header("X-Served-By", responses.self())));
+        request, 200, TEXT, text, List.of(header("X-Served-By", responses.self())));
   }
 }

@@ -57,11 +57,15 @@ final class NodeRoutes {
   }
 
   CompletionStage<HttpResponse> ready(RequestInfo request) {
+    return whyNotReady(request).thenApply(against -> ready(request, against));
+  }
+
+  CompletionStage<Optional<String>> whyNotReady(RequestInfo request) {
     Optional<String> against = obstacle.get();
-    if (against.isPresent()) return CompletableFuture.completedFuture(ready(request, against));
+    if (against.isPresent()) return CompletableFuture.completedFuture(against);
     return gateway
         .describe(request, group(request), false, 0, settings.waits().readyTimeout())
-        .thenApply(answer -> ready(request, reasonAgainst(answer)));
+        .thenApply(this::reasonAgainst);
   }
 
   /** The first group of the keyspace {@code default} stands for the node. */

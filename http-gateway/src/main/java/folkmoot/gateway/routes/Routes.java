@@ -61,7 +61,7 @@ final class Routes {
             () -> leaving.get().or(backends.notMember()));
     this.faults = new FaultRoute(shared.system(), settings, backends.faults(), responses);
     this.contract = new OpenApiRoute(responses);
-    this.metrics = new MetricsRoute(backends.meters(), responses);
+    this.metrics = new MetricsRoute(backends.meters(), node, responses);
   }
 
   /** Answers a request, or refuses it. */
@@ -111,7 +111,7 @@ final class Routes {
       case STATUS -> node.status(data.inDefault(request.reading()));
       case LIVE -> done(node.live(request.reading()));
       case READY -> node.ready(data.inDefault(request.reading()));
-      case METRICS -> done(metrics.serve(request.reading()));
+      case METRICS -> metrics.serve(data.inDefault(request.reading()));
       case CONTRACT -> done(contract.serve(request.reading()));
       case OTHER -> throw BadRequest.notFound();
     };

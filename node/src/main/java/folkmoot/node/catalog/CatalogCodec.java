@@ -131,8 +131,8 @@ public final class CatalogCodec {
     try {
       JsonNode root = JSON.readTree(bytes);
       int level = root.path("level").asInt(Release.FIRST_LEVEL);
-if (level > Release.LEVEL) throw new ReleaseTooOldException(level);
-int format = root.required("format").asInt();
+      if (level > Release.LEVEL) throw new ReleaseTooOldException(level);
+      int format = root.required("format").asInt();
       Invariants.check(
           format == FORMAT || format == FORMAT_WITH_TOPOLOGY,
           "the catalog is in format %s, not 1 or 2",

@@ -1,6 +1,5 @@
 package folkmoot.node.membership;
 
-import folkmoot.protocol.membership.Start;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.membership.BootstrapRule;
 import folkmoot.protocol.membership.DiskAssignments;
@@ -8,6 +7,7 @@ import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.membership.InitialMembers;
 import folkmoot.protocol.membership.KnownPeers;
 import folkmoot.protocol.membership.NodeRoster;
+import folkmoot.protocol.membership.Start;
 import folkmoot.protocol.membership.Successions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,9 +47,9 @@ public final class Bootstrap {
   public record Members(NodeRoster roster) implements Command {}
 
   /** Another node has last heard this start at the address of this node. */
-public record HeardAs(Start start) implements Command {}
+  public record HeardAs(Start start) implements Command {}
 
-private record Heard(Transport.Received received) implements Command {}
+  private record Heard(Transport.Received received) implements Command {}
 
   private record SayHello() implements Command {}
 
@@ -90,8 +90,8 @@ private record Heard(Transport.Received received) implements Command {}
   public record PeerRefused(Hello hello) implements Outcome {}
 
   /**
-   * This node was removed, was assigned another disk, or runs on an old copy of its disk: it may not go
-   * on.
+   * This node was removed, was assigned another disk, or runs on an old copy of its disk: it may
+   * not go on.
    *
    * @param reason one sentence for a human
    */
@@ -169,7 +169,8 @@ private record Heard(Transport.Received received) implements Command {}
         .onMessage(Heard.class, this::hearAlone)
         .onMessage(SayHello.class, this::sayHello)
         .onMessage(InFormation.class, this::enterFormation)
-        .onMessage(Knows.class, this::know).onMessage(HeardAs.class, this::stopOnAnOldCopy)
+        .onMessage(Knows.class, this::know)
+        .onMessage(HeardAs.class, this::stopOnAnOldCopy)
         .build();
   }
 
@@ -179,7 +180,8 @@ private record Heard(Transport.Received received) implements Command {}
         .onMessage(Members.class, this::onMembers)
         .onMessage(SayHello.class, this::sayHello)
         .onMessage(InFormation.class, this::enterFormation)
-        .onMessage(Knows.class, this::know).onMessage(HeardAs.class, this::stopOnAnOldCopy)
+        .onMessage(Knows.class, this::know)
+        .onMessage(HeardAs.class, this::stopOnAnOldCopy)
         .build();
   }
 
@@ -275,12 +277,12 @@ private record Heard(Transport.Received received) implements Command {}
   }
 
   private Behavior<Command> stopOnAnOldCopy(HeardAs heard) throws IOException {
- if (!identity.start().isOutdatedBy(heard.start())) return Behaviors.same();
- parent.tell(new NotTheDisk(identity.markAsOldCopy()));
- return Behaviors.ignore();
-}
+    if (!identity.start().isOutdatedBy(heard.start())) return Behaviors.same();
+    parent.tell(new NotTheDisk(identity.markAsOldCopy()));
+    return Behaviors.ignore();
+  }
 
-private Behavior<Command> know(Knows known) {
+  private Behavior<Command> know(Knows known) {
     learn(known.successions().disks());
     return Behaviors.same();
   }

@@ -1,6 +1,5 @@
 package folkmoot.node.membership;
 
-import java.util.Optional;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.membership.Hello;
@@ -8,6 +7,7 @@ import folkmoot.protocol.membership.KnownPeers;
 import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.membership.Successions;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -91,7 +91,9 @@ final class HelloSender {
             Release.CURRENT.level(),
             Release.CURRENT.name(),
             settings.publicKey(),
-            settings.httpPort(), identity.start().id(), Optional.empty());
+            settings.httpPort(),
+            identity.start().id(),
+            Optional.empty());
     transport.tell(new Transport.SendTo(address, speaks));
     transport.tell(new Transport.SendTo(address, hello));
     greeted.put(address, book.round());

@@ -1,11 +1,12 @@
 package folkmoot.node.membership;
 
-import folkmoot.protocol.membership.Start;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import folkmoot.node.journal.Disk;
 import folkmoot.node.journal.DiskFile;
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.membership.InitialMembers;
+import folkmoot.protocol.membership.Start;
 import folkmoot.protocol.raft.Voter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -26,13 +27,14 @@ public final class Identity {
   private static final String UNFINISHED = FILE + SmallFile.UNFINISHED;
 
   /** This file keeps restarts from counting up to a number that the other nodes accept. */
-private static final String OLD_COPY = "old-copy";
+  private static final String OLD_COPY = "old-copy";
 
-private final Disk disk;
-private final long startId;
+  private final Disk disk;
+  private final long startId;
   private IdentityContent content;
 
-  private Identity(Disk disk, IdentityContent content, long startId) { this.startId = startId;
+  private Identity(Disk disk, IdentityContent content, long startId) {
+    this.startId = startId;
     this.disk = disk;
     this.content = content;
   }
@@ -41,7 +43,8 @@ private final long startId;
    * Begins an incarnation: when this returns, its number is durable and was never used before.
    *
    * @param disk holds this node's journal and nothing else
-   * @param random draws the id of this start, and the disk id if the disk is empty; to be unpredictable in production
+   * @param random draws the id of this start, and the disk id if the disk is empty; to be
+   *     unpredictable in production
    * @throws IdentityRefused if the file is damaged, belongs to another node, or is missing where
    *     there is a journal: such a disk has given promises as a voter that it cannot name
    */
@@ -50,7 +53,7 @@ private final long startId;
     IdentityContent content =
         files.contains(FILE) ? read(disk, nodeId) : drawn(files, nodeId, random);
     if (files.contains(OLD_COPY)) throw new IOException(oldCopy(nodeId));
-Identity identity = new Identity(disk, content, random.nextLong());
+    Identity identity = new Identity(disk, content, random.nextLong());
     identity.write(content.startedAgain());
     return identity;
   }
@@ -67,21 +70,25 @@ Identity identity = new Identity(disk, content, random.nextLong());
     return content.incarnation();
   }
 
-  Start start() { return new Start(content.diskId(), content.incarnation(), Optional.of(startId)); }
+  Start start() {
+    return new Start(content.diskId(), content.incarnation(), Optional.of(startId));
+  }
 
-/** Refuses all later starts on this disk, durably, and returns the reason. */
-String markAsOldCopy() throws IOException {
- String reason = oldCopy(content.nodeId());
- SmallFile.replace(disk, OLD_COPY, (reason + "\n").getBytes(UTF_8));
- return reason;
-}
+  /** Refuses all later starts on this disk, durably, and returns the reason. */
+  String markAsOldCopy() throws IOException {
+    String reason = oldCopy(content.nodeId());
+    SmallFile.replace(disk, OLD_COPY, (reason + "\n").getBytes(UTF_8));
+    return reason;
+  }
 
-private static String oldCopy(String nodeId) {
- return "this data folder is an old copy, so it lacks votes and acknowledged writes: start the node"
-  + " on its latest folder, or on an empty one and then run `moot node replace " + nodeId + "`";
-}
+  private static String oldCopy(String nodeId) {
+    return "this data folder is an old copy, so it lacks votes and acknowledged writes: start the node"
+        + " on its latest folder, or on an empty one and then run `moot node replace "
+        + nodeId
+        + "`";
+  }
 
-public Optional<InitialMembers> founding() {
+  public Optional<InitialMembers> founding() {
     return content.founding();
   }
 

@@ -1,9 +1,9 @@
 package folkmoot.node.transport;
 
 import folkmoot.protocol.membership.Start;
-import java.util.Optional;
 import folkmoot.protocol.raft.Voter;
 import java.util.LinkedHashMap;
+import java.util.Optional;
 
 /**
  * Which life of the node behind an address is heard: the latest. A life is a node, its disk and its
@@ -23,8 +23,8 @@ final class IncarnationFilter {
   private final LinkedHashMap<Voter, Long> incarnations = new LinkedHashMap<>();
   private Voter current;
   private int contradictions;
-private Optional<Start> start = Optional.empty();
-private boolean isOldCopy;
+  private Optional<Start> start = Optional.empty();
+  private boolean isOldCopy;
 
   enum Verdict {
     /** Of the life that was heard last. */
@@ -50,20 +50,23 @@ private boolean isOldCopy;
       incarnations.remove(incarnations.keySet().iterator().next());
     }
     current = from;
-start = Optional.empty();
-isOldCopy = false;
+    start = Optional.empty();
+    isOldCopy = false;
     return Verdict.NEW;
   }
 
+  /** Notes how the current life names its start. The first name counts. */
+  void hear(Start named) {
+    if (start.isEmpty()) start = Optional.of(named);
+    isOldCopy |= named.isOutdatedBy(start.get());
+  }
 
-/** Notes how the current life names its start. The first name counts. */
-void hear(Start named) {
- if (start.isEmpty()) start = Optional.of(named);
- isOldCopy |= named.isOutdatedBy(start.get());
-}
+  Optional<Start> start() {
+    return start;
+  }
 
-Optional<Start> start() { return start; }
-
-/** Tells whether a second process has used the current incarnation. */
-boolean isOldCopy() { return isOldCopy; }
+  /** Tells whether a second process has used the current incarnation. */
+  boolean isOldCopy() {
+    return isOldCopy;
+  }
 }

@@ -154,9 +154,11 @@ final class PeerConnection {
   }
 
   /** Lets the peer find out that it runs on an old copy of its data folder. */
-private WireMessage withHeardStart(WireMessage message) { return message instanceof Speaks speaks ? speaks.withHeard(lives.start()) : message; }
+  private WireMessage withHeardStart(WireMessage message) {
+    return message instanceof Speaks speaks ? speaks.withHeard(lives.start()) : message;
+  }
 
-private Behavior<Command> onFlush(Flush flush) {
+  private Behavior<Command> onFlush(Flush flush) {
     flush();
     return Behaviors.same();
   }
@@ -231,7 +233,10 @@ private Behavior<Command> onFlush(Flush flush) {
       fail("(unknown)", "could not be read", refused);
       return;
     }
-    if (message instanceof Speaks speaks) { peerLevel = speaks.level(); lives.hear(speaks.start()); }
+    if (message instanceof Speaks speaks) {
+      peerLevel = speaks.level();
+      lives.hear(speaks.start());
+    }
     String channel = message.channel();
     ActorRef<Transport.Received> recipient = subscriptions.recipients().get(channel);
     boolean isGreeting = channel.equals(Hello.CHANNEL) || channel.equals(Speaks.CHANNEL);

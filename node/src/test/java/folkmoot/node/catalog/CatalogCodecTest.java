@@ -1,6 +1,5 @@
 package folkmoot.node.catalog;
 
-import folkmoot.protocol.Release;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import folkmoot.protocol.Invariants.InvariantBroken;
+import folkmoot.protocol.Release;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.KeyspaceRule;
 import folkmoot.protocol.catalog.KeyspaceSettings;
@@ -156,12 +156,13 @@ class CatalogCodecTest {
         .hasMessageContaining("format 3");
   }
 
-
-@Test
-void aCatalogOfALaterLevelNamesTheReleaseToUse() {
- Catalog known = Catalog.EMPTY.atLevel(Release.LEVEL);
- assertThat(CatalogCodec.decode(CatalogCodec.encode(known))).isEqualTo(known);
- byte[] later = "{\"format\":9,\"level\":99}".getBytes(UTF_8);
- assertThatThrownBy(() -> CatalogCodec.decode(later)).isInstanceOf(ReleaseTooOldException.class).hasMessageContainingAll("level 99", "moot status");
-}
+  @Test
+  void aCatalogOfALaterLevelNamesTheReleaseToUse() {
+    Catalog known = Catalog.EMPTY.atLevel(Release.LEVEL);
+    assertThat(CatalogCodec.decode(CatalogCodec.encode(known))).isEqualTo(known);
+    byte[] later = "{\"format\":9,\"level\":99}".getBytes(UTF_8);
+    assertThatThrownBy(() -> CatalogCodec.decode(later))
+        .isInstanceOf(ReleaseTooOldException.class)
+        .hasMessageContainingAll("level 99", "moot status");
+  }
 }

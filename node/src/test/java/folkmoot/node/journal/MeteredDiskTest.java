@@ -1,11 +1,14 @@
 package folkmoot.node.journal;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.gateway.metrics.PrometheusMeters;
 import folkmoot.node.simulation.SimulatedDisk;
 import folkmoot.node.time.Clock;
 import folkmoot.protocol.metrics.Meters;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import org.junit.jupiter.api.Test;
 
 /** It is the disk under it in everything, how much room it has included. */
@@ -14,7 +17,11 @@ class MeteredDiskTest extends DiskContract {
 
   @Override
   Disk emptyDisk() {
-    return new MeteredDisk(under, Clock.system(), Meters.NONE);
+    try {
+      return new MeteredDisk(under, Clock.system(), Meters.NONE);
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
   }
 
   @Test
@@ -24,5 +31,17 @@ class MeteredDiskTest extends DiskContract {
     assertThat(disk.usableBytes()).isEqualTo(12_345);
     under.full(true);
     assertThat(disk.usableBytes()).isZero();
+  }
+
+  @Test
+  void aGaugeFollowsItsRoom() throws IOException {
+    try (PrometheusMeters meters = new PrometheusMeters()) {
+      under.usable(500);
+      Disk disk = new MeteredDisk(under, Clock.system(), meters);
+      assertThat(meters.scrape()).asString(UTF_8).contains("folkmoot_disk_free_bytes 500.0");
+      under.usable(70);
+      disk.usableBytes();
+      assertThat(meters.scrape()).asString(UTF_8).contains("folkmoot_disk_free_bytes 70.0");
+    }
   }
 }

@@ -1,14 +1,12 @@
 package folkmoot.node.transport;
 
-import folkmoot.protocol.membership.Start;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.protocol.Release;
 import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.membership.JoinBlocked;
 import folkmoot.protocol.membership.Speaks;
+import folkmoot.protocol.membership.Start;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.Voter;
@@ -23,6 +21,8 @@ import org.apache.pekko.actor.testkit.typed.javadsl.BehaviorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.event.Level;
 
 /** One link, message by message: {@link #node1} speaks, {@link #node2} listens. */
@@ -235,22 +235,31 @@ class LinkTest {
         frame.from(), frame.fromAddress(), frame.incarnation(), frame.clusterId(), payload);
   }
 
+  @ParameterizedTest
+  @CsvSource({"2, 8, true", "3, 8, true", "3, 7, false", "4, 8, false"})
+  void aPeerOnAnOldCopyIsNotHeardAndLearnsWhy(long incarnation, long startId, boolean isOld) {
+    say(node1, speaks(3, 7)).forEach(this::arrive);
+    Speaks next = speaks(incarnation, startId);
+    say(link(WireSamples.N1, incarnation, CLUSTER), next, WireSamples.timeoutNow(1))
+        .forEach(this::arrive);
+    assertThat(heard(raft)).hasSize(isOld ? 0 : 1);
 
-@ParameterizedTest
-@CsvSource({"2, 8, true", "3, 8, true", "3, 7, false", "4, 8, false"})
-void aPeerOnAnOldCopyIsNotHeardAndLearnsWhy(long incarnation, long startId, boolean isOld) {
- say(node1, speaks(3, 7)).forEach(this::arrive);
- Speaks next = speaks(incarnation, startId);
- say(link(WireSamples.N1, incarnation, CLUSTER), next, WireSamples.timeoutNow(1)).forEach(this::arrive);
- assertThat(heard(raft)).hasSize(isOld ? 0 : 1);
+    Payload.Whole sent =
+        (Payload.Whole) Payload.read(say(node2, speaks(1, 1)).get(0).payload()).get(0);
+    Start heard = ((Speaks) new WireCodec().decode(sent.message())).heard().orElseThrow();
+    assertThat(next.start().isOutdatedBy(heard)).isEqualTo(isOld);
+    assertThat(new Start("new disk", 1, Optional.of(9L)).isOutdatedBy(heard)).isFalse();
+  }
 
- Payload.Whole sent = (Payload.Whole) Payload.read(say(node2, speaks(1, 1)).get(0).payload()).get(0);
- Start heard = ((Speaks) new WireCodec().decode(sent.message())).heard().orElseThrow();
- assertThat(next.start().isOutdatedBy(heard)).isEqualTo(isOld);
- assertThat(new Start("new disk", 1, Optional.of(9L)).isOutdatedBy(heard)).isFalse();
-}
-
-private static Speaks speaks(long incarnation, long startId) {
- return new Speaks("disk-a", incarnation, Release.LEVEL, "now", Optional.empty(), Optional.empty(), Optional.of(startId), Optional.empty());
-}
+  private static Speaks speaks(long incarnation, long startId) {
+    return new Speaks(
+        "disk-a",
+        incarnation,
+        Release.LEVEL,
+        "now",
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of(startId),
+        Optional.empty());
+  }
 }

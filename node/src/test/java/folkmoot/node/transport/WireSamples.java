@@ -1,6 +1,5 @@
 package folkmoot.node.transport;
 
-import folkmoot.protocol.membership.Start;
 import folkmoot.protocol.client.Bound;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.DiskRoom;
@@ -30,6 +29,7 @@ import folkmoot.protocol.membership.FoundingRule;
 import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.membership.JoinBlocked;
 import folkmoot.protocol.membership.Speaks;
+import folkmoot.protocol.membership.Start;
 import folkmoot.protocol.membership.Successions;
 import folkmoot.protocol.merge.Breadth;
 import folkmoot.protocol.merge.Shown;
@@ -86,7 +86,16 @@ final class WireSamples {
     all.add(new Hello(N1, 1, "h:1", new TreeSet<>(), new TreeSet<>(), Optional.empty(), 0, true));
     all.add(new JoinBlocked(7, new TreeSet<>(List.of(new ClusterMember("h:1", Long.MIN_VALUE)))));
     all.add(new Speaks("disk-ß", Long.MAX_VALUE, 2, "größe", Optional.of("00ff")));
-all.add(new Speaks("d", 2, 6, "r", Optional.empty(), Optional.of(80), Optional.of(-1L), Optional.of(new Start("e", 3, Optional.of(4L)))));
+    all.add(
+        new Speaks(
+            "d",
+            2,
+            6,
+            "r",
+            Optional.empty(),
+            Optional.of(80),
+            Optional.of(-1L),
+            Optional.of(new Start("e", 3, Optional.of(4L)))));
     operations().forEach(it -> all.add(request(it)));
     faults().forEach(all::add);
     all.add(nodeReport());

@@ -26,7 +26,9 @@ public record Speaks(
     int level,
     String release,
     Optional<String> publicKey,
-    Optional<Integer> httpPort, Optional<Long> startId, Optional<Start> heard)
+    Optional<Integer> httpPort,
+    Optional<Long> startId,
+    Optional<Start> heard)
     implements WireMessage {
   /** The channel on which a node expects it. */
   public static final String CHANNEL = "speaks";
@@ -48,16 +50,35 @@ public record Speaks(
   }
 
   /** Creates one that names no starts. */
-public Speaks(String diskId, long incarnation, int level, String release, Optional<String> publicKey, Optional<Integer> httpPort) {
- this(diskId, incarnation, level, release, publicKey, httpPort, Optional.empty(), Optional.empty());
-}
+  public Speaks(
+      String diskId,
+      long incarnation,
+      int level,
+      String release,
+      Optional<String> publicKey,
+      Optional<Integer> httpPort) {
+    this(
+        diskId,
+        incarnation,
+        level,
+        release,
+        publicKey,
+        httpPort,
+        Optional.empty(),
+        Optional.empty());
+  }
 
-/** Returns the start of the sender. */
-public Start start() { return new Start(diskId, incarnation, startId); }
+  /** Returns the start of the sender. */
+  public Start start() {
+    return new Start(diskId, incarnation, startId);
+  }
 
-public Speaks withHeard(Optional<Start> ofReceiver) { return new Speaks(diskId, incarnation, level, release, publicKey, httpPort, startId, ofReceiver); }
+  public Speaks withHeard(Optional<Start> ofReceiver) {
+    return new Speaks(
+        diskId, incarnation, level, release, publicKey, httpPort, startId, ofReceiver);
+  }
 
-@Override
+  @Override
   @JsonIgnore
   public String channel() {
     return CHANNEL;

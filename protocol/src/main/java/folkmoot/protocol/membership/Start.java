@@ -1,7 +1,10 @@
 package folkmoot.protocol.membership;
 
 import java.util.Optional;
-/** Names one start of a node on a disk. A disk counts its starts, so a number that goes back or is used twice shows that the data folder was replaced by an older copy.
+
+/**
+ * Names one start of a node on a disk. A disk counts its starts, so a number that goes back or is
+ * used twice shows that the data folder was replaced by an older copy.
  *
  * @param id is drawn at each start; empty for a release that draws none
  */
