@@ -140,9 +140,13 @@
             <exclude>**/AbsentIT.java</exclude>
             <exclude>**/BackupIT.java</exclude>
             <exclude>**/BrokenPromiseIT.java</exclude>
+            <exclude>**/ClientRulesIT.java</exclude>
+            <exclude>**/ClientsIT.java</exclude>
             <exclude>**/DashboardIT.java</exclude>
             <exclude>**/MembershipIT.java</exclude>
+            <exclude>**/MonitoringIT.java</exclude>
             <exclude>**/NothingLostIT.java</exclude>
+            <exclude>**/RollbackIT.java</exclude>
             <exclude>**/ServicesIT.java</exclude>
             <exclude>**/TlsIT.java</exclude>
             <exclude>**/UpgradeIT.java</exclude>

@@ -40,7 +40,9 @@ final class Release {
     boolean isUnpacked =
         succeeds(UNPACKING_SECONDS, root, "git", "archive", "-o", archive.toString(), commit)
             && succeeds(UNPACKING_SECONDS, folder, "tar", "-xf", archive.toString());
-    assumeTrue(isUnpacked, "git and tar are here, and the history has commit " + commit);
+    String needed = "git and tar are here, and the history has commit " + commit;
+    assumeTrue(isUnpacked || System.getenv("REQUIRE_TOOLS") != null, needed);
+    if (!isUnpacked) throw new AssertionError(needed);
     Files.delete(archive);
   }
 
