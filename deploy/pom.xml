@@ -139,6 +139,7 @@
             <!-- These take about ten minutes together: the profile `long` runs them. -->
             <exclude>**/AbsentIT.java</exclude>
             <exclude>**/BackupIT.java</exclude>
+            <exclude>**/Access*IT.java</exclude>
             <exclude>**/BrokenPromiseIT.java</exclude>
             <exclude>**/ClientRulesIT.java</exclude>
             <exclude>**/ClientsIT.java</exclude>

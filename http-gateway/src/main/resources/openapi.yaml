@@ -21,6 +21,7 @@ info:
     sign.
   license: { name: Apache-2.0, identifier: Apache-2.0 }
 servers: [{ url: "/" }]
+security: [{ token: [] }, {}]
 paths:
   /status:
     get:
@@ -30,6 +31,7 @@ paths:
         "200":
           description: As its engine sees it now.
           content: { application/json: { schema: { $ref: "#/components/schemas/Status" } } }
+        "401": { $ref: "#/components/responses/Unauthorized" }
         "504": { $ref: "#/components/responses/Silence" }
   /key/{key}:
     parameters:
@@ -53,6 +55,8 @@ paths:
         "200": { $ref: "#/components/responses/Value" }
         "304": { $ref: "#/components/responses/NotModified" }
         "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoKey" }
         "409": { $ref: "#/components/responses/SeenLost" }
         "412": { $ref: "#/components/responses/NotMatched" }
@@ -65,6 +69,8 @@ paths:
       responses: &heading
         "200": { description: There is one; its version is in the ETag. }
         "304": { $ref: "#/components/responses/NotModified" }
+        "401": { description: The token is not valid. }
+        "403": { description: The token may not read the keyspace. }
         "404": { description: There is none. }
         "412": { description: If-Match names another version. }
     put:
@@ -76,6 +82,7 @@ paths:
       responses:
         "200": { $ref: "#/components/responses/Written" }
         "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }
         "408": { $ref: "#/components/responses/TooSlow" }
         "409": { $ref: "#/components/responses/KeyReused" }
@@ -91,6 +98,7 @@ paths:
       responses:
         "200": { $ref: "#/components/responses/Deleted" }
         "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoKey" }
         "409": { $ref: "#/components/responses/KeyReused" }
@@ -135,6 +143,8 @@ paths:
         "200": { $ref: "#/components/responses/ValueOrMerged" }
         "304": { $ref: "#/components/responses/NotModified" }
         "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoKey" }
         "409": { $ref: "#/components/responses/SeenLost" }
         "412": { $ref: "#/components/responses/NotMatched" }
@@ -152,6 +162,7 @@ paths:
       responses:
         "200": { $ref: "#/components/responses/WrittenOrCopied" }
         "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoKeyspace" }
         "408": { $ref: "#/components/responses/TooSlow" }
@@ -168,6 +179,7 @@ paths:
       responses:
         "200": { $ref: "#/components/responses/DeletedOrCopied" }
         "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoKey" }
         "409": { $ref: "#/components/responses/KeyReused" }
@@ -238,6 +250,8 @@ paths:
                   consistency: { type: string }
                   servedBy: { type: string, description: "Of several partitions, all nodes that served, with commas between." }
         "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/OtherPage" }
         "409": { $ref: "#/components/responses/SeenLost" }
         "404": { $ref: "#/components/responses/NoKeyspace" }
         "429": { $ref: "#/components/responses/Busy" }
@@ -284,6 +298,8 @@ paths:
                             hash: { type: [string, "null"], description: Of version and value. }
                         - { $ref: "#/components/schemas/MergedReplica" }
         "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoKeyspace" }
         "429": { $ref: "#/components/responses/Busy" }
         "504": { $ref: "#/components/responses/Silence" }
@@ -320,6 +336,7 @@ paths:
                 required: [key, value, version]
                 properties: { key: { type: string }, value: { type: integer }, version: { type: integer } }
         "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoKeyspace" }
         "408": { $ref: "#/components/responses/TooSlow" }
@@ -373,6 +390,7 @@ paths:
       responses:
         "200": { $ref: "#/components/responses/Merged" }
         "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoKeyspace" }
         "408": { $ref: "#/components/responses/TooSlow" }
@@ -484,6 +502,7 @@ paths:
                             value: {}
                             version: { type: integer }
         "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoKeyspace" }
         "408": { $ref: "#/components/responses/TooSlow" }
@@ -551,6 +570,8 @@ paths:
           content:
             text/event-stream: {}
         "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoKeyspace" }
         "410":
           description: What comes after the id is remembered no more, or it is not one of this keyspace.
@@ -606,6 +627,7 @@ paths:
                 required: [success, count, version]
                 properties: { success: { const: true }, count: { type: integer }, version: { type: integer } }
         "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoKeyspace" }
         "408": { $ref: "#/components/responses/TooSlow" }
@@ -630,6 +652,7 @@ paths:
           description: The first line has group, kind, settings, index, absent and cursor. Each other line is a record.
           content: { application/x-ndjson: { schema: { type: string } } }
         "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoKeyspace" }
         "409": { description: The nodes of the partition need a newer release. }
@@ -656,6 +679,7 @@ paths:
             application/json:
               schema: { type: object, required: [count], properties: { count: { type: integer } } }
         "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoKeyspace" }
         "408": { $ref: "#/components/responses/TooSlow" }
@@ -681,6 +705,7 @@ paths:
                 required: [keyspaces]
                 properties: { keyspaces: { type: array, items: { $ref: "#/components/schemas/Keyspace" } } }
         "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
         "503": { $ref: "#/components/responses/CatalogAway" }
     post:
       summary: Create a keyspace; answered when every partition of it serves.
@@ -737,6 +762,7 @@ paths:
           description: It serves.
           content: { application/json: { schema: { $ref: "#/components/schemas/Keyspace" } } }
         "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }
         "408": { $ref: "#/components/responses/TooSlow" }
         "409":
@@ -775,6 +801,8 @@ paths:
           description: It, with `groups`.
           content: { application/json: { schema: { $ref: "#/components/schemas/Keyspace" } } }
         "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoKeyspace" }
         "503": { $ref: "#/components/responses/CatalogAway" }
     delete:
@@ -790,6 +818,7 @@ paths:
                 required: [success, name]
                 properties: { success: { const: true }, name: { type: string } }
         "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoKeyspace" }
         "503": { $ref: "#/components/responses/CatalogAway" }
@@ -839,10 +868,12 @@ paths:
                           items: { type: object, required: [key, conflicts], properties: { key: { type: string }, conflicts: { type: integer } } }
                         advice: { type: string }
                   lastMinute: { type: array, items: { $ref: "#/components/schemas/ConflictReport" }, description: "Also failed conditions, at all nodes that report. Absent if the monitor is turned off." }
+        "401": { $ref: "#/components/responses/Unauthorized" }
   /:
     get:
       summary: The dashboard.
       operationId: dashboard
+      security: []
       responses:
         "200":
           description: The page.
@@ -853,6 +884,7 @@ paths:
       operationId: dashboardFile
       parameters:
         - { name: file, in: path, required: true, schema: { type: string }, description: "These names may change with any version." }
+      security: []
       responses:
         "200":
           description: The file.
@@ -866,6 +898,7 @@ paths:
         "200":
           description: It needs no other node.
           content: { application/json: { schema: { $ref: "#/components/schemas/ClusterView" } } }
+        "401": { $ref: "#/components/responses/Unauthorized" }
         "503": { $ref: "#/components/responses/NoMonitor" }
   /v1/events:
     get:
@@ -878,6 +911,7 @@ paths:
           description: The event `view` is a ClusterView, at once and then every second. The event `happened` has `id`, `timeMs`, `kind` and `text`.
           content: { text/event-stream: {} }
         "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
         "429": { $ref: "#/components/responses/Busy" }
         "503": { $ref: "#/components/responses/NoMonitor" }
   /v1/alerts:
@@ -888,6 +922,7 @@ paths:
         "200":
           description: All alerts, the most serious first.
           content: { application/json: { schema: { $ref: "#/components/schemas/AlertList" } } }
+        "401": { $ref: "#/components/responses/Unauthorized" }
         "503": { $ref: "#/components/responses/NoMonitor" }
   /v1/checks:
     get:
@@ -897,6 +932,7 @@ paths:
         "200":
           description: As each node has last reported them.
           content: { application/json: { schema: { $ref: "#/components/schemas/CheckList" } } }
+        "401": { $ref: "#/components/responses/Unauthorized" }
         "503": { $ref: "#/components/responses/NoMonitor" }
   /v1/forecast:
     get:
@@ -909,6 +945,7 @@ paths:
           description: Nothing was changed.
           content: { application/json: { schema: { $ref: "#/components/schemas/Forecast" } } }
         "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
         "503": { $ref: "#/components/responses/NoMonitor" }
   /v1/runbooks:
     get:
@@ -918,6 +955,7 @@ paths:
         "200":
           description: All of them.
           content: { application/json: { schema: { $ref: "#/components/schemas/RunbookList" } } }
+        "401": { $ref: "#/components/responses/Unauthorized" }
   /v1/runbooks/{name}:
     get:
       summary: Run a runbook. It changes nothing, and takes at most 10 s.
@@ -931,6 +969,7 @@ paths:
           description: The result of each step.
           content: { application/json: { schema: { $ref: "#/components/schemas/RunbookResult" } } }
         "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoSuchName" }
         "429": { $ref: "#/components/responses/Busy" }
@@ -943,6 +982,7 @@ paths:
         "200":
           description: All of them.
           content: { application/json: { schema: { $ref: "#/components/schemas/DataTypeList" } } }
+        "401": { $ref: "#/components/responses/Unauthorized" }
     post:
       summary: Recommend a strategy and levels.
       operationId: advise
@@ -954,6 +994,7 @@ paths:
           description: The advice, with its reason.
           content: { application/json: { schema: { $ref: "#/components/schemas/AdviceResult" } } }
         "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }
         "413": { $ref: "#/components/responses/TooLarge" }
   /v1/cluster/nodes:
@@ -966,6 +1007,7 @@ paths:
       responses:
         "200": { $ref: "#/components/responses/Members" }
         "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }
         "503": { $ref: "#/components/responses/CatalogAway" }
     post:
@@ -985,6 +1027,7 @@ paths:
       responses:
         "202": { $ref: "#/components/responses/Members" }
         "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NodeRefused" }
         "408": { $ref: "#/components/responses/TooSlow" }
@@ -1015,6 +1058,7 @@ paths:
         "200": { $ref: "#/components/responses/Recovered" }
         "202": { $ref: "#/components/responses/Recovered" }
         "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }
         "408": { $ref: "#/components/responses/TooSlow" }
         "409": { $ref: "#/components/responses/NodeRefused" }
@@ -1033,6 +1077,7 @@ paths:
       responses:
         "202": { $ref: "#/components/responses/Members" }
         "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoNode" }
         "409": { $ref: "#/components/responses/NodeRefused" }
@@ -1079,6 +1124,7 @@ paths:
                   nodeId: { type: string }
                   diskId: { type: string, description: Of the one disk that the node has from now on. }
         "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoNode" }
         "408": { $ref: "#/components/responses/TooSlow" }
@@ -1104,6 +1150,7 @@ paths:
                 properties:
                   nodeId: { type: string }
                   faults: { type: array, items: { $ref: "#/components/schemas/Fault" } }
+        "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/NoLab" }
     post:
       summary: >-
@@ -1129,6 +1176,7 @@ paths:
                   appliedOn: { type: array, items: { type: string } }
                   missing: { type: array, items: { type: string } }
         "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/NoLab" }
         "408": { $ref: "#/components/responses/TooSlow" }
         "413": { $ref: "#/components/responses/TooLarge" }
@@ -1139,6 +1187,7 @@ paths:
       operationId: healAll
       responses:
         "200": { $ref: "#/components/responses/Healed" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/NoLab" }
   /v1/faults/{id}:
     parameters:
@@ -1153,6 +1202,7 @@ paths:
         "200":
           description: It.
           content: { application/json: { schema: { $ref: "#/components/schemas/Fault" } } }
+        "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/NoLab" }
         "404": { $ref: "#/components/responses/NoFault" }
     delete:
@@ -1160,12 +1210,14 @@ paths:
       operationId: healFault
       responses:
         "200": { $ref: "#/components/responses/Healed" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/NoLab" }
         "404": { $ref: "#/components/responses/NoFault" }
   /health/live:
     get:
       summary: The process answers.
       operationId: live
+      security: []
       responses:
         "200":
           description: It does.
@@ -1174,6 +1226,7 @@ paths:
     get:
       summary: Whether this node can serve what it is for.
       operationId: ready
+      security: []
       responses:
         "200":
           description: It can.
@@ -1198,10 +1251,12 @@ paths:
         "200":
           description: All metrics as they are now, in the text format 0.0.4.
           content: { text/plain: { schema: { type: string } } }
+        "401": { $ref: "#/components/responses/Unauthorized" }
   /openapi.yaml:
     get:
       summary: This document.
       operationId: openapi
+      security: []
       responses:
         "200": { description: This document., content: { application/yaml: { schema: { type: string } } } }
   /v1/locks/{name}:
@@ -1489,6 +1544,13 @@ paths:
           content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
         default: { $ref: "#/components/responses/ServiceFailure" }
 components:
+  securitySchemes:
+    token:
+      type: http
+      scheme: bearer
+      description: >-
+        A node with ACCESS_FILE needs it, and other nodes ignore it. `moot token` makes one. A token has the role read, write or admin
+        in some keyspaces. A stream whose token loses its right ends with the event `end` and `{"reason":"access_changed"}`.
   parameters:
     firstEvent: { name: from, in: query, schema: { type: integer, minimum: 0, default: 1 }, description: "The number of the first event." }
     consumer: { name: consumer, in: query, schema: { $ref: "#/components/schemas/Name" }, description: "Begins after its position; not with from." }
@@ -1862,14 +1924,24 @@ components:
               error: { type: string }
               code: { enum: [not_an_integer, out_of_range, idempotency_key_reused, session_token_lost] }
               outcome: { const: not_applied }
-    OtherPage:
-      description: The request comes from a web page whose origin may not make it; nothing was applied.
+    Unauthorized:
+      description: The token is missing, unknown or expired; nothing was applied.
+      headers:
+        WWW-Authenticate: { schema: { type: string } }
       content:
         application/json:
           schema:
             type: object
             required: [error, code]
-            properties: { error: { type: string }, code: { const: origin_not_allowed }, outcome: { const: not_applied, description: On writes. } }
+            properties: { error: { type: string }, code: { const: unauthorized }, outcome: { const: not_applied, description: On writes. } }
+    OtherPage:
+      description: The token lacks a role (`forbidden`), or the request comes from a web page whose origin may not make it; nothing was applied.
+      content:
+        application/json:
+          schema:
+            type: object
+            required: [error, code]
+            properties: { error: { type: string }, code: { enum: [forbidden, origin_not_allowed] }, outcome: { const: not_applied, description: On writes. } }
     NoMonitor:
       description: The monitor is turned off (`monitor_disabled`).
       content: { application/json: { schema: { $ref: "#/components/schemas/Error" } } }
@@ -1878,14 +1950,15 @@ components:
       content: { application/json: { schema: { $ref: "#/components/schemas/Error" } } }
     NoLab:
       description: >-
-        This node has no fault lab (`faults_disabled`), it takes faults only from its own machine (`faults_local_only`), or the
+        This node has no fault lab (`faults_disabled`), it takes faults only from its own machine (`faults_local_only`), the
+        token lacks a role (`forbidden`), or the
         request comes from a web page whose origin may not make it.
       content:
         application/json:
           schema:
             type: object
             required: [error, code]
-            properties: { error: { type: string }, code: { enum: [faults_disabled, faults_local_only, origin_not_allowed] }, outcome: { const: not_applied } }
+            properties: { error: { type: string }, code: { enum: [faults_disabled, faults_local_only, forbidden, origin_not_allowed] }, outcome: { const: not_applied } }
     Healed:
       description: >-
         They have ended on the nodes of `healedOn`; on the `missing` ones, which this node does not reach, they end at
@@ -1937,7 +2010,7 @@ components:
       content: { text/event-stream: { schema: { type: string } } }
     ServiceFailure:
       description: >-
-        400, 403, 408, 409, 413, 415, 429, 503 or 504, as for keys and transactions. 409 is not_all_updated until all nodes have a release
+        400, 401, 403, 408, 409, 413, 415, 429, 503 or 504, as for keys and transactions. 409 is not_all_updated until all nodes have a release
         with the services. 429 may also be waiting_requests or subscriptions.
       content:
         application/json:

@@ -1,5 +1,6 @@
 // Sends requests to nodes, and writes them as curl commands.
 import { addressOf } from './streams.js';
+import { authorized } from './token.js';
 
 /**
  * @typedef {{node: string, path: string, method?: string, headers?: string[][], body?: string}} Call
@@ -29,7 +30,7 @@ export async function send(call, { timeoutMs = TIMEOUT_MS, keepalive = false } =
     const { method, headers, body } = call;
     const response = await fetch(urlOf(call), {
       method,
-      headers,
+      headers: authorized(headers),
       body,
       keepalive,
       signal: AbortSignal.timeout(timeoutMs),
@@ -70,5 +71,6 @@ export function curl(call) {
   words.push(url);
   for (const [name, value] of headers) words.push('-H', value ? `${name}: ${value}` : `${name};`);
   if (body) words.push(body.startsWith('@') ? '--data-raw' : '-d', body);
-  return words.map(quoted).join(' ');
+  const token = authorized(headers) === headers ? '' : ' -H "Authorization: Bearer $TOKEN"';
+  return words.map(quoted).join(' ') + token;
 }

@@ -11,6 +11,7 @@ import { logsPanel } from './logs.js';
 import { overviewPanel } from './overview.js';
 import { onRedraw, redraw, update } from './redraw.js';
 import { requestPanel } from './request.js';
+import { signInPage, signOutButton } from './sign-in.js';
 import { connect, home } from './streams.js';
 import { shownFrames, timeline } from './timeline.js';
 import { tour, tourButton } from './tour.js';
@@ -49,6 +50,7 @@ function observerOf(nodes) {
 }
 
 function page() {
+  if (home.tokenRefusal) return signInPage(home.tokenRefusal);
   const now = current();
   if (!observerOf(now.nodes))
     return html`<header><h1>Folkmoot</h1></header>
@@ -92,7 +94,7 @@ function header({ nodes, observer, view }) {
       >which ${observer.direct ? 'reaches' : 'reached'} ${reached} of ${view.nodes.length} nodes</span
     >
     <button aria-label="Switch between light and dark" @click=${switchTheme}>◐</button>
-    ${timeline()}
+    ${signOutButton()} ${timeline()}
   </header>`;
 }
 

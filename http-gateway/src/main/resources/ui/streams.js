@@ -1,12 +1,13 @@
 // Keeps one stream of views open to each node that the browser can reach.
 import { isInUse, receive, reset } from './history.js';
-import { redraw } from './redraw.js';
+import { redraw, update } from './redraw.js';
+import { authorized, hasToken } from './token.js';
 
 const SILENCE_MS = 6000;
 const HOME = new URL('.', location).href.slice(0, -1);
 
 /** Describes the node that served the page. */
-export const home = { id: '', clusterId: '', error: '', hasNewPeers: false };
+export const home = { id: '', clusterId: '', error: '', tokenRefusal: '', hasNewPeers: false };
 
 const addresses = new Map();
 const followed = new Set();
@@ -40,7 +41,7 @@ async function follow(url) {
   if (followed.has(url)) return;
   followed.add(url);
   const stream = { url, lastEventId: 0, failures: 0 };
-  for (;;) {
+  while (!home.tokenRefusal) {
     try {
       if (!document.hidden && (url === HOME || isInUse(url))) await read(stream);
     } catch (failure) {
@@ -57,10 +58,14 @@ async function read(stream) {
   const watch = () => setTimeout(() => connection.abort(new Error('It sends nothing')), SILENCE_MS);
   let watchdog = watch();
   try {
-    const headers = stream.lastEventId ? { 'Last-Event-ID': stream.lastEventId } : {};
+    const headers = authorized(stream.lastEventId ? [['Last-Event-ID', stream.lastEventId]] : []);
     const response = await fetch(`${stream.url}/v1/events`, { signal, headers });
+    if (response.status === 401 && stream.url === HOME) {
+      update(home, { tokenRefusal: (await response.json()).error });
+      return;
+    }
     if (response.status === 429) {
-      accept(stream, await (await fetch(`${stream.url}/v1/cluster`, { signal })).json(), []);
+      accept(stream, await (await fetch(`${stream.url}/v1/cluster`, { signal, headers: authorized() })).json(), []);
       return;
     }
     if (!response.ok) throw new Error((await response.json()).error);
@@ -69,7 +74,7 @@ async function read(stream) {
       if (name === 'happened') happened.push(data);
       if (name !== 'view') continue;
       accept(stream, data, happened.splice(0));
-      if (!ownsStreams) return;
+      if (!ownsStreams || home.tokenRefusal) return;
       clearTimeout(watchdog);
       watchdog = watch();
     }
@@ -99,7 +104,10 @@ async function* serverSentEvents(response) {
 function followPeers({ nodes, observer }) {
   allowed ??= new Set(nodes.map((node) => node.url));
   const urls = nodes.filter((node) => node.url && node.id !== observer).map((node) => node.url);
-  urls.filter((url) => allowed.has(url)).forEach(follow);
+  // Through a tunnel, the address of a peer may lead to a stranger, who must not get the token.
+  const isDirect = nodes.some((node) => node.url === HOME);
+  const isTrusted = (url) => !hasToken || isDirect || url.startsWith('https:');
+  urls.filter((url) => allowed.has(url) && isTrusted(url)).forEach(follow);
   home.hasNewPeers = urls.some((url) => !allowed.has(url));
 }
 

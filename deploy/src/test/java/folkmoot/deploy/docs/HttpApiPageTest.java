@@ -27,7 +27,7 @@ class HttpApiPageTest {
 
   private static final List<String> OTHER_NAMES =
       List.of(
-          "each_quorum",
+          "access_changed", "each_quorum",
           "local_quorum",
           "max_lag",
           "max_staleness",

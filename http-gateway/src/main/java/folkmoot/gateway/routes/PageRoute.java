@@ -21,7 +21,7 @@ final class PageRoute {
   static final String INDEX = "index.html";
 
   private static final Pattern FILE = Pattern.compile("[a-z-]+\\.(html|css|js|svg)");
-  private static final Pattern SOURCE = Pattern.compile("http://[\\w.-]+:\\d+");
+  private static final Pattern SOURCE = Pattern.compile("https?://[\\w.-]+:\\d+");
   private static final String LIBRARY = "lit-html.js";
 
   private final Responses responses;

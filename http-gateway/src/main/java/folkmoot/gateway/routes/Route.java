@@ -81,10 +81,12 @@ enum Route {
   /** Returns the keyspace that a path of this route is about, else {@link Grant#ALL}. */
   String keyspace(String path) throws BadRequest {
     if (this == KEY) return Keyspace.DEFAULT;
-    if (path.startsWith(KEYSPACES_PREFIX))
-      return PercentDecoding.decode(firstSegment(after(KEYSPACES_PREFIX, path)));
-    return isService() ? Keyspace.SERVICES : Grant.ALL;
-  }
+    if (isService()) return Keyspace.SERVICES;
+if (!path.startsWith(KEYSPACES_PREFIX)) return Grant.ALL;
+String name = PercentDecoding.decode(firstSegment(after(KEYSPACES_PREFIX, path)));
+// The stored form of a saga contains writes to any keyspace.
+return name.equals(Keyspace.SERVICES) && this != KEYSPACE ? Grant.ALL : name;
+}
 
   /** The methods of the route, as the header {@code Allow} lists them. */
   String methods() {

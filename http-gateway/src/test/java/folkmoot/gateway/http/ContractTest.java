@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import folkmoot.gateway.FakeFaultInjector;
+import folkmoot.protocol.access.AccessTokens;
+import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedSet;
@@ -14,6 +18,7 @@ import java.util.function.BiConsumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
@@ -82,13 +87,18 @@ class ContractTest {
   private static GatewayServerFixture door;
   private static GatewayServerFixture unready;
   private static GatewayServerFixture narrowed;
+  private static GatewayServerFixture guarded;
   private static JsonNode contract;
   private static Schema schema;
 
   private final SortedSet<String> seen = new TreeSet<>(ELSEWHERE);
 
   @BeforeAll
-  static void open() {
+  static void open(@TempDir Path folder) throws IOException {
+    Path tokens =
+        Files.writeString(
+            folder.resolve("access"), "monitor read - " + AccessTokens.hash("monitor"));
+    guarded = new GatewayServerFixture("access.file = \"" + tokens + "\"");
     door =
         new GatewayServerFixture(
             "max-value-bytes = 1000", "max-batch-bytes = 1000", "leader-wait = 100 ms");
@@ -108,6 +118,7 @@ class ContractTest {
     door.close();
     unready.close();
     narrowed.close();
+    guarded.close();
   }
 
   @Test
@@ -130,7 +141,8 @@ class ContractTest {
     noKeyspace();
     faults();
     monitor();
-    forEachDescribed("403", this::fromAnotherPage);
+    forEachDescribed("401", (method, path) -> probe(guarded, method, path, filled(path), ""));
+    forEachDescribed("403", this::forbidden);
     forEachDescribed("415", this::compressed);
     probe(door, "GET", "/v1/conflicts", "/v1/conflicts", "");
     probe(door, "GET", "/status", "/status", "");
@@ -404,7 +416,10 @@ class ContractTest {
     }
   }
 
-  private void fromAnotherPage(String method, String path) {
+  private void forbidden(String method, String path) {
+    probe(guarded, method, path, filled(path), "", "Authorization", "Bearer monitor");
+    boolean readsData = method.matches("GET|HEAD") && path.contains("{key");
+    if (readsData) return;
     probe(narrowed, method, path, filled(path), "", "Origin", "http://other.example");
   }
 
