@@ -208,6 +208,9 @@ class AccessIT {
     expect(403, "admin:_services", "POST", path + "/cancel", "");
     expect(403, "admin:_services", "POST", path + "/resolve", "{'as':'done','note':'n'}");
     expect(409, token, "POST", path + "/cancel", "");
+    expect(403, token, "GET", "/v1/keyspaces/_services/export", "");
+    expect(403, token, "POST", "/v1/keyspaces/%5Fservices/import", "");
+    get("read:*", "/v1/keyspaces/_services/export");
   }
 
   @Test

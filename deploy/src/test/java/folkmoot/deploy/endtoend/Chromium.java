@@ -69,7 +69,11 @@ final class Chromium implements AutoCloseable {
   BrowserContext window(int width, ColorScheme scheme) {
     BrowserContext window =
         browser.newContext(
-            new Browser.NewContextOptions().setViewportSize(width, 900).setColorScheme(scheme));
+            new Browser.NewContextOptions()
+                .setViewportSize(width, 900)
+                .setColorScheme(scheme)
+                // A secure cluster of a test has a CA of its own.
+                .setIgnoreHTTPSErrors(true));
     window.onWebError(error -> problems.add(error.error()));
     window.onConsoleMessage(
         message -> {

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.SortedSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -102,11 +103,9 @@ public final class AccessFile {
     judged = latest;
     try {
       AccessList next = latest.parse(file);
-      LOG.info(
-          "event=reload tokens={} changed={}",
-          next.size(),
-          String.join(",", next.changedSince(tokens)));
+      SortedSet<String> changed = next.changedSince(tokens);
       use(next);
+      LOG.info("event=reload tokens={} changed={}", next.size(), String.join(",", changed));
     } catch (IllegalArgumentException refused) {
       LOG.error("{}; the tokens from before stay valid", refused.getMessage());
       usable.set(0);

@@ -2,7 +2,6 @@ package folkmoot.gateway.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
@@ -54,7 +53,6 @@ class GuardTest {
         new GatewayServerFixture(
             "access.file = \"" + tokens + "\"", "client-rate = 1", "client-burst = 5");
     APPENDER.start();
-    AUDIT.setLevel(Level.INFO);
     AUDIT.addAppender(APPENDER);
   }
 
