@@ -151,7 +151,8 @@ class ContractTest {
     probe(unready, "GET", "/health/ready", "/health/ready", "");
     probe(door, "GET", "/metrics", "/metrics", "");
     probe(door, "GET", "/openapi.yaml", "/openapi.yaml", "");
-    assertThat(seen).isEqualTo(described());
+    assertThat(described()).filteredOn(what -> !seen.contains(what)).as("never seen").isEmpty();
+    assertThat(seen).isSubsetOf(described());
   }
 
   private void key(String path) {
