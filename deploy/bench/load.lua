@@ -74,6 +74,7 @@ function init()
   math.randomseed(os.time() * 100 + number)
   wrk.headers['Content-Type'] = 'application/json'
   if env('BENCH_TOKEN') then wrk.headers['X-Session-Token'] = env('BENCH_TOKEN') end
+  if env('BENCH_AUTHORIZATION') ~= '' then wrk.headers['Authorization'] = env('BENCH_AUTHORIZATION') end
   prepare()
 end
 

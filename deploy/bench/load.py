@@ -59,9 +59,11 @@ class Load:
         environment = dict(
             os.environ, **token, BENCH_ADDRESSES=",".join(f"127.0.0.1:{cluster.ports[node]}" for node in asked),
             BENCH_METHOD=method, BENCH_PATH=path, BENCH_BODY=body, BENCH_KEYS=str(self.keys),
+            BENCH_AUTHORIZATION=cluster.authorization,
             BENCH_VALUE_BYTES=str(self.value_bytes), BENCH_BASE64="yes" if cluster.base64 else "no")
         return ["wrk", "-t", str(threads), "-c", str(self.connections), "-d", f"{seconds}s", "--timeout", TIMEOUT,
-                "-s", os.path.join(HERE, "load.lua"), f"http://127.0.0.1:{cluster.ports[asked[0]]}/"], environment
+                "-s", os.path.join(HERE, "load.lua"),
+                f"{cluster.scheme}://127.0.0.1:{cluster.ports[asked[0]]}/"], environment
 
     def measure(self, cluster, seconds):
         """The same, beside what the servers and the machine spent meanwhile."""

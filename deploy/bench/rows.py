@@ -41,6 +41,7 @@ WORKS = {
     "jraft-get": against_jraft("jraft", Load("get"), KEYS),
     "jraft-batching": against_jraft("batching", Load()),
     "jraft-batching-get": against_jraft("batching", Load("get"), KEYS),
+    "secure": Work({"plain": (("folkmoot", 3, 0), Load()), "secure": (("secure", 3, 0), Load())}),
     "million": Work({"10k": (("folkmoot", 3, 0), Load()),
                      "1m": (("folkmoot", 3, MILLION), Load(keys=MILLION))}),
     "session": Work({level: (("folkmoot", 3, KEYS), Load("get", "follower", level=level))
@@ -157,6 +158,8 @@ ROWS = [
         "jraft-batching", rps, None, None, more=True, over="batching"),
     Row("jraft-batching-get", "the same for linearizable gets/s", "jraft-batching-get", rps, None, None, more=True,
         over="batching"),
+    Row("secure", "puts/s with TLS and tokens, compared with neither", "secure", rps, 0.8, None, more=True,
+        side="secure", over="plain"),
     Row("million", "puts/s with 1 million keys, compared with 10 000 keys", "million", rps, 0.8, 0.95, more=True,
         side="1m", over="10k"),
     Row("restart", "restart with 1 GB of log and state, s", "restart", field("start_s"), 10, 4, unit=" s",

@@ -67,7 +67,8 @@ def samples(text, name):
 class Cluster:
     """Nodes of one system on loopback, numbered from 0, with a folder of their own."""
 
-    name = fsync_metric = ""
+    name = fsync_metric = authorization = ""
+    scheme = "http"
     has_leader = True
 
     def __init__(self, nodes, folder):
@@ -100,6 +101,9 @@ class Cluster:
         """(method, path, body) of one put."""
         raise NotImplementedError
 
+    def get(self, node, path, timeout=10.0):
+        return call(self.ports[node], "GET", path, timeout=timeout)
+
     def log(self, node):
         return os.path.join(self.folder, f"{self.name}-{node + 1}.log")
 
@@ -130,7 +134,7 @@ class Cluster:
 
     def counted(self, metric):
         """The sum of a metric over the living nodes."""
-        texts = (call(self.ports[node], "GET", "/metrics")[1].decode() for node in self.living())
+        texts = (self.get(node, "/metrics")[1].decode() for node in self.living())
         return sum(samples(text, metric) for text in texts)
 
     def stop(self):
@@ -232,7 +236,7 @@ class Folkmoot(Cluster):
         return os.path.join(self.folder, f"node-{node + 1}")
 
     def status(self, node):
-        return json.loads(call(self.ports[node], "GET", "/status", timeout=2.0)[1])
+        return json.loads(self.get(node, "/status", timeout=2.0)[1])
 
     def leader(self):
         for node in self.living():
@@ -241,7 +245,7 @@ class Folkmoot(Cluster):
         return None
 
     def serves(self, node):
-        return call(self.ports[node], "GET", "/health/ready", timeout=2.0)[0] == 200
+        return self.get(node, "/health/ready", timeout=2.0)[0] == 200
 
     def caught_up(self, node):
         """It serves, and has applied what the leader had committed when it was asked."""

@@ -88,7 +88,7 @@ class Judging(unittest.TestCase):
     def test_every_row_has_its_work_and_every_bound_its_direction(self):
         for each in ROWS:
             self.assertTrue(each.work in WORKS or each.work in TRIALS, each.name)
-            if each.gate is not None:
+            if each.goal is not None:
                 self.assertEqual(each.goal > each.gate, each.more, each.name)
             if each.work in WORKS and each.over:
                 self.assertLessEqual({each.side, each.over}, set(WORKS[each.work].sides))
