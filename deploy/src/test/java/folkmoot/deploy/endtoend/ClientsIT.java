@@ -50,7 +50,7 @@ class ClientsIT {
     Map<String, ClientProcess> writers = new TreeMap<>();
     Map<String, ClientProcess> watchers = new TreeMap<>();
     for (Language language : Language.values()) {
-      String key = "count-" + language;
+      String key = language + "-count";
       writers.put(key, client(language));
       watchers.put(key, client(language).send("watch", key, "0"));
     }

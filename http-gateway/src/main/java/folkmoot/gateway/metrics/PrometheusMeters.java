@@ -98,8 +98,9 @@ public final class PrometheusMeters implements Meters, AutoCloseable {
 
   private Gauge registerGauge(Series series) {
     AtomicLong cell = new AtomicLong();
-    io.micrometer.core.instrument.Gauge.builder(
-            series.metric().name(), cell, AtomicLong::doubleValue)
+    // Micrometer drops the suffix _info, unless it follows a dot.
+    String name = series.metric().name().replaceFirst("_info$", ".info");
+    io.micrometer.core.instrument.Gauge.builder(name, cell, AtomicLong::doubleValue)
         .description(series.metric().help())
         .tags(series.tags())
         .strongReference(true)
