@@ -181,6 +181,7 @@ final class ArchitectureRules {
                 .and(
                     JavaClass.Predicates.resideOutsideOfPackages(
                         "folkmoot.protocol",
+                        "folkmoot.protocol.access",
                         "folkmoot.protocol.advice",
                         "folkmoot.protocol.backup",
                         "folkmoot.protocol.catalog",

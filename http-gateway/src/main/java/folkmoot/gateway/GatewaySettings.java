@@ -1,7 +1,6 @@
 package folkmoot.gateway;
 
 import com.typesafe.config.Config;
-import folkmoot.gateway.access.AccessFile;
 import folkmoot.protocol.client.QuorumSize;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -177,7 +176,6 @@ public record GatewaySettings(
     Duration reload = block.duration("reload", Duration.ofMillis(10), MINUTE);
     Path file = block.text("file", "the path of a file", text -> Path.of(text.strip()));
     if (file.toString().isEmpty()) return Optional.empty();
-    AccessFile.requireUsable(file);
     return Optional.of(new Access(file, reload));
   }
 

@@ -3,6 +3,7 @@ package folkmoot.node;
 import com.typesafe.config.Config;
 import folkmoot.gateway.Exposure;
 import folkmoot.gateway.GatewaySettings;
+import folkmoot.gateway.access.AccessFile;
 import folkmoot.gateway.metrics.PrometheusMeters;
 import folkmoot.gateway.server.EventLoop;
 import folkmoot.gateway.server.GatewayServer;
@@ -118,6 +119,7 @@ public final class RunningNode {
             complete,
             new GatewaySettings.Identity(
                 settings.where().nodeId(), settings.region(), settings.datacenter(), exposure));
+    gateway.access().ifPresent(access -> AccessFile.requireUsable(access.file()));
     requireFree(gateway.address().host(), gateway.address().port());
     requireFree(settings.where().bindHost(), settings.where().remotePort());
     PrometheusMeters meters = new PrometheusMeters();

@@ -7,8 +7,8 @@ import folkmoot.deploy.cluster.SecureFolder;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.FileProblem;
 import folkmoot.deploy.text.TextEncoding;
+import folkmoot.protocol.access.AccessGrant;
 import folkmoot.protocol.access.AccessTokens;
-import folkmoot.protocol.access.Grant;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -58,7 +58,7 @@ public final class ClusterSecrets {
               .lines()
               .filter(line -> !line.matches("moot\\s.*"));
       String own =
-          Grant.of("moot", "admin", "*", AccessTokens.hash(token), Optional.empty()).line();
+          AccessGrant.of("moot", "admin", "*", AccessTokens.hash(token), Optional.empty()).line();
       Files.deleteIfExists(secure.adminToken());
       SecretFiles.writePrivate(
           secure.accessFile(),

@@ -6,41 +6,58 @@ import folkmoot.deploy.terminal.FileProblem;
 import folkmoot.deploy.terminal.Terminal;
 import folkmoot.deploy.text.TextEncoding;
 import folkmoot.gateway.access.AccessFile;
+import folkmoot.protocol.access.AccessGrant;
 import folkmoot.protocol.access.AccessRole;
 import folkmoot.protocol.access.AccessTokens;
-import folkmoot.protocol.access.Grant;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.time.Instant;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "token", description = "Makes a token, and its line for the access file. It needs no running cluster.")
+@Command(
+    name = "token",
+    description = "Makes a token, and its line for the access file. It needs no running cluster.")
 final class TokenCommand extends MootCommand {
   @Parameters(paramLabel = "NAME", description = "Names the client in the audit log.")
   String name;
 
-  @Option(names = "--role", paramLabel = "ROLE", description = "read (the default), write or admin.")
+  @Option(
+      names = "--role",
+      paramLabel = "ROLE",
+      description = "read (the default), write or admin.")
   String role = "read";
 
-  @Option(names = "--keyspace", paramLabel = "NAMES", description = "Such as orders, 'orders*', _services or '*', with commas between. Default: none.")
+  @Option(
+      names = "--keyspace",
+      paramLabel = "NAMES",
+      description =
+          "Such as orders, 'orders*', _services or '*', with commas between. Default: none.")
   List<String> keyspaces = new ArrayList<>();
 
-  @Option(names = "--until", paramLabel = "TIME", description = "Expiry, such as 2030-01-31 or 2030-01-31T12:00:00Z.")
+  @Option(
+      names = "--until",
+      paramLabel = "TIME",
+      description = "Expiry, such as 2030-01-31 or 2030-01-31T12:00:00Z.")
   String until;
 
-  @Option(names = "--file", paramLabel = "FILE", description = "Appends the line to this access file.")
+  @Option(
+      names = "--file",
+      paramLabel = "FILE",
+      description = "Appends the line to this access file.")
   Path file;
 
-  TokenCommand(Dependencies dependencies) { super(dependencies); }
+  TokenCommand(Dependencies dependencies) {
+    super(dependencies);
+  }
 
   @Override
   ExitCode run(Terminal terminal) {
@@ -50,17 +67,27 @@ final class TokenCommand extends MootCommand {
     terminal.say(token);
     terminal.result(object().put("name", name).put("token", token).put("line", line));
     if (!terminal.json()) {
-      terminal.complain(file == null ? "the token is shown only once; add this line to the ACCESS_FILE of every node:"
-        : "the token is shown only once; this line was added to " + Terminal.plain(file.toString()) + ":");
+      terminal.complain(
+          file == null
+              ? "the token is shown only once; add this line to the ACCESS_FILE of every node:"
+              : "the token is shown only once; this line was added to "
+                  + Terminal.plain(file.toString())
+                  + ":");
       terminal.detail(line);
     }
     return ExitCode.OK;
   }
 
-  private Grant grant(String hash) {
-    Grant grant;
+  private AccessGrant grant(String hash) {
+    AccessGrant grant;
     try {
-      grant = Grant.of(name, role, keyspaces.isEmpty() ? Grant.NONE : String.join(",", keyspaces), hash, Optional.ofNullable(until));
+      grant =
+          AccessGrant.of(
+              name,
+              role,
+              keyspaces.isEmpty() ? AccessGrant.NONE : String.join(",", keyspaces),
+              hash,
+              Optional.ofNullable(until));
     } catch (IllegalArgumentException wrong) {
       throw Failure.usage(wrong.getMessage());
     }
@@ -81,11 +108,13 @@ final class TokenCommand extends MootCommand {
       }
       Charset charset = Charset.forName(TextEncoding.of(before).label());
       String gap = before.length == 0 || new String(before, charset).endsWith("\n") ? "" : "\n";
-      Files.writeString(file, gap + line + "\n", charset, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+      Files.writeString(
+          file, gap + line + "\n", charset, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     } catch (IllegalArgumentException wrong) {
       throw Failure.usage(Terminal.plain(wrong.getMessage()));
     } catch (IOException failed) {
-      throw Failure.usage(Terminal.plain("cannot write " + file + ": " + FileProblem.reason(failed)));
+      throw Failure.usage(
+          Terminal.plain("cannot write " + file + ": " + FileProblem.reason(failed)));
     }
   }
 }

@@ -1,8 +1,8 @@
 package folkmoot.gateway.routes;
 
+import folkmoot.protocol.access.AccessGrant;
 import folkmoot.protocol.access.AccessRole;
 import folkmoot.protocol.access.Bearer;
-import folkmoot.protocol.access.Grant;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -57,7 +57,7 @@ final class Clearance {
     if (has(role, name)) return;
     throw forbidden(
         role,
-        name.equals(Grant.ALL)
+        name.equals(AccessGrant.ALL)
             ? "all keyspaces (*)"
             : "the keyspace \"" + BadRequest.brief(name) + "\"");
   }

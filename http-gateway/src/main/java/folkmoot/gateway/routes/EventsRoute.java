@@ -1,7 +1,7 @@
 package folkmoot.gateway.routes;
 
 import folkmoot.gateway.json.RecordJson;
-import folkmoot.protocol.access.Grant;
+import folkmoot.protocol.access.AccessGrant;
 import folkmoot.protocol.metrics.Gauge;
 import folkmoot.protocol.metrics.Metric;
 import folkmoot.protocol.monitor.Assessment;
@@ -88,7 +88,7 @@ final class EventsRoute {
     return (position.isFirst() ? monitor.current(true).thenApply(this::snapshot) : next())
         .thenApply(
             all ->
-                request.clearance().mayRead(Grant.ALL)
+                request.clearance().mayRead(AccessGrant.ALL)
                     ? all
                     : snapshot(MonitorClient.visibleTo(request, all.assessment())))
         .thenApply(snapshot -> Optional.of(chunk(snapshot, position.lastEventId())));

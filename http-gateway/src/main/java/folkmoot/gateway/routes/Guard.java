@@ -3,10 +3,10 @@ package folkmoot.gateway.routes;
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.access.AccessFile;
 import folkmoot.gateway.json.JsonWriter;
+import folkmoot.protocol.access.AccessGrant;
 import folkmoot.protocol.access.AccessRole;
 import folkmoot.protocol.access.AccessTokens;
 import folkmoot.protocol.access.Bearer;
-import folkmoot.protocol.access.Grant;
 import java.time.Instant;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -102,7 +102,7 @@ final class Guard {
       case DATA, KEYSPACE_ADMIN ->
           clearance.require(role.get(), route.keyspace(request.target().path()));
       case KEYSPACE_CREATION -> clearance.requireAnywhere(role.get());
-      default -> clearance.require(role.get(), Grant.ALL);
+      default -> clearance.require(role.get(), AccessGrant.ALL);
     }
   }
 

@@ -2,7 +2,7 @@ package folkmoot.gateway.routes;
 
 import folkmoot.gateway.MonitorRequest;
 import folkmoot.gateway.json.RecordJson;
-import folkmoot.protocol.access.Grant;
+import folkmoot.protocol.access.AccessGrant;
 import folkmoot.protocol.monitor.Assessment;
 import folkmoot.protocol.monitor.ClusterView;
 import folkmoot.protocol.monitor.KeyRedaction;
@@ -86,7 +86,9 @@ final class MonitorClient {
   /** Returns an assessment without the keys that a request may not read. */
   static Assessment visibleTo(RequestInfo request, Assessment all) {
     Clearance clearance = request.clearance();
-    return clearance.mayRead(Grant.ALL) ? all : new KeyRedaction(clearance::mayRead).apply(all);
+    return clearance.mayRead(AccessGrant.ALL)
+        ? all
+        : new KeyRedaction(clearance::mayRead).apply(all);
   }
 
   ClusterView view(Assessment assessment) {

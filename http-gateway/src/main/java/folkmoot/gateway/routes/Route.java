@@ -1,6 +1,6 @@
 package folkmoot.gateway.routes;
 
-import folkmoot.protocol.access.Grant;
+import folkmoot.protocol.access.AccessGrant;
 import folkmoot.protocol.catalog.Keyspace;
 
 /**
@@ -78,15 +78,15 @@ enum Route {
     return right;
   }
 
-  /** Returns the keyspace that a path of this route is about, else {@link Grant#ALL}. */
+  /** Returns the keyspace that a path of this route is about, else {@link AccessGrant#ALL}. */
   String keyspace(String path) throws BadRequest {
     if (this == KEY) return Keyspace.DEFAULT;
     if (isService()) return Keyspace.SERVICES;
-if (!path.startsWith(KEYSPACES_PREFIX)) return Grant.ALL;
-String name = PercentDecoding.decode(firstSegment(after(KEYSPACES_PREFIX, path)));
-// The stored form of a saga contains writes to any keyspace.
-return name.equals(Keyspace.SERVICES) && this != KEYSPACE ? Grant.ALL : name;
-}
+    if (!path.startsWith(KEYSPACES_PREFIX)) return AccessGrant.ALL;
+    String name = PercentDecoding.decode(firstSegment(after(KEYSPACES_PREFIX, path)));
+    // The stored form of a saga contains writes to any keyspace.
+    return name.equals(Keyspace.SERVICES) && this != KEYSPACE ? AccessGrant.ALL : name;
+  }
 
   /** The methods of the route, as the header {@code Allow} lists them. */
   String methods() {

@@ -16,7 +16,7 @@ import java.util.TreeSet;
 public final class AccessList {
   private final Map<String, Bearer> byHash = new LinkedHashMap<>();
 
-  private AccessList(Map<String, List<Grant>> grants) {
+  private AccessList(Map<String, List<AccessGrant>> grants) {
     grants.forEach((hash, ofToken) -> byHash.put(hash, new Bearer(ofToken)));
   }
 
@@ -26,12 +26,12 @@ public final class AccessList {
    * @throws IllegalArgumentException that names the first wrong line
    */
   public static AccessList parse(byte[] content) {
-    Map<String, List<Grant>> grants = new LinkedHashMap<>();
+    Map<String, List<AccessGrant>> grants = new LinkedHashMap<>();
     List<String> lines = text(content).lines().toList();
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i).split("#", 2)[0].strip();
       try {
-        if (!line.isEmpty()) add(Grant.parse(line), grants);
+        if (!line.isEmpty()) add(AccessGrant.parse(line), grants);
       } catch (IllegalArgumentException wrong) {
         throw new IllegalArgumentException("line " + (i + 1) + ": " + wrong.getMessage(), wrong);
       }
@@ -39,8 +39,8 @@ public final class AccessList {
     return new AccessList(grants);
   }
 
-  private static void add(Grant grant, Map<String, List<Grant>> grants) {
-    List<Grant> ofToken = grants.computeIfAbsent(grant.hash(), first -> new ArrayList<>());
+  private static void add(AccessGrant grant, Map<String, List<AccessGrant>> grants) {
+    List<AccessGrant> ofToken = grants.computeIfAbsent(grant.hash(), first -> new ArrayList<>());
     ofToken.add(grant);
     if (!grant.name().equals(ofToken.get(0).name())
         || !grant.until().equals(ofToken.get(0).until()))

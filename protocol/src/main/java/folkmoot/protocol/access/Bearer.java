@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Holds all grants of one token. They have the same name, hash and expiry. */
-public record Bearer(List<Grant> grants) {
+public record Bearer(List<AccessGrant> grants) {
   public Bearer {
     grants = List.copyOf(grants);
   }
@@ -26,9 +26,9 @@ public record Bearer(List<Grant> grants) {
     return until().filter(end -> !now.isBefore(end)).isPresent();
   }
 
-  /** Tells whether it has the role in a keyspace, or in all of them for {@link Grant#ALL}. */
+  /** Tells whether it has the role in a keyspace, or in all of them for {@link AccessGrant#ALL}. */
   public boolean has(AccessRole role, String keyspace) {
-    for (Grant grant : grants) if (grant.allows(role, keyspace)) return true;
+    for (AccessGrant grant : grants) if (grant.allows(role, keyspace)) return true;
     return false;
   }
 

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * @param hash of the token
  * @param until the first moment at which the token is refused
  */
-public record Grant(
+public record AccessGrant(
     String name, AccessRole role, List<String> keyspaces, String hash, Optional<Instant> until) {
   /** Matches every keyspace. As a name, it is matched only by itself. */
   public static final String ALL = "*";
@@ -31,7 +31,7 @@ public record Grant(
       Pattern.compile("\\*|" + Keyspace.SERVICES + "|[a-z][a-z0-9_-]{0,62}\\*?");
   private static final Pattern HASH = Pattern.compile("[0-9a-fA-F]{64}");
 
-  public Grant {
+  public AccessGrant {
     keyspaces = List.copyOf(keyspaces);
   }
 
@@ -40,7 +40,7 @@ public record Grant(
    *
    * @throws IllegalArgumentException with a text that repeats no field, since one may be a token
    */
-  public static Grant of(
+  public static AccessGrant of(
       String name, String role, String keyspaces, String hash, Optional<String> until) {
     if (!NAME.matcher(name).matches() || name.startsWith(AccessTokens.PREFIX))
       throw new IllegalArgumentException(
@@ -55,15 +55,15 @@ public record Grant(
     if (!HASH.matcher(hash).matches())
       throw new IllegalArgumentException(
           "the hash must be the SHA-256 of the token as 64 hexadecimal digits, not the token");
-    return new Grant(
+    return new AccessGrant(
         name,
         AccessRole.parse(role),
         patterns,
         hash.toLowerCase(Locale.ROOT),
-        until.map(Grant::moment));
+        until.map(AccessGrant::moment));
   }
 
-  static Grant parse(String line) {
+  static AccessGrant parse(String line) {
     String[] fields = line.split("\\s+");
     if (fields.length < 4 || fields.length > 5)
       throw new IllegalArgumentException(
