@@ -1,7 +1,11 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.BackupSample.KEYSPACES;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.StubNode;
+import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,13 +18,11 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import static org.assertj.core.api.Assertions.assertThat;
-import static folkmoot.deploy.endtoend.BackupSample.KEYSPACES;
-import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
-import org.junit.jupiter.api.Order;
+
 /** Backs up four JVMs under load, and restores the file into one and into five. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BackupIT {
@@ -28,7 +30,9 @@ class BackupIT {
   private static final StubNode BANK = closedBank();
 
   @RegisterExtension
-  static final LocalClusterExtension ground = LocalClusterExtension.forNodes(5, "-Dfolkmoot.participants.bank.url=http://127.0.0.1:" + BANK.port());
+  static final LocalClusterExtension ground =
+      LocalClusterExtension.forNodes(
+          5, "-Dfolkmoot.participants.bank.url=http://127.0.0.1:" + BANK.port());
 
   private static BackupSample sample;
   private static String file;
@@ -43,7 +47,8 @@ class BackupIT {
     }
   }
 
-  @BeforeAll static void start() {
+  @BeforeAll
+  static void start() {
     moot(0, "up", "-n", "4");
     file = ground.file("backup.zip").toString();
     port = ground.port(1);
@@ -51,7 +56,10 @@ class BackupIT {
     sample.fill();
   }
 
-  @AfterAll static void stop() { BANK.close(); }
+  @AfterAll
+  static void stop() {
+    BANK.close();
+  }
 
   private static Said moot(int code, String... words) {
     Said said = ground.moot(words);
@@ -70,26 +78,52 @@ class BackupIT {
     highestToken = token;
   }
 
-  @Test @Order(1) void aBackupRunsWhileClientsWrite() {
+  @Test
+  @Order(1)
+  void aBackupRunsWhileClientsWrite() {
     sample.transfer();
     LocalClusterExtension.Command backup = ground.start(Map.of(), "backup", file);
     while (backup.process().isAlive()) sample.transfer();
 
     Said said = LocalClusterExtension.await(backup);
     assertThat(said.code()).as(said.toString()).isZero();
-    assertThat(Http.get(port, "/metrics").text()).contains("folkmoot_export_finished_seconds{group=\"default.");
+    // The command turns to another node when one is busy.
+    assertThat(ground.cluster().nodes())
+        .anyMatch(
+            node ->
+                Http.get(node.port(), "/metrics")
+                    .text()
+                    .contains("folkmoot_export_finished_seconds{group=\"default."));
     assertHigherToken();
   }
 
-  @Test @Order(2) void badRequestsAreRefused() {
+  @Test
+  @Order(2)
+  void badRequestsAreRefused() {
     for (String query : List.of("partition=3", "cursor=x", "cursor=AAAA", "purpose=fun", "limit=1"))
-      assertThat(Http.get(port, KEYSPACES + "shop/export?" + query).status()).as(query).isEqualTo(400);
-    for (String line : List.of("[", "{}", "{'key':'','value':1}", "{'key':'g/a','base64':'AQ=='}", "{'key':'a','base64':'!'}", "{'key':'a','value':1,'expiresAt':-1}", "{'key':'a','type':'saga_marker','value':1}"))
+      assertThat(Http.get(port, KEYSPACES + "shop/export?" + query).status())
+          .as(query)
+          .isEqualTo(400);
+    for (String line :
+        List.of(
+            "[",
+            "{}",
+            "{'key':'','value':1}",
+            "{'key':'g/a','base64':'AQ=='}",
+            "{'key':'a','base64':'!'}",
+            "{'key':'a','value':1,'expiresAt':-1}",
+            "{'key':'a','type':'saga_marker','value':1}"))
       for (String keyspace : List.of("default", "_services", "carts"))
-        assertThat(Http.send(port, "POST", KEYSPACES + keyspace + "/import", line.replace('\'', '"')).status()).as(line).isEqualTo(400);
+        assertThat(
+                Http.send(port, "POST", KEYSPACES + keyspace + "/import", line.replace('\'', '"'))
+                    .status())
+            .as(line)
+            .isEqualTo(400);
   }
 
-  @Test @Order(3) void oneKeyspaceIsRestoredBesideItsOriginalButNotOverIt() {
+  @Test
+  @Order(3)
+  void oneKeyspaceIsRestoredBesideItsOriginalButNotOverIt() {
     BackupSample.send(port, "PUT", KEYSPACES + "shop/keys/stock", "77");
     assertThat(moot(4, "restore", file, "--keyspace=shop").err()).contains("\"stock\"");
     moot(0, "restore", file, "--keyspace=shop=copy");
@@ -97,9 +131,14 @@ class BackupIT {
     assertThat(Http.get(port, KEYSPACES + "shop/keys/stock").rawField("value")).contains("77");
   }
 
-  @Test @Order(4) void aMajorityMakesABackupAndAMinorityDoesNot() {
+  @Test
+  @Order(4)
+  void aMajorityMakesABackupAndAMinorityDoesNot() {
     String export = KEYSPACES + "default/export";
-    String next = export + "?timeout=2000&cursor=" + Http.get(ground.port(4), export).json().get("cursor").asText();
+    String next =
+        export
+            + "?timeout=2000&cursor="
+            + Http.get(ground.port(4), export).json().get("cursor").asText();
     assertThat(Http.get(port, next).status()).isEqualTo(200);
     moot(0, "kill", "node-4");
     assertThat(Http.get(port, next).status()).isEqualTo(410);
@@ -107,10 +146,14 @@ class BackupIT {
 
     moot(0, "kill", "node-2", "node-3");
     for (String keyspace : List.of("default", "ledger", "carts", "profiles"))
-      assertThat(Http.get(port, KEYSPACES + keyspace + "/export?timeout=300").status()).as(keyspace).isIn(503, 504);
+      assertThat(Http.get(port, KEYSPACES + keyspace + "/export?timeout=300").status())
+          .as(keyspace)
+          .isIn(503, 504);
   }
 
-  @Test @Order(5) void aRefusedRestoreChangesNothing() throws IOException {
+  @Test
+  @Order(5)
+  void aRefusedRestoreChangesNothing() throws IOException {
     newCluster(1);
     byte[] whole = Files.readAllBytes(Path.of(file));
     for (int length : List.of(0, whole.length / 3, whole.length - 64, whole.length - 1))
@@ -120,11 +163,14 @@ class BackupIT {
     assertThat(moot(4, "restore", file).err()).contains("ledger needs 4 nodes");
     moot(0, "restore", file, "--dry-run", "--keyspace=default,shop,_services");
 
-    assertThat(Http.get(port, "/v1/keyspaces").json().findValuesAsText("name")).containsExactly("default");
+    assertThat(Http.get(port, "/v1/keyspaces").json().findValuesAsText("name"))
+        .containsExactly("default");
     assertThat(Http.get(port, KEYSPACES + "default/keys").json().get("items")).isEmpty();
   }
 
-  @Test @Order(6) void oneNodeTakesAll() throws IOException {
+  @Test
+  @Order(6)
+  void oneNodeTakesAll() throws IOException {
     moot(0, "keyspace", "create", "ledger");
     assertThat(moot(0, "restore", file).err()).contains("shop gets replicas=1 instead of 3");
     sample.assertRestoredAt(port);
@@ -132,17 +178,28 @@ class BackupIT {
 
     // This is the state after an interruption in the last step, when the saga has run already.
     byte[] whole = Files.readAllBytes(Path.of(file));
-    String checksum = Base64.getEncoder().encodeToString(Arrays.copyOfRange(whole, whole.length - 64, whole.length));
-    BackupSample.send(port, "POST", KEYSPACES + "_services/import", "{'key':'restoring','base64':'" + checksum + "'}");
+    String checksum =
+        Base64.getEncoder()
+            .encodeToString(Arrays.copyOfRange(whole, whole.length - 64, whole.length));
+    BackupSample.send(
+        port,
+        "POST",
+        KEYSPACES + "_services/import",
+        "{'key':'restoring','base64':'" + checksum + "'}");
     moot(0, "restore", file);
     sample.assertRestoredAt(port);
   }
 
-  @Test @Order(7) void aKilledRestoreIntoFiveNodesIsRepeated() {
+  @Test
+  @Order(7)
+  void aKilledRestoreIntoFiveNodesIsRepeated() {
     newCluster(5);
     String[] words = {"restore", file, "--above-token=" + highestToken};
     LocalClusterExtension.Command killed = ground.start(Map.of(), words);
-    Poll.until("a counter is restored", PATIENCE, () -> Http.get(port, KEYSPACES + "carts/keys/debt").ok());
+    Poll.until(
+        "a counter is restored",
+        PATIENCE,
+        () -> Http.get(port, KEYSPACES + "carts/keys/debt").ok());
     killed.process().destroyForcibly();
     assertThat(LocalClusterExtension.await(killed).code()).isNotZero();
 
@@ -150,7 +207,13 @@ class BackupIT {
 
     sample.assertRestoredAt(ground.port(5));
     assertHigherToken();
-    JsonNode appended = BackupSample.send(port, "POST", "/v1/streams/log/events", "{'expectedVersion':3,'events':[{'type':'d'}]}").json();
+    JsonNode appended =
+        BackupSample.send(
+                port,
+                "POST",
+                "/v1/streams/log/events",
+                "{'expectedVersion':3,'events':[{'type':'d'}]}")
+            .json();
     assertThat(appended.get("position").asInt()).isEqualTo(4);
   }
 }
