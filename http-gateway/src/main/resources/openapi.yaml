@@ -717,14 +717,15 @@ paths:
             schema:
               type: object
               required: [name]
-              additionalProperties: false
+              additionalProperties: { description: "A setting of the strategy of a plug-in. Any other field is refused." }
               properties:
                 name:
                   type: string
                   pattern: "^[a-z][a-z0-9_-]{0,62}$"
                   description: Not `system`. One that was dropped may be created again, and is empty.
                 strategy:
-                  enum: [raft, primary_replica, single, crdt, pbft, quorum, multi_master]
+                  type: string
+                  examples: [raft, primary_replica, single, crdt, pbft, quorum, multi_master]
                   default: raft
                   description: >-
                     `primary_replica` is `raft` whose writes await one copy if they do not say: answered when the leader has it,
@@ -784,6 +785,12 @@ paths:
                       error: { type: string }
                       code: { const: not_all_updated }
                       nodes: { type: array, items: { type: string }, description: The nodes to update first. }
+                      outcome: { const: not_applied }
+                  - type: object
+                    required: [error, code, outcome]
+                    properties:
+                      error: { type: string }
+                      code: { const: plugin_missing }
                       outcome: { const: not_applied }
         "413": { $ref: "#/components/responses/TooLarge" }
         "415": { $ref: "#/components/responses/OtherForm" }
@@ -1876,7 +1883,7 @@ components:
             required: [error, code, outcome]
             properties:
               error: { type: string }
-              code: { enum: [node_not_heard, another_disk, node_leaving, not_all_updated, last_node, too_few_nodes, would_lose_majority, recovery_refused] }
+              code: { enum: [node_not_heard, another_disk, node_leaving, not_all_updated, last_node, too_few_nodes, would_lose_majority, recovery_refused, plugin_missing] }
               outcome: { const: not_applied }
     OnAnotherDisk:
       description: >-
@@ -2147,7 +2154,7 @@ components:
       required: [name, strategy, replicas, partitions, members, w, promises, canLoseNodes, writesSurviveNodes]
       properties:
         name: { type: string }
-        strategy: { enum: [raft, primary_replica, single, crdt, pbft, quorum, multi_master] }
+        strategy: { type: string, examples: [raft, primary_replica, single, crdt, pbft, quorum, multi_master] }
         replicas: { type: integer, description: Copies of each partition. }
         partitions: { type: integer }
         members: { type: array, items: { type: string }, description: The nodes that may keep it; empty for all. }
@@ -2164,6 +2171,7 @@ components:
         maxFaultyNodes:
           type: integer
           description: How many members of a group may behave in any way while the keyspace stays correct; 0 if it trusts all nodes.
+        features: { type: array, items: { type: string }, description: "The kinds of request that the strategy offers, such as read, put and scan." }
         readLevels:
           type: array
           items: { type: string }
@@ -2763,7 +2771,7 @@ components:
         reads: { enum: [available, diverging, unknown, degraded, rejecting], description: "At the default level of the keyspace." }
         eventualReads: { enum: [available, diverging, unknown, degraded, rejecting] }
         canLose: { type: integer }
-        problems: { type: array, items: { enum: [no_quorum, no_leader, disk_full, replica_refuses, no_redundancy] } }
+        problems: { type: array, items: { enum: [no_engine, no_quorum, no_leader, disk_full, replica_refuses, no_redundancy] } }
     Alert:
       type: object
       required: [name, state, critical, stateAgeMs, value, threshold, unit, forSeconds, text, runbook]

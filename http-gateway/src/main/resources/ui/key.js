@@ -28,6 +28,9 @@ const RAFT_LEVELS = [
   'eventual',
 ];
 const LEVELS = {
+  raft: RAFT_LEVELS,
+  primary_replica: RAFT_LEVELS,
+  single: RAFT_LEVELS,
   crdt: ['all', 'majority', 'local'],
   pbft: ['strong', 'eventual'],
   quorum: ['all', 'quorum', 'one'],
@@ -75,6 +78,11 @@ function levelRow(level, answer) {
   return [level, value, answer.headers.get('X-Served-By') ?? '–', number(answer.ms, 'ms'), number(age, 'ms')];
 }
 
+async function levelsOfPlugin(node, keyspace) {
+  const answer = await send({ node, path: `/v1/keyspaces/${keyspace}` });
+  return answer.ok ? JSON.parse(answer.text).readLevels : [];
+}
+
 async function inspect(node, { keyspace, strategy }) {
   if (/^\.\.?$/.test(state.key))
     return update(state, { error: 'A browser cannot name the keys . and .. in a path. Use moot get.' });
@@ -84,7 +92,7 @@ async function inspect(node, { keyspace, strategy }) {
   // The copies come first and the weakest level next, because a stronger read may repair them.
   const copies = await send(result.calls[0]);
   update(result, { copies: copies.ok ? copyRows(exact(copies).replicas) : [], error: copies.error });
-  for (const level of (LEVELS[strategy] ?? RAFT_LEVELS).toReversed()) {
+  for (const level of (LEVELS[strategy] ?? (await levelsOfPlugin(node, keyspace))).toReversed()) {
     if (state.result !== result) return;
     const call = {
       node,

@@ -7,7 +7,7 @@ import { badge, number, select, table } from './widgets.js';
 const PBFT_ROLES = { leader: 'primary', follower: 'backup', candidate: 'changing view' };
 const state = { group: '' };
 
-const lastIndex = (replica) => replica.stages[0].index;
+const lastIndex = (replica) => replica.stages[0]?.index ?? 0;
 const commitIndex = (replica) => replica.stages.find((stage) => stage.name === 'committed')?.index ?? 0;
 const termClass = (term) => `term-${term % 5}`;
 
@@ -60,12 +60,14 @@ function lag(member, members) {
 }
 
 function replicasTable(members, isPbft) {
-  const stages = members[0].replica.stages.map((stage) => stage.name);
+  // A node that lacks the engine reports no stages.
+  const stages = [...new Set(members.flatMap(({ replica }) => replica.stages.map((stage) => stage.name)))];
   const scale = stages.length ? scaleOf(members.map(({ replica }) => replica)) : null;
   const row = (member) => {
     const { node, replica } = member;
     const role = (isPbft && PBFT_ROLES[replica.role]) || replica.role;
-    const log = scale ? [replica.term, bar(replica, scale), ...replica.stages.map((stage) => number(stage.index))] : [];
+    const indexes = stages.map((name) => number(replica.stages.find((stage) => stage.name === name)?.index ?? NaN));
+    const log = scale ? [replica.term, bar(replica, scale), ...indexes] : [];
     const shownRole = node.fresh
       ? `${replica.role === 'leader' ? '★\u00a0' : ''}${role}`
       : badge('unknown', `was ${role}`);

@@ -90,7 +90,11 @@ final class ClusterActors {
             new NodeLocation(dependencies.self(), region, datacenter),
             dependencies.settings().where().address()));
     tellKeyspaces(
-        new Keyspaces.Heard(dependencies.self(), false, Optional.of(dependencies.publicKey())));
+        new Keyspaces.Heard(
+            dependencies.self(),
+            false,
+            Optional.of(dependencies.publicKey()),
+            actors.pluginStrategies));
   }
 
   /** The catalog calls this on its own thread. */

@@ -201,7 +201,8 @@ final class NodeActors {
                 parts.crdt().disks(),
                 Optional.of(parts.publicKey()),
                 Optional.of(parts.settings().where().httpPort()),
-                parts.settings().where().joins()),
+                parts.settings().where().joins(),
+                pluginStrategies),
             parts.identity(),
             transport,
             BootstrapRule.STRICT,
@@ -282,7 +283,7 @@ final class NodeActors {
                 parts.settings(),
                 thresholds,
                 keyspaces,
-                engines::report,
+                replyTo -> engines.report(parts.self().nodeId(), replyTo),
                 gateway,
                 faults,
                 transport,
@@ -315,7 +316,8 @@ final class NodeActors {
             parts.meters());
     List<EngineRouter.Started> started = new ArrayList<>();
     for (Engine engine : all) {
-      ActorRef<Engine.Command> actor = start(engine.create(common), engine.name(), Props.empty());
+      ActorRef<Engine.Command> actor =
+          start(engine.create(common), engine.name(), engine.threads());
       started.add(new EngineRouter.Started(engine, actor));
     }
     return new EngineRouter(keyspaces, started);

@@ -125,7 +125,10 @@ final class PeerListener {
             new NodeLocation(hello.self(), hello.region(), hello.datacenter()), hello.address()));
     cluster.tellKeyspaces(
         new Keyspaces.Heard(
-            hello.self(), hello.founding().isEmpty(), actors.board.publicKey(hello.self())));
+            hello.self(),
+            hello.founding().isEmpty(),
+            actors.board.publicKey(hello.self()),
+            speaks(hello).flatMap(Speaks::plugins).orElse(List.of())));
   }
 
   /** Tells the parts of this node which other nodes there are. */

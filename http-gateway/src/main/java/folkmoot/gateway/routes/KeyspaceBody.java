@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Reads what a keyspace is to be: the form of each field. What it may be is the catalog's to say.
@@ -65,8 +66,7 @@ final class KeyspaceBody {
     if (reader.skipIf('}')) return;
     do {
       String name = reader.string();
-      if (!FIELDS.contains(name) && !isOption(name))
-        throw BadRequest.unknown("field", "invalid_keyspace", FIELDS);
+
       reader.require(':');
       if (given.put(name, value(name)) != null) throw wrong(name, "comes twice");
     } while (reader.skipIf(','));
@@ -105,8 +105,14 @@ final class KeyspaceBody {
   }
 
   private Wanted wanted() throws BadRequest {
-    if (!given.containsKey("name")) throw wrong("name", "is missing");
+    // The strategy goes first: without its plug-in, its options are unknown too.
     EngineType type = type();
+    if (!given.keySet().stream().allMatch(name -> FIELDS.contains(name) || isOption(name)))
+      throw BadRequest.unknown(
+          "field",
+          "invalid_keyspace",
+          Stream.concat(FIELDS.stream(), type.options().stream()).toList());
+    if (!given.containsKey("name")) throw wrong("name", "is missing");
     KeyspaceSettings settings =
         new KeyspaceSettings(
             type.strategy(),

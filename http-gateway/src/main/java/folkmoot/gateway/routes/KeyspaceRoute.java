@@ -12,6 +12,7 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.NodeStatus;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.engine.EngineTypes;
+import folkmoot.protocol.engine.Feature;
 import folkmoot.protocol.engine.Guarantees;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,9 +29,13 @@ final class KeyspaceRoute {
   private static final int MOST_BYTES = 64 * 1024;
   private static final Duration GLANCE = Duration.ofSeconds(1);
 
-  /** Of a keyspace that only a later release can serve. */
+  /** Of a keyspace that only a plug-in or a later release can serve. */
   private static final Guarantees UNKNOWN_STRATEGY =
-      new Guarantees("", "this node's release does not know the strategy: update it", 0, 0);
+      new Guarantees(
+          "",
+          "this node does not know the strategy: install its plug-in, or update the node",
+          0,
+          0);
 
   private final GatewaySettings settings;
   private final CatalogAsker catalog;
@@ -134,6 +139,12 @@ final class KeyspaceRoute {
       return error(request, 409, "Keyspace exists", "keyspace_exists", exists.name());
     if (reply instanceof CatalogReply.Refused refused)
       return responses.refusal(request, KeyspaceBody.wrong(refused.field(), refused.reason()));
+    if (reply instanceof CatalogReply.NodeRefused refused)
+      return responses.json(
+          request,
+          409,
+          Responses.error(refused.message(), refused.cause().name().toLowerCase(Locale.ROOT))
+              .field("outcome", Responses.NOT_APPLIED));
     if (reply instanceof CatalogReply.NotAllUpdated behind)
       return responses.json(
           request,
@@ -180,6 +191,9 @@ final class KeyspaceRoute {
         .field("canLoseNodes", guarantees.canLoseNodes())
         .field("writesSurviveNodes", guarantees.writesSurviveNodes())
         .field("maxFaultyNodes", maxFaultyNodes(keyspace))
+        .list(
+            "features",
+            type.stream().flatMap(known -> known.features().stream()).map(Feature::label).toList())
         .list("readLevels", type.map(EngineType::levelNames).orElse(List.of()));
   }
 

@@ -25,7 +25,7 @@ final class Offers {
                     503,
                     String.format(
                         Locale.ROOT,
-                        "This node does not know the strategy \"%s\": update it, or ask another node",
+                        "This node does not know the strategy \"%s\": install its plug-in, update the node, or ask another node",
                         keyspace.settings().strategy()),
                     "unavailable"));
   }

@@ -22,7 +22,8 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
  *
  * <p>Every node records the steps that its engines have finished. The node that leads the group
  * {@code system} also creates the keyspace {@code default}, records the public keys that keyspaces
- * need, and begins moves.
+ * need, and begins moves. A node with a plug-in that others lack does that too, since the leader
+ * may be one of them.
  */
 final class BackgroundRequests {
   private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -71,7 +72,7 @@ final class BackgroundRequests {
     if (!steps.isEmpty()) {
       ask(new CatalogRequest.Advance(List.copyOf(steps.values()), PATIENCE, replyTo()));
       steps.clear();
-    } else if (leads) {
+    } else if (leads || planner.membership().plugins().knowsMoreThanOthers(catalog)) {
       askAsLeader(catalog, planner);
     }
   }

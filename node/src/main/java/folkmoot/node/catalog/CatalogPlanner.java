@@ -96,6 +96,9 @@ record CatalogPlanner(NodePlanner membership, boolean hasListened, Supplier<Stri
     if (!behind.isEmpty())
       return new AwaitNews(new CatalogReply.NotAllUpdated(type.strategy(), behind));
     List<SortedSet<Voter>> placement = type.place(name, settings, sites);
+    Optional<CatalogReply> objection =
+        membership.plugins().objectionToCreate(type.strategy(), placement);
+    if (objection.isPresent()) return new AwaitNews(objection.get());
     Catalog before = catalog;
     if (type.needsKeys()) {
       before = withKeys(catalog);

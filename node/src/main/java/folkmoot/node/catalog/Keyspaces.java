@@ -75,8 +75,15 @@ public final class Keyspaces {
    *
    * @param isNew if the disk has not belonged to the cluster yet
    * @param publicKey of the node on this disk, in hexadecimal, once it has said it
+   * @param plugins the strategies that plug-ins add to the node
    */
-  public record Heard(Voter node, boolean isNew, Optional<String> publicKey) implements Command {}
+  public record Heard(Voter node, boolean isNew, Optional<String> publicKey, List<String> plugins)
+      implements Command {
+    /** Describes a node without plug-ins. */
+    public Heard(Voter node, boolean isNew, Optional<String> publicKey) {
+      this(node, isNew, publicKey, List.of());
+    }
+  }
 
   /** A request of this node's gateway. */
   public record Asked(CatalogRequest request) implements Command {}
@@ -198,6 +205,7 @@ public final class Keyspaces {
     dependencies.keyspaces().become(catalog);
     dependencies.listener().accept(catalog);
     tellWhatChanged(before);
+    warnOfMissingEngines(before);
     for (Waiting each : List.copyOf(waiting)) {
       if (each.version() <= version) each.replyTo().tell(new Known(catalog));
     }
@@ -222,6 +230,18 @@ public final class Keyspaces {
     }
     background.onStep((Engine.StepDone) notice);
     return askForNext();
+  }
+
+  private void warnOfMissingEngines(Catalog before) {
+    for (Keyspace keyspace : catalog.keyspaces().values())
+      if (dependencies.keyspaces().types().of(keyspace).isEmpty()
+          && before.find(keyspace.name()).isEmpty())
+        context
+            .getLog()
+            .warn(
+                "this node does not serve the keyspace {}: it lacks the plug-in or the release with the strategy {}",
+                keyspace.name(),
+                keyspace.settings().strategy());
   }
 
   private void tellWhatChanged(Catalog before) {

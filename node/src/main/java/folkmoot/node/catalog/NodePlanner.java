@@ -61,9 +61,13 @@ record NodePlanner(
     SortedSet<String> behind = behind(catalog);
     behind.addAll(
         levels.below(Math.max(Topology.LEVEL, catalog.level()), new TreeSet<>(List.of(nodeId))));
-    return behind.isEmpty()
-        ? new Write(catalog.with(next).onDisk(heard.node()))
-        : notAllUpdated(behind);
+    if (!behind.isEmpty()) return notAllUpdated(behind);
+    Catalog added = catalog.with(next).onDisk(heard.node());
+    return plugins().objectionToMoves(added).<Plan>map(AwaitNews::new).orElse(new Write(added));
+  }
+
+  PluginCoverage plugins() {
+    return new PluginCoverage(nodes, placement.types());
   }
 
   /**
@@ -88,6 +92,8 @@ record NodePlanner(
     if (!answers) behind.remove(nodeId);
     if (!behind.isEmpty()) return notAllUpdated(behind);
     Catalog next = catalog.with(without);
+    Optional<CatalogReply> objection = plugins().objectionToRemoval(nodeId, next);
+    if (objection.isPresent()) return new Refuse(objection.get());
     SortedSet<String> keyspaces = removal.tooFewNodes(next, nodeId, placement.types());
     if (!keyspaces.isEmpty())
       return new Refuse(
@@ -156,7 +162,7 @@ record NodePlanner(
     for (NodeEntry node : topology.nodes().values())
       if (live.contains(node.disk()))
         topology = topology.with(nodes.entry(node.disk()).in(node.state()));
-    return placement.next(catalog.with(topology), live);
+    return placement.next(catalog.with(topology), live, plugins()::lacks);
   }
 
   CatalogReply show(Catalog catalog) {

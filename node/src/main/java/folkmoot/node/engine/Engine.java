@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
 
 /**
  * Defines a replication engine: one actor per node that keeps the groups of its strategies and
@@ -33,6 +34,11 @@ public interface Engine {
 
   /** The actor; it lives as long as its node. If it fails, so does the node. */
   Behavior<Command> create(EngineContext context);
+
+  /** Returns where the actor runs. That of a plug-in always runs where it may wait for the disk. */
+  default Props threads() {
+    return Props.empty();
+  }
 
   /**
    * Why this node cannot serve keyspaces of this engine yet; empty if it can. Asked from any

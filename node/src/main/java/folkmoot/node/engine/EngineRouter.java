@@ -1,9 +1,11 @@
 package folkmoot.node.engine;
 
 import folkmoot.gateway.KeyspaceCache;
+import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.monitor.EngineReport;
+import folkmoot.protocol.monitor.ReplicaReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -53,11 +55,21 @@ public final class EngineRouter implements Consumer<ClientRequest> {
    * Asks the engines that are in use for reports. One that is not ready gives none, so its groups
    * show as unknown.
    */
-  public void report(ActorRef<EngineReport> replyTo) {
+  public void report(String self, ActorRef<EngineReport> replyTo) {
+    reportWithoutEngine(self, replyTo);
     for (Started each : engines) {
       boolean keepsCatalog = each == engines.get(0);
       if (keepsCatalog || isInUse(each.engine()) && each.engine().notReady().isEmpty())
         each.actor().tell(new Engine.Report(replyTo));
+    }
+  }
+
+  /** A copy whose engine is missing must not count for a quorum. */
+  private void reportWithoutEngine(String self, ActorRef<EngineReport> replyTo) {
+    for (Keyspace keyspace : keyspaces.all()) {
+      if (byStrategy.containsKey(keyspace.settings().strategy())) continue;
+      for (Keyspace.Group group : keyspace.groups())
+        if (group.isAt(self)) replyTo.tell(ReplicaReport.leaderless(group.id(), false, List.of()));
     }
   }
 

@@ -1,9 +1,8 @@
 /**
  * Defines the interface between a node and its replication engines. {@link
  * folkmoot.node.engine.Engine} is one engine; {@link folkmoot.node.engine.EngineRouter} finds the
- * engine of a group. A new engine is a package of its own and one line in {@code
- * folkmoot.node.Engines}. The settings and guarantees of its keyspaces are a {@code
- * folkmoot.protocol.engine.EngineType}.
+ * engine of a group. An engine is built in, or comes from {@code folkmoot.node.plugin}. The
+ * settings and guarantees of its keyspaces are a {@code folkmoot.protocol.engine.EngineType}.
  *
  * <table>
  * <caption>Messages</caption>

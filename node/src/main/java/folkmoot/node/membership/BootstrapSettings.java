@@ -3,6 +3,7 @@ package folkmoot.node.membership;
 import folkmoot.protocol.membership.DiskAssignments;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -24,6 +25,7 @@ import java.util.TreeSet;
  * @param publicKey of this node, in hexadecimal
  * @param httpPort of this node
  * @param joins true if this node must never found a cluster
+ * @param plugins the strategies that plug-ins add to this node
  */
 public record BootstrapSettings(
     String address,
@@ -37,7 +39,8 @@ public record BootstrapSettings(
     DiskAssignments disks,
     Optional<String> publicKey,
     Optional<Integer> httpPort,
-    boolean joins) {
+    boolean joins,
+    List<String> plugins) {
   public BootstrapSettings {
     configured = Collections.unmodifiableSortedSet(new TreeSet<>(configured));
     expectedIds = Collections.unmodifiableSortedMap(new TreeMap<>(expectedIds));
@@ -62,6 +65,7 @@ public record BootstrapSettings(
         DiskAssignments.NONE,
         Optional.empty(),
         Optional.empty(),
-        false);
+        false,
+        List.of());
   }
 }

@@ -93,7 +93,7 @@ final class HelloSender {
             settings.publicKey(),
             settings.httpPort(),
             identity.start().id(),
-            Optional.empty());
+            Optional.empty(), Optional.of(settings.plugins()));
     transport.tell(new Transport.SendTo(address, speaks));
     transport.tell(new Transport.SendTo(address, hello));
     greeted.put(address, book.round());

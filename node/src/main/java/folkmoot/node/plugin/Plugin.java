@@ -12,6 +12,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
 
 /**
  * Describes a plug-in that was loaded and has valid names.
@@ -93,13 +94,12 @@ public record Plugin(
   }
 
   Engine engine(EngineHost host) {
-    return new Renamed(
-        actorName(name),
-        types,
-        Objects.requireNonNull(provider.engine(host), "it has created no engine"));
+    Engine engine = Objects.requireNonNull(provider.engine(host), "it has created no engine");
+    return new Renamed(actorName(name), types, host.diskThreads(), engine);
   }
 
-  private record Renamed(String name, List<EngineType> types, Engine engine) implements Engine {
+  private record Renamed(String name, List<EngineType> types, Props threads, Engine engine)
+      implements Engine {
     @Override
     public Behavior<Engine.Command> create(EngineContext context) {
       return engine.create(context);

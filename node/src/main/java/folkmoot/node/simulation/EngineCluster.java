@@ -148,7 +148,9 @@ final class EngineCluster implements Machines.Processes {
             new SimulatedSignatures(nodeId),
             Meters.NONE);
     Host host = new Host(machine, others, heartbeats, plugin.settings());
-    engines.put(nodeId, context.spawn(scenario.engine(nodeId, host).create(common), "engine"));
+    engines.put(
+        nodeId,
+        context.spawn(scenario.engine(nodeId, host).create(common), "engine", host.diskThreads()));
     context.getChildren().forEach(context::watch);
     tell(machine, new Engine.PeersChanged(others));
     tell(

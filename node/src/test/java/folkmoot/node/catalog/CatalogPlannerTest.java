@@ -29,8 +29,7 @@ class CatalogPlannerTest {
   private static final Voter OTHER = new Voter("node-4", "disk");
 
   /** The strategy {@code memory} needs the public keys of nodes. */
-  private static final EngineTypes TYPES =
-      new EngineTypes(new MemoryEngine().types());
+  private static final EngineTypes TYPES = new EngineTypes(new MemoryEngine().types());
 
   private final TestInbox<CatalogReply> client = TestInbox.create();
 

@@ -53,8 +53,7 @@ class KeyspacesTest {
   }
 
   private ActorRef<Keyspaces.Command> start() {
-    KeyspaceCache cache =
-        new KeyspaceCache(new EngineTypes(new MemoryEngine().types()));
+    KeyspaceCache cache = new KeyspaceCache(new EngineTypes(new MemoryEngine().types()));
     return kit.spawn(
         Keyspaces.create(
             new Keyspaces.Dependencies(

@@ -93,7 +93,8 @@ final class BootstrapFixture {
               disks,
               Optional.empty(),
               Optional.empty(),
-              joins);
+              joins,
+              List.of());
       bootstrap =
           testKit.spawn(
               Bootstrap.create(

@@ -68,7 +68,9 @@ public sealed interface CatalogReply {
    */
   record Nodes(Topology topology, List<PlannedMove> moves) implements CatalogReply {}
 
-  /** A node cannot be added or removed; {@code message} says why, and what to do. */
+  /**
+   * A node cannot be added, removed or given a keyspace; {@code message} says why, and what to do.
+   */
   record NodeRefused(Cause cause, String message) implements CatalogReply {
     /** In lower case, these are the error codes of the HTTP API. */
     public enum Cause {
@@ -79,7 +81,8 @@ public sealed interface CatalogReply {
       LAST_NODE,
       TOO_FEW_NODES,
       WOULD_LOSE_MAJORITY,
-      RECOVERY_REFUSED
+      RECOVERY_REFUSED,
+      PLUGIN_MISSING
     }
   }
 

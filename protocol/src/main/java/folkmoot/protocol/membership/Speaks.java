@@ -1,5 +1,6 @@
 package folkmoot.protocol.membership;
 
+import java.util.List;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.wire.WireMessage;
@@ -19,6 +20,7 @@ import java.util.regex.Pattern;
  * @param httpPort of the sender; empty below level 5
  * @param startId see {@link Start#id}
  * @param heard the latest start that the sender has heard at the address of the receiver
+ * @param plugins the strategies that plug-ins add to the sender
  */
 public record Speaks(
     String diskId,
@@ -28,7 +30,7 @@ public record Speaks(
     Optional<String> publicKey,
     Optional<Integer> httpPort,
     Optional<Long> startId,
-    Optional<Start> heard)
+    Optional<Start> heard, Optional<List<String>> plugins)
     implements WireMessage {
   /** The channel on which a node expects it. */
   public static final String CHANNEL = "speaks";
@@ -68,14 +70,18 @@ public record Speaks(
         Optional.empty());
   }
 
-  /** Returns the start of the sender. */
+  /** Creates one that names no plug-ins. */
+public Speaks(String diskId, long incarnation, int level, String release, Optional<String> publicKey, Optional<Integer> httpPort, Optional<Long> startId, Optional<Start> heard) {
+this(diskId, incarnation, level, release, publicKey, httpPort, startId, heard, Optional.empty()); }
+
+/** Returns the start of the sender. */
   public Start start() {
     return new Start(diskId, incarnation, startId);
   }
 
   public Speaks withHeard(Optional<Start> ofReceiver) {
     return new Speaks(
-        diskId, incarnation, level, release, publicKey, httpPort, startId, ofReceiver);
+        diskId, incarnation, level, release, publicKey, httpPort, startId, ofReceiver, plugins);
   }
 
   @Override

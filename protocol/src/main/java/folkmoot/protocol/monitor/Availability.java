@@ -50,6 +50,7 @@ public record Availability(
 
   /** Names a cause, the most serious first. */
   public enum Problem {
+    NO_ENGINE("it lacks the plug-in or the release with the strategy"),
     NO_QUORUM("it reaches too few copies"),
     NO_LEADER("it reaches no leader"),
     DISK_FULL("the disk of the leader is full"),

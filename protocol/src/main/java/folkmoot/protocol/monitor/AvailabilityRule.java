@@ -87,13 +87,19 @@ public final class AvailabilityRule {
       all.add(
           type.isPresent()
               ? judge(keyspace, type.get(), isForecast)
-              : result(
-                  keyspace,
-                  List.of(State.UNKNOWN, State.UNKNOWN, State.UNKNOWN),
-                  0,
-                  new TreeSet<>()));
+              : withoutEngine(keyspace, isForecast));
     }
     return all;
+  }
+
+  /** The observer rejects all requests to such a keyspace, and cannot tell what other nodes do. */
+  private static Availability withoutEngine(Keyspace keyspace, boolean isForecast) {
+    State state = isForecast ? State.UNKNOWN : State.REJECTING;
+    return result(
+        keyspace,
+        List.of(state, state, state),
+        0,
+        new TreeSet<>(isForecast ? List.<Problem>of() : List.of(Problem.NO_ENGINE)));
   }
 
   private Availability judge(Keyspace keyspace, EngineType type, boolean isForecast) {

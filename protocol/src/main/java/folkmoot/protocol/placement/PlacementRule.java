@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 
 /**
  * Moves the groups of a catalog towards their places on the hash ring, a few at a time.
@@ -72,6 +73,15 @@ public record PlacementRule(EngineTypes types, CatalogRule rule, int moves) {
    * @param heard the disks that answer. They decide when a group moves, but never where to.
    */
   public Catalog next(Catalog catalog, SortedSet<Voter> heard) {
+    return next(catalog, heard, (nodeId, strategy) -> false);
+  }
+
+  /**
+   * Returns the next catalog without a move to a node that could not serve the copy.
+   *
+   * @param lacks tells whether a node, by its id, lacks the engine of a strategy
+   */
+  public Catalog next(Catalog catalog, SortedSet<Voter> heard, BiPredicate<String, String> lacks) {
     if (catalog.topology().isEmpty()) return catalog;
     Topology topology = catalog.topology().get();
     SortedSet<Voter> staying = topology.disksIn(NodeEntry.State.MEMBER);
@@ -92,6 +102,8 @@ public record PlacementRule(EngineTypes types, CatalogRule rule, int moves) {
             target.hasEnoughDisks()
                 && !moving.members().equals(group.members())
                 && hasKeys(target, moving, catalog)
+                && target.minus(moving.members(), group.copies()).stream()
+                    .noneMatch(copy -> lacks.test(copy.nodeId(), target.type().strategy()))
                 && (isEverywhere || isMoving || areNewCopiesHeard(target, moving, heard));
         if (begins) group = moving;
         if (begins && !isMoving && isWorking(target, group, heard)) free--;

@@ -33,8 +33,7 @@ class AvailabilityRuleTest {
     "quorum, quorum, 123, 1, AVAILABLE AVAILABLE AVAILABLE, REJECTING REJECTING AVAILABLE",
     "quorum, each_quorum, 12345, 0, REJECTING REJECTING AVAILABLE, REJECTING REJECTING AVAILABLE",
     "quorum, local_quorum, 12345, 1, DIVERGING AVAILABLE AVAILABLE, DIVERGING AVAILABLE AVAILABLE",
-    "multi_master, one, 12345, 4, DIVERGING AVAILABLE AVAILABLE, DIVERGING AVAILABLE AVAILABLE",
-    "of_a_later_release, one, 123, 0, UNKNOWN UNKNOWN UNKNOWN, UNKNOWN UNKNOWN UNKNOWN"
+    "multi_master, one, 12345, 4, DIVERGING AVAILABLE AVAILABLE, DIVERGING AVAILABLE AVAILABLE"
   })
   void theForecastOfTwoAgainstThreeComesTrue(
       String strategy, String level, String members, int canLose, String atOne, String atFive) {
@@ -129,5 +128,15 @@ class AvailabilityRuleTest {
     cluster.node(1).replicas.replaceAll((group, replica) -> replica.refusingWrites(true));
     assertThat(states(at(cluster, 1))).isEqualTo("REJECTING AVAILABLE AVAILABLE");
     assertThat(at(cluster, 2).writes()).isEqualTo(State.AVAILABLE);
+  }
+
+  @Test
+  void aNodeWithoutTheEngineRejectsAllAndForecastsNothing() {
+    ObservedCluster cluster =
+        new ObservedCluster().keyspace("k", "of_a_plugin", "one", new int[] {1, 2, 3});
+    assertThat(states(at(cluster, 1))).isEqualTo("REJECTING REJECTING REJECTING");
+    assertThat(at(cluster, 1).problems()).containsExactly(Availability.Problem.NO_ENGINE);
+    for (Forecast.Side side : Forecast.of(cluster.seenFrom(3), ObservedCluster.ids(1, 2)).sides())
+      assertThat(states(side.keyspaces().get(0))).isEqualTo("UNKNOWN UNKNOWN UNKNOWN");
   }
 }
