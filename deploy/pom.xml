@@ -15,6 +15,20 @@
       <groupId>folkmoot</groupId>
       <artifactId>folkmoot-node</artifactId>
     </dependency>
+    <!-- The example plug-in is tested with the kit, as that of any other author. -->
+    <dependency>
+      <groupId>folkmoot</groupId>
+      <artifactId>folkmoot-node</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <!-- Runs the contract test of docs/engines.md. -->
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
@@ -58,10 +72,81 @@
     <!-- When this build began, for the launcher: what is newer than that is not in the distribution. -->
     <maven.build.timestamp.format>yyyy-MM-dd'T'HH:mm:ss.SSS'Z'</maven.build.timestamp.format>
     <build.began>${maven.build.timestamp}</build.began>
+    <example.classes>${project.build.directory}/plugin-classes</example.classes>
   </properties>
 
   <build>
+    <testResources>
+      <testResource>
+        <directory>src/test/resources</directory>
+      </testResource>
+      <testResource>
+        <directory>src/plugin/resources</directory>
+        <!-- A test gives the plug-in to the nodes that need it. -->
+        <excludes>
+          <exclude>META-INF/services/**</exclude>
+        </excludes>
+      </testResource>
+    </testResources>
     <plugins>
+      <!-- src/plugin becomes a jar of its own. The tests see it, and src/main does not. -->
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>plugin</id>
+            <!-- The last compilation names the classes of the module, so this one goes first. -->
+            <phase>process-resources</phase>
+            <goals>
+              <goal>compile</goal>
+            </goals>
+            <configuration>
+              <compileSourceRoots>${project.basedir}/src/plugin/java</compileSourceRoots>
+              <outputDirectory>${example.classes}</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.basedir}/src/test/java</root>
+                <root>${project.basedir}/src/plugin/java</root>
+              </compileSourceRoots>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>plugin</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${example.classes}</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>src/plugin/resources</directory>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <configuration>
+          <java>
+            <includes>
+              <include>src/*/java/**/*.java</include>
+            </includes>
+          </java>
+        </configuration>
+      </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
@@ -71,6 +156,19 @@
             </manifest>
           </archive>
         </configuration>
+        <executions>
+          <execution>
+            <id>plugin</id>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>proof-of-work</classifier>
+              <classesDirectory>${example.classes}</classesDirectory>
+              <archive combine.self="override"/>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <!-- target/folkmoot: launchers, jars, RocksDB's libraries, settings, files for other tools, class-data archives. -->
       <plugin>
@@ -97,6 +195,7 @@
                 <argument>${project.build.outputDirectory}</argument>
                 <argument>${project.build.directory}/${project.build.finalName}.jar</argument>
                 <argument>${build.began}</argument>
+                <argument>${project.build.directory}/${project.build.finalName}-proof-of-work.jar</argument>
               </arguments>
             </configuration>
           </execution>
@@ -148,6 +247,8 @@
             <exclude>**/MonitoringIT.java</exclude>
             <exclude>**/NothingLostIT.java</exclude>
             <exclude>**/RollbackIT.java</exclude>
+            <exclude>**/EnginesPageIT.java</exclude>
+            <exclude>**/PluginIT.java</exclude>
             <exclude>**/ServicesIT.java</exclude>
             <exclude>**/TlsIT.java</exclude>
             <exclude>**/UpgradeIT.java</exclude>

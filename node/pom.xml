@@ -88,6 +88,8 @@
               <goal>test-jar</goal>
             </goals>
             <configuration>
+              <!-- Maven resolves this jar for deploy even when it skips the tests. -->
+              <skip>false</skip>
               <includes>
                 <include>folkmoot/testkit/*.class</include>
               </includes>

@@ -38,3 +38,10 @@ set_classpath() {
   classpath=
   while read -r jar; do classpath=$classpath${classpath:+:}$home/lib/$jar; done <"$home/lib/$1"
 }
+
+# Exports PLUGINS_DIR as an absolute path, since `moot up` starts each node in a folder of its own.
+set_plugins_dir() {
+  PLUGINS_DIR=${PLUGINS_DIR:-$home/lib/plugins}
+  case $PLUGINS_DIR in /*) ;; *) PLUGINS_DIR=$PWD/$PLUGINS_DIR ;; esac
+  export PLUGINS_DIR
+}

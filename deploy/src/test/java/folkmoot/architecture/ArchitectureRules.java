@@ -37,7 +37,7 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
 final class ArchitectureRules {
   /** Imports run from the first to the last. */
   private static final List<String> MODULES =
-      List.of("deploy", "node", "gateway", "crdt", "protocol");
+      List.of("pow", "deploy", "node", "gateway", "crdt", "protocol");
 
   /**
    * The engines, by the packages of their strategies. Each has packages of its own, which bear its
@@ -65,6 +65,12 @@ final class ArchitectureRules {
     rules.put("more than ActorRef", noMoreThanActorRef());
     rules.put("libraries in protocol", noLibrariesInProtocol());
     for (String engine : ENGINES) rules.put(engine + " knows", noOtherEngineIn(engine));
+    for (String engine : ENGINES)
+      rules.put(
+          engine + " as a plug-in",
+          EngineBoundary.usesOnlyWhatIsOffered("folkmoot.node." + engine));
+    rules.put("the example plug-in", EngineBoundary.usesOnlyWhatIsOffered("folkmoot.pow"));
+    rules.put("privileges of engines", EngineBoundary.passesNothingElse("folkmoot.node.Engines"));
     rules.put("gateway knows engines", noEngineInGateway());
     rules.put("gateway's actor knows HTTP", noHttpInTheActorOfTheGateway());
     rules.put("HTTP clients", noOtherHttpClient());
@@ -242,7 +248,7 @@ final class ArchitectureRules {
   private static ArchRule noActingDeciders() {
     return noClasses()
         .that()
-        .resideInAnyPackage(all("protocol"), all("crdt"))
+        .resideInAnyPackage(all("protocol"), all("crdt"), all("pow.rules"))
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(

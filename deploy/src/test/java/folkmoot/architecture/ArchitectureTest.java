@@ -1,12 +1,18 @@
 package folkmoot.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
+import com.tngtech.archunit.core.importer.Locations;
 import com.tngtech.archunit.lang.ArchRule;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -19,7 +25,24 @@ class ArchitectureTest {
   private static final JavaClasses HOUSE =
       new ClassFileImporter()
           .withImportOption(new ImportOption.DoNotIncludeTests())
-          .importPackages("folkmoot");
+          .withImportOption(location -> !location.contains("-tests.jar"))
+          .importLocations(locations());
+
+  private static List<Location> locations() {
+    List<Location> all = new ArrayList<>(Locations.ofPackage("folkmoot"));
+    all.add(Location.of(Path.of("target/plugin-classes").toAbsolutePath()));
+    return all;
+  }
+
+  @Test
+  void the_boundary_of_engines_refuses_other_parts_of_a_node() {
+    assertThatThrownBy(
+            () -> EngineBoundary.usesOnlyWhatIsOffered("folkmoot.node.catalog").check(HOUSE))
+        .hasMessageContaining("folkmoot.gateway.Gateway");
+    assertThatThrownBy(
+            () -> EngineBoundary.passesNothingElse("folkmoot.node.NodeActors").check(HOUSE))
+        .hasMessageContaining("NodeDependencies.identity");
+  }
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("names")
@@ -27,7 +50,7 @@ class ArchitectureTest {
     RULES.get(name).check(HOUSE);
   }
 
-  /** All five modules are on the table, and no test is. */
+  /** All five modules and the example plug-in are on the table, and no test is. */
   @Test
   void the_whole_house_is_looked_at() {
     TreeSet<String> modules = new TreeSet<>();
@@ -36,7 +59,7 @@ class ArchitectureTest {
       modules.add(found.getPackageName().split("\\.")[1]);
       if (found.getSimpleName().endsWith("Test")) tests.add(found.getName());
     }
-    assertThat(modules).containsExactly("crdt", "deploy", "gateway", "node", "protocol");
+    assertThat(modules).containsExactly("crdt", "deploy", "gateway", "node", "pow", "protocol");
     assertThat(tests).isEmpty();
   }
 

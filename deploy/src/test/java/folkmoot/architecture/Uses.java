@@ -43,7 +43,7 @@ final class Uses extends ArchCondition<JavaClass> {
    */
   static DescribedPredicate<JavaClass> simulated() {
     return Predicates.resideInAnyPackage(
-            "folkmoot.protocol..", "folkmoot.crdt..", "folkmoot.node.*..")
+            "folkmoot.protocol..", "folkmoot.crdt..", "folkmoot.node.*..", "folkmoot.pow..")
         .and(Predicates.resideOutsideOfPackage("folkmoot.node.time.."));
   }
 

@@ -41,6 +41,10 @@ public record CheckReport(History history, List<Verdict> verdicts, int overlappe
     verdicts = List.copyOf(verdicts);
   }
 
+  /** These levels below {@code strong} promise something to a session. */
+  private static final List<String> SESSION =
+      List.of("sequential", "causal", "session", "monotonic_reads", "read_your_writes");
+
   /** Levels of keyspaces whose writes have no order. */
   private static final List<String> VERSIONED =
       List.of("one", "two", "three", "quorum", "all", "local_quorum", "each_quorum");
@@ -63,10 +67,19 @@ public record CheckReport(History history, List<Verdict> verdicts, int overlappe
           });
       return of(history, checkers.stream().map(each -> verdict(each, history, patience)).toList());
     }
-    checkers.add(Linearizability.of(Model.store()));
+    // A check ends with reads at the strictest level that the keyspace offers.
+    boolean isStrong =
+        lastWords.isEmpty()
+            || history.operations().stream()
+                .anyMatch(
+                    each ->
+                        !each.action().mayWrite()
+                            && each.served().level().orElse("strong").equals("strong"));
+    if (isStrong) checkers.add(Linearizability.of(Model.store()));
     if (isAsked(history, "bounded_staleness"))
       checkers.add(BoundedStaleness.byTime(maxStaleness, Model.store()));
-    checkers.addAll(List.of(SessionGuarantee.values()));
+    if (isStrong || SESSION.stream().anyMatch(level -> isAsked(history, level)))
+      checkers.addAll(List.of(SessionGuarantee.values()));
     checkers.add(SomethingWritten.checker());
     lastWords.ifPresent(last -> checkers.add(Convergence.of(last.nodes(), last.from())));
     List<Verdict> verdicts = new ArrayList<>();

@@ -19,14 +19,19 @@ public record CheckedKeyspace(Cluster cluster, String name) {
   public static final String DEFAULT = "default";
 
   /**
-   * The read levels that clients can ask for.
+   * Returns what clients can ask for.
    *
    * @throws Failure if there is no such keyspace, or no node answers
    */
-  public List<String> readLevels() {
-    List<String> levels = new ArrayList<>();
-    description().path("readLevels").forEach(level -> levels.add(level.asText()));
-    return levels;
+  public Offer offer() {
+    JsonNode description = description();
+    return new Offer(texts(description.path("readLevels")), texts(description.path("features")));
+  }
+
+  private static List<String> texts(JsonNode array) {
+    List<String> texts = new ArrayList<>();
+    array.forEach(each -> texts.add(each.asText()));
+    return texts;
   }
 
   /** How it treats writes. */
@@ -72,8 +77,20 @@ public record CheckedKeyspace(Cluster cluster, String name) {
   }
 
   private JsonNode description() {
+    return description(ClusterSnapshot.running(cluster));
+  }
+
+  private JsonNode description(List<ClusterNode> nodes) {
     String path = "/v1/keyspaces/" + KeyPath.segmentOf(name);
-    HttpAnswer answer = new ClusterClient(ClusterSnapshot.running(cluster)).read(path).answer();
+    ClusterClient.Reply reply = new ClusterClient(nodes).read(path);
+    HttpAnswer answer = reply.answer();
+    // A node that lacks the plug-in of the keyspace offers nothing.
+    JsonNode features = answer.json().path("features");
+    if (features.isArray() && features.isEmpty()) {
+      if (nodes.size() > 1)
+        return description(nodes.stream().filter(node -> !node.equals(reply.node())).toList());
+      throw Failure.unavailable("no node that runs has the plug-in of the keyspace " + name);
+    }
     if (answer.ok()) return answer.json();
     ExitCode code = answer.status() == 404 ? ExitCode.NOT_FOUND : ExitCode.UNAVAILABLE;
     throw Failure.of(code, "the keyspace " + name + ": " + answer.error());

@@ -74,7 +74,7 @@ final class FinalReads {
       NodeProcess.rest(STEP);
     }
     terminal.progress("reading all keys at all nodes", "");
-    ClusterNode first = cluster.nodes().get(0);
+    ClusterNode first = (members.isEmpty() ? cluster.nodes() : members).get(0);
     wishes(workload.strictestLevel())
         .forEach(plannedOperation -> record("last", readStrongly(first, plannedOperation)));
     converge();

@@ -21,7 +21,7 @@ final class OrderedOperations implements OperationSource {
 
   @Override
   public PlannedOperation next() {
-    boolean isPair = role.chance().nextInt(6) == 0;
+    boolean isPair = role.chance().nextInt(6) == 0 && workload.pairs() > 0;
     int key = role.chance().nextInt(isPair ? workload.pairs() : workload.keys());
     String name = isPair ? workload.pair(key) : workload.key(key);
     int kind = role.onlyReads() ? WRITES : role.chance().nextInt(20);

@@ -1,5 +1,6 @@
 package folkmoot.deploy.check;
 
+import folkmoot.protocol.engine.Feature;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedSet;
@@ -10,6 +11,7 @@ import java.util.TreeSet;
  *
  * @param keyspace where their keys are
  * @param writes how the keyspace treats writes
+ * @param offer what else the keyspace lets clients do
  * @param clients how many ask at once, one thing after the other each
  * @param keys how many keys they share
  * @param time how long they go on
@@ -24,6 +26,7 @@ import java.util.TreeSet;
 public record Workload(
     String keyspace,
     Writes writes,
+    Offer offer,
     int clients,
     int keys,
     Duration time,
@@ -57,7 +60,7 @@ public record Workload(
 
   /** Every second key is never deleted: who finds nothing there is told of its beginning. */
   public boolean mayDelete(int number) {
-    return number % 2 == 1;
+    return number % 2 == 1 && offer.has(Feature.DELETE);
   }
 
   /**
@@ -65,17 +68,23 @@ public record Workload(
    * needs an order.
    */
   public int pairs() {
-    return writes != Writes.ORDERED ? 0 : Math.max(1, keys / KEYS_PER_PAIR);
+    boolean areOffered =
+        writes == Writes.ORDERED && offer.has(Feature.BATCH) && offer.has(Feature.SCAN);
+    return areOffered ? Math.max(1, keys / KEYS_PER_PAIR) : 0;
   }
 
   /** The level of a read that shows all that was answered. */
   public String strictestLevel() {
-    return writes == Writes.ORDERED ? "strong" : "quorum";
+    return writes == Writes.ORDERED ? offeredOrFirst("strong") : "quorum";
   }
 
   /** The level of a read that shows what one node has. */
   public String weakestLevel() {
-    return writes == Writes.ORDERED ? "eventual" : "one";
+    return writes == Writes.ORDERED ? offeredOrFirst("eventual") : "one";
+  }
+
+  private String offeredOrFirst(String level) {
+    return offer.levels().contains(level) ? level : offer.levels().get(0);
   }
 
   /** The name of one pair: what its two keys begin with. */

@@ -5,12 +5,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.deploy.check.CheckReport;
 import folkmoot.deploy.check.CheckRun;
 import folkmoot.deploy.check.CheckedKeyspace;
+import folkmoot.deploy.check.Offer;
 import folkmoot.deploy.check.Workload;
 import folkmoot.deploy.cluster.Cluster;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Interruption;
 import folkmoot.deploy.terminal.Terminal;
+import folkmoot.protocol.engine.Feature;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -182,9 +184,9 @@ final class CheckCommand extends MootCommand {
   }
 
   /** Those that were asked for, or all that the keyspace offers. */
-  private List<String> levels(CheckedKeyspace checked, Workload.Writes writes) {
+  private List<String> levels(List<String> offered, Workload.Writes writes) {
     if (levels.isEmpty() && writes != Workload.Writes.ORDERED) return List.of("one", "quorum");
-    List<String> offered = keyspace.equals(CheckedKeyspace.DEFAULT) ? LEVELS : checked.readLevels();
+
     if (offered.isEmpty())
       throw Failure.usage("the keyspace " + keyspace + " has no read levels to be checked");
     for (String level : levels) requireOneOf("--levels", level, offered);
@@ -193,11 +195,16 @@ final class CheckCommand extends MootCommand {
 
   private Workload workload(CheckedKeyspace checked) {
     Workload.Writes writes = checked.writes();
-    List<String> chosen = levels(checked, writes);
+    Offer offer =
+        keyspace.equals(CheckedKeyspace.DEFAULT) ? new Offer(LEVELS, List.of()) : checked.offer();
+    List<String> chosen = levels(offer.levels(), writes);
+    if (!offer.has(Feature.READ) || !offer.has(Feature.PUT))
+      throw Failure.usage("the keyspace " + keyspace + " does not offer both reads and puts");
     long drawn = seed == null ? new SecureRandom().nextInt(Integer.MAX_VALUE) : seed;
     return new Workload(
         keyspace,
         writes,
+        offer,
         clients,
         keys,
         Duration.ofSeconds(seconds),

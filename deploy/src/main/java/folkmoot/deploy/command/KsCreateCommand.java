@@ -3,9 +3,12 @@ package folkmoot.deploy.command;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.deploy.terminal.ExitCode;
+import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -21,7 +24,8 @@ final class KsCreateCommand extends KeyspaceCommand {
   @Option(
       names = "--strategy",
       paramLabel = "STRATEGY",
-      description = "raft, primary_replica, single, crdt, pbft, quorum or multi_master (raft).")
+      description =
+          "raft, primary_replica, single, crdt, pbft, quorum, multi_master, or that of a plug-in (raft).")
   String strategy;
 
   @Option(
@@ -67,6 +71,12 @@ final class KsCreateCommand extends KeyspaceCommand {
           "Of the same: siblings keeps all writes that did not know of each other, lww the latest.")
   String conflicts;
 
+  @Option(
+      names = "--set",
+      paramLabel = "NAME=VALUE",
+      description = "A setting of the strategy of a plug-in; may be repeated.")
+  Map<String, String> options = new TreeMap<>();
+
   KsCreateCommand(Dependencies dependencies) {
     super(dependencies);
   }
@@ -85,6 +95,11 @@ final class KsCreateCommand extends KeyspaceCommand {
       ArrayNode ids = order.putArray("members");
       members.forEach(member -> ids.add(isLocal() ? cluster().node(member).id() : member));
     }
+    options.forEach(
+        (option, value) -> {
+          if (order.has(option)) throw Failure.usage("--set " + option + ": it is given twice");
+          order.put(option, value);
+        });
     byte[] body = order.toString().getBytes(StandardCharsets.UTF_8);
     return tell(
         client().write("POST", PATH, body),

@@ -52,7 +52,7 @@ final class NodeAddCommand extends MovingCommand {
     if (!members.answer().ok()) return refused(members, false, terminal);
     ClusterNode added = start(terminal);
     Reply reply = admit(added.id(), terminal);
-    if (codeOf(reply.answer()).equals("not_all_updated")) undo(added);
+    if (List.of("not_all_updated", "plugin_missing").contains(codeOf(reply.answer()))) undo(added);
     return finish(added.id(), reply, terminal);
   }
 

@@ -28,7 +28,8 @@ final class SimulateCommand extends MootCommand {
   @Option(
       names = "--strategy",
       paramLabel = "STRATEGY",
-      description = "raft, pbft with members that lie, quorum, services or membership (raft).")
+      description =
+          "raft, pbft with members that lie, quorum, services, membership, or that of a plug-in (raft).")
   String strategy = "raft";
 
   @Option(names = "--seeds", paramLabel = "A..B", description = "Which seeds (1..100), or one.")
@@ -37,7 +38,7 @@ final class SimulateCommand extends MootCommand {
   @Option(
       names = "--nodes",
       paramLabel = "N",
-      description = "3, 5 or 7; of pbft 4 or 7; of quorum 3 or 5 (drawn).")
+      description = "3, 5 or 7; of pbft 4 or 7; of quorum 3 or 5; of a plug-in 1 to 9 (drawn).")
   String nodes;
 
   @Option(

@@ -1,9 +1,13 @@
 package folkmoot.deploy.simulate;
 
+import com.typesafe.config.ConfigFactory;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Interruption;
 import folkmoot.deploy.terminal.Terminal;
+import folkmoot.node.plugin.Plugin;
+import folkmoot.node.plugin.Plugins;
+import folkmoot.node.simulation.EngineSimulation;
 import folkmoot.node.simulation.GroupsSimulation;
 import folkmoot.node.simulation.PbftSimulation;
 import folkmoot.node.simulation.QuorumSimulation;
@@ -11,9 +15,11 @@ import folkmoot.node.simulation.SeedRunner;
 import folkmoot.node.simulation.Selection;
 import folkmoot.node.simulation.Shrinker;
 import folkmoot.node.simulation.Simulation;
+import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.pbft.PbftRules;
 import folkmoot.protocol.raft.RaftRules;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -28,6 +34,8 @@ public final class SeedRun {
   private static final int LEAST_SECONDS = 20;
   private static final int LEAST_SECONDS_OF_PBFT = 50;
   private static final int LEAST_SECONDS_OF_QUORUM = 60;
+  private static final int LEAST_SECONDS_OF_PLUGINS = 40;
+  private static final int MOST_NODES_OF_PLUGINS = 9;
   private static final int MOST_SECONDS = 3600;
   private static final int MOST_RATE = 2000;
   private static final int MOST_SHOWN = 10;
@@ -68,11 +76,7 @@ public final class SeedRun {
           case "quorum" -> quorum();
           case "services" -> groups(GroupsSimulation.Plan.withServices());
           case "membership" -> groups(GroupsSimulation.Plan.withMembershipChanges());
-          default ->
-              throw Failure.usage(
-                  "--strategy "
-                      + asked.strategy()
-                      + ": raft, pbft, quorum, services or membership");
+          default -> plugin();
         };
     int cores = Runtime.getRuntime().availableProcessors();
     int atOnce = asked.threads() == null ? cores : number("--threads", asked.threads(), 1, 256);
@@ -120,6 +124,32 @@ public final class SeedRun {
         trace.isPresent()
             ? QuorumSimulation.run(seed, whole, trace.get())
             : QuorumSimulation.run(seed, whole);
+  }
+
+  private SeedRunner.Run plugin() {
+    EngineSimulation.Plan plan = planOfPlugin();
+    requireOnlyCommon();
+    if (asked.seconds() != null)
+      plan =
+          plan.lasting(
+              Duration.ofSeconds(
+                  number("--seconds", asked.seconds(), LEAST_SECONDS_OF_PLUGINS, MOST_SECONDS)));
+    if (asked.nodes() != null)
+      plan = plan.withNodes(number("--nodes", asked.nodes(), 1, MOST_NODES_OF_PLUGINS));
+    EngineSimulation.Plan whole = plan.only(selection());
+    return (seed, trace) -> EngineSimulation.run(seed, whole, trace);
+  }
+
+  private EngineSimulation.Plan planOfPlugin() {
+    List<String> hints = new ArrayList<>(List.of("raft, pbft, quorum, services or membership"));
+    List<Plugin> plugins = Plugins.find(ConfigFactory.load(), hints::add).all();
+    for (Plugin plugin : plugins) {
+      for (EngineType type : plugin.types())
+        if (type.strategy().equals(asked.strategy())) return EngineSimulation.Plan.of(plugin, type);
+      hints.add("a plug-in adds " + String.join(", ", plugin.strategies()));
+    }
+    if (plugins.isEmpty()) hints.add("lib/plugins or PLUGINS_DIR has no usable plug-in");
+    throw Failure.usage("--strategy " + asked.strategy() + ": " + String.join("; ", hints));
   }
 
   private SeedRunner.Run groups(GroupsSimulation.Plan plan) {
