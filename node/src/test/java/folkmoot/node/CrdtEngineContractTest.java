@@ -3,6 +3,7 @@ package folkmoot.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.crdt.CrdtDisk;
+import folkmoot.node.crdt.StoredEntries;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.merge.Breadth;
@@ -64,7 +65,7 @@ class CrdtEngineContractTest extends EngineContract {
   @Override
   protected boolean hasData(String group) throws IOException {
     try (CrdtDisk disk = CrdtDisk.open(folder.resolve("node-1/crdt"), self, 1_000_000)) {
-      return !disk.names(name -> name.contains(group)).isEmpty();
+      return StoredEntries.hasAny(disk, group);
     }
   }
 

@@ -93,7 +93,8 @@ final class HelloSender {
             settings.publicKey(),
             settings.httpPort(),
             identity.start().id(),
-            Optional.empty(), Optional.of(settings.plugins()));
+            Optional.empty(),
+            Optional.of(settings.plugins()));
     transport.tell(new Transport.SendTo(address, speaks));
     transport.tell(new Transport.SendTo(address, hello));
     greeted.put(address, book.round());

@@ -95,7 +95,8 @@ final class WireSamples {
             Optional.empty(),
             Optional.of(80),
             Optional.of(-1L),
-            Optional.of(new Start("e", 3, Optional.of(4L))), Optional.of(List.of("mirror"))));
+            Optional.of(new Start("e", 3, Optional.of(4L))),
+            Optional.of(List.of("mirror"))));
     operations().forEach(it -> all.add(request(it)));
     faults().forEach(all::add);
     all.add(nodeReport());

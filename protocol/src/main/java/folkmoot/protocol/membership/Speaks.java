@@ -1,9 +1,9 @@
 package folkmoot.protocol.membership;
 
-import java.util.List;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.wire.WireMessage;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -30,7 +30,8 @@ public record Speaks(
     Optional<String> publicKey,
     Optional<Integer> httpPort,
     Optional<Long> startId,
-    Optional<Start> heard, Optional<List<String>> plugins)
+    Optional<Start> heard,
+    Optional<List<String>> plugins)
     implements WireMessage {
   /** The channel on which a node expects it. */
   public static final String CHANNEL = "speaks";
@@ -71,10 +72,20 @@ public record Speaks(
   }
 
   /** Creates one that names no plug-ins. */
-public Speaks(String diskId, long incarnation, int level, String release, Optional<String> publicKey, Optional<Integer> httpPort, Optional<Long> startId, Optional<Start> heard) {
-this(diskId, incarnation, level, release, publicKey, httpPort, startId, heard, Optional.empty()); }
+  public Speaks(
+      String diskId,
+      long incarnation,
+      int level,
+      String release,
+      Optional<String> publicKey,
+      Optional<Integer> httpPort,
+      Optional<Long> startId,
+      Optional<Start> heard) {
+    this(
+        diskId, incarnation, level, release, publicKey, httpPort, startId, heard, Optional.empty());
+  }
 
-/** Returns the start of the sender. */
+  /** Returns the start of the sender. */
   public Start start() {
     return new Start(diskId, incarnation, startId);
   }
