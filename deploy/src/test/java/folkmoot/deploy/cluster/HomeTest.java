@@ -82,4 +82,20 @@ class HomeTest {
         .isEqualTo(
             "node-1=127.0.0.1:4001,node-2=127.0.0.1:4002,node-3=127.0.0.1:4003,node-5=127.0.0.1:4005");
   }
+
+  @Test
+  void aClusterStaysSecureUntilItIsWiped() throws IOException {
+    Home home = new Home(folder);
+    home.keep(Cluster.plan("token", Placement.OCEAN, 1, 4001, folder).secured());
+    Cluster changed =
+        home.existing()
+            .replanned(Placement.OCEAN, 5001, folder)
+            .adding(Cluster.planNode(2, Placement.OCEAN, 5001, folder));
+    assertThat(changed.nodes())
+        .map(ClusterNode::url)
+        .containsExactly("https://127.0.0.1:5001", "https://127.0.0.1:5002");
+    Files.createDirectories(changed.secureFolder().tlsDir());
+    home.wipe(changed);
+    assertThat(folder).isEmptyDirectory();
+  }
 }

@@ -124,9 +124,14 @@ class TlsIT {
     moot("node", "add");
     assertThat(moot("get", "kept", "--node", "n3", "--consistency", "strong").lines())
         .containsExactly("1");
-    assertThat(ClusterClient.ask(ground.cluster().node("n1"), "/status", PATIENCE).text())
-        .contains("tls_and_tokens", "https://127.0.0.1:" + ground.port(3))
-        .doesNotContain("http://");
+    ClusterNode first = ground.cluster().node("n1");
+    assertThat(ClusterClient.ask(first, "/status", PATIENCE).text()).contains("tls_and_tokens");
+    Poll.untilAsserted(
+        PATIENCE,
+        () ->
+            assertThat(new ClusterClient(List.of(first)).read("/v1/cluster").answer().text())
+                .contains("https://127.0.0.1:" + ground.port(3))
+                .doesNotContain("http://"));
   }
 
   @Test
@@ -144,13 +149,6 @@ class TlsIT {
         "1000",
         "--fault-duration",
         "1000");
-  }
-
-  @Test
-  @Order(7)
-  void aWipeRemovesTheSecrets() {
-    moot("down", "--wipe");
-    assertThat(files.folder()).doesNotExist();
   }
 
   /** Remoting sends nothing: it only closes the connection of a peer that it refuses. */
