@@ -66,6 +66,11 @@
       <groupId>com.deque.html.axe-core</groupId>
       <artifactId>playwright</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-actor-testkit-typed_${scala.binary}</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <properties>
@@ -246,6 +251,8 @@
             <exclude>**/MembershipIT.java</exclude>
             <exclude>**/MonitoringIT.java</exclude>
             <exclude>**/NothingLostIT.java</exclude>
+            <exclude>**/PowMutantsIT.java</exclude>
+            <exclude>**/ProofOfWorkIT.java</exclude>
             <exclude>**/RollbackIT.java</exclude>
             <exclude>**/EnginesPageIT.java</exclude>
             <exclude>**/PluginIT.java</exclude>
