@@ -27,7 +27,9 @@ class HttpApiPageTest {
 
   private static final List<String> OTHER_NAMES =
       List.of(
-          "access_changed", "each_quorum",
+          "access_changed",
+          "each_quorum",
+          "finished_seconds",
           "local_quorum",
           "max_lag",
           "max_staleness",
