@@ -1,5 +1,7 @@
 package folkmoot.gateway.server;
 
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -41,7 +43,10 @@ final class HttpListener {
   /** Time to send the last response of a connection. */
   private static final Duration LAST = Duration.ofMillis(500);
 
-  private final ActorSystem<?> system;
+  /** One arena, with chunks of 512 KiB. The adaptive default allocates native memory all the time. */
+private static final ByteBufAllocator BUFFERS = new PooledByteBufAllocator(true, 1, 1, 8192, 6, 64, 16, false);
+
+private final ActorSystem<?> system;
   private final HttpConnection.Limits limits;
   private final int maxConnections;
   private final ServerSettings settings;
@@ -82,7 +87,7 @@ final class HttpListener {
             .option(
                 ChannelOption.RECVBUF_ALLOCATOR,
                 new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(1))
-            .childOption(ChannelOption.TCP_NODELAY, true)
+            .childOption(ChannelOption.TCP_NODELAY, true).childOption(ChannelOption.ALLOCATOR, BUFFERS)
             .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
             .childOption(
                 ChannelOption.RECVBUF_ALLOCATOR,

@@ -114,7 +114,10 @@ final class DurableLog {
     return durableIndex;
   }
 
-  /** Nothing is kept of it in memory any more. */
+  /** The entries up to here need not stay in memory. */
+void release(long through) { cache.release(through); }
+
+/** Nothing is kept of it in memory any more. */
   void close() {
     cache.close();
   }

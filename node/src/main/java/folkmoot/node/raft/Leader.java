@@ -51,7 +51,7 @@ final class Leader extends ReplicaRole {
     super(replica);
     this.term = replica.term();
 
-    this.followers = new FollowerTable(replica.self(), replica.clock().nanos());
+    this.followers = new FollowerTable(replica.self(), replica.clock().nanos(), replica.settings().timing().checkQuorum().multipliedBy(16));
     this.quiescence = new Quiescence(replica, followers);
     this.contact = new QuorumContact(replica, quiescence);
     this.reconfiguration = new Reconfiguration(replica, followers, contact);
@@ -248,7 +248,9 @@ final class Leader extends ReplicaRole {
     snapshotScheduler.replied(reply);
   }
 
-  @Override
+  @Override long replicatedIndex() { return followers.leastDurable(); }
+
+@Override
   long held() {
     return snapshotScheduler.held(replica.log().sizes());
   }

@@ -203,7 +203,10 @@ abstract class ReplicaRole {
     return Long.MAX_VALUE;
   }
 
-  /** How many reads wait here for an index to read at. */
+  /** Returns the index up to which this role has nothing more to send. */
+long replicatedIndex() { return Long.MAX_VALUE; }
+
+/** How many reads wait here for an index to read at. */
   int waitingReads() {
     return 0;
   }

@@ -1,5 +1,6 @@
 package folkmoot.protocol.raft;
 
+import java.util.Arrays;
 import folkmoot.protocol.Invariants;
 import java.util.Collections;
 import java.util.List;
@@ -56,7 +57,7 @@ public record Configuration(List<SortedSet<Voter>> majorities) {
   }
 
   public boolean isVoter(Voter voter) {
-    return majorities.stream().anyMatch(set -> set.contains(voter));
+    return majorities.get(0).contains(voter) || isJoint() && staying().contains(voter);
   }
 
   /** True if those who agree are a majority, in joint mode of both sets. */
@@ -72,7 +73,7 @@ public record Configuration(List<SortedSet<Voter>> majorities) {
   public long reachedByQuorum(ToLongFunction<Voter> reached) {
     long quorum = Long.MAX_VALUE;
     for (SortedSet<Voter> set : majorities) {
-      long[] sorted = set.stream().mapToLong(reached).sorted().toArray();
+      long[] sorted = new long[set.size()]; int next = 0; for (Voter voter : set) sorted[next++] = reached.applyAsLong(voter); Arrays.sort(sorted);
       quorum = Math.min(quorum, sorted[sorted.length - majority(sorted.length)]);
     }
     return quorum;

@@ -7,12 +7,10 @@ import java.util.Comparator;
  * another disk is another voter, so that amnesia cannot vote twice.
  */
 public record Voter(String nodeId, String diskId) implements Comparable<Voter> {
-  private static final Comparator<Voter> ORDER =
-      Comparator.comparing(Voter::nodeId).thenComparing(Voter::diskId);
-
-  @Override
+  
+@Override
   public int compareTo(Voter other) {
-    return ORDER.compare(this, other);
+    int byNode = nodeId.compareTo(other.nodeId); return byNode != 0 ? byNode : diskId.compareTo(other.diskId);
   }
 
   @Override
