@@ -9,6 +9,7 @@ import folkmoot.protocol.catalog.Keyspace;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,18 +20,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.nio.channels.Channels;
+
 /** Writes the keyspaces of a running cluster to a file, one partition after the other. */
 public final class Backup {
   private final ClusterAccess cluster;
   private final BackupWriter writer;
   private final Terminal terminal;
 
-  /** Holds a partition until it is whole: a zip file cannot take back an entry whose export is lost. */
+  /**
+   * Holds a partition until it is whole: a zip file cannot take back an entry whose export is lost.
+   */
   private final FileChannel spool;
 
   private Backup(ClusterAccess cluster, BackupWriter writer, FileChannel spool, Terminal terminal) {
-    this.cluster = cluster; this.writer = writer; this.spool = spool; this.terminal = terminal;
+    this.cluster = cluster;
+    this.writer = writer;
+    this.spool = spool;
+    this.terminal = terminal;
   }
 
   /**
@@ -38,9 +44,15 @@ public final class Backup {
    *
    * @param chosen the names of keyspaces; none stands for all
    */
-  public static Manifest write(ClusterAccess cluster, List<String> chosen, Path file, Terminal terminal) throws IOException {
+  public static Manifest write(
+      ClusterAccess cluster, List<String> chosen, Path file, Terminal terminal) throws IOException {
     Path spooled = Files.createTempFile(file.toAbsolutePath().getParent(), "moot-", ".part");
-    try (FileChannel spool = FileChannel.open(spooled, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
+    try (FileChannel spool =
+            FileChannel.open(
+                spooled,
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE);
         BackupWriter writer = new BackupWriter(file)) {
       writer.finish(new Backup(cluster, writer, spool, terminal).all(chosen));
     } catch (UncheckedIOException failed) {
@@ -64,7 +76,8 @@ public final class Backup {
     List<String> leftOut = new ArrayList<>();
     for (String name : names) {
       Optional<Manifest.Entry> entry = keyspace(name);
-      if (entry.isEmpty() && !chosen.isEmpty()) throw Failure.usage("--keyspace " + name + ": its strategy has no export");
+      if (entry.isEmpty() && !chosen.isEmpty())
+        throw Failure.usage("--keyspace " + name + ": its strategy has no export");
       entry.ifPresentOrElse(keyspaces::add, () -> leftOut.add(name));
     }
     return new Manifest(Manifest.FORMAT, began, keyspaces, leftOut);
@@ -80,24 +93,29 @@ public final class Backup {
       parts.addAll(entry.partitions());
       if (!keyspaceId(parts.get(0)).equals(keyspaceId(parts.get(parts.size() - 1))))
         throw Failure.unavailable(name + " was dropped and created again during the backup");
-      if (parts.size() >= entry.settings().path("partitions").asInt()) return Optional.of(new Manifest.Entry(name, entry.kind(), entry.settings(), parts));
+      if (parts.size() >= entry.settings().path("partitions").asInt())
+        return Optional.of(new Manifest.Entry(name, entry.kind(), entry.settings(), parts));
     }
   }
 
-  private static String keyspaceId(Manifest.Part part) { return part.group().replaceFirst("\\.\\d+$", ""); }
+  private static String keyspaceId(Manifest.Part part) {
+    return part.group().replaceFirst("\\.\\d+$", "");
+  }
 
   private Optional<Manifest.Entry> spool(String name, int partition) {
     try {
       OutputStream out = Channels.newOutputStream(spool.truncate(0));
       Export export = Export.forBackup(cluster, name, partition);
       if (export.isRefused("not_offered")) return Optional.empty();
-      if (name.equals(Keyspace.SERVICES) && export.isRefused("keyspace_not_found")) return Optional.of(unusedServices());
+      if (name.equals(Keyspace.SERVICES) && export.isRefused("keyspace_not_found"))
+        return Optional.of(unusedServices());
       long records = 0;
       while (export.hasPage()) {
         byte[] lines = export.nextPage();
         out.write(lines);
         for (byte each : lines) if (each == '\n') records++;
-        terminal.progress("reading " + name, "partition " + partition + ": " + records + " records");
+        terminal.progress(
+            "reading " + name, "partition " + partition + ": " + records + " records");
       }
       return Optional.of(export.entry(records));
     } catch (IOException failed) {
@@ -107,7 +125,12 @@ public final class Backup {
 
   /** Locks may be taken after the backup, so its restore must raise the generation all the same. */
   private static Manifest.Entry unusedServices() {
-    ObjectNode settings = JsonNodeFactory.instance.objectNode().put("strategy", "raft").put("partitions", 1);
-    return new Manifest.Entry(Keyspace.SERVICES, ExportKind.SNAPSHOT, settings, List.of(new Manifest.Part("", 0, 0, List.of())));
+    ObjectNode settings =
+        JsonNodeFactory.instance.objectNode().put("strategy", "raft").put("partitions", 1);
+    return new Manifest.Entry(
+        Keyspace.SERVICES,
+        ExportKind.SNAPSHOT,
+        settings,
+        List.of(new Manifest.Part("", 0, 0, List.of())));
   }
 }

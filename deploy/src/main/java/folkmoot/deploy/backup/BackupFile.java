@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+
 /** Reads a backup whose checksum and records are all checked. */
 public final class BackupFile implements Closeable {
   private static final int LARGEST_MANIFEST = 8 << 20;
-  private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
+  private static final ObjectMapper JSON =
+      new ObjectMapper().enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
 
   private final String checksum;
   private final ZipFile zip;
@@ -29,7 +31,8 @@ public final class BackupFile implements Closeable {
     try {
       this.manifest = readManifest(name);
       for (Manifest.Entry keyspace : manifest.keyspaces())
-        for (int partition = 0; partition < keyspace.partitions().size(); partition++) check(keyspace, partition);
+        for (int partition = 0; partition < keyspace.partitions().size(); partition++)
+          check(keyspace, partition);
     } catch (IOException | RuntimeException failed) {
       zip.close();
       throw failed;
@@ -43,11 +46,17 @@ public final class BackupFile implements Closeable {
    * @throws Failure if it cannot be restored
    */
   public static BackupFile open(Path path, String name) throws IOException {
-    String checksum = Checksum.verify(path).orElseThrow(() -> Failure.usage(name + " is damaged, cut short or no backup: its checksum is wrong"));
+    String checksum =
+        Checksum.verify(path)
+            .orElseThrow(
+                () ->
+                    Failure.usage(
+                        name + " is damaged, cut short or no backup: its checksum is wrong"));
     try {
       return new BackupFile(path, name, checksum);
     } catch (IOException | UncheckedIOException | IllegalArgumentException malformed) {
-      throw Failure.usage(name + " is no valid backup: " + Terminal.plain(String.valueOf(malformed.getMessage())));
+      throw Failure.usage(
+          name + " is no valid backup: " + Terminal.plain(String.valueOf(malformed.getMessage())));
     }
   }
 
@@ -55,7 +64,13 @@ public final class BackupFile implements Closeable {
     JsonNode json = JSON.readTree(stream(Manifest.FILE).readNBytes(LARGEST_MANIFEST));
     int format = json.path("format").asInt();
     if (format != Manifest.FORMAT)
-      throw Failure.usage(name + " has format " + format + ", and this release reads format " + Manifest.FORMAT + ": use the release that made it, or a later one");
+      throw Failure.usage(
+          name
+              + " has format "
+              + format
+              + ", and this release reads format "
+              + Manifest.FORMAT
+              + ": use the release that made it, or a later one");
     return JSON.treeToValue(json, Manifest.class);
   }
 
@@ -66,19 +81,27 @@ public final class BackupFile implements Closeable {
     long count = 0;
     BackupRecord last = null;
     for (BackupRecord record = records.next(); record != null; record = records.next()) {
-      if (last != null && order.compare(last, record) > 0) throw new IllegalArgumentException("the keys of " + file + " are not in order");
+      if (last != null && order.compare(last, record) > 0)
+        throw new IllegalArgumentException("the keys of " + file + " are not in order");
       last = record;
       count++;
     }
     long listed = keyspace.partitions().get(partition).records();
-    if (count != listed) throw new IllegalArgumentException(file + " has " + count + " records instead of " + listed);
+    if (count != listed)
+      throw new IllegalArgumentException(file + " has " + count + " records instead of " + listed);
   }
 
-  public Manifest manifest() { return manifest; }
+  public Manifest manifest() {
+    return manifest;
+  }
 
-  public String checksum() { return checksum; }
+  public String checksum() {
+    return checksum;
+  }
 
-  Records records(Manifest.Entry keyspace, int partition) { return new StoredRecords(stream(Manifest.fileOf(keyspace.name(), partition))); }
+  Records records(Manifest.Entry keyspace, int partition) {
+    return new StoredRecords(stream(Manifest.fileOf(keyspace.name(), partition)));
+  }
 
   private InputStream stream(String file) {
     ZipEntry entry = zip.getEntry(file);
@@ -90,5 +113,8 @@ public final class BackupFile implements Closeable {
     }
   }
 
-  @Override public void close() throws IOException { zip.close(); }
+  @Override
+  public void close() throws IOException {
+    zip.close();
+  }
 }

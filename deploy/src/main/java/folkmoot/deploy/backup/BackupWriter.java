@@ -1,7 +1,7 @@
 package folkmoot.deploy.backup;
 
-import java.io.BufferedOutputStream;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+
 /** Writes the file of a backup. It is valid only after {@link #finish}. */
 final class BackupWriter implements Closeable {
   private final Path path;
@@ -34,5 +35,8 @@ final class BackupWriter implements Closeable {
     Checksum.seal(path);
   }
 
-  @Override public void close() throws IOException { zip.close(); }
+  @Override
+  public void close() throws IOException {
+    zip.close();
+  }
 }

@@ -1,5 +1,7 @@
 package folkmoot.deploy.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import folkmoot.protocol.pbft.Hash;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -7,8 +9,11 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Optional;
-import static java.nio.charset.StandardCharsets.UTF_8;
-/** Covers every byte of a backup: the last 64 bytes, which are the comment of the zip file, are the SHA-256 of all others in hexadecimal. */
+
+/**
+ * Covers every byte of a backup: the last 64 bytes, which are the comment of the zip file, are the
+ * SHA-256 of all others in hexadecimal.
+ */
 final class Checksum {
   private static final int BYTES = 64;
   static final String PLACEHOLDER = "0".repeat(BYTES);

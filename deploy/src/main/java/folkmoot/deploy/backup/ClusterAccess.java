@@ -1,15 +1,17 @@
 package folkmoot.deploy.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.KeyPath;
 import folkmoot.deploy.client.RetryingClient;
+import folkmoot.deploy.client.Verdict;
 import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
-import folkmoot.deploy.client.Verdict;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,7 +19,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
 /** Sends the requests of a backup or a restore, and repeats them at other nodes. For one thread. */
 public final class ClusterAccess implements Closeable {
   private static final int ATTEMPTS = 5;
@@ -26,16 +28,25 @@ public final class ClusterAccess implements Closeable {
   private final Duration patience;
   private final RetryingClient reads;
 
-  /** @param patience how long one request is repeated */
+  /**
+   * @param patience how long one request is repeated
+   */
   public ClusterAccess(List<ClusterNode> nodes, Duration patience) {
-    this.nodes = nodes; this.patience = patience; this.reads = newClient();
+    this.nodes = nodes;
+    this.patience = patience;
+    this.reads = newClient();
   }
 
-  /** The work on a partition must begin again: its export is lost, or the outcome of a write is unknown. */
+  /**
+   * The work on a partition must begin again: its export is lost, or the outcome of a write is
+   * unknown.
+   */
   static final class Interrupted extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    Interrupted(String reason) { super(reason); }
+    Interrupted(String reason) {
+      super(reason);
+    }
   }
 
   /** Runs it again when it is {@link Interrupted}. */
@@ -44,16 +55,28 @@ public final class ClusterAccess implements Closeable {
       try {
         return work.get();
       } catch (Interrupted interrupted) {
-        if (attempt == ATTEMPTS) throw Failure.unavailable(ATTEMPTS + " attempts have failed: " + Terminal.plain(interrupted.getMessage()));
+        if (attempt == ATTEMPTS)
+          throw Failure.unavailable(
+              ATTEMPTS + " attempts have failed: " + Terminal.plain(interrupted.getMessage()));
       }
     }
   }
 
-  static void repeat(Runnable work) { repeating(() -> { work.run(); return true; }); }
+  static void repeat(Runnable work) {
+    repeating(
+        () -> {
+          work.run();
+          return true;
+        });
+  }
 
-RetryingClient newClient() { return new RetryingClient(nodes, 0, patience, "restore", perhapsApplied -> {}); }
+  RetryingClient newClient() {
+    return new RetryingClient(nodes, 0, patience, "restore", perhapsApplied -> {});
+  }
 
-  static String path(String keyspace) { return "/v1/keyspaces/" + KeyPath.segmentOf(keyspace); }
+  static String path(String keyspace) {
+    return "/v1/keyspaces/" + KeyPath.segmentOf(keyspace);
+  }
 
   /** Returns the first answer that another attempt would not change. */
   HttpAnswer get(String about, String path) {
@@ -65,9 +88,12 @@ RetryingClient newClient() { return new RetryingClient(nodes, 0, patience, "rest
     throw Failure.unavailable(Terminal.plain(about + ": " + delivery.reason().orElseThrow()));
   }
 
-  /** @throws Interrupted if it may be applied, or not */
+  /**
+   * @throws Interrupted if it may be applied, or not
+   */
   static HttpAnswer written(String about, RetryingClient.Delivery delivery) {
-    if (delivery.code() == ExitCode.UNKNOWN_OUTCOME) throw new Interrupted(about + ": a write was not confirmed");
+    if (delivery.code() == ExitCode.UNKNOWN_OUTCOME)
+      throw new Interrupted(about + ": a write was not confirmed");
     return settled(about, delivery);
   }
 
@@ -76,12 +102,16 @@ RetryingClient newClient() { return new RetryingClient(nodes, 0, patience, "rest
     throw Failure.of(Verdict.of(answer, false), Terminal.plain(about + ": " + answer.error()));
   }
 
-  static boolean isError(HttpAnswer answer, String code) { return !answer.ok() && answer.json().path("code").asText().equals(code); }
+  static boolean isError(HttpAnswer answer, String code) {
+    return !answer.ok() && answer.json().path("code").asText().equals(code);
+  }
 
   /** Returns the descriptions of all keyspaces by name. */
   SortedMap<String, JsonNode> keyspaces() {
     SortedMap<String, JsonNode> all = new TreeMap<>();
-    json("the keyspaces", "/v1/keyspaces").path("keyspaces").forEach(each -> all.put(each.path("name").asText(), each));
+    json("the keyspaces", "/v1/keyspaces")
+        .path("keyspaces")
+        .forEach(each -> all.put(each.path("name").asText(), each));
     return all;
   }
 
@@ -95,19 +125,27 @@ RetryingClient newClient() { return new RetryingClient(nodes, 0, patience, "rest
 
   List<String> groups(String keyspace) {
     List<String> ids = new ArrayList<>();
-    json(keyspace, path(keyspace)).path("groups").forEach(group -> ids.add(group.path("id").asText()));
+    json(keyspace, path(keyspace))
+        .path("groups")
+        .forEach(group -> ids.add(group.path("id").asText()));
     return ids;
   }
 
-  private JsonNode json(String about, String path) { return requireOk(about, get(about, path)).json(); }
+  private JsonNode json(String about, String path) {
+    return requireOk(about, get(about, path)).json();
+  }
 
   void create(String name, ObjectNode settings) {
     byte[] body = settings.deepCopy().put("name", name).toString().getBytes(UTF_8);
     try (RetryingClient client = newClient()) {
-      HttpAnswer answer = repeating(() -> written(name, client.deliver("POST", "/v1/keyspaces", body)));
+      HttpAnswer answer =
+          repeating(() -> written(name, client.deliver("POST", "/v1/keyspaces", body)));
       if (!isError(answer, "keyspace_exists")) requireOk(name, answer);
     }
   }
 
-  @Override public void close() { reads.close(); }
+  @Override
+  public void close() {
+    reads.close();
+  }
 }

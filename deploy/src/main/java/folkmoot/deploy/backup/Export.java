@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+
 /** Reads the export of one partition, page by page. */
 final class Export {
   private final ClusterAccess cluster;
@@ -24,16 +25,23 @@ final class Export {
 
   /** Asks for the first page. */
   private Export(ClusterAccess cluster, String keyspace, int partition, String purpose) {
-    this.cluster = cluster; this.keyspace = keyspace;
-    this.path = ClusterAccess.path(keyspace) + "/export?purpose=" + purpose + "&partition=" + partition;
+    this.cluster = cluster;
+    this.keyspace = keyspace;
+    this.path =
+        ClusterAccess.path(keyspace) + "/export?purpose=" + purpose + "&partition=" + partition;
     this.first = cluster.get(keyspace, path);
-    if (isRefused("not_found")) throw Failure.of(ExitCode.PRECONDITION, "this node has a release without backups: update it first");
+    if (isRefused("not_found"))
+      throw Failure.of(
+          ExitCode.PRECONDITION, "this node has a release without backups: update it first");
   }
 
-  static Export forBackup(ClusterAccess cluster, String keyspace, int partition) { return new Export(cluster, keyspace, partition, "backup"); }
+  static Export forBackup(ClusterAccess cluster, String keyspace, int partition) {
+    return new Export(cluster, keyspace, partition, "backup");
+  }
 
   /** Returns all that a partition has at any copy; nothing if its keyspace does not exist. */
-  static Records forComparison(ClusterAccess cluster, String keyspace, int partition, ExportKind kind) {
+  static Records forComparison(
+      ClusterAccess cluster, String keyspace, int partition, ExportKind kind) {
     Export export = new Export(cluster, keyspace, partition, "comparison");
     if (export.isRefused("keyspace_not_found")) return () -> null;
     Deque<byte[]> lines = new ArrayDeque<>();
@@ -49,30 +57,48 @@ final class Export {
   /** A counter that only an absent copy has would be counted twice. */
   private void requireWhole(ExportKind kind) {
     if (kind() != kind)
-      throw Failure.of(ExitCode.PRECONDITION, keyspace + " exists with a strategy that cannot take these records: drop it, or restore under another name");
+      throw Failure.of(
+          ExitCode.PRECONDITION,
+          keyspace
+              + " exists with a strategy that cannot take these records: drop it, or restore under another name");
     if (!absent().isEmpty())
-      throw new ClusterAccess.Interrupted(keyspace + " needs all copies for a restore, and there is no answer from " + String.join(", ", absent()));
+      throw new ClusterAccess.Interrupted(
+          keyspace
+              + " needs all copies for a restore, and there is no answer from "
+              + String.join(", ", absent()));
   }
 
   /** Tells, before any page is taken, whether the export is refused with this code. */
-  boolean isRefused(String code) { return ClusterAccess.isError(first, code); }
+  boolean isRefused(String code) {
+    return ClusterAccess.isError(first, code);
+  }
 
-  boolean hasPage() { return head == null || head.hasNonNull("cursor"); }
+  boolean hasPage() {
+    return head == null || head.hasNonNull("cursor");
+  }
 
   /** Returns the lines of the next records. */
   byte[] nextPage() {
-    HttpAnswer answer = head == null ? first : cluster.get(keyspace, path + "&" + KeyPath.query("cursor", head.get("cursor").asText()));
+    HttpAnswer answer =
+        head == null
+            ? first
+            : cluster.get(
+                keyspace, path + "&" + KeyPath.query("cursor", head.get("cursor").asText()));
     first = null;
-    if (ClusterAccess.isError(answer, "export_lost")) throw new ClusterAccess.Interrupted("the export of " + keyspace + " was lost");
+    if (ClusterAccess.isError(answer, "export_lost"))
+      throw new ClusterAccess.Interrupted("the export of " + keyspace + " was lost");
     byte[] body = ClusterAccess.requireOk(keyspace, answer).body();
     int end = 0;
     while (end < body.length && body[end] != '\n') end++;
     head = new HttpAnswer(answer.status(), answer.headers(), Arrays.copyOf(body, end)).json();
-    if (end == body.length || !head.has("cursor")) throw Failure.unavailable(keyspace + ": the answer is no export of a Folkmoot node");
+    if (end == body.length || !head.has("cursor"))
+      throw Failure.unavailable(keyspace + ": the answer is no export of a Folkmoot node");
     return Arrays.copyOfRange(body, end + 1, body.length);
   }
 
-  ExportKind kind() { return ExportKind.valueOf(head.path("kind").asText().toUpperCase(Locale.ROOT)); }
+  ExportKind kind() {
+    return ExportKind.valueOf(head.path("kind").asText().toUpperCase(Locale.ROOT));
+  }
 
   private List<String> absent() {
     List<String> nodes = new ArrayList<>();
@@ -82,7 +108,9 @@ final class Export {
 
   /** Describes the keyspace with this partition alone, after the last page. */
   Manifest.Entry entry(long records) {
-    Manifest.Part part = new Manifest.Part(head.path("group").asText(), head.path("index").asLong(), records, absent());
+    Manifest.Part part =
+        new Manifest.Part(
+            head.path("group").asText(), head.path("index").asLong(), records, absent());
     return new Manifest.Entry(keyspace, kind(), (ObjectNode) head.get("settings"), List.of(part));
   }
 }

@@ -7,14 +7,20 @@ import folkmoot.deploy.terminal.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-/** Fits the settings of a keyspace to the nodes of another cluster. Partitions stay, so keys that shared a transaction still do. */
+
+/**
+ * Fits the settings of a keyspace to the nodes of another cluster. Partitions stay, so keys that
+ * shared a transaction still do.
+ */
 final class FittedSettings {
   private static final int USUAL_REPLICAS = 3;
   private static final int LEAST_PBFT_REPLICAS = 4;
 
   private FittedSettings() {}
 
-  /** @param notes gets a sentence for each change */
+  /**
+   * @param notes gets a sentence for each change
+   */
   static ObjectNode of(String name, ObjectNode stored, List<String> nodes, Consumer<String> notes) {
     ObjectNode settings = stored.deepCopy();
     String strategy = settings.path("strategy").asText();
@@ -22,7 +28,10 @@ final class FittedSettings {
     List<String> members = new ArrayList<>();
     settings.path("members").forEach(member -> members.add(member.asText()));
     if (!nodes.containsAll(members)) {
-      notes.accept(name + " may be on any node, since this cluster does not have all of " + String.join(", ", members));
+      notes.accept(
+          name
+              + " may be on any node, since this cluster does not have all of "
+              + String.join(", ", members));
       settings.remove("members");
       members.clear();
     }
@@ -31,12 +40,21 @@ final class FittedSettings {
     int replicas = Math.min(before, eligible);
     if (strategy.equals("pbft")) {
       if (replicas < LEAST_PBFT_REPLICAS)
-        throw Failure.of(ExitCode.PRECONDITION, name + " needs 4 nodes for pbft, and there are " + eligible + ": add nodes, or make it a raft keyspace first with `moot keyspace create " + name + "`");
+        throw Failure.of(
+            ExitCode.PRECONDITION,
+            name
+                + " needs 4 nodes for pbft, and there are "
+                + eligible
+                + ": add nodes, or make it a raft keyspace first with `moot keyspace create "
+                + name
+                + "`");
       replicas -= (replicas - 1) % 3;
     }
-    if (replicas < before) notes.accept(name + " gets replicas=" + replicas + " instead of " + before);
+    if (replicas < before)
+      notes.accept(name + " gets replicas=" + replicas + " instead of " + before);
     if (replicas < Math.min(USUAL_REPLICAS, eligible) && !strategy.equals("single"))
-      notes.accept(name + " keeps replicas=" + replicas + "; for more, create it before the restore");
+      notes.accept(
+          name + " keeps replicas=" + replicas + "; for more, create it before the restore");
     for (String level : List.of("w", "r")) {
       String asked = settings.path(level).asText();
       if (copies(asked) <= replicas) continue;
@@ -48,14 +66,23 @@ final class FittedSettings {
 
   /** Returns 0 for a level that follows the number of copies. */
   private static int copies(String level) {
-    return level.matches("[0-9]{1,9}") ? Integer.parseInt(level) : List.of("one", "two", "three").indexOf(level) + 1;
+    return level.matches("[0-9]{1,9}")
+        ? Integer.parseInt(level)
+        : List.of("one", "two", "three").indexOf(level) + 1;
   }
 
   /** Refuses a keyspace that exists with settings under which the records would not fit. */
   static void requireCompatible(String name, ObjectNode stored, JsonNode existing) {
     for (String field : List.of("partitions", "conflicts")) {
       if (stored.has(field) && !stored.get(field).equals(existing.get(field)))
-        throw Failure.of(ExitCode.PRECONDITION, name + " exists, but not with " + field + "=" + stored.get(field) + " as in the backup: drop it, or restore under another name");
+        throw Failure.of(
+            ExitCode.PRECONDITION,
+            name
+                + " exists, but not with "
+                + field
+                + "="
+                + stored.get(field)
+                + " as in the backup: drop it, or restore under another name");
     }
   }
 }

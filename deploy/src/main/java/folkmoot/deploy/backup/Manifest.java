@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+
 /**
  * Lists the content of a backup.
  *
@@ -18,7 +19,9 @@ public record Manifest(int format, String createdAt, List<Entry> keyspaces, List
 
   /** Describes one keyspace. */
   public record Entry(String name, ExportKind kind, ObjectNode settings, List<Part> partitions) {
-    public long records() { return partitions.stream().mapToLong(Part::records).sum(); }
+    public long records() {
+      return partitions.stream().mapToLong(Part::records).sum();
+    }
   }
 
   /**
@@ -29,7 +32,9 @@ public record Manifest(int format, String createdAt, List<Entry> keyspaces, List
    */
   public record Part(String group, long index, long records, List<String> absent) {}
 
-  static String fileOf(String keyspace, int partition) { return keyspace + "/" + partition + ".jsonl"; }
+  static String fileOf(String keyspace, int partition) {
+    return keyspace + "/" + partition + ".jsonl";
+  }
 
   /** Returns a sentence for each thing that the backup may lack. */
   public List<String> warnings() {
@@ -38,7 +43,12 @@ public record Manifest(int format, String createdAt, List<Entry> keyspaces, List
     for (Entry keyspace : keyspaces) {
       Set<String> absent = new TreeSet<>();
       keyspace.partitions().forEach(part -> absent.addAll(part.absent()));
-      if (!absent.isEmpty()) warnings.add(keyspace.name() + " was read without " + String.join(", ", absent) + ": writes that were only there are missing");
+      if (!absent.isEmpty())
+        warnings.add(
+            keyspace.name()
+                + " was read without "
+                + String.join(", ", absent)
+                + ": writes that were only there are missing");
     }
     return warnings;
   }

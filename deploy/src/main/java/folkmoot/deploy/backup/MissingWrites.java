@@ -6,7 +6,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-/** Decides which writes turn what a cluster has of a key into what the backup has. No write replaces a value. */
+
+/**
+ * Decides which writes turn what a cluster has of a key into what the backup has. No write replaces
+ * a value.
+ */
 final class MissingWrites {
   private MissingWrites() {}
 
@@ -20,7 +24,8 @@ final class MissingWrites {
     if (kind == ExportKind.CRDT) return CrdtUpdates.missing(key.wanted().get(0), key.present());
     List<BackupRecord> missing = new ArrayList<>(key.wanted());
     for (BackupRecord present : key.present()) {
-      Optional<BackupRecord> same = missing.stream().filter(wanted -> isSame(wanted, present)).findFirst();
+      Optional<BackupRecord> same =
+          missing.stream().filter(wanted -> isSame(wanted, present)).findFirst();
       if (same.isEmpty()) return Optional.empty();
       missing.remove(same.get());
     }
@@ -29,6 +34,7 @@ final class MissingWrites {
 
   /** A time of expiry moves a little, since it travels through the log as a TTL. */
   private static boolean isSame(BackupRecord one, BackupRecord other) {
-    return Arrays.equals(one.value(), other.value()) && (one.expiresAt() == 0) == (other.expiresAt() == 0);
+    return Arrays.equals(one.value(), other.value())
+        && (one.expiresAt() == 0) == (other.expiresAt() == 0);
   }
 }

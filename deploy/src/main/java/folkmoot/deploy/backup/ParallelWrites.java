@@ -9,6 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+
 /** Runs writes on several connections. Its caller waits while too many bytes are under way. */
 final class ParallelWrites implements AutoCloseable {
   private static final int CONNECTIONS = 32;
@@ -20,32 +21,48 @@ final class ParallelWrites implements AutoCloseable {
   private final Semaphore room = new Semaphore(MOST_BYTES);
   private final AtomicReference<RuntimeException> failure = new AtomicReference<>();
 
-  ParallelWrites(ClusterAccess cluster) { this.cluster = cluster; }
+  ParallelWrites(ClusterAccess cluster) {
+    this.cluster = cluster;
+  }
 
   /** Starts a write, or throws the failure of an earlier one. */
   void start(long bytes, Consumer<RetryingClient> write) {
     requireNoFailure();
     int weight = (int) Math.min(MOST_BYTES, Math.max(bytes, MOST_BYTES / CONNECTIONS));
     room.acquireUninterruptibly(weight);
-    threads.execute(() -> {
-      RetryingClient client = Objects.requireNonNullElseGet(idle.poll(), cluster::newClient);
-      try {
-        if (failure.get() == null) write.accept(client);
-      } catch (RuntimeException failed) {
-        failure.compareAndSet(null, failed);
-      } finally {
-        idle.push(client);
-        room.release(weight);
-      }
-    });
+    threads.execute(
+        () -> {
+          RetryingClient client = Objects.requireNonNullElseGet(idle.poll(), cluster::newClient);
+          try {
+            if (failure.get() == null) write.accept(client);
+          } catch (RuntimeException failed) {
+            failure.compareAndSet(null, failed);
+          } finally {
+            idle.push(client);
+            room.release(weight);
+          }
+        });
   }
 
   /** Waits for all writes, and throws the first failure. */
-  void finish() { await(); requireNoFailure(); }
+  void finish() {
+    await();
+    requireNoFailure();
+  }
 
-  private void await() { room.acquireUninterruptibly(MOST_BYTES); room.release(MOST_BYTES); }
+  private void await() {
+    room.acquireUninterruptibly(MOST_BYTES);
+    room.release(MOST_BYTES);
+  }
 
-  private void requireNoFailure() { if (failure.get() != null) throw failure.get(); }
+  private void requireNoFailure() {
+    if (failure.get() != null) throw failure.get();
+  }
 
-  @Override public void close() { await(); threads.shutdown(); idle.forEach(RetryingClient::close); }
+  @Override
+  public void close() {
+    await();
+    threads.shutdown();
+    idle.forEach(RetryingClient::close);
+  }
 }

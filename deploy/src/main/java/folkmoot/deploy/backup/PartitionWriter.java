@@ -11,7 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-/** Sends {@link MissingWrites} to a partition: in batches if it has a log, else key by key to all copies. */
+
+/**
+ * Sends {@link MissingWrites} to a partition: in batches if it has a log, else key by key to all
+ * copies.
+ */
 final class PartitionWriter implements AutoCloseable {
   /** A PBFT request has at most 256 KiB. */
   private static final int BATCH_BYTES = 192 << 10;
@@ -27,7 +31,10 @@ final class PartitionWriter implements AutoCloseable {
   private int batched;
 
   PartitionWriter(ClusterAccess cluster, String keyspace, int partition, ExportKind kind) {
-    this.keyspace = keyspace; this.partition = partition; this.kind = kind; this.writes = new ParallelWrites(cluster);
+    this.keyspace = keyspace;
+    this.partition = partition;
+    this.kind = kind;
+    this.writes = new ParallelWrites(cluster);
   }
 
   /** Writes records in their order; with a log, in one entry. */
@@ -49,17 +56,26 @@ final class PartitionWriter implements AutoCloseable {
     batch.reset();
     batched = 0;
     String path = ClusterAccess.path(keyspace) + "/import?partition=" + partition;
-    writes.start(body.length, client -> ClusterAccess.requireOk(keyspace, ClusterAccess.settled(keyspace, client.deliver("POST", path, body))));
+    writes.start(
+        body.length,
+        client ->
+            ClusterAccess.requireOk(
+                keyspace, ClusterAccess.settled(keyspace, client.deliver("POST", path, body))));
   }
 
   private void update(List<BackupRecord> records, RetryingClient client) {
     for (BackupRecord record : records) {
       String path = KeyPath.ofKeyspace(keyspace, record.key());
       // With an empty context a value replaces none of its siblings.
-      HttpAnswer answer = ClusterAccess.written(keyspace, kind == ExportKind.CRDT
-          ? client.deliver("POST", path + "/ops?w=all", record.value())
-          : client.deliver("PUT", path + "?w=all", record.value(), Map.of("X-Causal-Context", "")));
-      if (ClusterAccess.isError(answer, "too_large") || ClusterAccess.isError(answer, "too_many_siblings")) {
+      HttpAnswer answer =
+          ClusterAccess.written(
+              keyspace,
+              kind == ExportKind.CRDT
+                  ? client.deliver("POST", path + "/ops?w=all", record.value())
+                  : client.deliver(
+                      "PUT", path + "?w=all", record.value(), Map.of("X-Causal-Context", "")));
+      if (ClusterAccess.isError(answer, "too_large")
+          || ClusterAccess.isError(answer, "too_many_siblings")) {
         tooLarge.add(record.key());
         return;
       }
@@ -68,7 +84,14 @@ final class PartitionWriter implements AutoCloseable {
   }
 
   /** Waits for all writes. Returns the keys that merges had made larger than writes may. */
-  Set<String> finish() { sendBatch(); writes.finish(); return tooLarge; }
+  Set<String> finish() {
+    sendBatch();
+    writes.finish();
+    return tooLarge;
+  }
 
-  @Override public void close() { writes.close(); }
+  @Override
+  public void close() {
+    writes.close();
+  }
 }

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+
 /** Gives the records of a partition in the order of an export. */
 @FunctionalInterface
 interface Records {
@@ -32,6 +33,7 @@ interface Records {
   }
 
   static Comparator<BackupRecord> order(ExportKind kind) {
-    return Comparator.comparing(BackupRecord::isMarker).thenComparing(BackupRecord::key, kind::compare);
+    return Comparator.comparing(BackupRecord::isMarker)
+        .thenComparing(BackupRecord::key, kind::compare);
   }
 }

@@ -17,6 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+
 /** Restores a backup into a running cluster. It never replaces or deletes a value. */
 public final class Restore {
   private final ClusterAccess cluster;
@@ -36,46 +37,75 @@ public final class Restore {
    * @param chosen by their names in the cluster
    * @throws Failure if it cannot
    */
-  public Restore(ClusterAccess cluster, BackupFile file, SortedMap<String, Manifest.Entry> chosen, Terminal terminal) {
-    this.cluster = cluster; this.file = file; this.terminal = terminal;
+  public Restore(
+      ClusterAccess cluster,
+      BackupFile file,
+      SortedMap<String, Manifest.Entry> chosen,
+      Terminal terminal) {
+    this.cluster = cluster;
+    this.file = file;
+    this.terminal = terminal;
     this.keyspaces = new TreeMap<>(chosen);
     terminal.progress("checking the cluster", "");
-    this.services = Optional.ofNullable(keyspaces.remove(Keyspace.SERVICES)).map(entry -> new ServicesRestore(cluster, file, entry));
+    this.services =
+        Optional.ofNullable(keyspaces.remove(Keyspace.SERVICES))
+            .map(entry -> new ServicesRestore(cluster, file, entry));
     if (!areOnlySagasLeft()) plan();
   }
 
-  private boolean areOnlySagasLeft() { return services.filter(ServicesRestore::areSagasBegun).isPresent(); }
+  private boolean areOnlySagasLeft() {
+    return services.filter(ServicesRestore::areSagasBegun).isPresent();
+  }
 
   private void plan() {
     SortedMap<String, JsonNode> existing = cluster.keyspaces();
     List<String> nodes = cluster.members();
-    keyspaces.forEach((name, entry) -> {
-      if (existing.containsKey(name)) {
-        FittedSettings.requireCompatible(name, entry.settings(), existing.get(name));
-        partitions(name).forEach(PartitionRestore::requireNothingElse);
-      } else {
-        toCreate.put(name, FittedSettings.of(name, entry.settings(), nodes, warnings::add));
-      }
-      if (entry.kind() == ExportKind.CRDT) warnOfConflicts(name, entry);
-    });
-    services.ifPresent(all -> {
-      all.idleRecords(groups()).requireNothingElse();
-      if (all.unfinishedSagas() > 0) warnings.add("unfinished sagas: " + all.unfinishedSagas() + "; those that are not stuck are compensated, which calls their participants");
-    });
+    keyspaces.forEach(
+        (name, entry) -> {
+          if (existing.containsKey(name)) {
+            FittedSettings.requireCompatible(name, entry.settings(), existing.get(name));
+            partitions(name).forEach(PartitionRestore::requireNothingElse);
+          } else {
+            toCreate.put(name, FittedSettings.of(name, entry.settings(), nodes, warnings::add));
+          }
+          if (entry.kind() == ExportKind.CRDT) warnOfConflicts(name, entry);
+        });
+    services.ifPresent(
+        all -> {
+          all.idleRecords(groups()).requireNothingElse();
+          if (all.unfinishedSagas() > 0)
+            warnings.add(
+                "unfinished sagas: "
+                    + all.unfinishedSagas()
+                    + "; those that are not stuck are compensated, which calls their participants");
+        });
   }
 
   private void warnOfConflicts(String name, Manifest.Entry entry) {
     AtomicLong keys = new AtomicLong();
-    RecordPair.join(file.records(entry, 0), () -> null, entry.kind(), key -> {
-      if (CrdtUpdates.hasConflict(key.wanted())) keys.incrementAndGet();
-    });
-    if (keys.get() > 0) warnings.add(name + " has keys with concurrent register values or types: " + keys + "; each gets the first, and the file has all");
+    RecordPair.join(
+        file.records(entry, 0),
+        () -> null,
+        entry.kind(),
+        key -> {
+          if (CrdtUpdates.hasConflict(key.wanted())) keys.incrementAndGet();
+        });
+    if (keys.get() > 0)
+      warnings.add(
+          name
+              + " has keys with concurrent register values or types: "
+              + keys
+              + "; each gets the first, and the file has all");
   }
 
   /** Returns a sentence for each thing that will differ from the backup. */
-  public List<String> warnings() { return List.copyOf(warnings); }
+  public List<String> warnings() {
+    return List.copyOf(warnings);
+  }
 
-  /** @param aboveToken new fencing tokens exceed this one, too */
+  /**
+   * @param aboveToken new fencing tokens exceed this one, too
+   */
   public void run(long aboveToken) {
     List<String> tooLarge = new ArrayList<>();
     try {
@@ -84,10 +114,14 @@ public final class Restore {
       services.ifPresent(ServicesRestore::startSagas);
     } catch (Failure failure) {
       if (failure.exitCode() != ExitCode.UNAVAILABLE) throw failure;
-      throw Failure.of(ExitCode.UNKNOWN_OUTCOME, failure.getMessage() + "; repeat the command to go on");
+      throw Failure.of(
+          ExitCode.UNKNOWN_OUTCOME, failure.getMessage() + "; repeat the command to go on");
     }
     if (!tooLarge.isEmpty())
-      throw Failure.of(ExitCode.VIOLATION, "these keys exceed the limits of the cluster and are incomplete; all others are restored").because(tooLarge);
+      throw Failure.of(
+              ExitCode.VIOLATION,
+              "these keys exceed the limits of the cluster and are incomplete; all others are restored")
+          .because(tooLarge);
   }
 
   private void load(List<String> tooLarge) {
@@ -102,17 +136,30 @@ public final class Restore {
   private List<PartitionRestore> partitions(String name) {
     Manifest.Entry entry = keyspaces.get(name);
     return IntStream.range(0, entry.partitions().size())
-        .mapToObj(partition -> new PartitionRestore(cluster, name, partition, entry.kind(), () -> file.records(entry, partition), record -> true)).toList();
+        .mapToObj(
+            partition ->
+                new PartitionRestore(
+                    cluster,
+                    name,
+                    partition,
+                    entry.kind(),
+                    () -> file.records(entry, partition),
+                    record -> true))
+        .toList();
   }
 
-  /** Returns the ids of the groups that exist now and take steps of sagas, by their ids in the backup. */
+  /**
+   * Returns the ids of the groups that exist now and take steps of sagas, by their ids in the
+   * backup.
+   */
   private Map<String, String> groups() {
     Map<String, String> groups = new HashMap<>();
-    keyspaces.forEach((name, entry) -> {
-      if (toCreate.containsKey(name) || entry.kind() != ExportKind.SNAPSHOT) return;
-      Iterator<String> ids = cluster.groups(name).iterator();
-      entry.partitions().forEach(part -> groups.put(part.group(), ids.next()));
-    });
+    keyspaces.forEach(
+        (name, entry) -> {
+          if (toCreate.containsKey(name) || entry.kind() != ExportKind.SNAPSHOT) return;
+          Iterator<String> ids = cluster.groups(name).iterator();
+          entry.partitions().forEach(part -> groups.put(part.group(), ids.next()));
+        });
     return groups;
   }
 }

@@ -1,5 +1,7 @@
 package folkmoot.deploy.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.backup.RestoreRule;
@@ -13,9 +15,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
 /**
- * Restores {@code _services} in three steps: the generation, the records that start nothing, and the unfinished sagas. These run at once and change keyspaces, so they come after all comparisons.
+ * Restores {@code _services} in three steps: the generation, the records that start nothing, and
+ * the unfinished sagas. These run at once and change keyspaces, so they come after all comparisons.
  */
 final class ServicesRestore {
   /** Has the checksum of the backup while its unfinished sagas are written. */
@@ -39,44 +42,69 @@ final class ServicesRestore {
   }
 
   private void noteStored(BackupRecord record) {
-    if (record.key().equals(LockRule.GENERATION)) backupGeneration = Counters.decode(record.value());
+    if (record.key().equals(LockRule.GENERATION))
+      backupGeneration = Counters.decode(record.value());
     if (isUnfinished(record)) unfinished++;
   }
 
   private void notePresent(BackupRecord record) {
-    if (record.key().equals(LockRule.GENERATION)) presentGeneration = Counters.decode(record.value());
+    if (record.key().equals(LockRule.GENERATION))
+      presentGeneration = Counters.decode(record.value());
     if (record.key().equals(RESTORING)) areSagasBegun = Arrays.equals(record.value(), checksum);
   }
 
-  private Records present() { return Export.forComparison(cluster, Keyspace.SERVICES, 0, ExportKind.SNAPSHOT); }
+  private Records present() {
+    return Export.forComparison(cluster, Keyspace.SERVICES, 0, ExportKind.SNAPSHOT);
+  }
 
-  int unfinishedSagas() { return unfinished; }
+  int unfinishedSagas() {
+    return unfinished;
+  }
 
   /** Tells whether a restore of this backup was interrupted in its last step. */
-  boolean areSagasBegun() { return areSagasBegun; }
+  boolean areSagasBegun() {
+    return areSagasBegun;
+  }
 
   void raiseGeneration(long aboveToken) {
     long generation = RestoreRule.generationAfter(backupGeneration, aboveToken);
     if (generation > presentGeneration) put(LockRule.GENERATION, Counters.encode(generation));
   }
 
-  /** @param groups see {@link RestoreRule#step} */
+  /**
+   * @param groups see {@link RestoreRule#step}
+   */
   PartitionRestore idleRecords(Map<String, String> groups) {
-    Supplier<Records> idle = () -> backup.get()
-        .filter(record -> isContent(record) && !isUnfinished(record) && !record.key().startsWith(SagaStore.UNFINISHED))
-        .map(record -> redirected(record, groups));
-    return new PartitionRestore(cluster, Keyspace.SERVICES, 0, ExportKind.SNAPSHOT, idle, ServicesRestore::isContent);
+    Supplier<Records> idle =
+        () ->
+            backup
+                .get()
+                .filter(
+                    record ->
+                        isContent(record)
+                            && !isUnfinished(record)
+                            && !record.key().startsWith(SagaStore.UNFINISHED))
+                .map(record -> redirected(record, groups));
+    return new PartitionRestore(
+        cluster, Keyspace.SERVICES, 0, ExportKind.SNAPSHOT, idle, ServicesRestore::isContent);
   }
 
-  private static boolean isContent(BackupRecord record) { return !record.key().equals(LockRule.GENERATION) && !record.key().equals(RESTORING); }
+  private static boolean isContent(BackupRecord record) {
+    return !record.key().equals(LockRule.GENERATION) && !record.key().equals(RESTORING);
+  }
 
   private static boolean isUnfinished(BackupRecord record) {
-    return record.key().startsWith(SagaStore.SAGAS) && !SagaCodec.saga(record.value()).state().isFinished();
+    return record.key().startsWith(SagaStore.SAGAS)
+        && !SagaCodec.saga(record.value()).state().isFinished();
   }
 
   private static BackupRecord redirected(BackupRecord record, Map<String, String> groups) {
     if (!record.key().startsWith(SagaStore.STEPS)) return record;
-    return record.withValue(SagaCodec.encode(SagaCodec.steps(record.value()).stream().map(step -> RestoreRule.step(step, groups)).toList()));
+    return record.withValue(
+        SagaCodec.encode(
+            SagaCodec.steps(record.value()).stream()
+                .map(step -> RestoreRule.step(step, groups))
+                .toList()));
   }
 
   void startSagas() {
@@ -88,13 +116,20 @@ final class ServicesRestore {
 
   private void writeAbsentSagas() {
     try (PartitionWriter writer = writer()) {
-      RecordPair.join(backup.get().filter(ServicesRestore::isUnfinished), present(), ExportKind.SNAPSHOT, key -> {
-        if (!key.present().isEmpty()) return;
-        Saga saga = RestoreRule.saga(SagaCodec.saga(key.wanted().get(0).value()));
-        byte[] record = SagaCodec.encode(saga);
-        // The coordinator expects both at the same version.
-        writer.write(List.of(new BackupRecord(key.key(), record), new BackupRecord(SagaStore.UNFINISHED + saga.id(), record)));
-      });
+      RecordPair.join(
+          backup.get().filter(ServicesRestore::isUnfinished),
+          present(),
+          ExportKind.SNAPSHOT,
+          key -> {
+            if (!key.present().isEmpty()) return;
+            Saga saga = RestoreRule.saga(SagaCodec.saga(key.wanted().get(0).value()));
+            byte[] record = SagaCodec.encode(saga);
+            // The coordinator expects both at the same version.
+            writer.write(
+                List.of(
+                    new BackupRecord(key.key(), record),
+                    new BackupRecord(SagaStore.UNFINISHED + saga.id(), record)));
+          });
       writer.finish();
     }
   }
@@ -106,5 +141,7 @@ final class ServicesRestore {
     }
   }
 
-  private PartitionWriter writer() { return new PartitionWriter(cluster, Keyspace.SERVICES, 0, ExportKind.SNAPSHOT); }
+  private PartitionWriter writer() {
+    return new PartitionWriter(cluster, Keyspace.SERVICES, 0, ExportKind.SNAPSHOT);
+  }
 }

@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+
 /** Reads the lines of one partition in a backup, and closes the stream at its end. */
 final class StoredRecords implements Records {
   /** A CRDT text takes up to 6 bytes for each of a million characters, and merges can add to it. */
@@ -17,16 +18,20 @@ final class StoredRecords implements Records {
   private int at;
   private int filled;
 
-  StoredRecords(InputStream in) { this.in = in; }
+  StoredRecords(InputStream in) {
+    this.in = in;
+  }
 
-  @Override public BackupRecord next() {
+  @Override
+  public BackupRecord next() {
     line.reset();
     while (filled >= 0) {
       int start = at;
       while (at < filled && buffer[at] != '\n') at++;
       line.write(buffer, start, at - start);
       if (at++ < filled) return BackupLine.read(line.toByteArray());
-      if (line.size() > LONGEST_LINE) throw new IllegalArgumentException("a line has more than 32 MiB");
+      if (line.size() > LONGEST_LINE)
+        throw new IllegalArgumentException("a line has more than 32 MiB");
       fill();
     }
     return null;

@@ -93,7 +93,8 @@ public final class RetryingClient implements Closeable {
   /** The same with more headers. */
   public Delivery deliver(String method, String path, byte[] body, Map<String, String> more) {
     long deadline = System.nanoTime() + patience.toNanos();
-    String key = keys + ++shipments; boolean isRead = method.equals("GET");
+    String key = keys + ++shipments;
+    boolean isRead = method.equals("GET");
     boolean perhapsApplied = false;
     for (Duration rest = FIRST_REST; ; rest = longer(rest)) {
       Attempt attempt = attempt(method, path, body, isRead ? more : headers(key, more));

@@ -2,6 +2,7 @@ package folkmoot.deploy.command;
 
 import folkmoot.deploy.backup.Backup;
 import folkmoot.deploy.backup.ClusterAccess;
+import folkmoot.deploy.backup.Manifest;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.FileProblem;
@@ -12,24 +13,36 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
-import folkmoot.deploy.backup.Manifest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+
 @Command(name = "backup", description = "Writes all keyspaces and the services to a zip file.")
 final class BackupCommand extends BackupFileCommand {
-  @Parameters(paramLabel = "FILE", description = "It is replaced when the new backup is whole; - for standard output.")
+  @Parameters(
+      paramLabel = "FILE",
+      description = "It is replaced when the new backup is whole; - for standard output.")
   String file;
 
-  @Option(names = "--keyspace", split = ",", paramLabel = "NAME", description = "Only these keyspaces; _services names the services (all).")
+  @Option(
+      names = "--keyspace",
+      split = ",",
+      paramLabel = "NAME",
+      description = "Only these keyspaces; _services names the services (all).")
   List<String> keyspaces = List.of();
 
-  BackupCommand(Dependencies dependencies) { super(dependencies); }
+  BackupCommand(Dependencies dependencies) {
+    super(dependencies);
+  }
 
-  @Override ExitCode run(Terminal terminal) {
+  @Override
+  ExitCode run(Terminal terminal) {
     keyspaces.forEach(BackupFileCommand::requireName);
     try {
-      if (file.equals("-")) write(temporaryFolder(), new Terminal(surroundings.err(), surroundings.err(), terminal.live(), json));
+      if (file.equals("-"))
+        write(
+            temporaryFolder(),
+            new Terminal(surroundings.err(), surroundings.err(), terminal.live(), json));
       else write(destination().getParent(), terminal);
       return ExitCode.OK;
     } catch (IOException failed) {
@@ -41,7 +54,10 @@ final class BackupCommand extends BackupFileCommand {
     Path path = Path.of(file).toAbsolutePath();
     if (Files.isRegularFile(path)) return path.toRealPath();
     if (Files.exists(path) || !Files.isDirectory(path.getParent()))
-      throw Failure.usage("'" + file + "': a plain file in a folder that exists is allowed, or - for standard output");
+      throw Failure.usage(
+          "'"
+              + file
+              + "': a plain file in a folder that exists is allowed, or - for standard output");
     return path;
   }
 
@@ -52,7 +68,8 @@ final class BackupCommand extends BackupFileCommand {
       long bytes = Files.size(part);
       publish(part);
       warn(manifest.warnings(), terminal);
-      terminal.result(summary(manifest, byName(manifest), manifest.warnings(), terminal).put("bytes", bytes));
+      terminal.result(
+          summary(manifest, byName(manifest), manifest.warnings(), terminal).put("bytes", bytes));
       terminal.say("wrote and checked " + bytes + " bytes");
     } finally {
       Files.deleteIfExists(part);
@@ -62,7 +79,8 @@ final class BackupCommand extends BackupFileCommand {
   private void publish(Path part) throws IOException {
     if (file.equals("-")) {
       Files.copy(part, surroundings.out());
-      if (surroundings.out().checkError()) throw new IOException("standard output is closed or full");
+      if (surroundings.out().checkError())
+        throw new IOException("standard output is closed or full");
       return;
     }
     Files.move(part, destination(), StandardCopyOption.ATOMIC_MOVE);

@@ -2,6 +2,7 @@ package folkmoot.deploy.command;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.deploy.backup.ClusterAccess;
+import folkmoot.deploy.backup.Manifest;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
 import folkmoot.protocol.catalog.InvalidSetting;
@@ -15,17 +16,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import folkmoot.deploy.backup.Manifest;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+
 /** Holds what {@code moot backup} and {@code moot restore} share. */
 abstract class BackupFileCommand extends MootCommand {
   @Mixin private Target target;
 
-  @Option(names = "--retry-for", paramLabel = "SECONDS", description = "How long to try when no node takes a request (60).")
+  @Option(
+      names = "--retry-for",
+      paramLabel = "SECONDS",
+      description = "How long to try when no node takes a request (60).")
   int patienceSeconds = 60;
 
-  BackupFileCommand(Dependencies dependencies) { super(dependencies); }
+  BackupFileCommand(Dependencies dependencies) {
+    super(dependencies);
+  }
 
   final ClusterAccess connect() {
     requireBetween("--retry-for", patienceSeconds, 1, 86_400);
@@ -35,7 +41,9 @@ abstract class BackupFileCommand extends MootCommand {
   static void requireName(String name) {
     if (name.equals(Keyspace.SERVICES)) return;
     Optional<InvalidSetting> wrong = KeyspaceRule.checkName(name);
-    if (wrong.isPresent()) throw Failure.usage("--keyspace '" + Terminal.plain(name) + "': the name " + wrong.get().reason());
+    if (wrong.isPresent())
+      throw Failure.usage(
+          "--keyspace '" + Terminal.plain(name) + "': the name " + wrong.get().reason());
   }
 
   /** Returns a new file that only its owner can read. It is deleted also after Ctrl-C. */
@@ -45,7 +53,10 @@ abstract class BackupFileCommand extends MootCommand {
     return file;
   }
 
-  final Path temporaryFolder() { return Path.of(surroundings.environment().getOrDefault("TMPDIR", System.getProperty("java.io.tmpdir"))); }
+  final Path temporaryFolder() {
+    return Path.of(
+        surroundings.environment().getOrDefault("TMPDIR", System.getProperty("java.io.tmpdir")));
+  }
 
   static SortedMap<String, Manifest.Entry> byName(Manifest manifest) {
     SortedMap<String, Manifest.Entry> all = new TreeMap<>();
@@ -53,16 +64,27 @@ abstract class BackupFileCommand extends MootCommand {
     return all;
   }
 
-  static void warn(List<String> warnings, Terminal terminal) { warnings.forEach(warning -> terminal.complain(Terminal.plain(warning))); }
+  static void warn(List<String> warnings, Terminal terminal) {
+    warnings.forEach(warning -> terminal.complain(Terminal.plain(warning)));
+  }
 
   /** Shows a line for each keyspace, and returns the result for {@code --json}. */
-  static ObjectNode summary(Manifest manifest, SortedMap<String, Manifest.Entry> keyspaces, List<String> warnings, Terminal terminal) {
+  static ObjectNode summary(
+      Manifest manifest,
+      SortedMap<String, Manifest.Entry> keyspaces,
+      List<String> warnings,
+      Terminal terminal) {
     ObjectNode result = object().put("createdAt", manifest.createdAt());
     ObjectNode records = result.putObject("records");
-    keyspaces.forEach((name, entry) -> {
-      records.put(name, entry.records());
-      terminal.say(Terminal.plain(name) + ": " + entry.records() + (entry.records() == 1 ? " record" : " records"));
-    });
+    keyspaces.forEach(
+        (name, entry) -> {
+          records.put(name, entry.records());
+          terminal.say(
+              Terminal.plain(name)
+                  + ": "
+                  + entry.records()
+                  + (entry.records() == 1 ? " record" : " records"));
+        });
     manifest.leftOut().forEach(result.putArray("leftOut")::add);
     warnings.forEach(result.putArray("warnings")::add);
     return result;

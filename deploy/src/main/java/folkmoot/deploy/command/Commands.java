@@ -59,7 +59,8 @@ public final class Commands {
     commands.put("check", CheckCommand::new);
     commands.put("demo", DemoCommand::new);
     commands.put("runbook", RunbookCommand::new);
-    commands.put("advise", AdviseCommand::new); commands.put("token", TokenCommand::new);
+    commands.put("advise", AdviseCommand::new);
+    commands.put("token", TokenCommand::new);
     commands.put("keyspace", KsCommand::new);
     commands.put("node", NodeCommand::new);
     commands.put("recover", RecoverCommand::new);

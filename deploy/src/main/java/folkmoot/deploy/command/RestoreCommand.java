@@ -2,6 +2,7 @@ package folkmoot.deploy.command;
 
 import folkmoot.deploy.backup.BackupFile;
 import folkmoot.deploy.backup.ClusterAccess;
+import folkmoot.deploy.backup.Manifest;
 import folkmoot.deploy.backup.Restore;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
@@ -16,12 +17,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import folkmoot.deploy.backup.Manifest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-@Command(name = "restore", description = "Writes a backup into a running cluster of any size.",
-    footer = {"", "It checks the whole file first, and never replaces a value. Repeat the command after an interruption."})
+
+@Command(
+    name = "restore",
+    description = "Writes a backup into a running cluster of any size.",
+    footer = {
+      "",
+      "It checks the whole file first, and never replaces a value. Repeat the command after an interruption."
+    })
 final class RestoreCommand extends BackupFileCommand {
   /** Tokens of the next generation must still have at most 18 digits. */
   private static final long HIGHEST_TOKEN = 900_000_000_000_000_000L;
@@ -29,7 +35,11 @@ final class RestoreCommand extends BackupFileCommand {
   @Parameters(paramLabel = "FILE", description = "From moot backup; - for standard input.")
   String file;
 
-  @Option(names = "--keyspace", split = ",", paramLabel = "NAME[=NEW]", description = "Only these keyspaces, perhaps under new names (all).")
+  @Option(
+      names = "--keyspace",
+      split = ",",
+      paramLabel = "NAME[=NEW]",
+      description = "Only these keyspaces, perhaps under new names (all).")
   List<String> keyspaces = List.of();
 
   @Option(names = "--check", description = "Check only the file; this needs no cluster.")
@@ -38,13 +48,20 @@ final class RestoreCommand extends BackupFileCommand {
   @Option(names = "--dry-run", description = "Check the file and the cluster, and change nothing.")
   boolean isDryRun;
 
-  @Option(names = "--above-token", paramLabel = "N", description = "Make new fencing tokens higher than this one, too.")
+  @Option(
+      names = "--above-token",
+      paramLabel = "N",
+      description = "Make new fencing tokens higher than this one, too.")
   long aboveToken;
 
-  RestoreCommand(Dependencies dependencies) { super(dependencies); }
+  RestoreCommand(Dependencies dependencies) {
+    super(dependencies);
+  }
 
-  @Override ExitCode run(Terminal terminal) {
-    if (aboveToken < 0 || aboveToken > HIGHEST_TOKEN) throw Failure.usage("--above-token " + aboveToken + ": from 0 to " + HIGHEST_TOKEN);
+  @Override
+  ExitCode run(Terminal terminal) {
+    if (aboveToken < 0 || aboveToken > HIGHEST_TOKEN)
+      throw Failure.usage("--above-token " + aboveToken + ": from 0 to " + HIGHEST_TOKEN);
     try (BackupFile backup = open()) {
       restore(backup, terminal);
       return ExitCode.OK;
@@ -57,7 +74,8 @@ final class RestoreCommand extends BackupFileCommand {
     if (!file.equals("-")) {
       Path path = Path.of(file);
       if (Files.isRegularFile(path) && Files.isReadable(path)) return BackupFile.open(path, file);
-      throw Failure.usage("'" + file + "' cannot be read: a plain file is allowed, or - for standard input");
+      throw Failure.usage(
+          "'" + file + "' cannot be read: a plain file is allowed, or - for standard input");
     }
     Path copy = temporaryFile(temporaryFolder());
     try (OutputStream out = Files.newOutputStream(copy)) {
@@ -69,7 +87,8 @@ final class RestoreCommand extends BackupFileCommand {
   private void restore(BackupFile backup, Terminal terminal) {
     Manifest manifest = backup.manifest();
     SortedMap<String, Manifest.Entry> chosen = chosen(byName(manifest));
-    if (aboveToken > 0 && !chosen.containsKey(Keyspace.SERVICES)) throw Failure.usage("--above-token is allowed only if _services is restored");
+    if (aboveToken > 0 && !chosen.containsKey(Keyspace.SERVICES))
+      throw Failure.usage("--above-token is allowed only if _services is restored");
     List<String> warnings = new ArrayList<>(manifest.warnings());
     warn(warnings, terminal);
     if (!checksOnly) {
@@ -80,7 +99,8 @@ final class RestoreCommand extends BackupFileCommand {
         if (!isDryRun) restore.run(aboveToken);
       }
     }
-    terminal.result(summary(manifest, chosen, warnings, terminal).put("restored", !checksOnly && !isDryRun));
+    terminal.result(
+        summary(manifest, chosen, warnings, terminal).put("restored", !checksOnly && !isDryRun));
     terminal.say("the backup of " + Terminal.plain(manifest.createdAt()) + " " + outcome());
   }
 
@@ -98,9 +118,16 @@ final class RestoreCommand extends BackupFileCommand {
       String to = names[names.length - 1];
       requireName(from);
       requireName(to);
-      if (!all.containsKey(from)) throw Failure.usage("--keyspace " + from + ": the backup has " + Terminal.plain(String.join(", ", all.keySet())));
-      if (from.equals(Keyspace.SERVICES) != to.equals(Keyspace.SERVICES)) throw Failure.usage("--keyspace " + word + ": _services keeps its name");
-      if (chosen.containsValue(all.get(from)) || chosen.put(to, all.get(from)) != null) throw Failure.usage("--keyspace " + word + ": each name is allowed once");
+      if (!all.containsKey(from))
+        throw Failure.usage(
+            "--keyspace "
+                + from
+                + ": the backup has "
+                + Terminal.plain(String.join(", ", all.keySet())));
+      if (from.equals(Keyspace.SERVICES) != to.equals(Keyspace.SERVICES))
+        throw Failure.usage("--keyspace " + word + ": _services keeps its name");
+      if (chosen.containsValue(all.get(from)) || chosen.put(to, all.get(from)) != null)
+        throw Failure.usage("--keyspace " + word + ": each name is allowed once");
     }
     return chosen;
   }

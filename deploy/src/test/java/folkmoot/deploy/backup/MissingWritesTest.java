@@ -1,5 +1,8 @@
 package folkmoot.deploy.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.backup.ExportKind;
 import java.util.List;
@@ -7,16 +10,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** A restore goes on from its own writes, and from nothing else. */
 class MissingWritesTest {
   private static List<BackupRecord> records(String type, String values) {
-    return Stream.ofNullable(values).flatMap(all -> Stream.of(all.split(" "))).map(value -> new BackupRecord("k", type, value.getBytes(UTF_8), 0)).toList();
+    return Stream.ofNullable(values)
+        .flatMap(all -> Stream.of(all.split(" ")))
+        .map(value -> new BackupRecord("k", type, value.getBytes(UTF_8), 0))
+        .toList();
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', textBlock = """
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
       ''           | 1             |                     | 1
       ''           | 1 1 2         | 2 1                 | 1
       ''           | 1             | 2                   | refused
@@ -38,8 +46,16 @@ class MissingWritesTest {
       lww_register | 1             | 2                   | refused
       """)
   void writes(String type, String wanted, String present, String expected) {
-    String writes = MissingWrites.of(type.isEmpty() ? ExportKind.SIBLINGS : ExportKind.CRDT, new RecordPair(records(type, wanted), records(type, present)))
-        .map(all -> all.stream().map(write -> new String(write.value(), UTF_8)).collect(Collectors.joining(" "))).orElse("refused");
+    String writes =
+        MissingWrites.of(
+                type.isEmpty() ? ExportKind.SIBLINGS : ExportKind.CRDT,
+                new RecordPair(records(type, wanted), records(type, present)))
+            .map(
+                all ->
+                    all.stream()
+                        .map(write -> new String(write.value(), UTF_8))
+                        .collect(Collectors.joining(" ")))
+            .orElse("refused");
     assertThat(writes.replaceAll("\"type\":\"\\w+\",|[\"{}]", "")).isEqualTo(expected);
   }
 }

@@ -1,6 +1,9 @@
 package folkmoot.deploy.command;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import folkmoot.deploy.StubNode;
+import folkmoot.deploy.StubNode.Answer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,13 +11,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
-import folkmoot.deploy.StubNode.Answer;
-import java.util.zip.ZipFile;
+
 /** Runs backup and restore against a node that answers by a script. */
 class BackupCommandTest {
   @TempDir Path home;
@@ -33,40 +35,60 @@ class BackupCommandTest {
     return new Answer(200, "{\"keyspaces\":[{\"name\":\"chain\"},{\"name\":\"shop\"}]}");
   }
 
-  private static Answer error(int status, String code) { return new Answer(status, "{\"code\":\"" + code + "\"}"); }
-
-  private static Answer page(String key, String cursor) {
-    return new Answer(200, """
-        {"group":"shop.2.0","kind":"snapshot","settings":{"partitions":1},"cursor":%s}
-        {"key":"%s","value":1}
-        """.formatted(cursor, key));
+  private static Answer error(int status, String code) {
+    return new Answer(status, "{\"code\":\"" + code + "\"}");
   }
 
-  @BeforeEach void cluster() throws IOException {
+  private static Answer page(String key, String cursor) {
+    return new Answer(
+        200,
+        """
+        {"group":"shop.2.0","kind":"snapshot","settings":{"partitions":1},"cursor":%s}
+        {"key":"%s","value":1}
+        """
+            .formatted(cursor, key));
+  }
+
+  @BeforeEach
+  void cluster() throws IOException {
     shell = new Shell(home);
     shell.home().keep(Clusters.running(home, node));
     file = folder.resolve("backup.zip").toString();
   }
 
-  @AfterEach void close() { node.close(); }
+  @AfterEach
+  void close() {
+    node.close();
+  }
 
-  @Test void aLostExportBeginsAgainAndAPlugInIsNamed() throws IOException {
-    pages.addAll(List.of(page("an old key", "\"x\""), new Answer(0, ""), error(410, "export_lost"), page("new", "null")));
+  @Test
+  void aLostExportBeginsAgainAndAPlugInIsNamed() throws IOException {
+    pages.addAll(
+        List.of(
+            page("an old key", "\"x\""),
+            new Answer(0, ""),
+            error(410, "export_lost"),
+            page("new", "null")));
 
     assertThat(shell.run("backup", file)).as(shell.err()).isZero();
 
     assertThat(shell.err()).contains("chain is left out");
-    assertThat(Files.getPosixFilePermissions(Path.of(file))).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    assertThat(Files.getPosixFilePermissions(Path.of(file)))
+        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     try (ZipFile zip = new ZipFile(file)) {
-      assertThat(zip.getInputStream(zip.getEntry("shop/0.jsonl"))).hasContent("{\"key\":\"new\",\"value\":1}\n");
+      assertThat(zip.getInputStream(zip.getEntry("shop/0.jsonl")))
+          .hasContent("{\"key\":\"new\",\"value\":1}\n");
     }
-    assertThat(shell.input(Files.readAllBytes(Path.of(file))).run("restore", "-", "--check", "--json")).isZero();
+    assertThat(
+            shell.input(Files.readAllBytes(Path.of(file))).run("restore", "-", "--check", "--json"))
+        .isZero();
     assertThat(shell.json().get("records")).hasToString("{\"_services\":0,\"shop\":1}");
     for (String wrong : List.of("other", "shop=", "shop=_services", "shop,shop=copy"))
       assertThat(shell.run("restore", file, "--keyspace", wrong)).as(wrong).isEqualTo(2);
   }
 
-  @Test void aFailedBackupLeavesOnlyTheOldFile() throws IOException {
+  @Test
+  void aFailedBackupLeavesOnlyTheOldFile() throws IOException {
     Files.writeString(Path.of(file), "old");
     pages.addAll(List.of(page("a", "\"x\""), error(403, "forbidden")));
 
@@ -76,7 +98,8 @@ class BackupCommandTest {
     assertThat(Path.of(file)).hasContent("old");
   }
 
-  @Test void noNodeIsAskedForABadFile() throws IOException {
+  @Test
+  void noNodeIsAskedForABadFile() throws IOException {
     Files.writeString(Path.of(file), "no backup");
     assertThat(shell.run("restore", file)).isEqualTo(2);
     assertThat(shell.run("restore", folder.toString())).isEqualTo(2);

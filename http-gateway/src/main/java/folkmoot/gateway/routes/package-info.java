@@ -1,8 +1,9 @@
 /**
  * Implements the HTTP API: translates requests into operations, and answers into responses.
  *
- * <p>A request arrives at {@link folkmoot.gateway.routes.RequestPipeline}, which has {@link folkmoot.gateway.routes.Guard} check its token, admits it and
- * reads its body. {@link folkmoot.gateway.routes.Routes} is the table of routes, and {@link
+ * <p>A request arrives at {@link folkmoot.gateway.routes.RequestPipeline}, which has {@link
+ * folkmoot.gateway.routes.Guard} check its token, admits it and reads its body. {@link
+ * folkmoot.gateway.routes.Routes} is the table of routes, and {@link
  * folkmoot.gateway.routes.DataRoutes} the part of it for the data in keyspaces. Messages go only to
  * the actors in {@link folkmoot.gateway.routes.Backends}.
  *

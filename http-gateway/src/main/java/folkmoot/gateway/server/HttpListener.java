@@ -1,8 +1,8 @@
 package folkmoot.gateway.server;
 
+import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
@@ -43,10 +43,13 @@ final class HttpListener {
   /** Time to send the last response of a connection. */
   private static final Duration LAST = Duration.ofMillis(500);
 
-  /** One arena, with chunks of 512 KiB. The adaptive default allocates native memory all the time. */
-private static final ByteBufAllocator BUFFERS = new PooledByteBufAllocator(true, 1, 1, 8192, 6, 64, 16, false);
+  /**
+   * One arena, with chunks of 512 KiB. The adaptive default allocates native memory all the time.
+   */
+  private static final ByteBufAllocator BUFFERS =
+      new PooledByteBufAllocator(true, 1, 1, 8192, 6, 64, 16, false);
 
-private final ActorSystem<?> system;
+  private final ActorSystem<?> system;
   private final HttpConnection.Limits limits;
   private final int maxConnections;
   private final ServerSettings settings;
@@ -87,7 +90,8 @@ private final ActorSystem<?> system;
             .option(
                 ChannelOption.RECVBUF_ALLOCATOR,
                 new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(1))
-            .childOption(ChannelOption.TCP_NODELAY, true).childOption(ChannelOption.ALLOCATOR, BUFFERS)
+            .childOption(ChannelOption.TCP_NODELAY, true)
+            .childOption(ChannelOption.ALLOCATOR, BUFFERS)
             .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
             .childOption(
                 ChannelOption.RECVBUF_ALLOCATOR,

@@ -115,9 +115,11 @@ final class DurableLog {
   }
 
   /** The entries up to here need not stay in memory. */
-void release(long through) { cache.release(through); }
+  void release(long through) {
+    cache.release(through);
+  }
 
-/** Nothing is kept of it in memory any more. */
+  /** Nothing is kept of it in memory any more. */
   void close() {
     cache.close();
   }

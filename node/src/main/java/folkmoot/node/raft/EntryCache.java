@@ -8,9 +8,9 @@ import java.util.List;
 /** The end of the log in memory, as there is room; what is older is read from the journal. */
 final class EntryCache {
   /** So much stays for the followers of a new leader. */
-private static final int TAIL_BYTES = 16 << 10;
+  private static final int TAIL_BYTES = 16 << 10;
 
-private final CacheBudget room;
+  private final CacheBudget room;
   private List<LogEntry> entries = new ArrayList<>();
 
   /** Entries at the front that are dropped, but not yet cut off the list. */
@@ -38,8 +38,12 @@ private final CacheBudget room;
     if (dropped > 1024 && dropped > entries.size() / 2) compact();
   }
 
-/** Nobody needs the entries up to here. If they stayed, every garbage collection would copy them. */
-void release(long through) { while (bytes > TAIL_BYTES && entries.get(dropped).index() <= through) dropFirst(); }
+  /**
+   * Nobody needs the entries up to here. If they stayed, every garbage collection would copy them.
+   */
+  void release(long through) {
+    while (bytes > TAIL_BYTES && entries.get(dropped).index() <= through) dropFirst();
+  }
 
   /** Forgets all: what comes next does not continue it. */
   void clear() {

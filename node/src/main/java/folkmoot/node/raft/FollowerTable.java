@@ -1,9 +1,9 @@
 package folkmoot.node.raft;
 
-import java.util.Collections;
-import java.time.Duration;
 import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.Voter;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -13,7 +13,8 @@ import java.util.TreeMap;
  */
 final class FollowerTable {
   private final Voter self;
-  private final long sinceNanos; private final long memoryNanos;
+  private final long sinceNanos;
+  private final long memoryNanos;
   private final SortedMap<Voter, Long> durable = new TreeMap<>();
   private final SortedMap<Voter, Long> echoed = new TreeMap<>();
   private final SortedMap<Voter, Long> heard = new TreeMap<>();
@@ -23,15 +24,19 @@ final class FollowerTable {
 
   private static final int ROUNDS_REMEMBERED = 10_000;
 
-  /** @param memory an answer that takes longer does not show that its sender is there */
-FollowerTable(Voter self, long nowNanos, Duration memory) { this.memoryNanos = memory.toNanos();
+  /**
+   * @param memory an answer that takes longer does not show that its sender is there
+   */
+  FollowerTable(Voter self, long nowNanos, Duration memory) {
+    this.memoryNanos = memory.toNanos();
     this.self = self;
     this.sinceNanos = nowNanos;
   }
 
   void roundSent(long round, long nowNanos) {
     sent.put(round, nowNanos);
-    while (sent.size() > ROUNDS_REMEMBERED || nowNanos - sent.get(sent.firstKey()) > memoryNanos) sent.remove(sent.firstKey());
+    while (sent.size() > ROUNDS_REMEMBERED || nowNanos - sent.get(sent.firstKey()) > memoryNanos)
+      sent.remove(sent.firstKey());
   }
 
   void ownDurable(long index) {
@@ -69,6 +74,8 @@ FollowerTable(Voter self, long nowNanos, Duration memory) { this.memoryNanos = m
     return voter.equals(self) ? nowNanos : heard.getOrDefault(voter, sinceNanos);
   }
 
-/** Returns the lowest durable index of all that have answered. */
-long leastDurable() { return durable.isEmpty() ? 0 : Collections.min(durable.values()); }
+  /** Returns the lowest durable index of all that have answered. */
+  long leastDurable() {
+    return durable.isEmpty() ? 0 : Collections.min(durable.values());
+  }
 }

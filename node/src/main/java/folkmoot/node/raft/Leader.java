@@ -51,7 +51,11 @@ final class Leader extends ReplicaRole {
     super(replica);
     this.term = replica.term();
 
-    this.followers = new FollowerTable(replica.self(), replica.clock().nanos(), replica.settings().timing().checkQuorum().multipliedBy(16));
+    this.followers =
+        new FollowerTable(
+            replica.self(),
+            replica.clock().nanos(),
+            replica.settings().timing().checkQuorum().multipliedBy(16));
     this.quiescence = new Quiescence(replica, followers);
     this.contact = new QuorumContact(replica, quiescence);
     this.reconfiguration = new Reconfiguration(replica, followers, contact);
@@ -248,9 +252,12 @@ final class Leader extends ReplicaRole {
     snapshotScheduler.replied(reply);
   }
 
-  @Override long replicatedIndex() { return followers.leastDurable(); }
+  @Override
+  long replicatedIndex() {
+    return followers.leastDurable();
+  }
 
-@Override
+  @Override
   long held() {
     return snapshotScheduler.held(replica.log().sizes());
   }

@@ -204,9 +204,11 @@ abstract class ReplicaRole {
   }
 
   /** Returns the index up to which this role has nothing more to send. */
-long replicatedIndex() { return Long.MAX_VALUE; }
+  long replicatedIndex() {
+    return Long.MAX_VALUE;
+  }
 
-/** How many reads wait here for an index to read at. */
+  /** How many reads wait here for an index to read at. */
   int waitingReads() {
     return 0;
   }

@@ -85,7 +85,8 @@ final class StorageEventHandler {
     replica.logClock().applied(applied.logMillis());
     replica.observer().applied(replica.self(), applied.results());
     applied.results().forEach(replica.pending()::applied);
-    replica.role().onApplied(applied); replica.log().release(Math.min(applied.throughIndex(), replica.role().replicatedIndex()));
+    replica.role().onApplied(applied);
+    replica.log().release(Math.min(applied.throughIndex(), replica.role().replicatedIndex()));
     replica.replicatedLog().apply();
     replica.rebuild().look();
     replica.catalogCatchUp().look();

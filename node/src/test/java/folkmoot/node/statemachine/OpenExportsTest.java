@@ -1,5 +1,7 @@
 package folkmoot.node.statemachine;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import folkmoot.node.store.SortedMapStateStore;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.backup.ExportPage;
@@ -9,21 +11,36 @@ import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.store.StoreCommandCodec;
 import java.util.List;
+import org.apache.pekko.actor.testkit.typed.Effect;
 import org.apache.pekko.actor.testkit.typed.javadsl.BehaviorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import org.apache.pekko.actor.testkit.typed.Effect;
+
 /** A state machine serves exports while it goes on applying entries. */
 class OpenExportsTest {
   private static final byte[] LARGE = new byte[ExportRequest.PAGE_BYTES];
 
   private final TestInbox<StateMachine.Event> replica = TestInbox.create();
-  private final BehaviorTestKit<StateMachine.Command> machine = BehaviorTestKit.create(StateMachine.create(() -> SortedMapStateStore.open(new SortedMapStateStore.Medium()), StateMachineSettings.DEFAULT, replica.getRef()));
+  private final BehaviorTestKit<StateMachine.Command> machine =
+      BehaviorTestKit.create(
+          StateMachine.create(
+              () -> SortedMapStateStore.open(new SortedMapStateStore.Medium()),
+              StateMachineSettings.DEFAULT,
+              replica.getRef()));
   private long index;
 
   private void apply(StoreCommand command) {
-    machine.run(new StateMachine.Apply(List.of(LogEntry.of(1, ++index, 1000, LogEntry.Kind.COMMAND, "", 0, StoreCommandCodec.encode(command)))));
+    machine.run(
+        new StateMachine.Apply(
+            List.of(
+                LogEntry.of(
+                    1,
+                    ++index,
+                    1000,
+                    LogEntry.Kind.COMMAND,
+                    "",
+                    0,
+                    StoreCommandCodec.encode(command)))));
   }
 
   private ExportPage read(ExportRequest request) {
@@ -32,9 +49,18 @@ class OpenExportsTest {
     return ExportPage.of(reader.receiveMessage().page().items().get(0));
   }
 
-  @Test void allPagesAreOfOneStateAndCanBeRepeated() {
+  @Test
+  void allPagesAreOfOneStateAndCanBeRepeated() {
     apply(new StoreCommand.Put("a", LARGE));
-    apply(new StoreCommand.Transact(new Transaction(List.of(), List.of(new Transaction.Step.Marker("a-step", 0, 1, 0, 70), new Transaction.Step.PutFor("b", new byte[1], 50)), List.of(), 0)));
+    apply(
+        new StoreCommand.Transact(
+            new Transaction(
+                List.of(),
+                List.of(
+                    new Transaction.Step.Marker("a-step", 0, 1, 0, 70),
+                    new Transaction.Step.PutFor("b", new byte[1], 50)),
+                List.of(),
+                0)));
     ExportPage first = read(ExportRequest.first(7));
     apply(new StoreCommand.Delete("b"));
     apply(new StoreCommand.Put("c", LARGE));
@@ -42,17 +68,21 @@ class OpenExportsTest {
     assertThat(first.records()).extracting(BackupRecord::key).containsExactly("a");
     for (int attempt = 0; attempt < 2; attempt++) {
       ExportPage second = read(new ExportRequest(7, first.index(), first.next()));
-      assertThat(second.records()).extracting(each -> each.key() + "," + each.type() + "," + each.expiresAt()).containsExactly("b,,1050", "a-step,saga_marker,1070");
+      assertThat(second.records())
+          .extracting(each -> each.key() + "," + each.type() + "," + each.expiresAt())
+          .containsExactly("b,,1050", "a-step,saga_marker,1070");
       assertThat(second.next()).isEqualTo(ExportRequest.END);
     }
   }
 
-  @Test void anIdleExportIsLostAlsoIfItsIdIsOpenedAgain() {
+  @Test
+  void anIdleExportIsLostAlsoIfItsIdIsOpenedAgain() {
     apply(new StoreCommand.Put("a", LARGE));
     apply(new StoreCommand.Put("b", LARGE));
     ExportRequest second = new ExportRequest(7, 2, read(ExportRequest.first(7)).next());
     for (Effect effect : machine.getAllEffects())
-      if (effect instanceof Effect.TimerScheduled<?> timer && timer.msg() instanceof StateMachine.ExportIdle idle) machine.run(idle);
+      if (effect instanceof Effect.TimerScheduled<?> timer
+          && timer.msg() instanceof StateMachine.ExportIdle idle) machine.run(idle);
     assertThat(read(second).status()).isEqualTo(ExportPage.Status.LOST);
 
     apply(new StoreCommand.Delete("b"));
@@ -60,7 +90,8 @@ class OpenExportsTest {
     assertThat(read(second).status()).isEqualTo(ExportPage.Status.LOST);
   }
 
-  @Test void theLastRequestMakesRoomForAnotherExport() {
+  @Test
+  void theLastRequestMakesRoomForAnotherExport() {
     for (int id = 0; id < OpenExports.MOST; id++) read(ExportRequest.first(id));
     assertThat(read(ExportRequest.first(-1)).status()).isEqualTo(ExportPage.Status.BUSY);
     read(new ExportRequest(0, 0, ExportRequest.END));

@@ -1,7 +1,7 @@
 package folkmoot.protocol.raft;
 
-import java.util.Arrays;
 import folkmoot.protocol.Invariants;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
@@ -73,7 +73,10 @@ public record Configuration(List<SortedSet<Voter>> majorities) {
   public long reachedByQuorum(ToLongFunction<Voter> reached) {
     long quorum = Long.MAX_VALUE;
     for (SortedSet<Voter> set : majorities) {
-      long[] sorted = new long[set.size()]; int next = 0; for (Voter voter : set) sorted[next++] = reached.applyAsLong(voter); Arrays.sort(sorted);
+      long[] sorted = new long[set.size()];
+      int next = 0;
+      for (Voter voter : set) sorted[next++] = reached.applyAsLong(voter);
+      Arrays.sort(sorted);
       quorum = Math.min(quorum, sorted[sorted.length - majority(sorted.length)]);
     }
     return quorum;

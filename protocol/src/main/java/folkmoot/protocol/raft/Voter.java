@@ -1,16 +1,15 @@
 package folkmoot.protocol.raft;
 
-import java.util.Comparator;
-
 /**
  * Who may vote: a node together with the disk that holds its promises. A node that comes back with
  * another disk is another voter, so that amnesia cannot vote twice.
  */
 public record Voter(String nodeId, String diskId) implements Comparable<Voter> {
-  
-@Override
+
+  @Override
   public int compareTo(Voter other) {
-    int byNode = nodeId.compareTo(other.nodeId); return byNode != 0 ? byNode : diskId.compareTo(other.diskId);
+    int byNode = nodeId.compareTo(other.nodeId);
+    return byNode != 0 ? byNode : diskId.compareTo(other.diskId);
   }
 
   @Override
