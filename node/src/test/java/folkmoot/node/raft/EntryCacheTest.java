@@ -76,4 +76,14 @@ class EntryCacheTest {
     for (long index = 1; index <= 30; index++) first.append(entry(index));
     assertThat(kept(first, 30)).isEqualTo(10);
   }
+
+  @Test
+  void released_entries_go_but_for_a_short_tail() {
+    EntryCache cache = new EntryCache(new CacheBudget(1000L * SIZE));
+    for (long index = 1; index <= 1000; index++) cache.append(entry(index));
+    cache.release(400);
+    assertThat(kept(cache, 1000)).isEqualTo(600);
+    cache.release(1000);
+    assertThat(kept(cache, 1000)).isEqualTo((16 << 10) / SIZE);
+  }
 }
