@@ -149,6 +149,8 @@ class HttpsTest {
     try (SSLSocket socket = TlsSockets.open(node.httpPort(), files.authority(), Optional.empty())) {
       socket.setEnabledProtocols(new String[] {"TLSv1.2"});
       socket.startHandshake();
+      // Netty by itself gives up after 3 s.
+      socket.setSoTimeout(2500);
       assertThatThrownBy(
               () -> {
                 socket.startHandshake();

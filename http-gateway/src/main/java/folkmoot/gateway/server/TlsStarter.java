@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -52,7 +51,7 @@ final class TlsStarter extends ChannelInboundHandlerAdapter {
   public void channelRead(ChannelHandlerContext context, Object message) {
     ByteBuf bytes = (ByteBuf) message;
     if (tls == null && bytes.getByte(bytes.readerIndex()) == HANDSHAKE) {
-      tls = new SslHandler(engines.get(), task -> run(task, context.channel()));
+      tls = new SslHandler(engines.get(), task -> run(task, context));
       context.pipeline().addAfter(context.name(), "tls", tls);
     }
     if (!isHelloAnswered) earlyBytes += bytes.readableBytes();
@@ -73,17 +72,18 @@ final class TlsStarter extends ChannelInboundHandlerAdapter {
   /**
    * Runs a step of a handshake. TLS 1.2 has further steps only to renegotiate, which is refused.
    */
-  private void run(Runnable task, Channel channel) {
+  private void run(Runnable task, ChannelHandlerContext context) {
     if (!hasHello) {
       hasHello = true;
       HELLOS.execute(
           () -> {
             isHelloAnswered = true;
-            if (channel.isOpen()) task.run();
+            if (context.channel().isOpen()) task.run();
           });
     } else if (tls.handshakeFuture().isDone()
         && tls.engine().getSession().getProtocol().equals("TLSv1.2")) {
-      channel.eventLoop().execute(channel::close);
+      // Past the SslHandler, which would wait for the task and buffer all input meanwhile.
+      context.executor().execute(context::close);
     } else {
       task.run();
     }
