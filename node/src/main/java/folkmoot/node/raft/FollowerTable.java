@@ -3,9 +3,9 @@ package folkmoot.node.raft;
 import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * What a leader has heard of the others in its term, and what it knows of itself. Everyone who
@@ -74,8 +74,11 @@ final class FollowerTable {
     return voter.equals(self) ? nowNanos : heard.getOrDefault(voter, sinceNanos);
   }
 
-  /** Returns the lowest durable index of all that have answered. */
-  long leastDurable() {
-    return durable.isEmpty() ? 0 : Collections.min(durable.values());
+  /** Returns the lowest durable index of the replicas that count. */
+  long leastDurable(Predicate<Voter> counts) {
+    long least = Long.MAX_VALUE;
+    for (var each : durable.entrySet())
+      if (each.getValue() < least && counts.test(each.getKey())) least = each.getValue();
+    return least;
   }
 }

@@ -254,7 +254,7 @@ final class Leader extends ReplicaRole {
 
   @Override
   long replicatedIndex() {
-    return followers.leastDurable();
+    return followers.leastDurable(contact::answers);
   }
 
   @Override

@@ -78,9 +78,9 @@ final class RequestHandler {
       default -> {
         replica.role().keepFresh();
         reads.serveAt(0, pending);
-        if (reads.highestAwaited() > replica.commitIndex()) replica.role().askForCommit();
       }
     }
+    if (reads.highestAwaited() > replica.commitIndex()) replica.role().askForCommit();
   }
 
   /** Here, if a state within the bound is or will soon be here; else strongly. */
