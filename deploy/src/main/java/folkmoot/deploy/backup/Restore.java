@@ -49,8 +49,21 @@ public final class Restore {
     terminal.progress("checking the cluster", "");
     this.services =
         Optional.ofNullable(keyspaces.remove(Keyspace.SERVICES))
-            .map(entry -> new ServicesRestore(cluster, file, entry));
+            .map(entry -> new ServicesRestore(cluster, file, entry, choice(chosen)));
     if (!areOnlySagasLeft()) plan();
+  }
+
+  /** Describes which keyspaces are left out or renamed; empty if none is. */
+  private String choice(SortedMap<String, Manifest.Entry> chosen) {
+    StringBuilder choice = new StringBuilder();
+    for (Manifest.Entry entry : file.manifest().keyspaces())
+      if (!chosen.containsKey(entry.name())) choice.append(" -").append(entry.name());
+    chosen.forEach(
+        (name, entry) -> {
+          if (!name.equals(entry.name()))
+            choice.append(' ').append(entry.name()).append('=').append(name);
+        });
+    return choice.toString();
   }
 
   private boolean areOnlySagasLeft() {

@@ -21,22 +21,26 @@ import java.util.function.Supplier;
  * the unfinished sagas. These run at once and change keyspaces, so they come after all comparisons.
  */
 final class ServicesRestore {
-  /** Has the checksum of the backup while its unfinished sagas are written. */
+  /** Names the restore while its unfinished sagas are written. */
   private static final String RESTORING = "restoring";
 
   private final ClusterAccess cluster;
   private final Supplier<Records> backup;
-  private final byte[] checksum;
+  private final byte[] marker;
   private long backupGeneration;
   private long presentGeneration;
   private int unfinished;
   private boolean areSagasBegun;
 
-  /** Reads how far the cluster is, and changes nothing. */
-  ServicesRestore(ClusterAccess cluster, BackupFile file, Manifest.Entry services) {
+  /**
+   * Reads how far the cluster is, and changes nothing.
+   *
+   * @param choice tells this restore from those of other keyspaces of the file
+   */
+  ServicesRestore(ClusterAccess cluster, BackupFile file, Manifest.Entry services, String choice) {
     this.cluster = cluster;
     this.backup = () -> file.records(services, 0);
-    this.checksum = file.checksum().getBytes(UTF_8);
+    this.marker = (file.checksum() + choice).getBytes(UTF_8);
     backup.get().forEach(this::noteStored);
     ClusterAccess.repeat(() -> present().forEach(this::notePresent));
   }
@@ -50,7 +54,7 @@ final class ServicesRestore {
   private void notePresent(BackupRecord record) {
     if (record.key().equals(LockRule.GENERATION))
       presentGeneration = Counters.decode(record.value());
-    if (record.key().equals(RESTORING)) areSagasBegun = Arrays.equals(record.value(), checksum);
+    if (record.key().equals(RESTORING)) areSagasBegun = Arrays.equals(record.value(), marker);
   }
 
   private Records present() {
@@ -109,7 +113,7 @@ final class ServicesRestore {
 
   void startSagas() {
     if (unfinished == 0) return;
-    put(RESTORING, checksum);
+    put(RESTORING, marker);
     ClusterAccess.repeat(this::writeAbsentSagas);
     put(RESTORING, "null".getBytes(UTF_8));
   }

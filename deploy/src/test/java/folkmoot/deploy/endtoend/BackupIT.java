@@ -186,6 +186,7 @@ class BackupIT {
         "POST",
         KEYSPACES + "_services/import",
         "{'key':'restoring','base64':'" + checksum + "'}");
+    moot(4, "restore", file, "--keyspace=_services");
     moot(0, "restore", file);
     sample.assertRestoredAt(port);
   }
