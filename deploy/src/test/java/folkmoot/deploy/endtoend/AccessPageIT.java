@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
@@ -30,17 +31,11 @@ class AccessPageIT {
       assertThat(up.code()).as(up.toString()).isZero();
       SecureFolder files = cluster.cluster().secureFolder();
       byte[] onlyAdmin = Files.readAllBytes(files.accessFile());
-      String reader =
-          cluster
-              .moot(
-                  "token",
-                  "reader",
-                  "--keyspace",
-                  "default",
-                  "--file",
-                  files.accessFile().toString())
-              .out()
-              .strip();
+      var token =
+          cluster.moot(
+              "token", "reader", "--keyspace", "default", "--file", files.accessFile().toString());
+      assertThat(token.code()).as(token.toString()).isZero();
+      String reader = token.out().strip();
       String admin = Files.readString(files.adminToken()).strip();
 
       page = chromium.window(390, ColorScheme.LIGHT).newPage();
@@ -62,10 +57,7 @@ class AccessPageIT {
 
       page.click("button:text-is('Sign out')");
       Path log = cluster.cluster().node("node-1").log();
-      Poll.until(
-          "the new token applies",
-          PATIENCE,
-          () -> Files.readString(log).contains("changed=reader"));
+      Poll.untilAsserted(PATIENCE, () -> assertThat(log).content(UTF_8).contains("changed=reader"));
       signIn(reader);
       page.click("button:text-is('Send')");
       expect("#request h3").containsText("it needs the role write");
