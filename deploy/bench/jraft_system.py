@@ -30,7 +30,7 @@ class Jraft(systems.Cluster):
                 f"-Djava.io.tmpdir={self.folder}", "-Dio.netty.tryReflectionSetAccessible=true",
                 *(f"--add-opens=java.base/{name}=ALL-UNNAMED" for name in OPENS), "-cp", path]
         if os.getuid() == 0:  # as bin/folkmoot does
-            java += ["-XX:ThreadPriorityPolicy=1", "-XX:CompilerThreadPriority=15"]
+            java += ["-XX:ThreadPriorityPolicy=1", "-XX:CompilerThreadPriority=3"]
         first = processes.free_ports(self.nodes)
         self.ports = [first + node for node in range(self.nodes)]
         addresses = ",".join(f"127.0.0.1:{port}" for port in self.ports)
