@@ -43,6 +43,9 @@ final class HttpListener {
   /** Time to send the last response of a connection. */
   private static final Duration LAST = Duration.ofMillis(500);
 
+  /** Each takes the event loop up to a millisecond. */
+  private static final int MOST_ACCEPTS_PER_POLL = 16;
+
   /**
    * One arena, with chunks of 512 KiB. The adaptive default allocates native memory all the time.
    */
@@ -58,6 +61,7 @@ final class HttpListener {
   private final BidiFlow<HttpResponse, SslTlsOutbound, SslTlsInbound, HttpRequest, NotUsed> http;
   private final Map<SocketChannel, HttpConnection> connections = new ConcurrentHashMap<>();
   private final CompletableFuture<Done> ended = new CompletableFuture<>();
+  private final ServerChannelRecvByteBufAllocator accepts = new ServerChannelRecvByteBufAllocator();
   private volatile Channel binding;
   private volatile boolean isFinishing;
 
@@ -86,10 +90,7 @@ final class HttpListener {
             .group(EventLoop.of(system).sockets())
             .channel(NioServerSocketChannel.class)
             .option(ChannelOption.SO_BACKLOG, backlog)
-            // One at a time, so that none is accepted beyond the limit.
-            .option(
-                ChannelOption.RECVBUF_ALLOCATOR,
-                new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(1))
+            .option(ChannelOption.RECVBUF_ALLOCATOR, accepts.maxMessagesPerRead(acceptsPerPoll()))
             .childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(ChannelOption.ALLOCATOR, BUFFERS)
             .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
@@ -146,7 +147,13 @@ final class HttpListener {
     return connections.size() >= maxConnections;
   }
 
+  /** Netty accepts all of them before it reports the first, so they must fit below the limit. */
+  private int acceptsPerPoll() {
+    return Math.max(1, Math.min(MOST_ACCEPTS_PER_POLL, maxConnections - connections.size()));
+  }
+
   private void onConnectionsChanged(Channel port) {
+    accepts.maxMessagesPerRead(acceptsPerPoll());
     if (port.isOpen()) port.config().setAutoRead(!isFull());
     else if (connections.isEmpty()) ended.complete(Done.getInstance());
   }
