@@ -3,7 +3,6 @@ package folkmoot.gateway.routes;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
-import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 
 /** What every answer bears, the server's own refusals included. */
 public final class CommonHeaders {
@@ -19,20 +18,20 @@ public final class CommonHeaders {
 
   public CommonHeaders(String allowOrigin) {
     List<HttpHeader> headers = new ArrayList<>();
-    headers.add(RawHeader.create("Access-Control-Allow-Origin", allowOrigin));
-    headers.add(RawHeader.create("Access-Control-Expose-Headers", EXPOSED));
-    if (!allowOrigin.equals("*")) headers.add(RawHeader.create("Vary", "Origin"));
+    headers.add(new PlainHeader("Access-Control-Allow-Origin", allowOrigin));
+    headers.add(new PlainHeader("Access-Control-Expose-Headers", EXPOSED));
+    if (!allowOrigin.equals("*")) headers.add(new PlainHeader("Vary", "Origin"));
     // With an ETag a browser would else keep the value, and ask again with If-None-Match.
-    headers.add(RawHeader.create("Cache-Control", "no-store"));
+    headers.add(new PlainHeader("Cache-Control", "no-store"));
     this.always = List.copyOf(headers);
     this.preflight =
         List.of(
-            RawHeader.create(
+            new PlainHeader(
                 "Access-Control-Allow-Headers",
                 "Content-Type, X-Request-Id, X-Forward, X-Client-Id, X-Session-Token, Idempotency-Key,"
                     + " If-Match, If-None-Match, Last-Event-ID, Authorization, traceparent, tracestate, "
                     + String.join(", ", RequestInfo.NOT_OFFERED)),
-            RawHeader.create("Access-Control-Max-Age", "600"));
+            new PlainHeader("Access-Control-Max-Age", "600"));
   }
 
   /** On every answer. */
@@ -47,8 +46,8 @@ public final class CommonHeaders {
    */
   List<HttpHeader> preflight(String methods) {
     List<HttpHeader> headers = new ArrayList<>(preflight);
-    headers.add(RawHeader.create("Allow", methods));
-    headers.add(RawHeader.create("Access-Control-Allow-Methods", methods));
+    headers.add(new PlainHeader("Allow", methods));
+    headers.add(new PlainHeader("Access-Control-Allow-Methods", methods));
     return headers;
   }
 }

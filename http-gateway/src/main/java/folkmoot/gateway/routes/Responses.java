@@ -10,7 +10,6 @@ import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.ResponseEntity;
-import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.util.ByteString;
 
 /** Responses with the headers that all of them bear. */
@@ -110,6 +109,6 @@ final class Responses {
   }
 
   static HttpHeader header(String name, String value) {
-    return RawHeader.create(name, value);
+    return new PlainHeader(name, value);
   }
 }

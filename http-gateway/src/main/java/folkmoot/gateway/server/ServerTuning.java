@@ -50,6 +50,8 @@ final class ServerTuning {
     keys.put("server-header", "");
     keys.put("default-host-header", "localhost");
     keys.put("enable-http2", "off");
+    // The head and a small body fit into one buffer.
+    keys.put("response-header-size-hint", 1024);
     keys.put("raw-request-uri-header", "on");
     keys.put("remote-address-attribute", addresses ? "on" : "off");
     // HttpConnection closes connections, and has time limits of its own.

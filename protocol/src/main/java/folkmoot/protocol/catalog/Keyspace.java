@@ -196,6 +196,7 @@ public record Keyspace(String name, long number, KeyspaceSettings settings, List
 
   /** The group of this id, if it is one of this keyspace. */
   public Optional<Group> group(String id) {
-    return groups.stream().filter(group -> group.id().equals(id)).findFirst();
+    for (Group group : groups) if (group.id().equals(id)) return Optional.of(group);
+    return Optional.empty();
   }
 }

@@ -11,8 +11,10 @@ public interface WriteConcernRule {
   boolean met(Configuration configuration, ToLongFunction<Voter> durable, long index, int copies);
 
   static WriteConcernRule paper() {
-    return (configuration, durable, index, copies) ->
-        configuration.voters().stream().filter(voter -> durable.applyAsLong(voter) >= index).count()
-            >= copies;
+    return (configuration, durable, index, copies) -> {
+      int holders = 0;
+      for (Voter voter : configuration.voters()) if (durable.applyAsLong(voter) >= index) holders++;
+      return holders >= copies;
+    };
   }
 }
