@@ -33,6 +33,9 @@ final class SnapshotScheduler {
   private final Predicate<Voter> answers;
   private final SortedMap<Voter, Case> cases = new TreeMap<>();
 
+  /** Followers that have their snapshot but not yet the log after it, and when each was heard. */
+  private final SortedMap<Voter, Long> catchingUp = new TreeMap<>();
+
   /**
    * @param answers whether a voter has answered lately
    */
@@ -81,7 +84,8 @@ final class SnapshotScheduler {
     Case lagging = cases.get(reply.from());
     if (lagging == null) return;
     lagging.heardNanos = replica.clock().nanos();
-    hold(reply.from(), lagging, reply.snapshotIndex());
+    // A follower names no index while it installs what it has fetched.
+    if (reply.snapshotIndex() > 0) hold(reply.from(), lagging, reply.snapshotIndex());
     if (reply.failed()) pause(reply.from(), lagging);
   }
 
@@ -94,9 +98,12 @@ final class SnapshotScheduler {
     return cases.containsKey(peer);
   }
 
-  /** The log continues this follower's again. */
+  /** The log continues this follower's. It is kept until the follower has all that is committed. */
   void continues(Voter peer) {
     if (cases.remove(peer) != null) replica.observer().held(replica.self(), peer, 0);
+    else if (catchingUp.remove(peer) == null) return;
+    if (followers.durable(peer) < replica.commitIndex())
+      catchingUp.put(peer, replica.clock().nanos());
   }
 
   /** Waits longer each time, so that a transfer that cannot end in time does not go on for ever. */
@@ -135,6 +142,16 @@ final class SnapshotScheduler {
         held = Math.min(held, lagging.heldFrom);
       }
     }
-    return held;
+    return Math.min(held, heldForCatchUp(sizes, now));
+  }
+
+  /** Without this, a follower of a busy group would need one snapshot after the other. */
+  private long heldForCatchUp(LogSizes sizes, long now) {
+    RaftSettings.Snapshots limits = replica.settings().snapshots();
+    catchingUp.values().removeIf(heard -> now - heard > limits.timeout().toNanos());
+    catchingUp
+        .keySet()
+        .removeIf(peer -> sizes.bytesAfter(followers.durable(peer)) > limits.heldBytes());
+    return catchingUp.keySet().stream().mapToLong(followers::durable).min().orElse(Long.MAX_VALUE);
   }
 }

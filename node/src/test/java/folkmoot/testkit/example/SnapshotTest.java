@@ -7,7 +7,11 @@ import folkmoot.testkit.TestCluster;
 import folkmoot.testkit.TestNode;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.IntSupplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Raft §7: who was away while the log was let go of gets a snapshot, and the log goes on. */
@@ -24,6 +28,10 @@ class SnapshotTest {
   }
 
   private void writes(int count) {
+    writes(cluster, count);
+  }
+
+  private static void writes(TestCluster cluster, int count) {
     for (int i = 0; i < count; i++) {
       String value = String.format(Locale.ROOT, "\"%s\"", cluster.now());
       assertThat(cluster.client("a").put("key-" + i % 7, value).atLeader().await()).isPresent();
@@ -75,5 +83,36 @@ class SnapshotTest {
     cluster.handOver(leader);
     assertThat(cluster.runUntil(this::hasInstalled, LONG)).isTrue();
     cluster.verify();
+  }
+
+  @Test
+  @Tag("slow")
+  void theLogIsKeptUntilTheReceiverHasCaughtUp() {
+    try (TestCluster busy = Moot.of(3).seed(11).spareEntries(3).oneEntryInAMessage().start()) {
+      TestNode receiver = busy.others(busy.awaitLeader()).get(0);
+      // The trace has only the latest events.
+      Set<String> fetched = new TreeSet<>();
+      IntSupplier snapshots =
+          () -> {
+            busy.trace().stream()
+                .filter(line -> line.contains(receiver.id() + " takes in a snapshot"))
+                .forEach(fetched::add);
+            return fetched.size();
+          };
+      busy.crash(receiver);
+      // The transfer takes longer than a heartbeat, so the leader learns where the snapshot ends.
+      busy.client("a").put("large", "\"" + "x".repeat(20_000) + "\"").atLeader().await();
+      writes(busy, 40);
+      busy.run(Duration.ofSeconds(2));
+      busy.restart(receiver);
+
+      assertThat(busy.runUntil(() -> snapshots.getAsInt() == 1, LONG)).isTrue();
+      busy.slowDisk(receiver, LONG);
+      busy.pause(receiver, Duration.ofSeconds(3));
+      writes(busy, 200);
+
+      assertThat(busy.runUntil(() -> snapshots.getAsInt() > 1, LONG)).as("%s", fetched).isFalse();
+      busy.verify();
+    }
   }
 }
