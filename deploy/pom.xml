@@ -240,22 +240,27 @@
           <excludes>
             <!-- Takes over a minute, for data that only the first release writes: -Dit.test names it. -->
             <exclude>**/LostDiskUpgradeIT.java</exclude>
-            <!-- These take about ten minutes together: the profile `long` runs them. -->
+            <!-- These double the time of the build: the profile `long` runs them. -->
             <exclude>**/AbsentIT.java</exclude>
-            <exclude>**/BackupIT.java</exclude>
             <exclude>**/Access*IT.java</exclude>
+            <exclude>**/BackupIT.java</exclude>
+            <exclude>**/BootstrapIT.java</exclude>
             <exclude>**/BrokenPromiseIT.java</exclude>
             <exclude>**/ClientRulesIT.java</exclude>
             <exclude>**/ClientsIT.java</exclude>
+            <exclude>**/DamagedDiskIT.java</exclude>
             <exclude>**/DashboardIT.java</exclude>
+            <exclude>**/DemoIT.java</exclude>
+            <exclude>**/EnginesPageIT.java</exclude>
             <exclude>**/MembershipIT.java</exclude>
             <exclude>**/MonitoringIT.java</exclude>
+            <exclude>**/NodeExitIT.java</exclude>
             <exclude>**/NothingLostIT.java</exclude>
+            <exclude>**/OverloadIT.java</exclude>
+            <exclude>**/PluginIT.java</exclude>
             <exclude>**/PowMutantsIT.java</exclude>
             <exclude>**/ProofOfWorkIT.java</exclude>
             <exclude>**/RollbackIT.java</exclude>
-            <exclude>**/EnginesPageIT.java</exclude>
-            <exclude>**/PluginIT.java</exclude>
             <exclude>**/ServicesIT.java</exclude>
             <exclude>**/TlsIT.java</exclude>
             <exclude>**/UpgradeIT.java</exclude>
