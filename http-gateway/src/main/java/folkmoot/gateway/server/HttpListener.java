@@ -43,8 +43,8 @@ final class HttpListener {
   /** Time to send the last response of a connection. */
   private static final Duration LAST = Duration.ofMillis(500);
 
-  /** Each takes the event loop up to a millisecond. */
-  private static final int MOST_ACCEPTS_PER_POLL = 16;
+  /** Each takes the event loop a millisecond, and several after a start. */
+  private static final int MOST_ACCEPTS_PER_POLL = 4;
 
   /**
    * One arena, with chunks of 512 KiB. The adaptive default allocates native memory all the time.
