@@ -22,6 +22,7 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 
 /**
  * Requests about one key that only the engine of the keyspace can interpret. This route checks what
@@ -109,7 +110,8 @@ final class EngineCallRoute {
       return answers.failure(request, answer);
     List<HttpHeader> headers = new ArrayList<>();
     headers.add(header("X-Served-By", told.served().nodeId()));
-    told.headers().forEach((name, value) -> headers.add(header(name, value)));
+    // Pekko HTTP drops a raw header that it sets itself, such as Content-Length.
+    told.headers().forEach((name, value) -> headers.add(RawHeader.create(name, value)));
     return responses.bytes(
         request, told.status(), ContentTypes.APPLICATION_JSON, told.json(), headers);
   }
