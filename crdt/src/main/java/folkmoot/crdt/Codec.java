@@ -1,6 +1,7 @@
 package folkmoot.crdt;
 
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
  * The bytes of a type: equal exactly for equal values, and first the version of their form. What
@@ -24,7 +25,7 @@ public abstract class Codec<T> {
   public final T decode(byte[] bytes) {
     ValueReader from = new ValueReader(bytes);
     long version = from.number();
-    ValueReader.check(version == VERSION, "of an unknown version: " + version);
+    if (version != VERSION) throw new MalformedValueException("of an unknown version: " + version);
     T value = read(from);
     ValueReader.check(!from.hasMore(), "more than a value");
     ValueReader.check(Arrays.equals(bytes, encode(value)), "not in the one form of a value");
@@ -36,6 +37,15 @@ public abstract class Codec<T> {
     ValueReader from = new ValueReader(bytes);
     from.number();
     return read(from);
+  }
+
+  /**
+   * Merges two valid values without decoding them.
+   *
+   * @return {@code left} itself if it has all already; empty if they must be decoded
+   */
+  public Optional<byte[]> mergeEncoded(byte[] left, byte[] right) {
+    return Optional.empty();
   }
 
   protected abstract void write(T value, ValueWriter into);

@@ -2,7 +2,6 @@ package folkmoot.crdt;
 
 import java.math.BigInteger;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -10,7 +9,6 @@ import org.apache.pekko.cluster.UniqueAddress;
 import org.apache.pekko.cluster.ddata.AbstractDeltaReplicatedData;
 import org.apache.pekko.cluster.ddata.ReplicatedDelta;
 import org.apache.pekko.cluster.ddata.SelfUniqueAddress;
-import scala.jdk.javaapi.CollectionConverters;
 import scala.jdk.javaapi.OptionConverters;
 
 /**
@@ -40,17 +38,16 @@ public final class GCounter extends AbstractDeltaReplicatedData<GCounter, GCount
 
   /** The counter with these counts; those of 0 are left out, as if that replica never counted. */
   static GCounter of(SortedMap<ReplicaId, BigInteger> counts) {
-    LinkedHashMap<UniqueAddress, scala.math.BigInt> state = new LinkedHashMap<>();
+    var state =
+        scala.collection.immutable.Map$.MODULE$.<UniqueAddress, scala.math.BigInt>newBuilder();
     counts.forEach(
         (replica, count) -> {
-          if (count.signum() != 0) {
-            state.put(replica.uniqueAddress(), scala.math.BigInt.javaBigInteger2bigInt(count));
-          }
+          if (count.signum() != 0)
+            state.addOne(
+                new scala.Tuple2<>(replica.uniqueAddress(), scala.math.BigInt.apply(count)));
         });
     return new GCounter(
-        new org.apache.pekko.cluster.ddata.GCounter(
-            scala.collection.immutable.Map$.MODULE$.from(CollectionConverters.asScala(state)),
-            scala.Option.empty()));
+        new org.apache.pekko.cluster.ddata.GCounter(state.result(), scala.Option.empty()));
   }
 
   /**
@@ -79,8 +76,9 @@ public final class GCounter extends AbstractDeltaReplicatedData<GCounter, GCount
 
   static SortedMap<ReplicaId, BigInteger> counts(org.apache.pekko.cluster.ddata.GCounter counter) {
     TreeMap<ReplicaId, BigInteger> counts = new TreeMap<>();
-    CollectionConverters.asJava(counter.state())
-        .forEach((name, count) -> counts.put(ReplicaId.of(name), count.bigInteger()));
+    counter
+        .state()
+        .foreachEntry((name, count) -> counts.put(ReplicaId.of(name), count.bigInteger()));
     return Collections.unmodifiableSortedMap(counts);
   }
 

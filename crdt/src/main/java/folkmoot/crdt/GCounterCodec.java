@@ -1,11 +1,17 @@
 package folkmoot.crdt;
 
 import java.math.BigInteger;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** How many replicas, then name and count of each in the order of their names. */
 final class GCounterCodec extends Codec<GCounter> {
+  @Override
+  public Optional<byte[]> mergeEncoded(byte[] left, byte[] right) {
+    return EncodedCounts.merge(left, right);
+  }
+
   @Override
   protected void write(GCounter counter, ValueWriter into) {
     writeCounts(counter.counts(), into);

@@ -23,6 +23,11 @@ public final class PnCounter extends AbstractDeltaReplicatedData<PnCounter, PnCo
   public static final Codec<PnCounter> CODEC =
       new Codec<>() {
         @Override
+        public Optional<byte[]> mergeEncoded(byte[] left, byte[] right) {
+          return EncodedCounts.merge(left, right);
+        }
+
+        @Override
         protected void write(PnCounter counter, ValueWriter into) {
           GCounterCodec.writeCounts(counter.increments(), into);
           GCounterCodec.writeCounts(counter.decrements(), into);

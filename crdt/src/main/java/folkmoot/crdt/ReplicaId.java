@@ -1,6 +1,5 @@
 package folkmoot.crdt;
 
-import java.util.Comparator;
 import java.util.Locale;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.cluster.UniqueAddress;
@@ -15,8 +14,6 @@ import org.apache.pekko.cluster.UniqueAddress;
  *     begun, from 1; another one only where they were lost and the disk was not
  */
 public record ReplicaId(String diskId, long incarnation) implements Comparable<ReplicaId> {
-  private static final Comparator<ReplicaId> ORDER =
-      Comparator.comparing(ReplicaId::diskId).thenComparingLong(ReplicaId::incarnation);
 
   public ReplicaId {
     if (diskId.isEmpty()) throw new IllegalArgumentException("a replica has a disk id");
@@ -40,7 +37,8 @@ public record ReplicaId(String diskId, long incarnation) implements Comparable<R
 
   @Override
   public int compareTo(ReplicaId other) {
-    return ORDER.compare(this, other);
+    int byDisk = diskId.compareTo(other.diskId);
+    return byDisk != 0 ? byDisk : Long.compare(incarnation, other.incarnation);
   }
 
   @Override

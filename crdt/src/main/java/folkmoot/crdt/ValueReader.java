@@ -130,6 +130,17 @@ public final class ValueReader {
     return at < bytes.length;
   }
 
+  int position() {
+    return at;
+  }
+
+  /** Skips a block and returns its length. */
+  int skipBlock() {
+    int length = count();
+    at += length;
+    return length;
+  }
+
   /** Refuses, unless there is so much. */
   private int sized(long count) {
     check(count <= bytes.length - at, "more is announced than there is");

@@ -5,10 +5,11 @@ import folkmoot.crdt.update.ReplicatedType;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -32,21 +33,21 @@ public final class Bucket extends AbstractDeltaReplicatedData<Bucket, Bucket>
   private static final int FEW = 8;
 
   private final ReplicatedType<?> type;
-  private final SortedMap<String, byte[]> values;
+  private final KeyTable values;
   private final boolean split;
   private final int bytes;
   private final Optional<Bucket> change;
 
   /** The values of the bucket that this one grew from; null if it is not known to have grown. */
-  private final SortedMap<String, byte[]> from;
+  private final KeyTable from;
 
   private Bucket(
       ReplicatedType<?> type,
-      SortedMap<String, byte[]> values,
+      KeyTable values,
       boolean split,
       int bytes,
       Optional<Bucket> change,
-      SortedMap<String, byte[]> from) {
+      KeyTable from) {
     this.type = type;
     this.values = values;
     this.split = split;
@@ -57,13 +58,13 @@ public final class Bucket extends AbstractDeltaReplicatedData<Bucket, Bucket>
 
   /** One without keys. */
   public static Bucket empty(ReplicatedType<?> type) {
-    return new Bucket(type, new TreeMap<>(), false, 0, Optional.empty(), null);
+    return new Bucket(type, KeyTable.EMPTY, false, 0, Optional.empty(), null);
   }
 
   static Bucket of(ReplicatedType<?> type, SortedMap<String, byte[]> values, boolean split) {
     int bytes = 0;
     for (Map.Entry<String, byte[]> one : values.entrySet()) bytes += size(one);
-    return new Bucket(type, values, split, bytes, Optional.empty(), null);
+    return new Bucket(type, KeyTable.of(values), split, bytes, Optional.empty(), null);
   }
 
   private static int size(Map.Entry<String, byte[]> entry) {
@@ -81,12 +82,12 @@ public final class Bucket extends AbstractDeltaReplicatedData<Bucket, Bucket>
 
   /** In the order of their characters. */
   public SortedSet<String> keys() {
-    return Collections.unmodifiableSortedSet(new TreeSet<>(values.keySet()));
+    return Collections.unmodifiableSortedSet(new TreeSet<>(keysFrom("")));
   }
 
   /** Those from this one on, in the order of their characters; nothing is copied. */
-  public Set<String> keysFrom(String first) {
-    return Collections.unmodifiableSet(values.tailMap(first).keySet());
+  public List<String> keysFrom(String first) {
+    return values.keysFrom(first);
   }
 
   public int size() {
@@ -94,7 +95,7 @@ public final class Bucket extends AbstractDeltaReplicatedData<Bucket, Bucket>
   }
 
   public boolean has(String key) {
-    return values.containsKey(key);
+    return values.get(key) != null;
   }
 
   /** Whether it is its children that are written from now on. */
@@ -118,13 +119,13 @@ public final class Bucket extends AbstractDeltaReplicatedData<Bucket, Bucket>
     return Optional.ofNullable(values.get(key)).map(as.codec()::decodeKnown);
   }
 
-  SortedMap<String, byte[]> values() {
-    return Collections.unmodifiableSortedMap(values);
+  KeyTable values() {
+    return values;
   }
 
   /** What it has of a key, none if it has not got it. Not to be changed. */
   byte[] bytesOf(String key) {
-    return values.getOrDefault(key, new byte[0]);
+    return Objects.requireNonNullElse(values.get(key), new byte[0]);
   }
 
   /**
@@ -134,10 +135,10 @@ public final class Bucket extends AbstractDeltaReplicatedData<Bucket, Bucket>
    * @param told the changes, which are the delta
    */
   Bucket grown(SortedMap<String, byte[]> now, SortedMap<String, byte[]> told) {
-    TreeMap<String, byte[]> all = new TreeMap<>(values);
+    KeyTable all = values.with(now);
     int size = bytes;
     for (Map.Entry<String, byte[]> one : now.entrySet()) {
-      byte[] before = all.put(one.getKey(), one.getValue());
+      byte[] before = values.get(one.getKey());
       size += before == null ? size(one) : one.getValue().length - before.length;
     }
     return new Bucket(type, all, split, size, Optional.of(since(of(type, told, false))), values);
@@ -173,18 +174,17 @@ public final class Bucket extends AbstractDeltaReplicatedData<Bucket, Bucket>
   public static Bucket restored(
       ReplicatedType<?> type, SortedMap<String, byte[]> values, boolean split) {
     values.values().forEach(type.codec()::decode);
-    return of(type, new TreeMap<>(values), split);
+    return of(type, values, split);
   }
 
   /** Of each key of which it has other bytes than an older one, those. Not to be changed. */
   public SortedMap<String, byte[]> changedSince(Bucket older) {
     TreeMap<String, byte[]> changes = new TreeMap<>();
     if (older.values == values) return changes;
-    SortedMapJoin.of(
-        older.values,
+    older.values.differences(
         values,
         (key, before, now) -> {
-          if (now != null && before != now && !Arrays.equals(before, now)) changes.put(key, now);
+          if (now != null && !Arrays.equals(before, now)) changes.put(key, now);
         });
     return changes;
   }
@@ -207,11 +207,10 @@ public final class Bucket extends AbstractDeltaReplicatedData<Bucket, Bucket>
     if (values == other.from && isSplit == other.split) return other.alone();
     Merging merging = new Merging(type);
     if (other.values.size() * FEW <= values.size()) merging.few(values, other.values);
-    else SortedMapJoin.of(values, other.values, merging);
+    else values.differences(other.values, merging);
     if (merging.more.isEmpty() && isSplit == split) return alone();
     if (merging.isRight && isSplit == other.split) return other.alone();
-    TreeMap<String, byte[]> all = new TreeMap<>(values);
-    all.putAll(merging.more);
+    KeyTable all = values.with(merging.more);
     return new Bucket(type, all, isSplit, bytes + merging.bytes, Optional.empty(), null);
   }
 
@@ -222,7 +221,7 @@ public final class Bucket extends AbstractDeltaReplicatedData<Bucket, Bucket>
   }
 
   /** Merges pair by pair; most often one side has all that the other has. */
-  private static final class Merging implements SortedMapJoin.Each<byte[]> {
+  private static final class Merging implements KeyTable.Pairs {
     final ReplicatedType<?> type;
 
     /** What the left one has not got. */
@@ -232,8 +231,8 @@ public final class Bucket extends AbstractDeltaReplicatedData<Bucket, Bucket>
     boolean isRight = true;
 
     /** What a few keys add: they are looked up. */
-    void few(SortedMap<String, byte[]> left, SortedMap<String, byte[]> right) {
-      isRight = left.isEmpty();
+    void few(KeyTable left, KeyTable right) {
+      isRight = left.size() == 0;
       right.forEach((key, value) -> pair(key, left.get(key), value));
     }
 
@@ -258,6 +257,8 @@ public final class Bucket extends AbstractDeltaReplicatedData<Bucket, Bucket>
       ReplicatedType<T> type, byte[] left, byte[] right) {
     if (left == right || Arrays.equals(left, right)) return left;
     Codec<T> codec = type.codec();
+    Optional<byte[]> merged = codec.mergeEncoded(left, right);
+    if (merged.isPresent()) return merged.get();
     byte[] both = codec.encode(codec.decodeKnown(left).mergeData(codec.decodeKnown(right)));
     return Arrays.equals(both, left) ? left : both;
   }
@@ -287,27 +288,16 @@ public final class Bucket extends AbstractDeltaReplicatedData<Bucket, Bucket>
     return other instanceof Bucket that
         && type == that.type
         && split == that.split
-        && (values == that.values || hasSame(that.values));
-  }
-
-  private boolean hasSame(SortedMap<String, byte[]> others) {
-    return values.keySet().equals(others.keySet())
-        && values.entrySet().stream()
-            .allMatch(one -> Arrays.equals(one.getValue(), others.get(one.getKey())));
+        && values.equals(that.values);
   }
 
   @Override
   public int hashCode() {
-    int hash = type.hashCode() * 31 + Boolean.hashCode(split);
-    for (Map.Entry<String, byte[]> one : values.entrySet()) {
-      hash = hash * 31 + one.getKey().hashCode() * 7 + Arrays.hashCode(one.getValue());
-    }
-    return hash;
+    return Objects.hash(type, split, values);
   }
 
   @Override
   public String toString() {
-    return String.format(
-        Locale.ROOT, "Bucket[%s %s%s]", type, values.keySet(), split ? " split" : "");
+    return String.format(Locale.ROOT, "Bucket[%s %s%s]", type, keysFrom(""), split ? " split" : "");
   }
 }

@@ -115,24 +115,28 @@ public final class BucketMutants {
   }
 
   private static Bucket bucket(Bucket of, boolean split) {
-    return Bucket.of(of.type(), of.values(), split);
+    return Bucket.of(of.type(), entries(of), split);
   }
 
   private static Bucket keeping(Bucket all, Bucket left) {
-    TreeMap<String, byte[]> values = new TreeMap<>(all.values());
-    values.keySet().retainAll(left.values().keySet());
+    TreeMap<String, byte[]> values = new TreeMap<>(entries(all));
+    values.keySet().retainAll(entries(left).keySet());
     return Bucket.of(all.type(), values, all.isSplit());
   }
 
   private static Bucket leftsValues(Bucket left, Bucket right) {
-    SortedMap<String, byte[]> values = new TreeMap<>(right.values());
-    values.putAll(left.values());
+    SortedMap<String, byte[]> values = new TreeMap<>(entries(right));
+    values.putAll(entries(left));
     return Bucket.of(left.type(), values, left.isSplit() || right.isSplit());
   }
 
   private static Bucket withoutFirst(Bucket delta) {
-    TreeMap<String, byte[]> values = new TreeMap<>(delta.values());
+    TreeMap<String, byte[]> values = new TreeMap<>(entries(delta));
     values.pollFirstEntry();
     return Bucket.of(delta.type(), values, delta.isSplit());
+  }
+
+  private static SortedMap<String, byte[]> entries(Bucket bucket) {
+    return bucket.changedSince(Bucket.empty(bucket.type()));
   }
 }

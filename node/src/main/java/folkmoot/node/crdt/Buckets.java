@@ -224,10 +224,15 @@ final class Buckets {
 
   /** The types of which there is something under this key, by their names. */
   List<String> types(String group, String key) {
+    return otherTypes(group, key, "");
+  }
+
+  /** The same without one type. In a keyspace that has only this type, no key is looked up. */
+  List<String> otherTypes(String group, String key, String without) {
     List<String> types = new ArrayList<>();
     if (!kept.containsKey(group)) return types;
     for (ReplicatedType<?> type : kept.get(group).used.values()) {
-      if (has(group, type, key)) types.add(type.name());
+      if (!type.name().equals(without) && has(group, type, key)) types.add(type.name());
     }
     return types;
   }

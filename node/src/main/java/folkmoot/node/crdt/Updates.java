@@ -27,12 +27,7 @@ final class Updates {
   }
 
   private void makeKnown(Pending asked, Operation.Merge merge) {
-    List<String> types = buckets.types(asked.group(), merge.key());
-    Optional<String> known =
-        types.contains(merge.type())
-            ? Optional.of(merge.type())
-            : types.stream().findFirst().or(() -> begun.type(asked.group(), merge.key()));
-    ReplicatedType.refusal(known, merge.type())
+    ReplicatedType.refusal(conflictingType(asked.group(), merge), merge.type())
         .ifPresentOrElse(
             why -> asked.refuse(why),
             () -> {
@@ -40,6 +35,17 @@ final class Updates {
               if (merge.type().equals(ReplicatedType.TEXT.name())) edit(asked, merge);
               else update(asked, merge);
             });
+  }
+
+  /** Returns another type of the key, unless the key has the type of the update as well. */
+  private Optional<String> conflictingType(String group, Operation.Merge merge) {
+    List<String> others = buckets.otherTypes(group, merge.key(), merge.type());
+    Optional<String> other =
+        others.isEmpty() ? begun.type(group, merge.key()) : Optional.of(others.get(0));
+    return other.filter(
+        type ->
+            !type.equals(merge.type())
+                && !buckets.types(group, merge.key()).contains(merge.type()));
   }
 
   private void update(Pending asked, Operation.Merge merge) {
@@ -89,10 +95,7 @@ final class Updates {
   }
 
   private void made(Pending asked, Operation.Merge merge, UpdateResult.Made made) {
-    List<String> others =
-        buckets.types(asked.group(), merge.key()).stream()
-            .filter(type -> !type.equals(merge.type()))
-            .toList();
+    List<String> others = buckets.otherTypes(asked.group(), merge.key(), merge.type());
     valueReader.some(
         asked.group(),
         merge.key(),
