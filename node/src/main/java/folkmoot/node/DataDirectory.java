@@ -66,7 +66,7 @@ record DataDirectory(
       SecureRandom random = new SecureRandom();
       Identity identity = Identity.open(journal, nodeId, random);
       Signatures signatures = NodeKeyFile.open(folder, random);
-      stores = openState(folder, identity.incarnation() > 1, meters);
+      stores = openState(folder, identity.incarnation() > 1, random, meters);
       requireKeyspaces(stores, folder);
       CrdtDisk crdt = CrdtDisk.open(folder.resolve(CRDT), identity.voter(), identity.incarnation());
       return new DataDirectory(
@@ -111,13 +111,14 @@ record DataDirectory(
   }
 
   /** Opens the state; a damaged one is moved aside, counted and logged. */
-  private static RocksStores openState(Path folder, boolean startedBefore, Meters meters)
-      throws IOException {
+  private static RocksStores openState(
+      Path folder, boolean startedBefore, SecureRandom random, Meters meters) throws IOException {
     StateDirectory state = new StateDirectory(folder.resolve(STATE));
     Counter damages = meters.counter(STATE_DAMAGED);
     return state.open(
         startedBefore,
         RocksSettings.DEFAULT,
+        random,
         damage -> {
           damages.add(1);
           LoggerFactory.getLogger(DataDirectory.class)

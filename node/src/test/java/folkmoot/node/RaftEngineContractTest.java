@@ -9,6 +9,7 @@ import folkmoot.protocol.client.WriteConcern;
 import folkmoot.testkit.EngineContract;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.Tag;
 
 @Tag("slow")
@@ -53,7 +54,7 @@ class RaftEngineContractTest extends EngineContract {
   @Override
   protected boolean hasData(String group) {
     try (RocksStores stores =
-        RocksStores.open(folder.resolve("node-1/state"), RocksSettings.DEFAULT)) {
+        RocksStores.open(folder.resolve("node-1/state"), RocksSettings.DEFAULT, new Random(1))) {
       return stores.groups().contains(group);
     }
   }

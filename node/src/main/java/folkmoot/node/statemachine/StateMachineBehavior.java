@@ -27,6 +27,7 @@ import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.store.StoreCommandCodec;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -158,9 +159,11 @@ final class StateMachineBehavior {
   private Behavior<Command> apply(Apply apply) {
     List<LogEntry> entries = apply.entries();
     Optional<StoreCommand.FormCluster> formedBefore = store.formation();
+    List<Change> changes = new ArrayList<>(entries.size());
+    for (LogEntry entry : entries) changes.add(change(entry));
     List<Outcome> outcomes;
     try {
-      outcomes = store.apply(entries.stream().map(StateMachineBehavior::change).toList());
+      outcomes = store.apply(changes);
     } catch (StoreFailedException failed) {
       if (!failed.isForWantOfRoom()) throw failed;
       return withoutRoom(apply);
@@ -169,6 +172,7 @@ final class StateMachineBehavior {
     reporter.applied(entries, outcomes);
     reader.answerWaiting();
     reporter.changed(formedBefore);
+    store.afterApply();
     flusher.applied(entries, announced);
     return Behaviors.same();
   }

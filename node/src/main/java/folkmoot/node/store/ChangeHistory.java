@@ -109,7 +109,6 @@ final class ChangeHistory {
   }
 
   private void saveGrowing(StateBatch records) {
-
     records.set(RecordLayout.historyPage(growing.first()), growing.encoded());
     isUnsaved = false;
   }

@@ -1,64 +1,87 @@
 package folkmoot.node.store;
 
 import java.nio.ByteBuffer;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
+import java.security.MessageDigest;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.random.RandomGenerator;
 
 /**
- * Keys of records that are certain to be there, those touched latest: a write to one of them need
- * not look into the store whether it makes a new one. Measured, that look was the larger part of
- * what applying a write costs. Bounded by bytes; used by one thread.
+ * Remembers keys that a store has, so that a put need not read the disk to find out whether its key
+ * is new. One thread uses it, but the caches of all groups share one {@link Table}.
+ *
+ * <p>A key takes 8 bytes: 63 bits of a SHA-256 with a secret salt. Other bits choose a set of 8
+ * slots. So a new key is taken for a known one with a probability of at most 2<sup>-60</sup>, and
+ * no client can raise it. An undetected error of a checksum on the disk is far more likely.
  */
 final class ExistingKeyCache {
-  /** What an entry takes beside its key: map entry, buffer, array header. */
-  private static final int OVERHEAD_BYTES = 128;
+  /** One cache line. */
+  private static final int SET_SLOTS = 8;
 
-  private final CacheBudget budget;
-  private final LinkedHashMap<ByteBuffer, Boolean> latest = new LinkedHashMap<>(16, 0.75f, true);
-  private long bytes;
+  private static final long FREE = 0;
 
-  ExistingKeyCache(CacheBudget budget) {
-    this.budget = budget;
-    budget.joins();
-  }
+  /**
+   * The fingerprints of a node. They never move, and only their own cache writes them. So a race
+   * can lose one, but cannot bring one back.
+   */
+  static final class Table {
+    private final AtomicLongArray slots;
+    private final RandomGenerator salts;
 
-  /** True if it is certain to be there; false says nothing. */
-  boolean contains(ByteBuffer key) {
-    return latest.get(key) != null;
-  }
-
-  /** There is a record of this key. */
-  void there(ByteBuffer key) {
-    if (latest.put(key, Boolean.TRUE) != null) return;
-    grow(size(key));
-    Iterator<ByteBuffer> eldest = latest.keySet().iterator();
-    while (budget.isTooMuch(bytes)) {
-      grow(-size(eldest.next()));
-      eldest.remove();
+    Table(int keys, RandomGenerator salts) {
+      this.salts = salts;
+      slots = new AtomicLongArray(keys);
     }
   }
 
-  /** There is none any more. */
-  void gone(ByteBuffer key) {
-    if (latest.remove(key) != null) grow(-size(key));
+  private final Table table;
+  private final MessageDigest sha256 = BatchHistory.sha256();
+  private final byte[] salt = new byte[16];
+  private int evictions;
+
+  /** Of the key that was hashed last. */
+  private long fingerprint;
+
+  private int firstSlot;
+
+  ExistingKeyCache(Table table) {
+    this.table = table;
+    clear();
   }
 
-  /** Forgets all keys: the store has another state. */
+  /** Returns true if the store has the key; false says nothing. */
+  boolean contains(byte[] key) {
+    hash(key);
+    return find(fingerprint) >= 0;
+  }
+
+  void add(byte[] key) {
+    if (contains(key)) return;
+    int free = find(FREE);
+    table.slots.setOpaque(
+        free >= 0 ? free : firstSlot + Math.floorMod(evictions++, SET_SLOTS), fingerprint);
+  }
+
+  void remove(byte[] key) {
+    hash(key);
+    int slot = find(fingerprint);
+    if (slot >= 0) table.slots.setOpaque(slot, FREE);
+  }
+
+  /** Forgets all keys: with a new salt, they have other fingerprints. */
   void clear() {
-    latest.clear();
-    grow(-bytes);
+    table.salts.nextBytes(salt);
   }
 
-  void close() {
-    budget.leaves(bytes);
+  private void hash(byte[] key) {
+    sha256.update(salt);
+    ByteBuffer hash = ByteBuffer.wrap(sha256.digest(key));
+    fingerprint = hash.getLong() | 1;
+    firstSlot = SET_SLOTS * Math.floorMod(hash.getInt(), table.slots.length() / SET_SLOTS);
   }
 
-  private void grow(long more) {
-    bytes += more;
-    budget.take(more);
-  }
-
-  private static int size(ByteBuffer key) {
-    return key.remaining() + OVERHEAD_BYTES;
+  private int find(long wanted) {
+    for (int slot = firstSlot; slot < firstSlot + SET_SLOTS; slot++)
+      if (table.slots.getOpaque(slot) == wanted) return slot;
+    return -1;
   }
 }

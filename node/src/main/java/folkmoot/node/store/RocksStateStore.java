@@ -55,7 +55,7 @@ final class RocksStateStore extends RecordStateStore {
     this.database = database;
     this.families = families;
     use(families.current(group));
-    this.known = new ExistingKeyCache(stores.keyCaches());
+    this.known = new ExistingKeyCache(stores.existingKeys());
     try {
       become(progress(family, reading));
       Optional<RocksFamily> left = families.staged(group);
@@ -90,11 +90,24 @@ final class RocksStateStore extends RecordStateStore {
     remember(changed);
   }
 
+  /** On a full disk the buffer stays, and the first batch that does not fit into it fails. */
+  @Override
+  public void afterApply() {
+    checkOpen();
+    try {
+      if (buffer.isTooLargeToKeep()) writeThrough(new LinkedHashMap<>());
+    } catch (RocksDBException failed) {
+      StoreFailedException why =
+          RocksFailure.of("cannot write through entry " + appliedIndex(), failed);
+      if (!why.isForWantOfRoom()) throw why;
+    }
+  }
+
   /** Writes the buffer and a further batch at once. If that fails, the buffer stays as it was. */
   private void writeThrough(Map<ByteBuffer, Optional<byte[]>> changed) throws RocksDBException {
     try (WriteBatch batch = new WriteBatch()) {
       for (var record : buffer.records().entrySet())
-        if (!changed.containsKey(record.getKey())) add(record, batch);
+        if (changed.isEmpty() || !changed.containsKey(record.getKey())) add(record, batch);
       for (var record : changed.entrySet()) add(record, batch);
       database.write(unlogged, batch);
     }
@@ -111,8 +124,9 @@ final class RocksStateStore extends RecordStateStore {
   private void remember(Map<ByteBuffer, Optional<byte[]>> changed) {
     changed.forEach(
         (key, value) -> {
-          if (value.isEmpty()) known.gone(key);
-          else if (RecordLayout.isUserKey(key.array())) known.there(key);
+          if (!RecordLayout.isUserKey(key.array())) return;
+          if (value.isEmpty()) known.remove(key.array());
+          else known.add(key.array());
         });
   }
 
@@ -130,7 +144,7 @@ final class RocksStateStore extends RecordStateStore {
   /** Reads no more of the value than fits; unlike keyExists it reports a failing disk. */
   @Override
   public boolean has(byte[] key) {
-    return known.contains(ByteBuffer.wrap(key)) || head(key) != null;
+    return known.contains(key) || head(key) != null;
   }
 
   @Override
@@ -291,7 +305,6 @@ final class RocksStateStore extends RecordStateStore {
   private void letGo() {
     List.of(unlogged, reading, scanning, persisted, waiting, starting)
         .forEach(org.rocksdb.AbstractNativeReference::close);
-    known.close();
     own.leave();
   }
 

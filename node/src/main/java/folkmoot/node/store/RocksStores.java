@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
@@ -43,6 +44,9 @@ import org.rocksdb.WriteOptions;
  * and snapshot are closed, in whatever order.
  */
 public final class RocksStores implements AutoCloseable {
+  /** So many keys of all groups are known to exist without a lookup. They take 8 MiB. */
+  private static final int KNOWN_KEYS = 1 << 20;
+
   private static final int CACHE_SHARD_BITS = 2;
   private static final long ARENA_BLOCK_BYTES = 64 << 10;
   private static final String CURRENT = "CURRENT";
@@ -56,7 +60,7 @@ public final class RocksStores implements AutoCloseable {
   private final RocksFamilies families;
   private final Deque<AutoCloseable> owned;
   private final StateDirectory folder;
-  private final CacheBudget keyCaches = new CacheBudget(4 << 20);
+  private final ExistingKeyCache.Table existingKeys;
   private final TreeSet<String> handedOut = new TreeSet<>();
   private final TreeSet<String> rebuilt = new TreeSet<>();
 
@@ -67,7 +71,12 @@ public final class RocksStores implements AutoCloseable {
   private boolean closed;
 
   private RocksStores(
-      RocksDB database, RocksFamilies families, Deque<AutoCloseable> owned, StateDirectory folder) {
+      RocksDB database,
+      RocksFamilies families,
+      Deque<AutoCloseable> owned,
+      StateDirectory folder,
+      RandomGenerator secrets) {
+    this.existingKeys = new ExistingKeyCache.Table(KNOWN_KEYS, secrets);
     this.database = database;
     this.families = families;
     this.owned = owned;
@@ -77,9 +86,10 @@ public final class RocksStores implements AutoCloseable {
   /**
    * Opens the database in a folder, or makes one if there is nothing in it.
    *
+   * @param secrets gives numbers that no client can guess, to any thread
    * @throws StoreFailedException if it cannot be opened: damaged, or in use by another process
    */
-  public static RocksStores open(Path folder, RocksSettings settings) {
+  public static RocksStores open(Path folder, RocksSettings settings, RandomGenerator secrets) {
     Deque<AutoCloseable> owned = new ArrayDeque<>();
     try {
       Files.createDirectories(folder);
@@ -97,7 +107,7 @@ public final class RocksStores implements AutoCloseable {
       RocksFamilies families =
           new RocksFamilies(database, familyOptions, writing, waiting, handles);
       owned.push(families::close);
-      return new RocksStores(database, families, owned, new StateDirectory(folder));
+      return new RocksStores(database, families, owned, new StateDirectory(folder), secrets);
     } catch (RocksDBException failed) {
       release(owned);
       throw RocksFailure.of("cannot open the stores in " + folder, failed);
@@ -150,8 +160,8 @@ public final class RocksStores implements AutoCloseable {
     releaseIfUnused();
   }
 
-  CacheBudget keyCaches() {
-    return keyCaches;
+  ExistingKeyCache.Table existingKeys() {
+    return existingKeys;
   }
 
   /** The store of a group is closed. */

@@ -9,6 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
@@ -44,7 +45,8 @@ public final class StateDirectory {
    * @param damage is told, in a sentence, of each state that is put aside and was not opened since
    * @throws StoreFailedException if they cannot be opened for another reason
    */
-  public RocksStores open(boolean hadState, RocksSettings settings, Consumer<String> damage)
+  public RocksStores open(
+      boolean hadState, RocksSettings settings, RandomGenerator secrets, Consumer<String> damage)
       throws IOException {
     if (!Files.exists(folder) && isRebuilding()) {
       damage.accept("it was put aside");
@@ -53,12 +55,12 @@ public final class StateDirectory {
       putAside();
     }
     try {
-      return RocksStores.open(folder, settings);
+      return RocksStores.open(folder, settings, secrets);
     } catch (StoreFailedException failed) {
       if (!failed.isForDamage()) throw failed;
       damage.accept(failed.getMessage());
       putAside();
-      return RocksStores.open(folder, settings);
+      return RocksStores.open(folder, settings, secrets);
     }
   }
 

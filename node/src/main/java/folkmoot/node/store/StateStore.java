@@ -148,6 +148,11 @@ public interface StateStore extends AutoCloseable {
   /** Returns the last configuration that was applied; empty while the founders vote. */
   Optional<ConfigurationEntry> configuration();
 
+  /**
+   * Does the work that {@link #apply} may leave until its results are on their way to the clients.
+   */
+  default void afterApply() {}
+
   /** Makes all that is applied durable, and returns when it is. */
   void flush();
 

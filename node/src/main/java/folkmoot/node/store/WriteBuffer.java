@@ -14,7 +14,10 @@ import java.util.TreeMap;
  */
 final class WriteBuffer {
   /** A node may have hundreds of groups, each with a buffer. */
-  private static final int MOST_BYTES = 32 << 10;
+  private static final int KEPT_BYTES = 32 << 10;
+
+  /** It takes so much for a moment, so that the clients of a batch do not wait for RocksDB. */
+  private static final int MOST_BYTES = 128 << 10;
 
   /** Heap of a record beside its key and value. */
   private static final int OVERHEAD_BYTES = 144;
@@ -34,6 +37,10 @@ final class WriteBuffer {
     records.putAll(batch);
     bytes = after;
     return true;
+  }
+
+  boolean isTooLargeToKeep() {
+    return bytes > KEPT_BYTES;
   }
 
   private static int size(Optional<byte[]> value) {

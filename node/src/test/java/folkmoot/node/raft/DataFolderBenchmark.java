@@ -58,7 +58,8 @@ final class DataFolderBenchmark {
     int segmentBytes = Integer.parseInt(arguments[2]) << 20;
     CountDownLatch done = new CountDownLatch(1);
     try (FileDisk disk = FileDisk.open(folder.resolve("log"));
-        RocksStores stores = RocksStores.open(folder.resolve("state"), RocksSettings.DEFAULT)) {
+        RocksStores stores =
+            RocksStores.open(folder.resolve("state"), RocksSettings.DEFAULT, new Random(1))) {
       var config =
           ConfigFactory.parseString(
                   "thread { type = PinnedDispatcher, executor = thread-pool-executor }")

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +40,7 @@ abstract class BothStores {
 
   final void open(Ground ground) {
     if (ground == Ground.DISK) {
-      RocksStores stores = RocksStores.open(folder, RocksSettings.DEFAULT);
+      RocksStores stores = RocksStores.open(folder, RocksSettings.DEFAULT, new Random(1));
       opened.add(stores);
       again = () -> stores.store("default", StateRules.paper());
     } else {

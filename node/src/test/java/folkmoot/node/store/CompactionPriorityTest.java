@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -25,7 +26,7 @@ class CompactionPriorityTest {
   @Test
   @EnabledOnOs(OS.LINUX)
   void compactionsHaveTheLowestPriority() throws Exception {
-    RocksStores.open(folder.resolve("state"), RocksSettings.DEFAULT).close();
+    RocksStores.open(folder.resolve("state"), RocksSettings.DEFAULT, new Random(1)).close();
     compact();
     assertThat(niceValuesOfCompactingThreads()).contains(LOWEST);
   }

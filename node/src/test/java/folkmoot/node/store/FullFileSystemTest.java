@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,7 +54,7 @@ class FullFileSystemTest {
     private void run() throws IOException {
       Path state = folder.resolve("state");
       long applied;
-      try (RocksStores stores = RocksStores.open(state, SMALL);
+      try (RocksStores stores = RocksStores.open(state, SMALL, new Random(1));
           StateStore store = stores.store("default", StateRules.paper())) {
         for (int i = 0; i < 50; i++) apply(store);
         store.flush();
@@ -75,7 +76,7 @@ class FullFileSystemTest {
         flush(store, deadline);
         check(store, applied);
       }
-      try (RocksStores stores = RocksStores.open(state, SMALL);
+      try (RocksStores stores = RocksStores.open(state, SMALL, new Random(1));
           StateStore store = stores.store("default", StateRules.paper())) {
         require(store.appliedIndex() == applied, "all that was flushed is there");
         check(store, applied);

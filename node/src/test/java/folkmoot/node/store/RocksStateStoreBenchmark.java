@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.SplittableRandom;
 
 /**
@@ -27,7 +28,7 @@ final class RocksStateStoreBenchmark {
     byte[] value = "x".repeat(Integer.parseInt(arguments[2])).getBytes(StandardCharsets.UTF_8);
     int batch = Integer.parseInt(arguments[3]);
     SplittableRandom chance = new SplittableRandom(1);
-    try (RocksStores stores = RocksStores.open(folder, RocksSettings.DEFAULT);
+    try (RocksStores stores = RocksStores.open(folder, RocksSettings.DEFAULT, new Random(1));
         StateStore store = stores.store("default", StateRules.paper())) {
       for (int round = 0; round < ROUNDS; round++) {
         long longest = 0;

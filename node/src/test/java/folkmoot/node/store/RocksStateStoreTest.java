@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -28,7 +29,7 @@ class RocksStateStoreTest extends StateStoreContract {
   @Override
   protected StateStore open() {
     folder = data.resolve("state");
-    if (stores == null) stores = RocksStores.open(folder, RocksSettings.DEFAULT);
+    if (stores == null) stores = RocksStores.open(folder, RocksSettings.DEFAULT, new Random(1));
     stores.settle(new TreeSet<>(List.of("default")));
     return stores.store("default", StateRules.paper());
   }
@@ -109,6 +110,24 @@ class RocksStateStoreTest extends StateStoreContract {
     assertThat((store = open()).get("a")).isPresent();
   }
 
+  /** These batches are too large to stay in the buffer, and too small to go past it. */
+  @Test
+  void batchesThatAreWrittenAfterTheirAnswersAreWholeAfterACrash() {
+    for (int key = 0; key < 5; key++) {
+      apply(Optional.of(new Put("key-" + key % 3, new byte[20 << 10])));
+      store.afterApply();
+      assertThat(store.get("key-" + key % 3).orElseThrow().version())
+          .isEqualTo(store.appliedIndex());
+    }
+    long hash = store.contentHash();
+    store.flush();
+    crash();
+
+    store = open();
+    assertThat(store.size()).isEqualTo(3);
+    assertThat(store.contentHash()).isEqualTo(hash);
+  }
+
   /** Also a memtable that RocksDB flushes by itself counts, and is the end of a whole batch. */
   @Test
   void a_full_write_buffer_moves_the_flushed_index() {
@@ -132,7 +151,7 @@ class RocksStateStoreTest extends StateStoreContract {
 
   @Test
   void a_second_opening_of_the_folder_is_refused() {
-    assertThatThrownBy(() -> RocksStores.open(folder, RocksSettings.DEFAULT))
+    assertThatThrownBy(() -> RocksStores.open(folder, RocksSettings.DEFAULT, new Random(1)))
         .isInstanceOf(StoreFailedException.class)
         .hasMessageContaining(folder.toString());
   }

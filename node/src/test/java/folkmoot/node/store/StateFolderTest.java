@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -38,7 +39,7 @@ class StateFolderTest {
   }
 
   private RocksStores open(boolean hadState) throws IOException {
-    return folder().open(hadState, RocksSettings.DEFAULT, damages::add);
+    return folder().open(hadState, RocksSettings.DEFAULT, new Random(1), damages::add);
   }
 
   private static StateStore store(RocksStores stores) {

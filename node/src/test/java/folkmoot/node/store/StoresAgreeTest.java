@@ -25,7 +25,7 @@ class StoresAgreeTest {
   @Test
   void after_every_batch_of_a_random_log(@TempDir Path folder) {
     TreeSet<Long> hashes = new TreeSet<>();
-    try (RocksStores stores = RocksStores.open(folder, RocksSettings.DEFAULT)) {
+    try (RocksStores stores = RocksStores.open(folder, RocksSettings.DEFAULT, new Random(1))) {
       for (int seed = 0; seed < SEEDS; seed++) {
         RandomLog log = new RandomLog(new Random(seed));
         try (StateStore disk = stores.store("group-" + seed, StateRules.paper());
@@ -75,7 +75,7 @@ class StoresAgreeTest {
   void on_snapshots(@TempDir Path folder) {
     for (int first = 0; first < SEEDS; first += IN_ONE_FOLDER) {
       Path some = folder.resolve("from-" + first);
-      try (RocksStores stores = RocksStores.open(some, RocksSettings.DEFAULT)) {
+      try (RocksStores stores = RocksStores.open(some, RocksSettings.DEFAULT, new Random(1))) {
         for (int seed = first; seed < first + IN_ONE_FOLDER; seed++) agreeOnSnapshots(stores, seed);
       }
     }

@@ -12,7 +12,7 @@ import java.util.TreeMap;
  */
 public final class FrequentItems<T> {
   private final int capacity;
-  private final Map<T, Long> counts = new LinkedHashMap<>();
+  private Map<T, Long> counts = new LinkedHashMap<>();
 
   public FrequentItems(int capacity) {
     this.capacity = capacity;
@@ -22,8 +22,12 @@ public final class FrequentItems<T> {
   public void add(T item) {
     counts.merge(item, 1L, Long::sum);
     if (counts.size() <= capacity) return;
-    counts.values().removeIf(count -> count == 1);
-    counts.replaceAll((kept, count) -> count - 1);
+    Map<T, Long> kept = new LinkedHashMap<>(2 * capacity);
+    counts.forEach(
+        (each, count) -> {
+          if (count > 1) kept.put(each, count - 1);
+        });
+    counts = kept;
   }
 
   /** Returns the most frequent items with their counts, the highest first. */

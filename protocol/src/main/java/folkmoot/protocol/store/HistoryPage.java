@@ -4,6 +4,7 @@ import folkmoot.protocol.Invariants;
 import folkmoot.protocol.VarInt;
 import folkmoot.protocol.watch.ChangeEvent;
 import folkmoot.protocol.watch.ChangeEvent.Kind;
+import folkmoot.protocol.watch.HistoryRule;
 import folkmoot.protocol.watch.Position;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -32,7 +33,7 @@ public final class HistoryPage {
    * @param first position of the change that comes first
    */
   public HistoryPage(Position first) {
-    this(first, ByteBuffer.allocate(512));
+    this(first, ByteBuffer.allocate(0));
   }
 
   private HistoryPage(Position first, ByteBuffer bytes) {
@@ -85,7 +86,9 @@ public final class HistoryPage {
 
   private void reserve(int more) {
     if (bytes.remaining() >= more) return;
-    int capacity = Math.max(2 * bytes.capacity(), bytes.position() + more);
+    // The other changes of the page are probably as large as this one.
+    int likely = (int) Math.min(HistoryRule.PAGE_BYTES, (long) more * HistoryRule.PAGE_EVENTS);
+    int capacity = Math.max(2 * bytes.capacity(), Math.max(likely, bytes.position() + more));
     bytes = ByteBuffer.allocate(capacity).put(bytes.flip());
   }
 
