@@ -32,6 +32,11 @@ public final class EventLoop extends Setup implements Executor, AutoCloseable {
     return loop;
   }
 
+  /** Returns the monotonic time by which the loop schedules its tasks. */
+  public long nanos() {
+    return loop.ticker().nanoTime();
+  }
+
   /** Runs a task. One that submits itself again and again does not keep the sockets waiting. */
   @Override
   public void execute(Runnable task) {

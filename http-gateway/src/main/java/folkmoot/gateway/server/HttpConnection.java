@@ -1,5 +1,6 @@
 package folkmoot.gateway.server;
 
+import io.netty.channel.Channel;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +23,7 @@ import org.apache.pekko.stream.TLSProtocol.SslTlsInbound;
 import org.apache.pekko.stream.TLSProtocol.SslTlsOutbound;
 import org.apache.pekko.stream.javadsl.BidiFlow;
 import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.stream.javadsl.RunnableGraph;
 import org.apache.pekko.stream.stage.AbstractInHandler;
 import org.apache.pekko.stream.stage.AbstractOutHandler;
 import org.apache.pekko.stream.stage.AsyncCallback;
@@ -38,8 +40,7 @@ import org.apache.pekko.util.ByteString;
  * response that is under way, or answers an incomplete request with a 400, and closes. A connection
  * on which that does not succeed is reset.
  */
-final class HttpConnection
-    extends GraphStage<BidiShape<SslTlsOutbound, ByteString, ByteString, SslTlsInbound>> {
+final class HttpConnection implements Attributes.Attribute {
   /** An idle connection is closed after this time if no other one can be opened. */
   private static final Duration IDLE_WHEN_FULL = Duration.ofSeconds(5);
 
@@ -75,13 +76,15 @@ final class HttpConnection
     }
   }
 
-  private final Inlet<SslTlsOutbound> fromHttp = Inlet.create("HttpConnection.fromHttp");
-  private final Outlet<ByteString> toClient = Outlet.create("HttpConnection.toClient");
-  private final Inlet<ByteString> fromClient = Inlet.create("HttpConnection.fromClient");
-  private final Outlet<SslTlsInbound> toHttp = Outlet.create("HttpConnection.toHttp");
-  private final BidiShape<SslTlsOutbound, ByteString, ByteString, SslTlsInbound> shape =
-      new BidiShape<>(fromHttp, toClient, fromClient, toHttp);
+  private static final Inlet<SslTlsOutbound> FROM_HTTP = Inlet.create("HttpConnection.fromHttp");
+  private static final Outlet<ByteString> TO_CLIENT = Outlet.create("HttpConnection.toClient");
+  private static final Inlet<ByteString> FROM_CLIENT = Inlet.create("HttpConnection.fromClient");
+  private static final Outlet<SslTlsInbound> TO_HTTP = Outlet.create("HttpConnection.toHttp");
+  private static final BidiShape<SslTlsOutbound, ByteString, ByteString, SslTlsInbound> SHAPE =
+      new BidiShape<>(FROM_HTTP, TO_CLIENT, FROM_CLIENT, TO_HTTP);
 
+  private final Channel socket;
+  private final Function<HttpRequest, CompletionStage<HttpResponse>> routes;
   private final Limits limits;
   private final BooleanSupplier isFull;
   private final CompletableFuture<Done> closed = new CompletableFuture<>();
@@ -109,23 +112,34 @@ final class HttpConnection
   /**
    * @param isFull says whether no other connection can be opened
    */
-  HttpConnection(Limits limits, BooleanSupplier isFull) {
+  HttpConnection(
+      Channel socket,
+      Function<HttpRequest, CompletionStage<HttpResponse>> routes,
+      Limits limits,
+      BooleanSupplier isFull) {
+    this.socket = socket;
+    this.routes = routes;
     this.limits = limits;
     this.isFull = isFull;
   }
 
-  /** The flow from the bytes that the client sends to those that it receives. */
-  Flow<ByteString, ByteString, NotUsed> flow(
-      BidiFlow<HttpResponse, SslTlsOutbound, SslTlsInbound, HttpRequest, NotUsed> http,
-      Function<HttpRequest, CompletionStage<HttpResponse>> routes) {
-    return Flow.of(HttpRequest.class)
-        .mapAsync(1, request -> serve(request, routes))
-        .map(this::served)
-        .join(http.atop(BidiFlow.fromGraph(this)));
+  /** Builds the stream of all connections. It is run with one of them as an attribute. */
+  static RunnableGraph<NotUsed> graph(
+      BidiFlow<HttpResponse, SslTlsOutbound, SslTlsInbound, HttpRequest, NotUsed> http) {
+    return Flow.fromGraph(new RequestStage())
+        .join(http.atop(BidiFlow.fromGraph(new Stage())))
+        .join(new SocketStage());
   }
 
-  private CompletionStage<HttpResponse> serve(
-      HttpRequest request, Function<HttpRequest, CompletionStage<HttpResponse>> routes) {
+  static HttpConnection of(Attributes attributes) {
+    return attributes.getAttribute(HttpConnection.class).orElseThrow();
+  }
+
+  Channel socket() {
+    return socket;
+  }
+
+  CompletionStage<HttpResponse> serve(HttpRequest request) {
     isServing = true;
     hasPartOfHead = false;
     hasLongRequest = !request.entity().isStrict();
@@ -133,7 +147,7 @@ final class HttpConnection
     return response;
   }
 
-  private HttpResponse served(HttpResponse answer) {
+  HttpResponse served(HttpResponse answer) {
     isServing = false;
     hasLongResponse = !answer.entity().isStrict();
     if (isFinishing) finish();
@@ -145,9 +159,11 @@ final class HttpConnection
     return closed;
   }
 
-  /** Closes the connection as soon as no request is under way. */
+  /**
+   * Closes the connection as soon as no request is under way. Does nothing before its stream runs.
+   */
   void finish() {
-    inStream.invoke(logic::finish);
+    if (logic != null) inStream.invoke(logic::finish);
   }
 
   /** Answers the request that is under way, if there is one, with {@code last}. */
@@ -155,15 +171,19 @@ final class HttpConnection
     response.complete(last);
   }
 
-  @Override
-  public BidiShape<SslTlsOutbound, ByteString, ByteString, SslTlsInbound> shape() {
-    return shape;
-  }
+  private static final class Stage
+      extends GraphStage<BidiShape<SslTlsOutbound, ByteString, ByteString, SslTlsInbound>> {
+    @Override
+    public BidiShape<SslTlsOutbound, ByteString, ByteString, SslTlsInbound> shape() {
+      return SHAPE;
+    }
 
-  @Override
-  public GraphStageLogic createLogic(Attributes attributes) {
-    logic = new Logic();
-    return logic;
+    @Override
+    public GraphStageLogic createLogic(Attributes attributes) {
+      HttpConnection connection = of(attributes);
+      connection.logic = connection.new Logic();
+      return connection.logic;
+    }
   }
 
   private final class Logic extends TimerGraphStageLogic {
@@ -176,12 +196,12 @@ final class HttpConnection
     private boolean hasMethod;
 
     Logic() {
-      super(shape);
+      super(SHAPE);
       inStream = createAsyncCallback(Runnable::run);
-      setHandler(fromClient, new FromClient());
-      setHandler(toHttp, new ToHttp());
-      setHandler(fromHttp, new FromHttp());
-      setHandler(toClient, new ToClient());
+      setHandler(FROM_CLIENT, new FromClient());
+      setHandler(TO_HTTP, new ToHttp());
+      setHandler(FROM_HTTP, new FromHttp());
+      setHandler(TO_CLIENT, new ToClient());
     }
 
     @Override
@@ -202,11 +222,11 @@ final class HttpConnection
         boolean isOver = Duration.ofNanos(now - discardNanos).compareTo(DISCARD) > 0;
         if (!isOver && idle.compareTo(DISCARD_PAUSE) <= 0) return;
         isDiscarding = false;
-        complete(toClient);
+        complete(TO_CLIENT);
       } else if (hasPartOfHead && Duration.ofNanos(now - headNanos).compareTo(limits.head()) > 0) {
         endInput();
       } else if (idle.compareTo(limits.idle()) > 0) {
-        if (isServing || isClosed(toHttp)) reset();
+        if (isServing || isClosed(TO_HTTP)) reset();
         else endInput();
       } else if (isUnused() && idle.compareTo(IDLE_WHEN_FULL) > 0 && isFull.getAsBoolean()) {
         endInput();
@@ -220,7 +240,7 @@ final class HttpConnection
     /** The HTTP layer closes the connection after the response that is under way. */
     private void endInput() {
       hasPartOfHead = false;
-      if (!isClosed(toHttp)) complete(toHttp);
+      if (!isClosed(TO_HTTP)) complete(TO_HTTP);
     }
 
     /** A body that is still arriving is not cut off. */
@@ -248,37 +268,37 @@ final class HttpConnection
     private final class FromClient extends AbstractInHandler {
       @Override
       public void onPush() {
-        ByteString bytes = grab(fromClient);
+        ByteString bytes = grab(FROM_CLIENT);
         movedNanos = System.nanoTime();
-        if (isClosed(toHttp)) {
-          pull(fromClient);
+        if (isClosed(TO_HTTP)) {
+          pull(FROM_CLIENT);
           return;
         }
         if (!isServing && !hasPartOfHead) {
           hasPartOfHead = true;
           headNanos = movedNanos;
         }
-        push(toHttp, new SessionBytes(NO_TLS, bytes));
+        push(TO_HTTP, new SessionBytes(NO_TLS, bytes));
         if (!hasMethod && !beginsWithMethod(bytes)) endInput();
       }
 
       @Override
       public void onUpstreamFinish() {
         endInput();
-        if (isClosed(fromHttp)) complete(toClient);
+        if (isClosed(FROM_HTTP)) complete(TO_CLIENT);
       }
     }
 
     private final class ToHttp extends AbstractOutHandler {
       @Override
       public void onPull() {
-        if (!hasBeenPulled(fromClient)) pull(fromClient);
+        if (!hasBeenPulled(FROM_CLIENT)) pull(FROM_CLIENT);
       }
 
       /** What the client sends from now on is discarded. */
       @Override
       public void onDownstreamFinish(Throwable cause) {
-        if (!isClosed(fromClient) && !hasBeenPulled(fromClient)) pull(fromClient);
+        if (!isClosed(FROM_CLIENT) && !hasBeenPulled(FROM_CLIENT)) pull(FROM_CLIENT);
       }
     }
 
@@ -286,32 +306,32 @@ final class HttpConnection
       @Override
       public void onPush() {
         movedNanos = System.nanoTime();
-        push(toClient, ((SendBytes) grab(fromHttp)).bytes());
+        push(TO_CLIENT, ((SendBytes) grab(FROM_HTTP)).bytes());
       }
 
       @Override
       public void onUpstreamFinish() {
         endInput();
-        if (!hasLongRequest || isClosed(fromClient)) {
-          complete(toClient);
+        if (!hasLongRequest || isClosed(FROM_CLIENT)) {
+          complete(TO_CLIENT);
           return;
         }
         isDiscarding = true;
         movedNanos = System.nanoTime();
         discardNanos = movedNanos;
-        if (!hasBeenPulled(fromClient)) pull(fromClient);
+        if (!hasBeenPulled(FROM_CLIENT)) pull(FROM_CLIENT);
       }
     }
 
     private final class ToClient extends AbstractOutHandler {
       @Override
       public void onPull() {
-        if (!isClosed(fromHttp)) pull(fromHttp);
+        if (!isClosed(FROM_HTTP)) pull(FROM_HTTP);
       }
 
       @Override
       public void onDownstreamFinish(Throwable cause) {
-        cancel(fromHttp, cause);
+        cancel(FROM_HTTP, cause);
       }
     }
   }

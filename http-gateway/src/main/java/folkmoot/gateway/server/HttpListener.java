@@ -23,27 +23,23 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import org.apache.pekko.Done;
-import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.http.javadsl.Http;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.RemoteAddress;
 import org.apache.pekko.http.javadsl.settings.ServerSettings;
-import org.apache.pekko.stream.TLSProtocol.SslTlsInbound;
-import org.apache.pekko.stream.TLSProtocol.SslTlsOutbound;
-import org.apache.pekko.stream.javadsl.BidiFlow;
 
 /**
  * Accepts connections, up to a number at a time, and serves HTTP on each. Further connections wait
- * in the backlog of the operating system, where they take no file descriptor of this process.
+ * in the backlog of the operating system, where they take no file descriptor of this process. They
+ * also wait there while the node is behind, so that they do not delay the answers to earlier ones.
  */
 final class HttpListener {
   /** Time to send the last response of a connection. */
   private static final Duration LAST = Duration.ofMillis(500);
 
-  /** Each takes the event loop a millisecond, and several after a start. */
+  /** The next ones are accepted when the streams of these run. */
   private static final int MOST_ACCEPTS_PER_POLL = 4;
 
   /**
@@ -58,12 +54,15 @@ final class HttpListener {
   private final ServerSettings settings;
   private final Optional<Supplier<SSLEngine>> tls;
   private final Function<HttpRequest, CompletionStage<HttpResponse>> routes;
-  private final BidiFlow<HttpResponse, SslTlsOutbound, SslTlsInbound, HttpRequest, NotUsed> http;
+  private final ConnectionStreams streams;
   private final Map<SocketChannel, HttpConnection> connections = new ConcurrentHashMap<>();
   private final CompletableFuture<Done> ended = new CompletableFuture<>();
   private final ServerChannelRecvByteBufAllocator accepts = new ServerChannelRecvByteBufAllocator();
   private volatile Channel binding;
   private volatile boolean isFinishing;
+
+  /** Connections whose stream does not run yet. Only the event loop uses it. */
+  private int starting;
 
   HttpListener(
       ActorSystem<?> system,
@@ -78,9 +77,7 @@ final class HttpListener {
     this.settings = settings;
     this.tls = tls;
     this.routes = routes;
-    // One layer serves all connections, as in Pekko HTTP's own Http.bindAndHandle: making one
-    // takes a millisecond.
-    this.http = Http.get(system).serverLayer(settings);
+    this.streams = new ConnectionStreams(system, settings);
   }
 
   /** Opens the port; fails if that is not possible. */
@@ -91,6 +88,7 @@ final class HttpListener {
             .channel(NioServerSocketChannel.class)
             .option(ChannelOption.SO_BACKLOG, backlog)
             .option(ChannelOption.RECVBUF_ALLOCATOR, accepts.maxMessagesPerRead(acceptsPerPoll()))
+            .childOption(ChannelOption.AUTO_READ, false)
             .childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(ChannelOption.ALLOCATOR, BUFFERS)
             .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
@@ -118,9 +116,10 @@ final class HttpListener {
   /** Runs on the event loop. */
   private void serve(SocketChannel socket) {
     tls.ifPresent(engines -> socket.pipeline().addLast(new TlsStarter(engines)));
-    HttpConnection connection = new HttpConnection(limits, this::isFull);
-    connection.flow(http, from(socket.remoteAddress())).join(new SocketStage(socket)).run(system);
+    HttpConnection connection =
+        new HttpConnection(socket, from(socket.remoteAddress()), limits, this::isFull);
     connections.put(socket, connection);
+    starting++;
     onConnectionsChanged(socket.parent());
     socket
         .closeFuture()
@@ -130,7 +129,18 @@ final class HttpListener {
               onConnectionsChanged(socket.parent());
             });
     connection.closed().thenRun(() -> closeWhenIdle(socket));
-    if (isFinishing) connection.finish();
+    streams
+        .start(connection)
+        .whenCompleteAsync(
+            (none, failure) -> onStarted(connection, failure == null), socket.eventLoop());
+  }
+
+  private void onStarted(HttpConnection connection, boolean runs) {
+    starting--;
+    onConnectionsChanged(connection.socket().parent());
+    if (!runs) connection.socket().close();
+    else if (isFinishing) connection.finish();
+    else connection.socket().config().setAutoRead(true);
   }
 
   /** A client that does not read its last response must not keep the socket. */
@@ -154,7 +164,7 @@ final class HttpListener {
 
   private void onConnectionsChanged(Channel port) {
     accepts.maxMessagesPerRead(acceptsPerPoll());
-    if (port.isOpen()) port.config().setAutoRead(!isFull());
+    if (port.isOpen()) port.config().setAutoRead(starting == 0 && !isFull());
     else if (connections.isEmpty()) ended.complete(Done.getInstance());
   }
 

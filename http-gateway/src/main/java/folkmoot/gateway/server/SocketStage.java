@@ -35,39 +35,22 @@ final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> {
   private final Inlet<ByteString> in = Inlet.create("SocketStage.in");
   private final Outlet<ByteString> out = Outlet.create("SocketStage.out");
   private final FlowShape<ByteString, ByteString> shape = FlowShape.of(in, out);
-  private final Channel channel;
-  private final AtomicInteger waitingBytes = new AtomicInteger();
-
-  /** The flow must be materialized once, on the event loop, before the channel is read. */
-  SocketStage(Channel channel) {
-    this.channel = channel;
-  }
 
   @Override
   public FlowShape<ByteString, ByteString> shape() {
     return shape;
   }
 
+  /** Must run before the socket is read. */
   @Override
   public GraphStageLogic createLogic(Attributes attributes) {
-    Logic logic = new Logic();
-    channel.pipeline().addLast(new Reader(logic));
+    Logic logic = new Logic(HttpConnection.of(attributes).socket());
+    logic.channel.pipeline().addLast(new Reader(logic));
     return logic;
   }
 
-  /** Runs on the event loop. */
-  private void pauseOrResume() {
-    channel.config().setAutoRead(waitingBytes.get() < PAUSE_BYTES);
-  }
-
-  /** Runs on the event loop. */
-  private void close(boolean resets) {
-    if (resets && channel.isOpen()) channel.config().setOption(ChannelOption.SO_LINGER, 0);
-    channel.close();
-  }
-
   /** Passes the events of the socket to the stream. */
-  private final class Reader extends ChannelInboundHandlerAdapter {
+  private static final class Reader extends ChannelInboundHandlerAdapter {
     private final Logic logic;
 
     Reader(Logic logic) {
@@ -79,7 +62,7 @@ final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> {
       ByteBuf buffer = (ByteBuf) message;
       ByteString bytes = ByteString.fromArrayUnsafe(ByteBufUtil.getBytes(buffer));
       buffer.release();
-      if (waitingBytes.addAndGet(bytes.size()) >= PAUSE_BYTES) pauseOrResume();
+      if (logic.waitingBytes.addAndGet(bytes.size()) >= PAUSE_BYTES) logic.pauseOrResume();
       logic.inStream.invoke(() -> logic.onReceived(bytes));
     }
 
@@ -103,13 +86,16 @@ final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> {
 
   private final class Logic extends GraphStageLogic {
     private final AsyncCallback<Runnable> inStream = createAsyncCallback(Runnable::run);
+    private final Channel channel;
+    private final AtomicInteger waitingBytes = new AtomicInteger();
     private ByteString received = ByteString.emptyByteString();
     private boolean hasInputEnded;
     private boolean isWriting;
     private boolean hasFailed;
 
-    Logic() {
+    Logic(Channel channel) {
       super(shape);
+      this.channel = channel;
       setHandler(
           out,
           new AbstractOutHandler() {
@@ -155,6 +141,17 @@ final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> {
       if (channel.isOpen()) channel.eventLoop().execute(() -> close(resets));
     }
 
+    /** Runs on the event loop. */
+    private void pauseOrResume() {
+      channel.config().setAutoRead(waitingBytes.get() < PAUSE_BYTES);
+    }
+
+    /** Runs on the event loop. */
+    private void close(boolean resets) {
+      if (resets && channel.isOpen()) channel.config().setOption(ChannelOption.SO_LINGER, 0);
+      channel.close();
+    }
+
     private void onReceived(ByteString bytes) {
       received = received.concat(bytes);
       deliver();
@@ -168,7 +165,7 @@ final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> {
     private void deliver() {
       if (received.nonEmpty() && isAvailable(out)) {
         if (waitingBytes.getAndAdd(-received.size()) >= PAUSE_BYTES)
-          channel.eventLoop().execute(SocketStage.this::pauseOrResume);
+          channel.eventLoop().execute(this::pauseOrResume);
         push(out, received);
         received = ByteString.emptyByteString();
       }

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.LongSupplier;
 import org.apache.pekko.dispatch.DispatcherPrerequisites;
 import org.apache.pekko.dispatch.ExecutionContexts;
 import org.apache.pekko.dispatch.ExecutorServiceConfigurator;
@@ -44,16 +45,22 @@ public final class TurnConfigurator extends ExecutorServiceConfigurator {
                 config.getConfig("fork-join-executor"), prerequisites);
     Thread.UncaughtExceptionHandler failures =
         threads.newThread(() -> {}).getUncaughtExceptionHandler();
+    LongSupplier clock = loop::nanos;
     return () -> {
       ExecutorService pool =
           pools.createExecutorServiceFactory(id, threads).createExecutorService();
       TurnExecutor executor =
           blocks
-              ? new TurnExecutor(afterLoop(pool), Integer.MAX_VALUE, pool, failures)
-              : new TurnExecutor(loop, config.getInt("tasks-per-turn"), pool, failures);
+              ? new TurnExecutor(afterLoop(pool), TurnExecutor.Limit.NONE, clock, pool, failures)
+              : new TurnExecutor(loop, limit(), clock, pool, failures);
       check(executor);
       return executor;
     };
+  }
+
+  private TurnExecutor.Limit limit() {
+    return new TurnExecutor.Limit(
+        config.getInt("tasks-per-turn"), config.getDuration("time-per-turn").toNanos());
   }
 
   private Executor afterLoop(ExecutorService pool) {

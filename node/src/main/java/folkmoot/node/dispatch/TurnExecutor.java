@@ -10,6 +10,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 
 /**
  * Runs tasks one after the other, in turns: one task of another executor runs many of them. If a
@@ -18,6 +19,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class TurnExecutor extends AbstractExecutorService {
   private final Executor turns;
   private final int tasksPerTurn;
+  private final long nanosPerTurn;
+  private final LongSupplier clock;
   private final ExecutorService pool;
   private final Thread.UncaughtExceptionHandler failures;
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
@@ -27,13 +30,21 @@ final class TurnExecutor extends AbstractExecutorService {
   /** How many checks have found a turn, since a task has last ended in one. */
   private final AtomicInteger checks = new AtomicInteger();
 
+  /** A turn ends after so many tasks, or with the first that ends after this time. */
+  record Limit(int tasks, long nanos) {
+    static final Limit NONE = new Limit(Integer.MAX_VALUE, Long.MAX_VALUE);
+  }
+
   TurnExecutor(
       Executor turns,
-      int tasksPerTurn,
+      Limit limit,
+      LongSupplier clock,
       ExecutorService pool,
       Thread.UncaughtExceptionHandler failures) {
     this.turns = turns;
-    this.tasksPerTurn = tasksPerTurn;
+    this.tasksPerTurn = limit.tasks();
+    this.nanosPerTurn = limit.nanos();
+    this.clock = clock;
     this.pool = pool;
     this.failures = failures;
   }
@@ -74,12 +85,14 @@ final class TurnExecutor extends AbstractExecutorService {
   }
 
   private void runTurn() {
+    long began = clock.getAsLong();
     try {
       for (int left = tasksPerTurn; left > 0; left--) {
         Runnable task = tasks.poll();
         checks.lazySet(0);
         if (task == null) break;
         task.run();
+        if (clock.getAsLong() - began >= nanosPerTurn) break;
       }
     } catch (RuntimeException | Error failure) {
       // The event loop would only log it; Pekko ends the process on a fatal error.

@@ -11,15 +11,22 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class TurnExecutorTest {
+  private final AtomicLong clock = new AtomicLong();
   private final Deque<Runnable> turns = new ArrayDeque<>();
   private final List<Throwable> failures = new ArrayList<>();
   private final ExecutorService pool = Executors.newSingleThreadExecutor();
   private final TurnExecutor executor =
-      new TurnExecutor(turns::add, 3, pool, (thread, failure) -> failures.add(failure));
+      new TurnExecutor(
+          turns::add,
+          new TurnExecutor.Limit(3, 100),
+          clock::get,
+          pool,
+          (thread, failure) -> failures.add(failure));
 
   @AfterEach
   void stop() {
@@ -36,6 +43,15 @@ class TurnExecutorTest {
     turns.remove().run();
     assertThat(ran).containsExactly(1, 2, 3, 4);
     assertThat(turns).isEmpty();
+  }
+
+  @Test
+  void aTurnEndsWhenItsTimeIsOver() {
+    for (int task = 0; task < 3; task++) executor.execute(() -> clock.addAndGet(60));
+    turns.remove().run();
+    assertThat(clock).hasValue(120);
+    turns.remove().run();
+    assertThat(clock).hasValue(180);
   }
 
   @Test
@@ -78,7 +94,8 @@ class TurnExecutorTest {
             turn -> {
               throw new RejectedExecutionException();
             },
-            3,
+            new TurnExecutor.Limit(3, 100),
+            clock::get,
             pool,
             (thread, failure) -> {});
     assertThat(submit(orphan).join()).isNotSameAs(Thread.currentThread());
