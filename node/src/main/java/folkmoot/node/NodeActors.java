@@ -165,7 +165,8 @@ final class NodeActors {
     return start(
         ProcessMonitor.create(
             context.messageAdapter(ProcessMonitor.PeerDown.class, Node.Disconnected::new),
-            parts.settings().membership().helloInterval()),
+            parts.settings().membership().helloInterval(),
+            parts.clock()),
         "connections",
         Props.empty());
   }

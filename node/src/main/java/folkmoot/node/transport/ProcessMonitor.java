@@ -1,11 +1,13 @@
 package folkmoot.node.transport;
 
+import folkmoot.node.time.Clock;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
@@ -30,48 +32,53 @@ public final class ProcessMonitor {
   /** The process of this node has ended: it closed its connection and refuses a new one. */
   public record PeerDown(String nodeId) {}
 
-  private record Watched(String address, ActorRef<ProcessProbe.Command> connection) {}
+  private record Watched(String address, ProcessProbe probe) {}
 
-  private final ActorContext<Command> context;
   private final ActorRef<PeerDown> listener;
   private final Duration retry;
+  private final Clock clock;
   private final SortedMap<String, Watched> peers = new TreeMap<>();
 
-  private ProcessMonitor(
-      ActorContext<Command> context, ActorRef<PeerDown> listener, Duration retry) {
-    this.context = context;
+  private ProcessMonitor(ActorRef<PeerDown> listener, Duration retry, Clock clock) {
     this.listener = listener;
     this.retry = retry;
+    this.clock = clock;
   }
 
   /**
    * @param retry pause before a peer that is down is tried again
    */
-  public static Behavior<Command> create(ActorRef<PeerDown> listener, Duration retry) {
+  public static Behavior<Command> create(ActorRef<PeerDown> listener, Duration retry, Clock clock) {
     return Behaviors.setup(
         context -> {
-          ProcessMonitor connections = new ProcessMonitor(context, listener, retry);
+          ProcessMonitor connections = new ProcessMonitor(listener, retry, clock);
           return Behaviors.receive(Command.class)
               .onMessage(Watch.class, connections::onWatch)
               .onMessage(Forget.class, connections::onForget)
+              .onSignal(PostStop.class, stopped -> connections.onStopped())
               .build();
         });
   }
 
-  private Behavior<Command> onWatch(Watch watch) {
+  private Behavior<Command> onWatch(Watch watch) throws IOException {
     Watched before = peers.get(watch.nodeId());
     if (before != null && before.address().equals(watch.address())) return Behaviors.same();
-    if (before != null) context.stop(before.connection());
-    ActorRef<ProcessProbe.Command> connection =
-        context.spawnAnonymous(
-            ProcessProbe.create(watch.address(), new PeerDown(watch.nodeId()), listener, retry));
-    peers.put(watch.nodeId(), new Watched(watch.address(), connection));
+    if (before != null) before.probe().close();
+    PeerDown report = new PeerDown(watch.nodeId());
+    ProcessProbe probe =
+        ProcessProbe.start(watch.address(), retry, clock, () -> listener.tell(report));
+    peers.put(watch.nodeId(), new Watched(watch.address(), probe));
     return Behaviors.same();
   }
 
-  private Behavior<Command> onForget(Forget forget) {
+  private Behavior<Command> onForget(Forget forget) throws IOException {
     Watched watched = peers.remove(forget.nodeId());
-    if (watched != null) context.stop(watched.connection());
+    if (watched != null) watched.probe().close();
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onStopped() throws IOException {
+    for (Watched watched : peers.values()) watched.probe().close();
     return Behaviors.same();
   }
 }

@@ -1,25 +1,16 @@
 package folkmoot.node.transport;
 
+import folkmoot.node.time.Clock;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.SocketException;
 import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import org.apache.pekko.actor.Status;
-import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.PostStop;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import org.apache.pekko.stream.KillSwitches;
-import org.apache.pekko.stream.SharedKillSwitch;
-import org.apache.pekko.stream.javadsl.Flow;
-import org.apache.pekko.stream.javadsl.Sink;
-import org.apache.pekko.stream.javadsl.Source;
-import org.apache.pekko.stream.javadsl.Tcp;
-import org.apache.pekko.util.ByteString;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /**
  * An idle TCP connection to the remoting port of one peer. It carries no byte: remoting waits for
@@ -27,128 +18,105 @@ import org.apache.pekko.util.ByteString;
  *
  * <p>When the connection ends, a new one is tried at once. If the port refuses it, the process has
  * ended. If not, something between the nodes has only dropped an idle connection.
+ *
+ * <p>It has a thread of its own. As a stream it would pass a dozen mailboxes, and wait at each of
+ * them on a busy node.
  */
-final class ProcessProbe {
-  /** What it is told by the connection and by its timers. */
-  sealed interface Command {}
-
-  private record Ended(Object how) implements Command {}
-
-  private enum Tick implements Command {
-    /** {@link #PROMPT} has passed since the first of some connections that were tried. */
-    SETTLED,
-    /** The pause after a failure is over. */
-    CONNECT
-  }
-
+final class ProcessProbe implements AutoCloseable {
   /** A port that refuses a connection does so within this time; a later failure is a time-out. */
   private static final Duration PROMPT = Duration.ofSeconds(1);
-
-  private static final Duration CONNECT_TIMEOUT = PROMPT.multipliedBy(2);
 
   /** Most connections that are tried within {@link #PROMPT}, without a pause between them. */
   private static final int PROMPT_TRIES = 5;
 
-  private final ActorContext<Command> context;
-  private final TimerScheduler<Command> timers;
-  private final InetSocketAddress address;
-  private final ProcessMonitor.PeerDown report;
-  private final ActorRef<ProcessMonitor.PeerDown> listener;
+  private enum End {
+    /** The connection was established first. */
+    DROPPED,
+    REFUSED,
+    /** The connection failed in another way before it was established. */
+    FAILED,
+    /** The host is unknown, cannot be reached, or does not answer. */
+    UNREACHABLE
+  }
+
+  private final String host;
+  private final int port;
   private final Duration retry;
-  private final SharedKillSwitch open;
-  private final ActorRef<Object> end;
+  private final Clock clock;
+  private final Runnable onDown;
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private volatile Socket socket = new Socket(Proxy.NO_PROXY);
 
-  /** A connection was established since the peer was last reported. */
-  private boolean wasUp;
-
-  /** Connections that were tried since {@link Tick#SETTLED}. */
-  private int tries;
-
-  private ProcessProbe(
-      ActorContext<Command> context,
-      TimerScheduler<Command> timers,
-      InetSocketAddress address,
-      ProcessMonitor.PeerDown report,
-      ActorRef<ProcessMonitor.PeerDown> listener,
-      Duration retry) {
-    this.context = context;
-    this.timers = timers;
-    this.address = address;
-    this.report = report;
-    this.listener = listener;
+  private ProcessProbe(String address, Duration retry, Clock clock, Runnable onDown) {
+    int colon = address.lastIndexOf(':');
+    this.host = address.substring(0, colon);
+    this.port = Integer.parseInt(address.substring(colon + 1));
     this.retry = retry;
-    this.open = KillSwitches.shared("peer-connection");
-    this.end = context.messageAdapter(Object.class, Ended::new);
+    this.clock = clock;
+    this.onDown = onDown;
   }
 
   /**
    * @param address {@code host:remotePort}
-   * @param report for {@code listener}, when the process at this address has ended
+   * @param retry pause before a peer that is down is tried again
+   * @param onDown runs on the thread of the probe, once for each process that ends there
    */
-  static Behavior<Command> create(
-      String address,
-      ProcessMonitor.PeerDown report,
-      ActorRef<ProcessMonitor.PeerDown> listener,
-      Duration retry) {
-    int colon = address.lastIndexOf(':');
-    InetSocketAddress remote =
-        InetSocketAddress.createUnresolved(
-            address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers ->
-                    new ProcessProbe(context, timers, remote, report, listener, retry).connect()));
+  static ProcessProbe start(String address, Duration retry, Clock clock, Runnable onDown) {
+    ProcessProbe probe = new ProcessProbe(address, retry, clock, onDown);
+    Thread thread = new Thread(probe::run, "process-probe-" + address);
+    thread.setDaemon(true);
+    thread.start();
+    return probe;
   }
 
-  private Behavior<Command> connect() {
-    if (tries++ == 0) timers.startSingleTimer(Tick.SETTLED, PROMPT);
-    Flow<ByteString, ByteString, ?> silent =
-        Flow.fromSinkAndSourceCoupled(
-            Sink.actorRef(Adapter.toClassic(end), "closed"), Source.<ByteString>never());
-    Tcp.get(context.getSystem())
-        .outgoingConnection(
-            address,
-            Optional.empty(),
-            List.of(),
-            false,
-            Optional.of(CONNECT_TIMEOUT),
-            Optional.empty())
-        .via(open.flow())
-        .join(silent)
-        .run(context.getSystem());
-    return Behaviors.receive(Command.class)
-        .onMessage(Ended.class, this::onEnded)
-        .onMessageEquals(Tick.SETTLED, this::onSettled)
-        .onMessageEquals(Tick.CONNECT, this::connect)
-        .onSignal(PostStop.class, stopped -> onStopped())
-        .build();
-  }
-
-  private Behavior<Command> onSettled() {
-    tries = 0;
-    return Behaviors.same();
-  }
-
-  private Behavior<Command> onEnded(Ended ended) {
-    Optional<Throwable> failure =
-        ended.how() instanceof Status.Failure failed
-            ? Optional.ofNullable(failed.cause().getCause())
-            : Optional.empty();
-    // Pekko names a cause only for a connection that was not established.
-    if (failure.isEmpty()) {
-      wasUp = true;
-      if (tries < PROMPT_TRIES) return connect();
-    } else if (wasUp && tries > 0 && failure.get() instanceof ConnectException) {
-      wasUp = false;
-      listener.tell(report);
+  private void run() {
+    boolean wasUp = false;
+    int tries = 0;
+    try {
+      while (closed.getCount() > 0) {
+        long began = clock.nanos();
+        End end = connectAndWait();
+        boolean isPrompt = clock.nanos() - began < PROMPT.toNanos();
+        tries = isPrompt ? tries + 1 : 0;
+        wasUp |= end == End.DROPPED;
+        if ((end == End.DROPPED || end == End.FAILED) && tries < PROMPT_TRIES) continue;
+        if (end == End.REFUSED && isPrompt && wasUp) {
+          wasUp = false;
+          onDown.run();
+        }
+        tries = 0;
+        closed.await(retry.toNanos(), TimeUnit.NANOSECONDS);
+      }
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
     }
-    timers.startSingleTimer(Tick.CONNECT, retry);
-    return Behaviors.same();
   }
 
-  private Behavior<Command> onStopped() {
-    open.shutdown();
-    return Behaviors.same();
+  private End connectAndWait() {
+    Socket next = new Socket(Proxy.NO_PROXY);
+    socket = next;
+    try (next) {
+      if (closed.getCount() == 0) return End.UNREACHABLE;
+      next.connect(new InetSocketAddress(host, port), (int) (2 * PROMPT.toMillis()));
+      // On one machine, the system may give this socket the free port of the peer.
+      if (next.getLocalSocketAddress().equals(next.getRemoteSocketAddress())) {
+        next.setSoLinger(true, 0);
+        return End.REFUSED;
+      }
+      next.getInputStream().transferTo(OutputStream.nullOutputStream());
+      return End.DROPPED;
+    } catch (ConnectException refused) {
+      return End.REFUSED;
+    } catch (IOException failed) {
+      if (next.isConnected()) return End.DROPPED;
+      // A process that is ending resets the connections that wait at its port.
+      return failed.getClass() == SocketException.class ? End.FAILED : End.UNREACHABLE;
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    closed.countDown();
+    socket.close();
   }
 }

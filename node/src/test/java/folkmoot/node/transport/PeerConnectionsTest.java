@@ -2,6 +2,7 @@ package folkmoot.node.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.node.time.Clock;
 import folkmoot.node.transport.ProcessMonitor.PeerDown;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -19,7 +20,7 @@ class PeerConnectionsTest {
   private final ActorTestKit kit = ActorTestKit.create();
   private final TestProbe<PeerDown> reports = kit.createTestProbe(PeerDown.class);
   private final ActorRef<ProcessMonitor.Command> connections =
-      kit.spawn(ProcessMonitor.create(reports.getRef(), Duration.ofMillis(50)));
+      kit.spawn(ProcessMonitor.create(reports.getRef(), Duration.ofMillis(50), Clock.system()));
 
   @AfterEach
   void stop() {
@@ -61,6 +62,35 @@ class PeerConnectionsTest {
     }
     watch(port);
     reports.expectNoMessage(Duration.ofMillis(300));
+  }
+
+  /** The system closes the sockets of a process one after the other. */
+  @Test
+  void aPeerWhosePortClosesLastIsDown() throws IOException {
+    try (ServerSocket peer = listen(0)) {
+      watch(peer.getLocalPort());
+      peer.accept().close();
+    }
+    reports.expectMessage(new PeerDown("node-2"));
+  }
+
+  @Test
+  void theConnectionEndsWhenThePeerIsForgottenOrTheMonitorStops() throws IOException {
+    try (ServerSocket peer = listen(0)) {
+      watch(peer.getLocalPort());
+      endsAfter(peer, () -> connections.tell(new ProcessMonitor.Forget("node-2")));
+      watch(peer.getLocalPort());
+      endsAfter(peer, () -> kit.stop(connections));
+    }
+    reports.expectNoMessage(Duration.ofMillis(100));
+  }
+
+  private static void endsAfter(ServerSocket peer, Runnable cause) throws IOException {
+    try (Socket connection = peer.accept()) {
+      connection.setSoTimeout(10_000);
+      cause.run();
+      assertThat(connection.getInputStream().read()).isEqualTo(-1);
+    }
   }
 
   /** Closes first the port and then the connection, as the end of a process does. */
