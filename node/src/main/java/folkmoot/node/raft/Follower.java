@@ -40,6 +40,9 @@ final class Follower extends NonLeaderRole {
   /** When it stands first, if that is not drawn. */
   private final Optional<Duration> turn;
 
+  /** The latest pre-vote that it has refused since it last heard the leader. */
+  private Optional<RaftMessage.RequestPreVote> refused = Optional.empty();
+
   Follower(Replica replica, Optional<Voter> leader) {
     this(replica, leader, Optional.empty());
   }
@@ -127,8 +130,28 @@ final class Follower extends NonLeaderRole {
     if (!replica.candidacy().isFitToLead())
       wait = wait.plus(settings.timing().electionMax().multipliedBy(2));
     replica.transitions().followerWithoutLeader(wait);
+    ReplicaRole waiting = replica.role();
+    // That candidate may only have learned sooner that the leader is gone.
+    refused.ifPresent(request -> replica.votes().onRequestPreVote(waiting, request));
     // At once: a timer would be late by a tick of the scheduler.
-    if (wait.isZero() && replica.candidacy().isVoter()) replica.role().onElectionTimeout();
+    if (wait.isZero() && replica.role() == waiting) waiting.onElectionTimeout();
+  }
+
+  /**
+   * A follower that waits for its turn gives it up to a candidate that may win, and has an ordinary
+   * timeout from then on. It does not wait for a candidate whose log is too short.
+   */
+  @Override
+  void onPreVoteAnswered(RaftMessage.RequestPreVote request, boolean granted) {
+    if (!granted) refused = Optional.of(request);
+    if (!waitsForTurn()) return;
+    if (granted) replica.transitions().follower(Optional.empty());
+    else if (replica.votes().compareLogWith(request) > 0 && replica.candidacy().mayBeAskedToStand())
+      replica.transitions().preCandidate(true);
+  }
+
+  private boolean waitsForTurn() {
+    return turn.isPresent() && leader.isEmpty();
   }
 
   /** Who could lead but not serve clients is not to be the first. */
@@ -170,7 +193,7 @@ final class Follower extends NonLeaderRole {
       wasLate = true;
       wakeAfter(replica.settings().timing().electionMin());
     } else if (replica.rules().slowDisk().mayStand(replica.health().diskIsSlow())) {
-      replica.transitions().preCandidate();
+      replica.transitions().preCandidate(waitsForTurn());
     } else {
       wakeAfter(replica.candidacy().randomElectionTimeout());
     }
@@ -194,6 +217,7 @@ final class Follower extends NonLeaderRole {
   }
 
   private void hear(Voter speaker) {
+    refused = Optional.empty();
     replica.observer().heard(replica.self(), replica.term());
     heardNanos = replica.clock().nanos();
     patience = drawPatience();

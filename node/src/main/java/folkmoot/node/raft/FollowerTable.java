@@ -3,7 +3,8 @@ package folkmoot.node.raft;
 import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
-import java.util.SortedMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -15,14 +16,19 @@ final class FollowerTable {
   private final Voter self;
   private final long sinceNanos;
   private final long memoryNanos;
-  private final SortedMap<Voter, Long> durable = new TreeMap<>();
-  private final SortedMap<Voter, Long> echoed = new TreeMap<>();
-  private final SortedMap<Voter, Long> heard = new TreeMap<>();
+  private final Map<Voter, Row> rows = new LinkedHashMap<>();
 
   /** When each round that may still be echoed was sent. */
-  private final SortedMap<Long, Long> sent = new TreeMap<>();
+  private final TreeMap<Long, Long> sent = new TreeMap<>();
 
   private static final int ROUNDS_REMEMBERED = 10_000;
+
+  /** What is known of one replica. */
+  private final class Row {
+    long durable;
+    long echoed;
+    long heardNanos = sinceNanos;
+  }
 
   /**
    * @param memory an answer that takes longer does not show that its sender is there
@@ -35,50 +41,57 @@ final class FollowerTable {
 
   void roundSent(long round, long nowNanos) {
     sent.put(round, nowNanos);
-    while (sent.size() > ROUNDS_REMEMBERED || nowNanos - sent.get(sent.firstKey()) > memoryNanos)
-      sent.remove(sent.firstKey());
+    while (sent.size() > ROUNDS_REMEMBERED || nowNanos - sent.firstEntry().getValue() > memoryNanos)
+      sent.pollFirstEntry();
+  }
+
+  private Row row(Voter voter) {
+    return rows.computeIfAbsent(voter, first -> new Row());
   }
 
   void ownDurable(long index) {
-    durable.put(self, index);
+    row(self).durable = index;
   }
 
   /** Takes an answer of the current term; true if the follower's durable index moved. */
   boolean answered(RaftMessage.AppendEntriesReply reply) {
-    Voter from = reply.from();
-    echoed.merge(from, reply.round(), Math::max);
-    Long sentAt = sent.get(reply.round());
-    if (sentAt != null) heard.merge(from, sentAt, (a, b) -> a - b >= 0 ? a : b);
-    if (!reply.success() || reply.matchIndex() <= durable(from)) return false;
-    durable.put(from, reply.matchIndex());
+    Row row = row(reply.from());
+    if (reply.round() > row.echoed) {
+      row.echoed = reply.round();
+      row.heardNanos = sent.getOrDefault(reply.round(), row.heardNanos);
+    }
+    if (!reply.success() || reply.matchIndex() <= row.durable) return false;
+    row.durable = reply.matchIndex();
     return true;
   }
 
   /** The follower has lost what it had after that. */
   void forgot(Voter voter, long lastIndex) {
-    durable.computeIfPresent(voter, (name, index) -> Math.min(index, lastIndex));
+    row(voter).durable = Math.min(durable(voter), lastIndex);
   }
 
   /** Up to where this voter's log matches and is on its disk, as far as is known. */
   long durable(Voter voter) {
-    return durable.getOrDefault(voter, 0L);
+    return row(voter).durable;
   }
 
   /** The latest round that this voter has answered; the leader needs none. */
   long echoed(Voter voter) {
-    return voter.equals(self) ? Long.MAX_VALUE : echoed.getOrDefault(voter, 0L);
+    return voter.equals(self) ? Long.MAX_VALUE : row(voter).echoed;
   }
 
   /** When the latest message was sent that this voter has answered (thesis §6.2). */
   long heard(Voter voter, long nowNanos) {
-    return voter.equals(self) ? nowNanos : heard.getOrDefault(voter, sinceNanos);
+    return voter.equals(self) ? nowNanos : row(voter).heardNanos;
   }
 
-  /** Returns the lowest durable index of the replicas that count. */
+  /** Returns the lowest durable index of the replicas that count and have acknowledged any. */
   long leastDurable(Predicate<Voter> counts) {
     long least = Long.MAX_VALUE;
-    for (var each : durable.entrySet())
-      if (each.getValue() < least && counts.test(each.getKey())) least = each.getValue();
+    for (var each : rows.entrySet()) {
+      long durable = each.getValue().durable;
+      if (durable > 0 && durable < least && counts.test(each.getKey())) least = durable;
+    }
     return least;
   }
 }

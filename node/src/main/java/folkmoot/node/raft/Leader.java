@@ -64,7 +64,7 @@ final class Leader extends ReplicaRole {
     this.pending = replica.pending();
     this.proposals = new Proposals(replica, term, pending, this::votersHeard);
     this.time = new TimeKeeper(replica, proposals);
-    this.replicators = new Replicators(replica, term);
+    this.replicators = new Replicators(replica, term, followers);
     this.transfer =
         new LeadershipTransfer(replica, term, followers, contact::answers, this::stepDown);
     this.snapshotScheduler = new SnapshotScheduler(replica, term, followers, contact::answers);
@@ -136,7 +136,7 @@ final class Leader extends ReplicaRole {
   private void broadcast(long round, boolean isHeartbeat) {
     replica.observer().round(replica.self(), term, round);
     followers.roundSent(round, replica.clock().nanos());
-    replicators.tellAll(
+    replicators.beat(
         new Replicator.Beat(
             round, replica.log().terms(), replica.commitIndex(), isHeartbeat, quiescence.isOn()));
   }
@@ -214,32 +214,21 @@ final class Leader extends ReplicaRole {
   }
 
   private void appendProposals() {
+    boolean needsAll = proposals.needAllFollowers() || transfer.isUnderWay();
     List<LogEntry> entries = proposals.append();
     if (entries.isEmpty()) return;
     wakeUp();
-    Replicator.Appended appended =
-        new Replicator.Appended(replica.log().terms(), entries, replica.commitIndex());
-    replicators.tellAll(appended);
+    replicators.appended(entries, needsAll || reconfiguration.isUnderWay());
+  }
+
+  @Override
+  void onQuorumDue(RaftReplica.QuorumDue due) {
+    replicators.onQuorumDue(due, rounds::heartbeat);
   }
 
   @Override
   void onEntriesWanted(RaftReplica.EntriesWanted wanted) {
-    if (wanted.term() != term) return;
-    if (wanted.from() <= replica.log().terms().base().index()) {
-      found(wanted, List.of());
-      return;
-    }
-    replica
-        .log()
-        .read(
-            wanted.from(),
-            replica.log().lastIndex(),
-            replica.settings().limits().messageBytes(),
-            entries -> found(wanted, entries));
-  }
-
-  private void found(RaftReplica.EntriesWanted wanted, List<LogEntry> entries) {
-    wanted.replyTo().tell(new Replicator.Found(entries, replica.log().terms()));
+    if (wanted.term() == term) replicators.fetch(wanted);
   }
 
   @Override
@@ -259,7 +248,7 @@ final class Leader extends ReplicaRole {
 
   @Override
   long held() {
-    return snapshotScheduler.held(replica.log().sizes());
+    return Math.min(snapshotScheduler.held(replica.log().sizes()), replicators.releasedIndex());
   }
 
   @Override
@@ -274,12 +263,12 @@ final class Leader extends ReplicaRole {
     if (reply.success() && reply.matchIndex() >= replica.log().terms().base().index()) {
       snapshotScheduler.continues(reply.from());
     }
-    replicators.tell(reply.from(), new Replicator.Replied(reply, replica.log().terms()));
+    replicators.tell(reply.from(), log -> new Replicator.Replied(reply, log));
     if (moved) {
       replica.stats().confirmed(reply.matchIndex());
       advance();
     }
-    if (rounds.confirm(configuration(), followers::echoed, replica.term())) openRound();
+    if (confirmRound()) openRound();
     transfer.goOn();
   }
 
@@ -292,7 +281,7 @@ final class Leader extends ReplicaRole {
     Voter peer = message.from();
     followers.forgot(peer, message.lastIndex());
     if (!message.wantsTerm()) {
-      replicators.tell(peer, new Replicator.Forgotten(message.lastIndex(), replica.log().terms()));
+      replicators.tell(peer, log -> new Replicator.Forgotten(message.lastIndex(), log));
     }
     if (!message.wantsTerm() || transfer.isUnderWay() || !hasCaughtUp) return;
     boolean spared =
@@ -322,19 +311,12 @@ final class Leader extends ReplicaRole {
     if (committed > before) {
       replica.stats().committed(pending.unappliedIn(before + 1, committed));
       replica.replicatedLog().commit(committed);
-      tellCommitted(committed);
+      replicators.committed(committed);
+      if (proposals.isDue()) appendProposals();
+      else replicators.announceCommit();
       openRound();
     }
     answerWrites();
-  }
-
-  /** In a busy group the commit index travels with the next entries or the next heartbeat. */
-  private void tellCommitted(long committed) {
-    if (proposals.isDue()) {
-      appendProposals();
-      return;
-    }
-    if (!replica.replicatedLog().isBusy()) replicators.tellAll(new Replicator.Committed(committed));
   }
 
   @Override
@@ -460,6 +442,7 @@ final class Leader extends ReplicaRole {
 
   @Override
   void onRequestReadIndex(RaftMessage.RequestReadIndex request) {
+    replicators.askedForReadIndex(request.from());
     addRead(new RemoteReadIndex(replica, request));
   }
 
@@ -477,7 +460,13 @@ final class Leader extends ReplicaRole {
   private void openRound() {
     do {
       rounds.open(replica.log().terms(), replica.commitIndex());
-    } while (rounds.confirm(configuration(), followers::echoed, replica.term()));
+    } while (confirmRound());
+  }
+
+  private boolean confirmRound() {
+    boolean isConfirmed = rounds.confirm(configuration(), followers::echoed, replica.term());
+    if (isConfirmed) replicators.roundConfirmed();
+    return isConfirmed;
   }
 
   @Override
@@ -580,6 +569,7 @@ final class Leader extends ReplicaRole {
       boolean stepsDown,
       Optional<Voter> successor) {
     wakeUp();
+    replicators.useAll();
     transfer.begin(replyTo, stepsDown, successor);
     appendProposals();
     transfer.goOn();

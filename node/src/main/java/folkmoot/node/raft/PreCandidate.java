@@ -6,8 +6,12 @@ import java.util.Optional;
 
 /** Asks whether a majority would vote for it, in a term that it does not take yet (thesis §9.6). */
 final class PreCandidate extends AbstractCandidate {
-  PreCandidate(Replica replica, long attempt) {
+  /** This is the first attempt after the process of the leader has ended. */
+  private final boolean isFailover;
+
+  PreCandidate(Replica replica, long attempt, boolean isFailover) {
     super(replica, attempt);
+    this.isFailover = isFailover;
   }
 
   @Override
@@ -37,7 +41,19 @@ final class PreCandidate extends AbstractCandidate {
   /** A refusal bears the refusing replica's own term, which is the one before that stood in. */
   @Override
   void onPreVoteReply(RaftMessage.PreVoteReply reply) {
+    // The voter may learn a moment later that the leader is gone, so it is asked again.
+    if (isFailover && !reply.granted()) return;
     long asked = reply.granted() ? reply.term() : reply.term() + 1;
     count(reply.from(), asked, reply.granted());
+  }
+
+  /**
+   * Two that stand at once would split the votes: the shorter log, else the higher id, gives way.
+   */
+  @Override
+  void onPreVoteAnswered(RaftMessage.RequestPreVote request, boolean granted) {
+    if (!isFailover || !granted) return;
+    if (replica.votes().compareLogWith(request) < 0 || request.from().compareTo(replica.self()) < 0)
+      replica.transitions().follower(Optional.empty());
   }
 }

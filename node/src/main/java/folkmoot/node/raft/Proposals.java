@@ -39,6 +39,7 @@ final class Proposals {
   private final WriteCommands commands;
   private List<Proposal> waiting = new ArrayList<>();
   private long waitingBytes;
+  private boolean needAllFollowers;
 
   /** The end of the batch that was appended last, and when. */
   private long batchEnd;
@@ -66,6 +67,11 @@ final class Proposals {
     return waiting.size();
   }
 
+  /** Returns true if the fastest majority may not be enough for a write that waits. */
+  boolean needAllFollowers() {
+    return needAllFollowers;
+  }
+
   /** Proposes something of the group's own. */
   void add(LogEntry.Kind kind, byte[] command) {
     add(new Proposal(kind, command, Optional.empty()));
@@ -85,6 +91,7 @@ final class Proposals {
         StoreCommandCodec.encode(commands.command(request.mark(), write, required.copies()));
     Waiters waiters = new Waiters(request, required, replica.clients().deadline(request));
     pending.underWay().begins(waiters);
+    needAllFollowers |= required.local() || required.copies() > majority();
     int keys = write instanceof Operation.PutAll all ? all.updates().size() : 1;
     Client client = new Client(request.clientId(), request.requestId(), keys, waiters);
     add(new Proposal(LogEntry.Kind.COMMAND, command, Optional.of(client)));
@@ -203,6 +210,7 @@ final class Proposals {
   List<LogEntry> append() {
     if (waiting.isEmpty()) return List.of();
     List<Proposal> due = waiting;
+    needAllFollowers = false;
     waiting = new ArrayList<>();
     waitingBytes = 0;
     long index = replica.log().lastIndex();

@@ -86,6 +86,9 @@ public final class RaftReplica {
   /** A busy follower has collected committed entries for long enough. */
   record ApplyDue() implements Command {}
 
+  /** A majority should have confirmed this entry and this round by now. */
+  record QuorumDue(long index, long round) implements Command {}
+
   /** A leader's pulse. */
   record HeartbeatTick() implements Command {}
 

@@ -33,6 +33,7 @@ final class Replica {
     HEARTBEAT,
     SWEEP,
     RETRY_READS,
+    QUORUM,
     APPLY
   }
 

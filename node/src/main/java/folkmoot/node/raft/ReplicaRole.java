@@ -46,6 +46,7 @@ abstract class ReplicaRole {
             RaftReplica.AppendProposals.class, then((role, tick) -> role.onAppendProposals()))
         .onMessage(
             RaftReplica.ApplyDue.class, then((role, due) -> replica.replicatedLog().applyNow()))
+        .onMessage(RaftReplica.QuorumDue.class, then(ReplicaRole::onQuorumDue))
         .onMessage(RaftReplica.EntriesWanted.class, then(ReplicaRole::onEntriesWanted))
         .onMessage(RaftReplica.Lags.class, then(ReplicaRole::onLags))
         .onMessage(
@@ -198,7 +199,7 @@ abstract class ReplicaRole {
   /** A read waits for an entry that is not known to be committed. */
   void askForCommit() {}
 
-  /** Up to where nobody needs the log who is on the way to a snapshot. */
+  /** Returns the index after which the receiver of a snapshot or a spare follower needs the log. */
   long held() {
     return Long.MAX_VALUE;
   }
@@ -267,6 +268,12 @@ abstract class ReplicaRole {
 
   /** The process of another node has ended. */
   void onPeerDown(String nodeId) {}
+
+  /** A leader looks whether it needs its spare followers. */
+  void onQuorumDue(RaftReplica.QuorumDue due) {}
+
+  /** This replica has answered a pre-vote. */
+  void onPreVoteAnswered(RaftMessage.RequestPreVote request, boolean granted) {}
 
   abstract void onElectionTimeout();
 

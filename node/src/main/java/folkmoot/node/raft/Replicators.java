@@ -1,47 +1,60 @@
 package folkmoot.node.raft;
 
+import folkmoot.protocol.raft.LogEntry;
+import folkmoot.protocol.raft.LogTerms;
 import folkmoot.protocol.raft.Voter;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.apache.pekko.actor.typed.ActorRef;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.Behavior;
 
 /**
  * Keeps the children of a leader: one {@link Replicator} for each other node with a voter or a
- * learner.
+ * learner, each behind a {@link FollowerFeed}.
  */
 final class Replicators {
-  private record Running(Voter peer, ActorRef<Replicator.Command> actor) {}
+  /** Spare followers get an entry or a round if the others have not confirmed it in this time. */
+  private static final Duration QUORUM_TIMEOUT = Duration.ofMillis(10);
 
   private final Replica replica;
   private final long term;
+  private final FollowerTable followers;
 
   /** By node id: messages are sent to nodes, and a node has one copy at a time. */
-  private final SortedMap<String, Running> running = new TreeMap<>();
+  private final SortedMap<String, FollowerFeed> feeds = new TreeMap<>();
 
   private int started;
 
-  Replicators(Replica replica, long term) {
+  /** The latest round that reads waited for, when it was sent, and the latest one confirmed. */
+  private long readRound;
+
+  private long readRoundNanos;
+  private long confirmedRound;
+
+  Replicators(Replica replica, long term, FollowerTable followers) {
     this.replica = replica;
     this.term = term;
+    this.followers = followers;
   }
 
   /** Starts those that are missing and stops those that nobody needs any more. */
   void adjust() {
     SortedMap<String, Voter> wanted = replica.peers().byNode();
-    for (String nodeId : List.copyOf(running.keySet())) {
+    for (String nodeId : List.copyOf(feeds.keySet())) {
       if (wanted.containsKey(nodeId)) continue;
-      replica.context().stop(running.remove(nodeId).actor());
+      replica.context().stop(feeds.remove(nodeId).replicator());
       replica.meters().followerLag(nodeId, 0);
     }
-    wanted.forEach((nodeId, peer) -> running.computeIfAbsent(nodeId, first -> start(peer)));
+    wanted.forEach((nodeId, peer) -> feeds.computeIfAbsent(nodeId, first -> start(peer)));
   }
 
-  private Running start(Voter peer) {
+  private FollowerFeed start(Voter peer) {
     started++;
     Behavior<Replicator.Command> replicator =
         Replicator.create(
@@ -52,42 +65,145 @@ final class Replicators {
             replica.log().terms(),
             replica.transport(),
             replica.context().getSelf());
-    return new Running(
-        peer,
-        replica
-            .children()
-            .spawn(
-                replicator,
-                String.format(Locale.ROOT, "replicator-%s-%d-%d", peer.nodeId(), term, started)));
+    String name = String.format(Locale.ROOT, "replicator-%s-%d-%d", peer.nodeId(), term, started);
+    return new FollowerFeed(replica, peer, replica.children().spawn(replicator, name));
   }
 
   SortedSet<Voter> peers() {
     SortedSet<Voter> peers = new TreeSet<>();
-    running.values().forEach(each -> peers.add(each.peer()));
+    feeds.values().forEach(feed -> peers.add(feed.peer()));
     return peers;
   }
 
-  void tellAll(Replicator.Command news) {
-    running.values().forEach(each -> each.actor().tell(news));
+  /**
+   * @param needsAll something waits for more followers than a majority takes
+   */
+  void appended(List<LogEntry> entries, boolean needsAll) {
+    boolean mayHold = !needsAll && replica.replicatedLog().isBusy();
+    for (FollowerFeed feed : feeds.values()) feed.append(entries, mayHold);
+    awaitQuorum();
+  }
+
+  /** One timer covers all that spare followers were not sent. */
+  private void awaitQuorum() {
+    if (replica.timers().isTimerActive(Replica.Timer.QUORUM)) return;
+    long last = replica.log().lastIndex();
+    boolean waits = false;
+    for (FollowerFeed feed : feeds.values())
+      waits |=
+          feed.isHolding() && replica.commitIndex() < last
+              || feed.lacksRound() && confirmedRound < readRound;
+    if (waits)
+      replica
+          .timers()
+          .startSingleTimer(
+              Replica.Timer.QUORUM, new RaftReplica.QuorumDue(last, readRound), QUORUM_TIMEOUT);
+  }
+
+  /**
+   * @param heartbeat sends a new round to all followers
+   */
+  void onQuorumDue(RaftReplica.QuorumDue due, Runnable heartbeat) {
+    if (replica.commitIndex() < due.index()) useAll();
+    if (confirmedRound < due.round() && feeds.values().stream().anyMatch(FollowerFeed::lacksRound))
+      heartbeat.run();
+    awaitQuorum();
+  }
+
+  /** A majority has answered the round that reads waited for. */
+  void roundConfirmed() {
+    confirmedRound = readRound;
+    for (FollowerFeed feed : feeds.values())
+      feed.setSpareForReads(followers.echoed(feed.peer()) < readRound);
+  }
+
+  /** Returns the index up to which no entry is held back. */
+  long releasedIndex() {
+    return feeds.values().stream()
+        .mapToLong(FollowerFeed::releasedIndex)
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  /** No follower is spare until the next commit. */
+  void useAll() {
+    feeds.values().forEach(feed -> feed.setSpare(false));
+  }
+
+  /** The followers that lack this committed index are spare from now on. */
+  void committed(long index) {
+    for (FollowerFeed feed : feeds.values()) feed.setSpare(followers.durable(feed.peer()) < index);
+  }
+
+  /** In a busy group the commit index travels with the next entries or the next heartbeat. */
+  void announceCommit() {
+    if (replica.replicatedLog().isBusy()) return;
+    Replicator.Committed committed = new Replicator.Committed(replica.commitIndex());
+    feeds.values().forEach(feed -> feed.replicator().tell(committed));
+  }
+
+  void beat(Replicator.Beat beat) {
+    if (beat.isHeartbeat()) {
+      for (FollowerFeed feed : feeds.values()) feed.send(beat);
+      return;
+    }
+    long now = replica.clock().nanos();
+    boolean isFrequent = now - readRoundNanos < QUORUM_TIMEOUT.toNanos();
+    readRound = beat.round();
+    readRoundNanos = now;
+    for (FollowerFeed feed : feeds.values()) feed.readRound(beat, isFrequent);
+    awaitQuorum();
+  }
+
+  void askedForReadIndex(Voter peer) {
+    feedOf(peer).ifPresent(FollowerFeed::askedForReadIndex);
+  }
+
+  /** Reads entries for a replicator whose follower is behind. */
+  void fetch(RaftReplica.EntriesWanted wanted) {
+    if (wanted.from() <= replica.log().terms().base().index()) {
+      found(wanted, List.of());
+      return;
+    }
+    replica
+        .log()
+        .read(
+            wanted.from(),
+            replica.log().lastIndex(),
+            replica.settings().limits().messageBytes(),
+            entries -> found(wanted, entries));
+  }
+
+  /** The replicator sees the whole log here, so it must not be shown a shorter one later. */
+  private void found(RaftReplica.EntriesWanted wanted, List<LogEntry> entries) {
+    feedOf(wanted.peer()).ifPresent(FollowerFeed::release);
+    wanted.replyTo().tell(new Replicator.Found(entries, replica.log().terms()));
+  }
+
+  private Optional<FollowerFeed> feedOf(Voter peer) {
+    return Optional.ofNullable(feeds.get(peer.nodeId()));
   }
 
   /**
    * Passes on what a peer has said. If another copy speaks for its node now, replication begins
    * anew.
+   *
+   * @param news makes the message, with the log that the replicator may see
    */
-  void tell(Voter peer, Replicator.Command news) {
-    Running present = running.get(peer.nodeId());
-    if (present == null) return;
-    if (present.peer().equals(peer)) {
-      present.actor().tell(news);
+  void tell(Voter peer, Function<LogTerms, Replicator.Command> news) {
+    FollowerFeed feed = feeds.get(peer.nodeId());
+    if (feed == null) return;
+    if (feed.peer().equals(peer)) {
+      feed.replicator().tell(news.apply(feed.visibleLog()));
       return;
     }
-    replica.context().stop(present.actor());
-    running.put(peer.nodeId(), start(peer));
+    replica.context().stop(feed.replicator());
+    feeds.put(peer.nodeId(), start(peer));
   }
 
   void stopAll() {
-    running.values().forEach(each -> replica.context().stop(each.actor()));
-    running.clear();
+    replica.timers().cancel(Replica.Timer.QUORUM);
+    feeds.values().forEach(feed -> replica.context().stop(feed.replicator()));
+    feeds.clear();
   }
 }

@@ -58,8 +58,15 @@ final class Transitions {
 
   /** Asks whether it would win; the term stays. */
   void preCandidate() {
+    preCandidate(false);
+  }
+
+  /**
+   * @param isFailover it stands in its turn, because the process of the leader has ended
+   */
+  void preCandidate(boolean isFailover) {
     replica.meters().preVotesStarted.add(1);
-    become(new PreCandidate(replica, ++attempts));
+    become(new PreCandidate(replica, ++attempts, isFailover));
   }
 
   /**

@@ -1,6 +1,7 @@
 package folkmoot.node.raft;
 
 import folkmoot.protocol.raft.HardState;
+import folkmoot.protocol.raft.LogPosition;
 import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.RevealRule.Revealed;
 import folkmoot.protocol.raft.TermRule.Standing;
@@ -15,7 +16,7 @@ final class VoteHandler {
     this.replica = replica;
   }
 
-  /** Says whether it would vote; changes nothing (thesis §9.6). */
+  /** Says whether it would vote; neither term nor vote changes (thesis §9.6). */
   void onRequestPreVote(ReplicaRole role, RaftMessage.RequestPreVote request) {
     if (!answers(request.from())) return;
     HardState own = replica.log().hardState();
@@ -27,6 +28,16 @@ final class VoteHandler {
     if (granted) replica.observer().granted(replica.self(), request);
     long term = granted ? request.term() : own.term();
     replica.log().whenDurable(Revealed.TERM, () -> replyPreVote(request.from(), term, granted));
+    role.onPreVoteAnswered(request, granted);
+  }
+
+  /** Is positive if the log of this replica is more up to date than that of the candidate. */
+  int compareLogWith(RaftMessage.RequestPreVote request) {
+    return replica
+        .log()
+        .terms()
+        .end()
+        .compareTo(new LogPosition(request.lastLogTerm(), request.lastLogIndex()));
   }
 
   private void replyPreVote(Voter to, long term, boolean granted) {

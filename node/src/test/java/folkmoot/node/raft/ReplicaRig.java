@@ -13,6 +13,7 @@ import folkmoot.protocol.client.Mark;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.raft.Configuration;
+import folkmoot.protocol.raft.FailoverRule;
 import folkmoot.protocol.raft.HardState;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogTerms;
@@ -22,6 +23,7 @@ import folkmoot.protocol.raft.SnapshotMessage;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
@@ -75,11 +77,15 @@ final class ReplicaRig implements AutoCloseable {
 
   /** A replica that is reading its disk. */
   ReplicaRig() {
-    replica = kit.spawn(RaftReplica.create(SETTINGS, RaftRules.paper(), surroundings()));
+    this(WriteLoad.standard());
+  }
+
+  ReplicaRig(WriteLoad load) {
+    replica = kit.spawn(RaftReplica.create(SETTINGS, RaftRules.paper(), surroundings(load)));
     disk = journal.expectMessageClass(Journal.Open.class).replyTo();
   }
 
-  private RaftReplica.Dependencies surroundings() {
+  private RaftReplica.Dependencies surroundings(WriteLoad load) {
     return new RaftReplica.Dependencies(
         transport.ref(),
         journal.ref(),
@@ -94,7 +100,11 @@ final class ReplicaRig implements AutoCloseable {
         notices.ref(),
         Props.empty(),
         ReplicaObserver.NONE,
-        Meters.NONE);
+        Meters.NONE,
+        Optional.empty(),
+        FailoverRule.inTurn(),
+        MembershipSupport.standalone(),
+        load);
   }
 
   /** The disk is empty; the replica follows nobody. */

@@ -74,7 +74,8 @@ public record Progress(Mode mode, long next, long match, List<Sent> inFlight) {
     long matched = Math.max(match, matchIndex);
     if (mode == Mode.PROBE && matched < next) return new Progress(mode, next, matched, inFlight);
     if (mode == Mode.PROBE) return new Progress(Mode.REPLICATE, matched + 1, matched, List.of());
-    List<Sent> left = inFlight.stream().filter(sent -> sent.lastIndex() > matched).toList();
+    List<Sent> left = new ArrayList<>();
+    for (Sent sent : inFlight) if (sent.lastIndex() > matched) left.add(sent);
     return new Progress(mode, Math.max(next, matched + 1), matched, left);
   }
 

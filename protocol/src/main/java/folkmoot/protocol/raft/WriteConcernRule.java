@@ -13,7 +13,8 @@ public interface WriteConcernRule {
   static WriteConcernRule paper() {
     return (configuration, durable, index, copies) -> {
       int holders = 0;
-      for (Voter voter : configuration.voters()) if (durable.applyAsLong(voter) >= index) holders++;
+      for (Voter voter : configuration.isJoint() ? configuration.voters() : configuration.staying())
+        if (durable.applyAsLong(voter) >= index) holders++;
       return holders >= copies;
     };
   }
