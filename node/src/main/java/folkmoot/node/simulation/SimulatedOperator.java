@@ -187,11 +187,23 @@ final class SimulatedOperator {
         reply instanceof CatalogReply.Nodes || reply instanceof CatalogReply.Replaced;
     machines.count(isAccepted ? kind : "request_refused");
     if (isAccepted
+        && before.stream().anyMatch(disk -> !members().contains(disk) && keepsDefault(disk))
         && members().size() < before.size()
         && !at.life().wasHeldWithin(SURELY_SILENT.toNanos())) checkRemoval();
   }
 
-  /** The keyspace {@code default} is on all members, so a majority of them must be alive. */
+  /** A new member has no copy yet while an earlier move is under way. Its removal harms nothing. */
+  private boolean keepsDefault(Voter disk) {
+    return catalogs
+        .latest()
+        .find(Keyspace.DEFAULT)
+        .orElseThrow()
+        .groups()
+        .get(0)
+        .isAt(disk.nodeId());
+  }
+
+  /** The keyspace {@code default} moves to all members, so a majority of them must be alive. */
   private void checkRemoval() {
     long since = world.time().nowNanos() - SURELY_SILENT.toNanos();
     world
