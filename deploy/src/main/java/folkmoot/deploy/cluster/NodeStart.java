@@ -40,12 +40,19 @@ public final class NodeStart {
   private static final String WEIGHT =
       "own=; { echo %d >/proc/self/autogroup; } 2>/dev/null || own=$(command -v setsid)\n";
 
+  /**
+   * A thread that wakes up waits for its turn instead of interrupting another node. If the nodes
+   * need all cores, they then switch less often and make larger batches.
+   */
+  private static final String BATCH =
+      "batch=; chrt --batch 0 true >/dev/null 2>&1 && batch='chrt --batch 0'\n";
+
   /** Each step of the nice value changes the weight by that. */
   private static final double NICE_STEP = 1.25;
 
   /** Of one node: its folder, its log and its settings are put in; the words are its command. */
   private static final String START =
-      "(cd %s && exec </dev/null >>%s 2>&1 && exec env %s $own \"$@\") & echo $!\n";
+      "(cd %s && exec </dev/null >>%s 2>&1 && exec env %s $own $batch \"$@\") & echo $!\n";
 
   private NodeStart() {}
 
@@ -92,7 +99,8 @@ public final class NodeStart {
   private static List<Long> run(List<ClusterNode> nodes, Cluster cluster, Installation installation)
       throws IOException {
     long nice = -Math.round(Math.log(nodes.size()) / Math.log(NICE_STEP));
-    StringBuilder script = new StringBuilder(String.format(Locale.ROOT, WEIGHT, nice));
+    StringBuilder script =
+        new StringBuilder(String.format(Locale.ROOT, WEIGHT, nice)).append(BATCH);
     for (ClusterNode node : nodes) {
       script.append(
           String.format(

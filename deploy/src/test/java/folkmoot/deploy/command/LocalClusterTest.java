@@ -27,6 +27,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** The whole life of a local cluster, with real processes that play the nodes. */
 @Tag("slow")
 class LocalClusterTest {
+  private static final int SESSION = 6;
+  private static final int POLICY = 41;
+  private static final String SCHED_BATCH = "3";
+
   @TempDir Path folder;
 
   private final int port = FreePorts.row(3);
@@ -91,16 +95,19 @@ class LocalClusterTest {
     assumeTrue(Files.exists(Path.of("/usr/bin/setsid")));
     up("-n", "2");
     Path process = Path.of("/proc/" + process("n1").pid().orElseThrow());
-    assertThat(session(process)).isNotEqualTo(session(Path.of("/proc/self")));
+    assertThat(stat(process, SESSION)).isNotEqualTo(stat(Path.of("/proc/self"), SESSION));
+    if (Files.exists(Path.of("/usr/bin/chrt")))
+      assertThat(stat(process, POLICY)).isEqualTo(SCHED_BATCH);
     String log = process("n1").node().log().toString();
     assertThat(Files.readSymbolicLink(process.resolve("fd/0"))).hasToString("/dev/null");
     assertThat(Files.readSymbolicLink(process.resolve("fd/1"))).hasToString(log);
     assertThat(Files.readSymbolicLink(process.resolve("fd/2"))).hasToString(log);
   }
 
-  private static String session(Path process) throws IOException {
+  /** Returns a field of the status of a process, by its number in proc(5). */
+  private static String stat(Path process, int field) throws IOException {
     String stat = Files.readString(process.resolve("stat"));
-    return stat.substring(stat.lastIndexOf(')') + 2).split(" ")[3];
+    return stat.substring(stat.lastIndexOf(')') + 2).split(" ")[field - 3];
   }
 
   @Test
