@@ -23,7 +23,7 @@ final class FollowerTable {
 
   private static final int ROUNDS_REMEMBERED = 10_000;
 
-  /** What is known of one replica. */
+  /** Holds what the leader knows of one replica. */
   private final class Row {
     long durable;
     long echoed;
