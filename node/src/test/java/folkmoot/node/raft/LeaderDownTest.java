@@ -86,7 +86,7 @@ class LeaderDownTest {
   }
 
   private void leaderEnds() {
-    rig.replica.tell(new RaftReplica.PeerDown(SECOND.nodeId()));
+    rig.tell(new RaftReplica.PeerDown(SECOND.nodeId()));
   }
 
   private void standInTurn() {

@@ -86,7 +86,7 @@ class RaftReplicaTest {
   @Test
   void closes_while_it_leads() {
     try (ReplicaRig rig = new ReplicaRig().leading()) {
-      rig.replica.tell(new RaftReplica.Close());
+      rig.tell(new RaftReplica.Close());
       expectClosed(rig);
     }
   }
@@ -95,7 +95,7 @@ class RaftReplicaTest {
   void closes_while_it_stands_for_election() {
     try (ReplicaRig rig = new ReplicaRig().opened()) {
       rig.standsForElection();
-      rig.replica.tell(new RaftReplica.Close());
+      rig.tell(new RaftReplica.Close());
       expectClosed(rig);
     }
   }
@@ -103,7 +103,7 @@ class RaftReplicaTest {
   @Test
   void closes_while_it_reads_its_disk() {
     try (ReplicaRig rig = new ReplicaRig()) {
-      rig.replica.tell(new RaftReplica.Close());
+      rig.tell(new RaftReplica.Close());
       expectClosed(rig);
     }
   }
@@ -265,7 +265,7 @@ class RaftReplicaTest {
       rig.pass(Duration.ofMillis(500));
       rig.acknowledge(ReplicaRig.THIRD, 1, rig.sentRound(10));
       rig.pass(Duration.ofMillis(300));
-      rig.replica.tell(
+      rig.tell(
           new RaftReplica.TransferLeadership(
               rig.kit.<RaftReplica.LeadershipTransferred>createTestProbe().ref()));
       assertThat(rig.send(RaftMessage.TimeoutNow.class).toNode()).isEqualTo("node-3");

@@ -35,8 +35,11 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Props;
 
 /**
- * One replica of three with a real state machine, in manual time; the test is its disk and its
- * peers, so that every order of their answers can be tried.
+ * Runs one replica of three with a real state machine, in manual time. The test is its disk and its
+ * peers, so every order of their answers can be tried.
+ *
+ * <p>Each input returns when all actors are idle. So neither the next input nor a step of the clock
+ * can overtake what the replica still does.
  */
 final class ReplicaRig implements AutoCloseable {
   static final Voter SELF = new Voter("node-1", "disk-1");
@@ -110,6 +113,7 @@ final class ReplicaRig implements AutoCloseable {
   /** The disk is empty; the replica follows nobody. */
   ReplicaRig opened() {
     disk.tell(new Journal.Opened(GROUP, HardState.INITIAL, LogTerms.EMPTY));
+    settle();
     notices.expectMessageClass(RaftReplica.RoleChanged.class);
     return this;
   }
@@ -141,7 +145,7 @@ final class ReplicaRig implements AutoCloseable {
     for (long left = span.toMillis(); left > 0; left -= step.toMillis()) {
       nanos.addAndGet(step.toNanos());
       time.timePasses(step);
-      replica.tell(
+      tell(
           new RaftReplica.Client(
               new ClientRequest(
                   "test", 0, "default", new Operation.Describe(0), PATIENCE, steps.ref())));
@@ -151,10 +155,21 @@ final class ReplicaRig implements AutoCloseable {
 
   void persist(Journal.Write write) {
     disk.tell(new Journal.Persisted(GROUP, write.sequence()));
+    settle();
+  }
+
+  void tell(RaftReplica.Command command) {
+    replica.tell(command);
+    settle();
+  }
+
+  /** {@link SettledTime} waits for all actors, also if no time passes. */
+  private void settle() {
+    time.timePasses(Duration.ZERO);
   }
 
   void hear(RaftMessage message) {
-    replica.tell(new RaftReplica.Incoming(message));
+    tell(new RaftReplica.Incoming(message));
   }
 
   void hearLeader(Voter leader, long term, List<LogEntry> entries) {
@@ -179,7 +194,7 @@ final class ReplicaRig implements AutoCloseable {
   }
 
   void ask(long requestId, Mark mark, Operation operation) {
-    replica.tell(
+    tell(
         new RaftReplica.Client(
             new ClientRequest(
                 "gateway", requestId, mark, "default", operation, PATIENCE, client.ref())));
