@@ -1,6 +1,5 @@
 package folkmoot.node.raft;
 
-import folkmoot.node.journal.FreeSpace;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.client.ClientRequest;
@@ -15,12 +14,10 @@ import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.store.StoreCommandCodec;
-import folkmoot.protocol.token.Point;
 import folkmoot.protocol.watch.HistoryBounds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -36,7 +33,8 @@ final class Leader extends ReplicaRole {
   private final FollowerTable followers;
   private final Quiescence quiescence;
   private final QuorumContact contact;
-  private final ReadIndexBatches rounds;
+  private final LeaderRounds rounds;
+  private final LeaderWrites writes;
   private final PendingWrites pending;
   private final Proposals proposals;
   private final SnapshotScheduler snapshotScheduler;
@@ -44,13 +42,9 @@ final class Leader extends ReplicaRole {
   private final LeadershipTransfer transfer;
   private boolean hasCaughtUp;
 
-  /** When it was last looked how fresh the state is, for reads that are promised nothing. */
-  private long confirmedNanos;
-
   Leader(Replica replica) {
     super(replica);
     this.term = replica.term();
-
     this.followers =
         new FollowerTable(
             replica.self(),
@@ -59,14 +53,15 @@ final class Leader extends ReplicaRole {
     this.quiescence = new Quiescence(replica, followers);
     this.contact = new QuorumContact(replica, quiescence);
     this.reconfiguration = new Reconfiguration(replica, followers, contact);
-    this.confirmedNanos = replica.clock().nanos();
-    this.rounds = new ReadIndexBatches(replica.rules().readIndex(), term, this::broadcast);
     this.pending = replica.pending();
     this.proposals = new Proposals(replica, term, pending, this::votersHeard);
     this.time = new TimeKeeper(replica, proposals);
     this.replicators = new Replicators(replica, term, followers);
     this.transfer =
         new LeadershipTransfer(replica, term, followers, contact::answers, this::stepDown);
+    this.rounds =
+        new LeaderRounds(replica, followers, replicators, quiescence, this::configuration);
+    this.writes = new LeaderWrites(replica, followers, proposals, transfer, this::configuration);
     this.snapshotScheduler = new SnapshotScheduler(replica, term, followers, contact::answers);
   }
 
@@ -116,7 +111,7 @@ final class Leader extends ReplicaRole {
     replica.timers().cancel(Replica.Timer.HEARTBEAT);
     replica.meters().noFollowers();
     replicators.stopAll();
-    rounds.refuseAll();
+    rounds.refuseReads();
     proposals.refuseAll();
     pending.leadershipLost(
         Configuration.majority(configuration().size()),
@@ -131,14 +126,6 @@ final class Leader extends ReplicaRole {
     replicators.adjust();
     reconfiguration.onChange();
     wakeUp();
-  }
-
-  private void broadcast(long round, boolean isHeartbeat) {
-    replica.observer().round(replica.self(), term, round);
-    followers.roundSent(round, replica.clock().nanos());
-    replicators.beat(
-        new Replicator.Beat(
-            round, replica.log().terms(), replica.commitIndex(), isHeartbeat, quiescence.isOn()));
   }
 
   @Override
@@ -204,7 +191,7 @@ final class Leader extends ReplicaRole {
         && hasAll.test(replica.self())
         && configuration().isQuorum(voter -> quiescence.isThere(voter) && hasAll.test(voter))
         && replicators.peers().stream().allMatch(hasAll.or(peer -> !quiescence.isThere(peer)))
-        && rounds.size() + proposals.size() + pending.size() == 0
+        && rounds.waitingReads() + proposals.size() + pending.size() == 0
         && !transfer.isUnderWay();
   }
 
@@ -268,7 +255,7 @@ final class Leader extends ReplicaRole {
       replica.stats().confirmed(reply.matchIndex());
       advance();
     }
-    if (confirmRound()) openRound();
+    rounds.onAnswer();
     transfer.goOn();
   }
 
@@ -314,9 +301,9 @@ final class Leader extends ReplicaRole {
       replicators.committed(committed);
       if (proposals.isDue()) appendProposals();
       else replicators.announceCommit();
-      openRound();
+      rounds.open();
     }
-    answerWrites();
+    writes.answer();
   }
 
   @Override
@@ -328,7 +315,7 @@ final class Leader extends ReplicaRole {
         keepHistory();
       }
     }
-    answerWrites();
+    writes.answer();
   }
 
   /** How much is remembered of changes stands in the log: what this leader was told is to go. */
@@ -336,29 +323,6 @@ final class Leader extends ReplicaRole {
     HistoryBounds wanted = replica.settings().memory().history();
     if (!wanted.equals(replica.storageEvents().historyKept()))
       onPropose(new RaftReplica.Propose(new StoreCommand.KeepHistory(wanted)));
-  }
-
-  private void answerWrites() {
-    pending.answer(
-        (index, required) ->
-            replica
-                .rules()
-                .writeConcern()
-                .met(holdersOf(index, required), followers::durable, index, required.copies()));
-  }
-
-  /** Returns whose copies count for a write: the voters of its time, and the present ones. */
-  private Configuration holdersOf(long index, AckRequirement required) {
-    if (required.local()) return Configuration.of(replica.peers().localVoters());
-    Configuration now = configuration();
-    if (!now.isJoint() && index >= replica.configurations().latestIndex()) return now;
-    Configuration then = replica.configurations().at(index).orElse(now);
-    // Copies that are about to be deleted do not count towards more than a majority.
-    if (required.copies() > Configuration.majority(then.size())
-        && required.copies() <= now.staying().size()) return Configuration.of(now.staying());
-    SortedSet<Voter> voters = now.voters();
-    voters.addAll(then.voters());
-    return Configuration.of(voters);
   }
 
   @Override
@@ -373,31 +337,7 @@ final class Leader extends ReplicaRole {
 
   @Override
   void onWrite(ClientRequest request, Operation.Write write) {
-    if (proposals.joins(request, write)) return;
-    if (replica.health().room() != FreeSpace.AMPLE) replica.clients().diskFull(request);
-    else if (replica.rebuild().isOn()) replica.clients().unavailable(request, StateRebuild.REASON);
-    else if (transfer.isUnderWay())
-      replica.clients().unavailable(request, "The leader is transferring its leadership");
-    else if (follows(request)) proposals.add(request, write);
-  }
-
-  /** False, and told so, if what the client has seen is not in this log: nothing may follow it. */
-  private boolean follows(ClientRequest request) {
-    Point seen = request.mark().seen().of(replica.settings().group());
-    if (!seen.isSome()) return true;
-    return switch (replica.appliedTerms().precedes(replica.log().terms(), seen)) {
-      case THERE -> true;
-      case LOST -> {
-        replica.clients().seenLost(request, replica.appliedTerms().end());
-        yield false;
-      }
-      case AHEAD -> {
-        replica
-            .clients()
-            .unavailable(request, "This replica does not have the last write of the session yet");
-        yield false;
-      }
-    };
+    writes.accept(request, write);
   }
 
   @Override
@@ -405,34 +345,21 @@ final class Leader extends ReplicaRole {
     addRead(new LocalReadIndex(replica, read));
   }
 
-  /**
-   * A majority has answered what was sent at some time: until then nobody else can have committed
-   * anything, and what this leader has committed since it only knows more of.
-   */
   @Override
   void confirm() {
     wakeUp();
-    if (!replica.rules().readIndex().mayOpen(replica.log().terms(), replica.commitIndex(), term))
-      return;
-    long now = replica.clock().nanos();
-    long heard = configuration().reachedByQuorum(voter -> followers.heard(voter, now));
-    replica.staleness().confirmed(replica.commitIndex(), heard, now);
+    rounds.noteFreshness();
   }
 
-  /** Once per pulse is enough: nobody is promised more. */
   @Override
   void keepFresh() {
     wakeUp();
-    long pulse = replica.settings().timing().heartbeat().toNanos();
-    long now = replica.clock().nanos();
-    if (now - confirmedNanos < pulse) return;
-    confirmedNanos = now;
-    confirm();
+    rounds.keepFresh();
   }
 
   @Override
   int waitingReads() {
-    return rounds.size();
+    return rounds.waitingReads();
   }
 
   @Override
@@ -447,26 +374,12 @@ final class Leader extends ReplicaRole {
   }
 
   private void addRead(ReadIndexBatches.Waiter waiter) {
-    if (rounds.size() >= replica.settings().limits().pendingReads()) {
+    if (rounds.isFull()) {
       waiter.turnAway();
       return;
     }
     wakeUp();
     rounds.add(waiter);
-    openRound();
-  }
-
-  /** A single voter confirms its rounds itself. */
-  private void openRound() {
-    do {
-      rounds.open(replica.log().terms(), replica.commitIndex());
-    } while (confirmRound());
-  }
-
-  private boolean confirmRound() {
-    boolean isConfirmed = rounds.confirm(configuration(), followers::echoed, replica.term());
-    if (isConfirmed) replicators.roundConfirmed();
-    return isConfirmed;
   }
 
   @Override
@@ -504,7 +417,7 @@ final class Leader extends ReplicaRole {
   @Override
   void onSweep() {
     long now = replica.clock().nanos();
-    rounds.expire(now);
+    rounds.expireReads(now);
     time.sweep(hasCaughtUp);
     tellLags();
     if (!contact.holds(now)) stepDown("no majority answers");

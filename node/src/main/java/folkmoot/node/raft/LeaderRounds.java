@@ -1,0 +1,111 @@
+package folkmoot.node.raft;
+
+import folkmoot.protocol.raft.Configuration;
+import java.util.function.Supplier;
+
+/**
+ * Sends the rounds of a leader, and concludes from the answers which reads may be served and how
+ * fresh its state is (thesis §6.4).
+ */
+final class LeaderRounds {
+  private final Replica replica;
+  private final long term;
+  private final FollowerTable followers;
+  private final Replicators replicators;
+  private final Quiescence quiescence;
+  private final Supplier<Configuration> configuration;
+  private final ReadIndexBatches reads;
+
+  /** When {@link #keepFresh} last looked at the answers. */
+  private long refreshedNanos;
+
+  /**
+   * @param configuration returns the voters whose answers count
+   */
+  LeaderRounds(
+      Replica replica,
+      FollowerTable followers,
+      Replicators replicators,
+      Quiescence quiescence,
+      Supplier<Configuration> configuration) {
+    this.replica = replica;
+    this.term = replica.term();
+    this.followers = followers;
+    this.replicators = replicators;
+    this.quiescence = quiescence;
+    this.configuration = configuration;
+    this.reads = new ReadIndexBatches(replica.rules().readIndex(), term, this::broadcast);
+    this.refreshedNanos = replica.clock().nanos();
+  }
+
+  int waitingReads() {
+    return reads.size();
+  }
+
+  boolean isFull() {
+    return reads.size() >= replica.settings().limits().pendingReads();
+  }
+
+  void heartbeat() {
+    reads.heartbeat();
+  }
+
+  private void broadcast(long round, boolean isHeartbeat) {
+    replica.observer().round(replica.self(), term, round);
+    followers.roundSent(round, replica.clock().nanos());
+    replicators.beat(
+        new Replicator.Beat(
+            round, replica.log().terms(), replica.commitIndex(), isHeartbeat, quiescence.isOn()));
+  }
+
+  void add(ReadIndexBatches.Waiter read) {
+    reads.add(read);
+    open();
+  }
+
+  /** Opens a round if reads wait for one. A single voter confirms its rounds itself. */
+  void open() {
+    do {
+      reads.open(replica.log().terms(), replica.commitIndex());
+    } while (confirm());
+  }
+
+  /** A follower has answered a round. */
+  void onAnswer() {
+    if (confirm()) open();
+  }
+
+  private boolean confirm() {
+    boolean isConfirmed = reads.confirm(configuration.get(), followers::echoed, replica.term());
+    if (isConfirmed) replicators.roundConfirmed();
+    return isConfirmed;
+  }
+
+  /**
+   * Notes how fresh the state is. If a majority has answered a round, no other leader had committed
+   * anything when that round was sent.
+   */
+  void noteFreshness() {
+    if (!replica.rules().readIndex().mayOpen(replica.log().terms(), replica.commitIndex(), term))
+      return;
+    long now = replica.clock().nanos();
+    long heard = configuration.get().reachedByQuorum(voter -> followers.heard(voter, now));
+    replica.staleness().confirmed(replica.commitIndex(), heard, now);
+  }
+
+  /** Notes the freshness at most once per heartbeat, for reads that are promised no bound. */
+  void keepFresh() {
+    long now = replica.clock().nanos();
+    if (now - refreshedNanos < replica.settings().timing().heartbeat().toNanos()) return;
+    refreshedNanos = now;
+    noteFreshness();
+  }
+
+  void expireReads(long nowNanos) {
+    reads.expire(nowNanos);
+  }
+
+  void refuseReads() {
+    reads.refuseAll();
+  }
+}

@@ -1,0 +1,90 @@
+package folkmoot.node.raft;
+
+import folkmoot.node.journal.FreeSpace;
+import folkmoot.protocol.client.ClientRequest;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.raft.Configuration;
+import folkmoot.protocol.raft.Voter;
+import folkmoot.protocol.token.Point;
+import java.util.SortedSet;
+import java.util.function.Supplier;
+
+/** Decides which writes of clients a leader accepts, and when they have enough copies. */
+final class LeaderWrites {
+  private final Replica replica;
+  private final FollowerTable followers;
+  private final Proposals proposals;
+  private final LeadershipTransfer transfer;
+  private final Supplier<Configuration> configuration;
+
+  /**
+   * @param configuration returns the voters whose copies count
+   */
+  LeaderWrites(
+      Replica replica,
+      FollowerTable followers,
+      Proposals proposals,
+      LeadershipTransfer transfer,
+      Supplier<Configuration> configuration) {
+    this.replica = replica;
+    this.followers = followers;
+    this.proposals = proposals;
+    this.transfer = transfer;
+    this.configuration = configuration;
+  }
+
+  /** Proposes the write, or tells the client why not. */
+  void accept(ClientRequest request, Operation.Write write) {
+    if (proposals.joins(request, write)) return;
+    if (replica.health().room() != FreeSpace.AMPLE) replica.clients().diskFull(request);
+    else if (replica.rebuild().isOn()) replica.clients().unavailable(request, StateRebuild.REASON);
+    else if (transfer.isUnderWay())
+      replica.clients().unavailable(request, "The leader is transferring its leadership");
+    else if (followsSession(request)) proposals.add(request, write);
+  }
+
+  /** Refuses the request and returns false if this log lacks what the client has seen. */
+  private boolean followsSession(ClientRequest request) {
+    Point seen = request.mark().seen().of(replica.settings().group());
+    if (!seen.isSome()) return true;
+    return switch (replica.appliedTerms().precedes(replica.log().terms(), seen)) {
+      case THERE -> true;
+      case LOST -> {
+        replica.clients().seenLost(request, replica.appliedTerms().end());
+        yield false;
+      }
+      case AHEAD -> {
+        replica
+            .clients()
+            .unavailable(request, "This replica does not have the last write of the session yet");
+        yield false;
+      }
+    };
+  }
+
+  /** Answers the writes whose write concern is met. */
+  void answer() {
+    replica.pending().answer(this::hasCopies);
+  }
+
+  private boolean hasCopies(long index, AckRequirement required) {
+    return replica
+        .rules()
+        .writeConcern()
+        .met(holdersOf(index, required), followers::durable, index, required.copies());
+  }
+
+  /** Returns whose copies count for a write: the voters of its time, and the present ones. */
+  private Configuration holdersOf(long index, AckRequirement required) {
+    if (required.local()) return Configuration.of(replica.peers().localVoters());
+    Configuration now = configuration.get();
+    if (!now.isJoint() && index >= replica.configurations().latestIndex()) return now;
+    Configuration then = replica.configurations().at(index).orElse(now);
+    // Copies that are about to be deleted do not count towards more than a majority.
+    if (required.copies() > Configuration.majority(then.size())
+        && required.copies() <= now.staying().size()) return Configuration.of(now.staying());
+    SortedSet<Voter> voters = now.voters();
+    voters.addAll(then.voters());
+    return Configuration.of(voters);
+  }
+}
