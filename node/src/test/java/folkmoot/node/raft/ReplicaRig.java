@@ -47,21 +47,7 @@ final class ReplicaRig implements AutoCloseable {
   static final Voter THIRD = new Voter("node-3", "disk-3");
   static final Duration PATIENCE = Duration.ofSeconds(10);
   static final String GROUP = "default";
-  static final RaftSettings SETTINGS =
-      new RaftSettings(
-          GROUP,
-          SELF,
-          1,
-          Configuration.of(new TreeSet<>(List.of(SELF, SECOND, THIRD))),
-          new RaftSettings.Timing(
-              Duration.ofMillis(50),
-              Duration.ofMillis(150),
-              Duration.ofMillis(300),
-              Duration.ofMillis(600),
-              Duration.ofMillis(1200),
-              Duration.ofMillis(2)),
-          new RaftSettings.Limits(1024, 4, 4096, 1 << 20, 100, 4096, 1 << 20, 1000),
-          RaftSettings.Memory.DEFAULT);
+  static final RaftSettings SETTINGS = settings(1024);
 
   final ActorTestKit kit = ActorTestKit.create(SettledTime.config());
   private final ManualTime time = ManualTime.get(kit.system());
@@ -80,12 +66,29 @@ final class ReplicaRig implements AutoCloseable {
 
   /** A replica that is reading its disk. */
   ReplicaRig() {
-    this(WriteLoad.standard());
+    this(SETTINGS, WriteLoad.standard());
   }
 
-  ReplicaRig(WriteLoad load) {
-    replica = kit.spawn(RaftReplica.create(SETTINGS, RaftRules.paper(), surroundings(load)));
+  ReplicaRig(RaftSettings settings, WriteLoad load) {
+    replica = kit.spawn(RaftReplica.create(settings, RaftRules.paper(), surroundings(load)));
     disk = journal.expectMessageClass(Journal.Open.class).replyTo();
+  }
+
+  static RaftSettings settings(int messageBytes) {
+    return new RaftSettings(
+        GROUP,
+        SELF,
+        1,
+        Configuration.of(new TreeSet<>(List.of(SELF, SECOND, THIRD))),
+        new RaftSettings.Timing(
+            Duration.ofMillis(50),
+            Duration.ofMillis(150),
+            Duration.ofMillis(300),
+            Duration.ofMillis(600),
+            Duration.ofMillis(1200),
+            Duration.ofMillis(2)),
+        new RaftSettings.Limits(messageBytes, 4, 4096, 1 << 20, 100, 4096, 1 << 20, 1000),
+        RaftSettings.Memory.DEFAULT);
   }
 
   private RaftReplica.Dependencies surroundings(WriteLoad load) {
@@ -155,6 +158,12 @@ final class ReplicaRig implements AutoCloseable {
 
   void persist(Journal.Write write) {
     disk.tell(new Journal.Persisted(GROUP, write.sequence()));
+    settle();
+  }
+
+  /** The journal asks for the log up to this index to be compacted. */
+  void pin(long throughIndex) {
+    disk.tell(new Journal.Pins(GROUP, throughIndex));
     settle();
   }
 

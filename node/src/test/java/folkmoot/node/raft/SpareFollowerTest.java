@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Test;
 
 /** The second node has answered first, so the third is spare. Time passes only where it is said. */
 class SpareFollowerTest {
-  private final ReplicaRig rig = new ReplicaRig(new WriteLoad(1));
+  private static final int MESSAGE_BYTES = 64 << 10;
+
+  private final ReplicaRig rig =
+      new ReplicaRig(ReplicaRig.settings(MESSAGE_BYTES), new WriteLoad(1));
 
   @BeforeEach
   void commitTheFirstEntry() {
@@ -58,6 +61,33 @@ class SpareFollowerTest {
 
     put(3, new WriteConcern.Majority());
     assertThat(nextEntriesOfTheThird()).containsExactly(3L);
+  }
+
+  @Test
+  void itGetsFiveHundredEntriesWithoutWaitingLonger() {
+    for (long index = 2; index <= 501; index++) commitWithTheSecond(index);
+    assertThat(nextEntriesOfTheThird()).hasSize(500);
+  }
+
+  @Test
+  void itGetsEntriesThatNearlyFillAMessageWithoutWaitingLonger() {
+    commitWithTheSecond(2);
+    rig.ask(
+        3, new Operation.Put("k", new byte[MESSAGE_BYTES * 3 / 4], new WriteConcern.Majority()));
+    assertThat(nextEntriesOfTheThird()).containsExactly(2L, 3L);
+  }
+
+  @Test
+  void theLogKeepsTheEntriesThatItHasNotGot() {
+    commitWithTheSecond(2);
+    commitWithTheSecond(3);
+    rig.pin(3);
+    assertThat(nextBaseOfTheLog()).isEqualTo(1);
+
+    rig.pass(Duration.ofMillis(50));
+    assertThat(nextEntriesOfTheThird()).containsExactly(2L, 3L);
+    rig.pin(3);
+    assertThat(nextBaseOfTheLog()).isEqualTo(3);
   }
 
   @Test
@@ -110,6 +140,10 @@ class SpareFollowerTest {
   private void put(long index, WriteConcern concern) {
     rig.ask(index, new Operation.Put("k", new byte[] {'1'}, concern));
     rig.persist(rig.journal.expectMessageClass(Journal.Write.class));
+  }
+
+  private long nextBaseOfTheLog() {
+    return rig.journal.expectMessageClass(Journal.Write.class).base().orElseThrow().index();
   }
 
   private List<Long> nextEntriesOfTheThird() {
