@@ -1,5 +1,8 @@
 package folkmoot.node.transport;
 
+import static jdk.net.ExtendedSocketOptions.TCP_KEEPIDLE;
+import static jdk.net.ExtendedSocketOptions.TCP_KEEPINTERVAL;
+
 import folkmoot.node.time.Clock;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -8,7 +11,10 @@ import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketException;
+import java.net.SocketOption;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -29,9 +35,19 @@ final class ProcessProbe implements AutoCloseable {
   /** Most connections that are tried within {@link #PROMPT}, without a pause between them. */
   private static final int PROMPT_TRIES = 5;
 
+  /**
+   * A connection that replaces a broken one is itself replaced after this time. If the port closes
+   * during its handshake, Linux may drop it without a reset, and it would never end.
+   */
+  private static final Duration RECHECK = Duration.ofMillis(20);
+
+  private static final int KEEP_ALIVE_SECONDS = 5;
+
   private enum End {
     /** The connection was established first. */
     DROPPED,
+    /** The connection was still open after {@link #RECHECK}. */
+    EXPIRED,
     REFUSED,
     /** The connection failed in another way before it was established. */
     FAILED,
@@ -71,15 +87,17 @@ final class ProcessProbe implements AutoCloseable {
 
   private void run() {
     boolean wasUp = false;
+    boolean wasBroken = false;
     int tries = 0;
     try {
       while (closed.getCount() > 0) {
         long began = clock.nanos();
-        End end = connectAndWait();
+        End end = connectAndWait(wasBroken ? RECHECK : Duration.ZERO);
         boolean isPrompt = clock.nanos() - began < PROMPT.toNanos();
         tries = isPrompt ? tries + 1 : 0;
-        wasUp |= end == End.DROPPED;
-        if ((end == End.DROPPED || end == End.FAILED) && tries < PROMPT_TRIES) continue;
+        wasUp |= end == End.DROPPED || end == End.EXPIRED;
+        wasBroken = end == End.DROPPED || end == End.FAILED;
+        if ((wasBroken || end == End.EXPIRED) && tries < PROMPT_TRIES) continue;
         if (end == End.REFUSED && isPrompt && wasUp) {
           wasUp = false;
           onDown.run();
@@ -92,25 +110,41 @@ final class ProcessProbe implements AutoCloseable {
     }
   }
 
-  private End connectAndWait() {
+  /**
+   * @param longest how long the connection is kept; zero means no limit
+   */
+  private End connectAndWait(Duration longest) {
     Socket next = new Socket(Proxy.NO_PROXY);
     socket = next;
     try (next) {
       if (closed.getCount() == 0) return End.UNREACHABLE;
+      keepAlive(next);
       next.connect(new InetSocketAddress(host, port), (int) (2 * PROMPT.toMillis()));
       // On one machine, the system may give this socket the free port of the peer.
       if (next.getLocalSocketAddress().equals(next.getRemoteSocketAddress())) {
         next.setSoLinger(true, 0);
         return End.REFUSED;
       }
+      next.setSoTimeout((int) longest.toMillis());
       next.getInputStream().transferTo(OutputStream.nullOutputStream());
       return End.DROPPED;
     } catch (ConnectException refused) {
       return End.REFUSED;
+    } catch (SocketTimeoutException late) {
+      return next.isConnected() ? End.EXPIRED : End.UNREACHABLE;
     } catch (IOException failed) {
       if (next.isConnected()) return End.DROPPED;
       // A process that is ending resets the connections that wait at its port.
       return failed.getClass() == SocketException.class ? End.FAILED : End.UNREACHABLE;
+    }
+  }
+
+  /** A host that loses power does not close the connection, and no data would show that. */
+  private static void keepAlive(Socket connection) throws IOException {
+    connection.setKeepAlive(true);
+    for (SocketOption<Integer> option : List.of(TCP_KEEPIDLE, TCP_KEEPINTERVAL)) {
+      if (connection.supportedOptions().contains(option))
+        connection.setOption(option, KEEP_ALIVE_SECONDS);
     }
   }
 

@@ -1,6 +1,7 @@
 package folkmoot.node.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import folkmoot.node.time.Clock;
 import folkmoot.node.transport.ProcessMonitor.PeerDown;
@@ -8,7 +9,11 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -17,6 +22,8 @@ import org.junit.jupiter.api.Test;
 
 /** The peer is a server socket of this test. */
 class PeerConnectionsTest {
+  private static final String KEEP_ALIVE_TIMER = "02";
+
   private final ActorTestKit kit = ActorTestKit.create();
   private final TestProbe<PeerDown> reports = kit.createTestProbe(PeerDown.class);
   private final ActorRef<ProcessMonitor.Command> connections =
@@ -71,7 +78,21 @@ class PeerConnectionsTest {
       watch(peer.getLocalPort());
       peer.accept().close();
     }
-    reports.expectMessage(new PeerDown("node-2"));
+    reports.expectMessage(Duration.ofSeconds(10), new PeerDown("node-2"));
+  }
+
+  /** Linux may drop a connection without a reset if the port closes during its handshake. */
+  @Test
+  void aPeerIsDownAlthoughTheConnectionThatWasOpenedAgainNeverEnds() throws IOException {
+    Socket silent;
+    try (ServerSocket peer = listen(0)) {
+      watch(peer.getLocalPort());
+      peer.accept().close();
+      silent = peer.accept();
+    }
+    try (silent) {
+      reports.expectMessage(Duration.ofSeconds(10), new PeerDown("node-2"));
+    }
   }
 
   @Test
@@ -83,6 +104,40 @@ class PeerConnectionsTest {
       endsAfter(peer, () -> kit.stop(connections));
     }
     reports.expectNoMessage(Duration.ofMillis(100));
+  }
+
+  /** Else the probe would wait for ever on a connection that a restarted host has forgotten. */
+  @Test
+  void theSystemChecksTheIdleConnectionWithinFiveSeconds() throws IOException {
+    try (ServerSocket peer = listen(0)) {
+      watch(peer.getLocalPort());
+      try (Socket connection = peer.accept()) {
+        connection.setKeepAlive(true);
+        assumeTrue(
+            timerOf(connection.getLocalPort(), connection.getPort()).startsWith(KEEP_ALIVE_TIMER),
+            "this kernel does not show the timers of sockets");
+        String[] timer = timerOf(connection.getPort(), connection.getLocalPort()).split(":");
+        assertThat(timer[0]).isEqualTo(KEEP_ALIVE_TIMER);
+        assertThat(Long.parseLong(timer[1], 16)).as("hundredths of a second").isLessThan(510);
+      }
+    }
+  }
+
+  /** Returns the field {@code tr:tm->when} of the kernel's table of sockets; see proc(5). */
+  private static String timerOf(int localPort, int remotePort) throws IOException {
+    String local = String.format(Locale.ROOT, ":%04X", localPort);
+    String remote = String.format(Locale.ROOT, ":%04X", remotePort);
+    // A line can be missed if other sockets close while the table is read.
+    for (int attempt = 0; attempt < 10; attempt++) {
+      for (Path table : List.of(Path.of("/proc/net/tcp6"), Path.of("/proc/net/tcp"))) {
+        if (!Files.exists(table)) continue;
+        for (String line : Files.readAllLines(table)) {
+          String[] fields = line.trim().split(" +");
+          if (fields[1].endsWith(local) && fields[2].endsWith(remote)) return fields[5];
+        }
+      }
+    }
+    return "not listed";
   }
 
   private static void endsAfter(ServerSocket peer, Runnable cause) throws IOException {
