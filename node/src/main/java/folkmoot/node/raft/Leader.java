@@ -327,10 +327,7 @@ final class Leader extends ReplicaRole {
 
   @Override
   List<String> holders(long index) {
-    return configuration().voters().stream()
-        .filter(voter -> followers.durable(voter) >= index)
-        .map(Voter::nodeId)
-        .toList();
+    return writes.holders(index);
   }
 
   // ---- clients

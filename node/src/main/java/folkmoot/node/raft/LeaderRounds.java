@@ -83,7 +83,8 @@ final class LeaderRounds {
 
   /**
    * Notes how fresh the state is. If a majority has answered a round, no other leader had committed
-   * anything when that round was sent.
+   * anything when that round was sent. What this leader has committed since only adds to the state
+   * of that time.
    */
   void noteFreshness() {
     if (!replica.rules().readIndex().mayOpen(replica.log().terms(), replica.commitIndex(), term))

@@ -6,6 +6,7 @@ import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.token.Point;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.function.Supplier;
 
@@ -65,6 +66,14 @@ final class LeaderWrites {
   /** Answers the writes whose write concern is met. */
   void answer() {
     replica.pending().answer(this::hasCopies);
+  }
+
+  /** Returns the nodes that have this entry on disk. */
+  List<String> holders(long index) {
+    return configuration.get().voters().stream()
+        .filter(voter -> followers.durable(voter) >= index)
+        .map(Voter::nodeId)
+        .toList();
   }
 
   private boolean hasCopies(long index, AckRequirement required) {

@@ -7,18 +7,14 @@ import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.time.Clock;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.metrics.Meters;
-import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.HardState;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogTerms;
 import folkmoot.protocol.raft.RaftRules;
 import folkmoot.protocol.raft.TermStart;
-import folkmoot.protocol.raft.Voter;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.TreeSet;
 import java.util.stream.LongStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
 import org.apache.pekko.actor.typed.Props;
@@ -62,23 +58,8 @@ class DurableLogTest {
   }
 
   private DurableLog opened(long lastIndex) {
-    RaftSettings settings =
-        new RaftSettings(
-            "default",
-            new Voter("node-1", "disk-1"),
-            1,
-            Configuration.of(new TreeSet<>(List.of(new Voter("node-1", "disk-1")))),
-            new RaftSettings.Timing(
-                Duration.ofMillis(50),
-                Duration.ofMillis(150),
-                Duration.ofMillis(300),
-                Duration.ofMillis(600),
-                Duration.ofMillis(1200),
-                Duration.ofMillis(2)),
-            new RaftSettings.Limits(1024, 4, 4096, 1 << 20, 100, 4096, 1 << 20, 1000),
-            RaftSettings.Memory.DEFAULT);
     return new DurableLog(
-        settings,
+        ReplicaRig.SETTINGS,
         RaftRules.paper(),
         new RaftReplica.Dependencies(
             TestInbox.<Transport.Command>create().getRef(),
