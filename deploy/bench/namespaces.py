@@ -1,0 +1,232 @@
+"""Runs real nodes in network namespaces, and drops the packets between them.
+
+All namespaces are anonymous, also those of the bridge and of the clients. The program is process 1 of a process
+namespace, so the kernel ends all nodes and removes all links and rules when it ends, in whatever way.
+"""
+import contextlib
+import http.client
+import json
+import os
+import shutil
+import signal
+import ssl
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+from pathlib import Path
+from typing import NoReturn
+
+DISTRIBUTION = Path(__file__).resolve().parent.parent / "target" / "folkmoot"
+MISSED = 7
+UNAVAILABLE = 5
+START_SECONDS = 300
+BRIDGE = "10.77.0.254"
+FOLDER = "FOLKMOOT_NAMESPACES_FOLDER"
+
+
+def give_up(reason: str) -> NoReturn:
+    print(f"{Path(sys.argv[0]).name}: {reason}", file=sys.stderr)
+    sys.exit(UNAVAILABLE)
+
+
+def run(*command: str, text: str = "") -> str:
+    done = subprocess.run(command, input=text, capture_output=True, text=True, check=False)
+    if done.returncode != 0:
+        give_up(f"`{' '.join(command)}` failed: " + done.stderr.strip().partition("\n")[0])
+    return done.stdout
+
+
+def isolated(main: Callable[[Path], int], keep: Path | None) -> int:
+    """Starts this program again in new namespaces, where it calls `main` with an empty folder."""
+    if os.getpid() == 1 and FOLDER in os.environ:
+        signal.signal(signal.SIGTERM, lambda caught, _: os._exit(128 + caught))
+        return main(Path(os.environ[FOLDER]))
+    os.environ["PATH"] += ":/usr/sbin:/sbin"
+    missing = [tool for tool in ("unshare", "nsenter", "setpriv", "ip", "tc", "nft") if not shutil.which(tool)]
+    if missing:
+        give_up(f"{', '.join(missing)} not found: install util-linux, iproute2 and nftables")
+    if keep and keep.exists():
+        give_up(f"{keep} exists: name a new folder")
+    unshare = ["unshare", "--net", "--pid", "--mount-proc", "--kill-child"]
+    if os.geteuid() != 0:
+        unshare.append("--map-root-user")
+    if subprocess.run([*unshare, "nft", "add table bridge trial"], capture_output=True, check=False).returncode:
+        give_up("this needs the rights to make namespaces and to use nftables in them: run it as root")
+    for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
+        signal.signal(number, lambda caught, _: sys.exit(128 + caught))
+    with tempfile.TemporaryDirectory(prefix="folkmoot-", ignore_cleanup_errors=True) as temporary:
+        if keep:
+            keep.mkdir(parents=True)
+        command = ["setpriv", "--pdeathsig", "KILL", *unshare, sys.executable, *sys.argv]
+        with subprocess.Popen(command, env={**os.environ, FOLDER: str(keep.resolve() if keep else temporary)},
+                              start_new_session=True) as inner:
+            try:
+                return inner.wait()
+            finally:
+                if inner.poll() is None:
+                    # Process 1 ends last, and unshare after it: then nothing writes into the folder any more.
+                    for child in Path(f"/proc/{inner.pid}/task/{inner.pid}").glob("children"):
+                        for pid in child.read_text().split():
+                            os.kill(int(pid), signal.SIGTERM)
+                    with contextlib.suppress(subprocess.TimeoutExpired):
+                        inner.wait(10)
+                    inner.kill()
+
+
+@dataclass(frozen=True)
+class Node:
+    number: int
+
+    @property
+    def name(self) -> str:
+        """Its node id, and the name of its port of the bridge."""
+        return f"node-{self.number}"
+
+    @property
+    def host(self) -> str:
+        return f"10.77.0.{self.number}"
+
+    @property
+    def port(self) -> int:
+        return 4000 + self.number
+
+
+class Cluster:
+    """Three nodes on a bridge. Clients and `moot` reach them at 127.0.0.1, also while they are cut off."""
+
+    def __init__(self, home: Path, distribution: Path, tls: bool) -> None:
+        if not (distribution / "bin" / "folkmoot").exists():
+            give_up(f"{distribution} has no build: run `mvn package -DskipTests`")
+        self.nodes = [Node(number) for number in (1, 2, 3)]
+        self.home = home
+        self._bin = distribution.resolve() / "bin"
+        self._processes: dict[Node, subprocess.Popen[bytes]] = {}
+        self._namespaces: dict[Node, list[str]] = {}
+        self._tls: ssl.SSLContext | None = None
+        self._headers = {"Content-Type": "application/json"}
+        os.environ["MOOT_HOME"] = str(home)
+        self._connect()
+        if tls:
+            self._make_secrets()
+        for node in self.nodes:
+            self._start(node)
+        (home / "cluster.json").write_text(json.dumps({
+            "token": "namespaces", "regions": "ocean", "faults": False, "secure": tls,
+            "nodes": [{"id": node.name, "port": node.port, "remotePort": node.port + 10_000, "data": node.name,
+                       "region": "us-east-1", "datacenter": "dc1"} for node in self.nodes]}))
+        for node in self.nodes:
+            self.insist(node, "GET", "/health/ready")
+
+    def moot(self, *words: str) -> list[str]:
+        return [str(self._bin / "moot"), *words]
+
+    def _connect(self) -> None:
+        run("ip", "-batch", "-", text="link set lo up\nlink add name switch type bridge\n"
+            f"address add {BRIDGE}/24 dev switch\nlink set switch up\n")
+        Path("/proc/sys/net/ipv4/conf/switch/route_localnet").write_text("1")
+        forwards = "".join(f"ip daddr 127.0.0.1 tcp dport {node.port} dnat to {node.host};" for node in self.nodes)
+        run("nft", "-f", "-", text=f"""
+            table ip clients {{
+              chain there {{ type nat hook output priority -100; {forwards} }}
+              chain back {{ type nat hook postrouting priority 100; ip saddr 127.0.0.1 oifname switch masquerade; }}
+            }}
+            table bridge faults {{
+              chain cuts {{ type filter hook forward priority 0; }}
+            }}
+            """)
+        for node in self.nodes:
+            holder = subprocess.Popen(["unshare", "--net", "sh", "-c", "echo; exec sleep infinity"],
+                                      stdout=subprocess.PIPE)
+            assert holder.stdout
+            holder.stdout.readline()
+            self._namespaces[node] = ["nsenter", "--net", "--target", str(holder.pid)]
+            run("ip", "-batch", "-", text=f"link add name {node.name} type veth peer name eth0 netns {holder.pid}\n"
+                f"link set {node.name} master switch up\n")
+            run(*self._namespaces[node], "ip", "-batch", "-",
+                text=f"link set lo up\naddress add {node.host}/24 dev eth0\nlink set eth0 up\n")
+
+    def _make_secrets(self) -> None:
+        secure = self.home / "secure"
+        run(*self.moot("certs", str(secure), ",".join(["127.0.0.1", *(node.host for node in self.nodes)])))
+        token = run(*self.moot("token", "moot", "--role", "admin", "--keyspace", "*", "--file", f"{secure}/access"))
+        (secure / "admin.token").touch(0o600)
+        (secure / "admin.token").write_text(token)
+        self._headers["Authorization"] = "Bearer " + token.strip()
+        self._tls = ssl.create_default_context(cafile=secure / "ca.crt")
+
+    def _start(self, node: Node) -> None:
+        data = self.home / node.name
+        data.mkdir()
+        scheme = "https" if self._tls else "http"
+        settings = {"NODE_ID": node.name, "HOST": node.host, "PORT": str(node.port), "DATA_DIR": str(data),
+                    "PEERS": ",".join(f"{scheme}://{each.host}:{each.port}" for each in self.nodes)}
+        if self._tls:
+            settings |= {"TLS_DIR": f"{self.home}/secure/127.0.0.1", "ACCESS_FILE": f"{self.home}/secure/access"}
+        else:
+            settings["INSECURE"] = "true"
+        with (data / "node.log").open("wb") as log:
+            process = subprocess.Popen([*self._namespaces[node], str(self._bin / "folkmoot")], cwd=data,
+                                       env=os.environ | settings, stdout=log, stderr=log)
+        self._processes[node] = process
+        # As ProcessIdentity writes it.
+        started = Path(f"/proc/{process.pid}/stat").read_text().rpartition(")")[2].split()[19]
+        boot = Path("/proc/sys/kernel/random/boot_id").read_text()
+        (data / "node.pid").write_text(f"{process.pid}\n{started}@{boot}")
+
+    def drop(self, ways: Iterable[tuple[Node, Node]], with_arp: bool = False) -> None:
+        """From now on the bridge drops the packets on these ways, from the first node to the second, and no others."""
+        rules = [f"add rule bridge faults cuts iifname {sender.name} oifname {receiver.name} "
+                 f"{'' if with_arp else 'ether type ip'} drop\n" for sender, receiver in ways]
+        run("nft", "-f", "-", text="flush chain bridge faults cuts\n" + "".join(rules))
+
+    def limit(self, megabits: int) -> None:
+        """Limits what each node can send in a second."""
+        for node in self.nodes:
+            run(*self._namespaces[node], "tc", "qdisc", "add", "dev", "eth0", "root", "tbf",
+                "rate", f"{megabits}mbit", "burst", "128k", "latency", "10ms")
+
+    def connection(self, node: Node, seconds: float) -> http.client.HTTPConnection:
+        if self._tls:
+            return http.client.HTTPSConnection("127.0.0.1", node.port, timeout=seconds, context=self._tls)
+        return http.client.HTTPConnection("127.0.0.1", node.port, timeout=seconds)
+
+    def ask(self, connection: http.client.HTTPConnection, method: str, path: str, body: str = "") -> tuple[bool, str]:
+        """Returns whether the request succeeded, and the answer or the error."""
+        try:
+            connection.request(method, path, body or None, self._headers)
+            answer = connection.getresponse()
+            return answer.status < 300, answer.read().decode()
+        except (OSError, http.client.HTTPException) as error:
+            connection.close()
+            return False, repr(error)
+
+    def insist(self, node: Node, method: str, path: str, body: str = "") -> str:
+        """Repeats a request until it succeeds."""
+        connection = self.connection(node, 35)
+        deadline = time.monotonic() + START_SECONDS
+        while True:
+            succeeded, answer = self.ask(connection, method, path, body)
+            # An attempt that ran out of time may have made the keyspace.
+            if succeeded or "keyspace_exists" in answer:
+                connection.close()
+                return answer
+            self.require_running()
+            if time.monotonic() > deadline:
+                give_up(f"{node.name} does not answer {method} {path}: {answer}")
+            time.sleep(0.2)
+
+    def create(self, keyspace: str, **settings: object) -> None:
+        self.insist(self.nodes[0], "POST", "/v1/keyspaces", json.dumps({"name": keyspace, **settings}))
+
+    def log(self, node: Node) -> str:
+        return (self.home / node.name / "node.log").read_text(errors="replace")
+
+    def require_running(self) -> None:
+        for node, process in self._processes.items():
+            if process.poll() is not None:
+                last = self.log(node).strip().rpartition("\n")[2]
+                print(f"{node.name} has ended with exit code {process.returncode}: {last}", file=sys.stderr)
+                sys.exit(MISSED)
