@@ -1,6 +1,5 @@
 package folkmoot.pow;
 
-import folkmoot.protocol.Release;
 import folkmoot.protocol.catalog.InvalidSetting;
 import folkmoot.protocol.catalog.KeyspaceRule;
 import folkmoot.protocol.catalog.KeyspaceSettings;
@@ -27,6 +26,9 @@ enum PowStrategy implements EngineType {
   static final String CONSISTENCY = "consistency";
   private static final int USUAL_REPLICAS = 3;
 
+  /** The first level with plug-ins. A higher one would shut out nodes of that release. */
+  private static final int LEVEL = 6;
+
   @Override
   public String strategy() {
     return ProofOfWork.NAME;
@@ -34,7 +36,7 @@ enum PowStrategy implements EngineType {
 
   @Override
   public int level() {
-    return Release.LEVEL;
+    return LEVEL;
   }
 
   @Override

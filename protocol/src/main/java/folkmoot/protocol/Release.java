@@ -20,9 +20,10 @@ public record Release(String name, int level) {
    * The level of this version. Level 2 reads messages with unknown fields, {@code JoinBlocked}, and
    * catalogs with strategies that it does not know; it has the strategy {@code pbft}. Level 3 has
    * the strategies {@code quorum} and {@code multi_master}. Level 4 reads {@code NodeReport}. Level
-   * 5 changes the membership. Level 6 has the services, and their steps of transactions.
+   * 5 changes the membership. Level 6 has the services, and their steps of transactions. Level 7
+   * takes urgent frames apart from bulk data, and reads large sets and maps in a compact form.
    */
-  public static final int LEVEL = 6;
+  public static final int LEVEL = 7;
 
   /** This version. Classes that are in no jar have no name of a build. */
   public static final Release CURRENT =

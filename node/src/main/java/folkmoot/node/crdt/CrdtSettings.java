@@ -14,6 +14,7 @@ import java.time.Duration;
  *     often
  * @param notice after a change has come from another node, how long until it is seen here
  * @param gossipEntries that one round transfers at the most
+ * @param maxBytes the budget for all values in the heap
  */
 public record CrdtSettings(
     int bucketBytes,
@@ -22,7 +23,8 @@ public record CrdtSettings(
     int openTexts,
     Duration gossip,
     Duration notice,
-    int gossipEntries) {
+    int gossipEntries,
+    long maxBytes) {
   public static final CrdtSettings DEFAULT =
       new CrdtSettings(
           64 << 10,
@@ -32,4 +34,29 @@ public record CrdtSettings(
           Duration.ofSeconds(1),
           Duration.ofMillis(100),
           500);
+
+  /** Takes the budget that follows from the heap. */
+  public CrdtSettings(
+      int bucketBytes,
+      Limits limits,
+      int waiting,
+      int openTexts,
+      Duration gossip,
+      Duration notice,
+      int gossipEntries) {
+    this(
+        bucketBytes,
+        limits,
+        waiting,
+        openTexts,
+        gossip,
+        notice,
+        gossipEntries,
+        budgetOf(Runtime.getRuntime().maxMemory()));
+  }
+
+  /** Returns the default budget for a heap of this size. */
+  public static long budgetOf(long heapBytes) {
+    return heapBytes / 5;
+  }
 }

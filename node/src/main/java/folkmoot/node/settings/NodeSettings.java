@@ -194,7 +194,10 @@ public record NodeSettings(
             .duration(Duration.ofMillis(100), Duration.ofMinutes(1)),
         Setting.renamed(folkmoot, "crdt.notify-interval", "crdt.notice-interval")
             .duration(Duration.ofMillis(10), Duration.ofSeconds(10)),
-        Setting.of(folkmoot, "crdt.gossip-entries").count(1, 10_000));
+        Setting.of(folkmoot, "crdt.gossip-entries").count(1, 10_000),
+        Setting.of(folkmoot, "crdt.max-bytes")
+            .bytesOrAuto(
+                1 << 20, 1L << 40, CrdtSettings.budgetOf(Runtime.getRuntime().maxMemory())));
   }
 
   private static Optional<Thresholds> monitor(Config folkmoot) {

@@ -85,10 +85,33 @@ final class Setting {
 
   /** A number of bytes, with a unit or without one. */
   int bytes(long least, long most) {
-    String allowed = String.format(Locale.ROOT, "a size from %s to %s", size(least), size(most));
+    return Math.toIntExact(bytes(least, most, ""));
+  }
+
+  /** Returns {@code automatic} for {@code auto}. */
+  long bytesOrAuto(long least, long most, long automatic) {
+    return isAuto() ? automatic : bytes(least, most, "auto, or ");
+  }
+
+  /** Returns {@code automatic} for {@code auto}. */
+  int countOrAuto(int least, int most, int automatic) {
+    if (isAuto()) return automatic;
+    return count(
+        least,
+        most,
+        String.format(Locale.ROOT, "auto, or a whole number from %d to %d", least, most));
+  }
+
+  private boolean isAuto() {
+    return text.equals("auto") || !isGiven();
+  }
+
+  private long bytes(long least, long most, String alternative) {
+    String allowed =
+        alternative + String.format(Locale.ROOT, "a size from %s to %s", size(least), size(most));
     try {
       long bytes = asConfig().getBytes("it");
-      if (bytes >= least && bytes <= most) return Math.toIntExact(bytes);
+      if (bytes >= least && bytes <= most) return bytes;
     } catch (ConfigException.BadValue | ConfigException.WrongType notBytes) {
       throw refused("allowed is " + allowed, notBytes);
     }
