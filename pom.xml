@@ -34,6 +34,8 @@
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
     <!-- The tags of the tests that `mvn test` leaves out. -->
     <not.quick>slow | timed</not.quick>
+    <!-- The tags of the tests that `mvn verify` leaves out. -->
+    <not.verified>long</not.verified>
     <quick.forks>2</quick.forks>
 
     <pekko.version>1.7.0</pekko.version>
@@ -364,6 +366,7 @@
             </goals>
             <configuration>
               <groups>timed</groups>
+              <excludedGroups>${not.verified}</excludedGroups>
             </configuration>
           </execution>
           <!-- They take long enough that the optimizing compiler pays off. -->
@@ -375,6 +378,7 @@
             </goals>
             <configuration>
               <groups>slow</groups>
+              <excludedGroups>${not.verified}</excludedGroups>
               <forkCount>2</forkCount>
               <argLine>-XX:+UseSerialGC</argLine>
             </configuration>
@@ -430,6 +434,18 @@
   </build>
 
   <profiles>
+    <!-- -Plong adds the tests with the tag `long`, as continuous integration does. So does -Dit.test=NAME. -->
+    <profile>
+      <id>long</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <not.verified/>
+      </properties>
+    </profile>
     <!-- -Dtest=NAME runs the test in the phase test, whatever its tags, in a usual JVM. -->
     <profile>
       <id>named-tests</id>

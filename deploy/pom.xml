@@ -240,31 +240,8 @@
           <excludes>
             <!-- Takes over a minute, for data that only the first release writes: -Dit.test names it. -->
             <exclude>**/LostDiskUpgradeIT.java</exclude>
-            <!-- These double the time of the build: the profile `long` runs them. -->
-            <exclude>**/AbsentIT.java</exclude>
-            <exclude>**/Access*IT.java</exclude>
-            <exclude>**/BackupIT.java</exclude>
-            <exclude>**/BootstrapIT.java</exclude>
-            <exclude>**/BrokenPromiseIT.java</exclude>
-            <exclude>**/ClientRulesIT.java</exclude>
-            <exclude>**/ClientsIT.java</exclude>
-            <exclude>**/DamagedDiskIT.java</exclude>
-            <exclude>**/DashboardIT.java</exclude>
-            <exclude>**/DemoIT.java</exclude>
-            <exclude>**/EnginesPageIT.java</exclude>
-            <exclude>**/MembershipIT.java</exclude>
-            <exclude>**/MonitoringIT.java</exclude>
-            <exclude>**/NodeExitIT.java</exclude>
-            <exclude>**/NothingLostIT.java</exclude>
-            <exclude>**/OverloadIT.java</exclude>
-            <exclude>**/PluginIT.java</exclude>
-            <exclude>**/PowMutantsIT.java</exclude>
-            <exclude>**/ProofOfWorkIT.java</exclude>
-            <exclude>**/RollbackIT.java</exclude>
-            <exclude>**/ServicesIT.java</exclude>
-            <exclude>**/TlsIT.java</exclude>
-            <exclude>**/UpgradeIT.java</exclude>
           </excludes>
+          <excludedGroups>${not.verified}</excludedGroups>
         </configuration>
         <executions>
           <!-- Each starts clusters that use the whole machine: one at a time. -->
@@ -278,23 +255,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- Adds the long end-to-end tests. Continuous integration uses it. -->
-    <profile>
-      <id>long</id>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <excludes combine.self="override">
-                <exclude>**/LostDiskUpgradeIT.java</exclude>
-              </excludes>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Laws that let a wrong type pass would prove nothing of the right one. */
 @Tag("slow")
+@Tag("long")
 class MutantsTest {
   private static final long SEEDS = 1000;
 

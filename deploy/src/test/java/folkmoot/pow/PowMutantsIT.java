@@ -9,10 +9,12 @@ import folkmoot.pow.rules.PowRules;
 import folkmoot.protocol.Rules;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The simulation finds each broken rule, by the invariant that the rule is there for. */
+@Tag("long")
 class PowMutantsIT {
   private static final int MUTANT_SEEDS = 100;
 

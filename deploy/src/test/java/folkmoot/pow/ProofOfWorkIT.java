@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whole nodes in this process mine real blocks, and answer over HTTP as the manual says. */
+@Tag("long")
 class ProofOfWorkIT {
   private static final String MINING = "folkmoot.engines.proof_of_work.cpu-share = 0.02";
   private static final String KEYS = "/v1/keyspaces/chain/keys/";

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Values that merge, on whole nodes by HTTP. */
 @Tag("slow")
+@Tag("long")
 class CrdtKeyspaceTest {
   private static final String KEYS = "/v1/keyspaces/shop/keys/";
 

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Each metric in docs/operations.md is there, well formed, and moves when it should. */
 @Tag("timed")
+@Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MetricsTest {
   private static final int WRITES = 40;

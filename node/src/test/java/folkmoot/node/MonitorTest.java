@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * of a partition.
  */
 @Tag("slow")
+@Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MonitorTest {
   private static final ObjectMapper JSON = new ObjectMapper();

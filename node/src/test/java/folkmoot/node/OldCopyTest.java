@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node whose data folder was replaced by an older copy stops, and stays stopped. */
 @Tag("slow")
+@Tag("long")
 class OldCopyTest {
   @TempDir Path folder;
 

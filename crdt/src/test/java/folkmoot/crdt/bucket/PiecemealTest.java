@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Buckets spread one by one, in any order: a child may be there before its parent says so. */
 @Tag("slow")
+@Tag("long")
 class PiecemealTest {
   private static final long SEEDS = Long.getLong("folkmoot.crdt.seeds", 400);
   private static final int REPLICAS = 3;

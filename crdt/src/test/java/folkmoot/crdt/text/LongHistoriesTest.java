@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Documents large enough for many blocks, by several who meet now and then, and the paper. */
 @Tag("slow")
+@Tag("long")
 class LongHistoriesTest {
   private static final int WRITERS = 3;
   private static final int EVENTS = 700;

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
+@Tag("long")
 class TextDocumentTest {
   private static final ReplicaId ANN = new ReplicaId("a", 1);
   private static final ReplicaId BOB = new ReplicaId("b", 2);

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
  * -Dfolkmoot.crdt.rounds=10}.
  */
 @Tag("timed")
+@Tag("long")
 class TextNumbersTest {
   private static final int CHARACTERS = 100_000;
   private static final int ROUNDS = Integer.getInteger("folkmoot.crdt.rounds", 2);

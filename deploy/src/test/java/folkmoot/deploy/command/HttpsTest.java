@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands and sockets use one secure node, which runs in this process. */
 @Tag("slow")
+@Tag("long")
 class HttpsTest {
   private static final String LIVE = "GET /health/live HTTP/1.1\r\nHost: localhost\r\n";
 

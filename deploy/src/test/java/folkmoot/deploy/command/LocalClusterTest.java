@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The whole life of a local cluster, with real processes that play the nodes. */
 @Tag("slow")
+@Tag("long")
 class LocalClusterTest {
   private static final int SESSION = 6;
   private static final int POLICY = 41;

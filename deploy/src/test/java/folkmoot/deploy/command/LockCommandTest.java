@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Tag("timed")
+@Tag("long")
 @Timeout(60)
 class LockCommandTest extends TwoStubs {
   private static final Answer GRANTED = new Answer(200, "{\"fencingToken\":42}");

@@ -3,6 +3,7 @@ package folkmoot.deploy.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.deploy.client.HttpAnswer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
  * back with all that it had: nothing that was removed meanwhile is there again, and nothing is lost
  * of what it was told itself.
  */
+@Tag("long")
 class AbsentIT extends CrdtNodes {
   private static final int ABSENT = 2;
 

@@ -12,10 +12,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Uses the dashboard of a cluster with TLS and tokens in a real browser. */
+@Tag("long")
 class AccessPageIT {
   @RegisterExtension static final LocalClusterExtension cluster = LocalClusterExtension.forNodes(2);
 

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A leader of this cluster answers strong reads without asking the others. {@code moot check} and
  * {@code moot demo} find the violation, and end with exit code 7.
  */
+@Tag("long")
 class BrokenPromiseIT {
   @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(3);
 

@@ -8,11 +8,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The primary of a PBFT keyspace lies, and the clients of the other nodes do not notice. */
+@Tag("long")
 class ByzantineIT {
   private static final Duration START = Duration.ofSeconds(30);
   private static final Duration PATIENCE = Duration.ofSeconds(10);

@@ -14,10 +14,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** {@code moot check} finds no violation in a cluster that is killed, paused and cut. */
+@Tag("long")
 class CheckIT {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 

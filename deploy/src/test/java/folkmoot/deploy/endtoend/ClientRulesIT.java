@@ -17,10 +17,12 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The three clients react alike to answers that real nodes give only by chance. */
+@Tag("long")
 class ClientRulesIT {
   private static final String ONE = "{\"value\":1}";
   private static final HttpHandler DONE = answer(200, ONE);

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.yaml.snakeyaml.Yaml;
@@ -27,6 +28,7 @@ import org.yaml.snakeyaml.Yaml;
  * The services of {@code compose.yaml} as processes with the same environment. A hosts file gives
  * each its own loopback address, as a network of containers does, so that all can use port 4000.
  */
+@Tag("long")
 class ComposeIT {
   private static final int PORT = 4000;
   private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -16,12 +16,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Conditions, sums, transactions, scans and keys for a time on real JVMs, whose leader is killed.
  */
+@Tag("long")
 class DataIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String KEYS = "/v1/keyspaces/default/keys";

@@ -8,10 +8,12 @@ import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** {@code moot demo} tells what is so, and leaves the cluster as it was. */
+@Tag("long")
 class DemoIT {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 

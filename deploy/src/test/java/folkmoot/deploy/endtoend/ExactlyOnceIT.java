@@ -21,11 +21,13 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Real nodes: what is repeated is done once, whoever leads and whoever is asked (thesis §6.3). */
+@Tag("long")
 class ExactlyOnceIT {
   private static final int NODES = 3;
   private static final int LEADERS_KILLED = 2;

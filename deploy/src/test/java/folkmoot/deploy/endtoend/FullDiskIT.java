@@ -6,10 +6,12 @@ import folkmoot.deploy.client.HttpAnswer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A node on a disk that is really full: it says so, serves what it has, and goes on by itself. */
+@Tag("long")
 class FullDiskIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final int MEBIBYTES = 64;

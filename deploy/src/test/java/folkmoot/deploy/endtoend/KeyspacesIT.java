@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Keyspaces on real JVMs: made, spread over nodes, dropped, and there again after a restart. */
+@Tag("long")
 class KeyspacesIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String KEYSPACES = "/v1/keyspaces";

@@ -15,12 +15,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code deploy/moot} on the newest Java of this machine, and in surroundings that users have. */
+@Tag("long")
 class LauncherIT {
   @RegisterExtension
   static final LocalClusterExtension ground = LocalClusterExtension.forNodes(1, "-XX:+UseG1GC");

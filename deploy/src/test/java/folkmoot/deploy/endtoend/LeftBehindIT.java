@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import folkmoot.deploy.client.HttpAnswer;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A node sleeps while the others are killed and form a new Pekko Cluster: it wakes up on an island
  * of its own, and joins theirs with a new actor system in the same process.
  */
+@Tag("long")
 class LeftBehindIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 

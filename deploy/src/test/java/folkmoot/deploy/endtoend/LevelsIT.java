@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * The levels of reads and the concerns of writes on real nodes: tokens are good at every node and
  * nowhere else, what is promised holds while a node is cut off, and what is weaker is weaker.
  */
+@Tag("long")
 class LevelsIT {
   private static final int NODES = 3;
   private static final Duration PATIENCE = Duration.ofSeconds(30);

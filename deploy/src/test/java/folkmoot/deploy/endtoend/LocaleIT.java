@@ -10,10 +10,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** In a locale that has digits of its own, what a node writes for machines has the usual ones. */
+@Tag("long")
 class LocaleIT {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final Map<String, String> ALONE = Map.of("PEERS", "", "LOG_FORMAT", "json");

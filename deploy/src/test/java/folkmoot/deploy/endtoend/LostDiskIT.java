@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  * gone. Then the old one is found again, and the new one is lost, too.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long")
 class LostDiskIT extends CrdtNodes {
   private static final int LOST = 2;
   private static final String DISK = "/v1/cluster/nodes/node-3/disk";

@@ -16,12 +16,14 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Changes the nodes of a cluster while clients use a keyspace of each engine, and nodes are killed.
  */
+@Tag("long")
 class MembershipIT {
   private static final int PORTS = 6;
   private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -19,10 +19,12 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The Grafana dashboard and the alert rules fit the metrics of running nodes. */
+@Tag("long")
 class MonitoringIT {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Path RULES = Path.of("src/main/dist/share/alerts.yaml");

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * How a node's process ends: with 2 and one line where it cannot run, with 0 when it is asked to.
  */
+@Tag("long")
 class NodeExitIT {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final Duration LONGEST_GAP = Duration.ofMillis(1500);

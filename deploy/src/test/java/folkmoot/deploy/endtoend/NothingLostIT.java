@@ -17,6 +17,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * acknowledged is lost, nothing that was said not to be is there, no read is stale, and no term has
  * two leaders.
  */
+@Tag("long")
 class NothingLostIT {
   private static final int NODES = 5;
   private static final int MAJORITY = 3;

@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Far more is asked of small nodes than they let in: what is too much is refused, memory stays
  * where it was, and as soon as it is over everything is as before.
  */
+@Tag("long")
 class OverloadIT {
   private static final int NODES = 3;
   private static final int FEW = 4;

@@ -18,10 +18,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A PBFT keyspace on real JVMs: four of five nodes are its members, and all of them serve it. */
+@Tag("long")
 class PbftIT {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final String KEYSPACES = "/v1/keyspaces/";

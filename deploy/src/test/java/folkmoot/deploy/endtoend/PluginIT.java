@@ -13,12 +13,14 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs the proof-of-work jar on real JVMs, one of which loses it for a while. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long")
 class PluginIT {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final String JAR = "folkmoot-proof-of-work.jar";

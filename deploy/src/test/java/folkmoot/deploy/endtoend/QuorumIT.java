@@ -13,12 +13,14 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A quorum keyspace on real JVMs that are cut off, killed, and lose a disk. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long")
 class QuorumIT {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final String KEYS = "/v1/keyspaces/stock/keys/";

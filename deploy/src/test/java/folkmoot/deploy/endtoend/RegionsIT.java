@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Five nodes in two datacenters, three here and two over the ocean: where copies are put, where
  * reads are served, and what a majority of one datacenter is.
  */
+@Tag("long")
 class RegionsIT {
   private static final int NODES = 5;
   private static final Duration PATIENCE = Duration.ofSeconds(30);

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A cluster of the previous release goes forward, back and forward again, node by node, while
  * clients write to keyspaces of all engines.
  */
+@Tag("long")
 class RollbackIT {
   /** PBFT needs so many. */
   private static final int NODES = 4;

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.HttpAnswer;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A node is away while the others let go of the part of the log that it lacks: it comes back by a
  * snapshot, and has what they have.
  */
+@Tag("long")
 class SnapshotIT {
   private static final String GROUP = "group=\"default.1.0\"";
   private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -24,12 +24,14 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** One secure cluster refuses strangers, grows, and gets another CA while it runs. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long")
 class TlsIT {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final List<String> HOSTS = List.of("127.0.0.1", "localhost");

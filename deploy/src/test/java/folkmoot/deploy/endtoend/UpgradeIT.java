@@ -15,6 +15,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * the released version for a while: that is allowed until all nodes have the new one. Only then can
  * nodes be added and removed.
  */
+@Tag("long")
 class UpgradeIT {
   /** It wrote format 1. */
   private static final String FIRST_RELEASE = "cd9640c";

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Who watches is told each change once and in order, whatever becomes of the nodes; by a client
  * that knows nothing of us. What is remembered no more is said to be.
  */
+@Tag("long")
 class WatchIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String WATCH = "/v1/keyspaces/default/watch";

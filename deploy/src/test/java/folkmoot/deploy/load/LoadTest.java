@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Loads into a store of this test that is slow, forgetful or absent as the test says. */
 @Tag("slow")
+@Tag("long")
 class LoadTest {
   private static final Answer OK = new Answer(200, "{\"success\":true}");
   private static final Answer NOT_APPLIED =

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Bodies whose size is not known before they have been sent (RFC 9112 §7.1). */
 @Tag("slow")
+@Tag("long")
 class ChunkedBodyTest {
   private static final int MIB = 1 << 20;
 

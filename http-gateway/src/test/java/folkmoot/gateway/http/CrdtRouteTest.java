@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Values that merge as the door takes and answers them; the values are those of {@code crdt}. */
 @Tag("slow")
+@Tag("long")
 class CrdtRouteTest {
   private static final String STOCK = "/v1/keyspaces/stock";
 

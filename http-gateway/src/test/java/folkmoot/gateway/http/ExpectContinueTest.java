@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A client that waits for {@code 100 Continue} sends its body only if it is needed. */
 @Tag("slow")
+@Tag("long")
 class ExpectContinueTest {
   private static GatewayServerFixture door;
 

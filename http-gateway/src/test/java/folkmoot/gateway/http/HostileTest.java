@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Bytes that no client library sends: each gets a 4xx or is cut off, and the node lives on. */
 @Tag("timed")
+@Tag("long")
 class HostileTest {
   private static GatewayServerFixture door;
 

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** What {@code GET /metrics} tells of the gateway itself. */
 @Tag("slow")
+@Tag("long")
 class MetricsTest {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The node about itself, the headers of every answer, binding and draining. */
 @Tag("slow")
+@Tag("long")
 class NodeTest {
 
   @Test

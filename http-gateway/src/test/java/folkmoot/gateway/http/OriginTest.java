@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What web pages may do, by the origin that their browser names. */
 @Tag("slow")
+@Tag("long")
 class OriginTest {
   private static final String FAULT = "{\"kind\":\"delay\",\"delayMs\":5}";
   private static final String KEYSPACE = "/v1/keyspaces/default";

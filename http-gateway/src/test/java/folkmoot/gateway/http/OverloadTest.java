@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Past a limit the door says so at once, names it, and lets in again as soon as there is room. */
 @Tag("timed")
+@Tag("long")
 class OverloadTest {
   private static void refused(HttpResponse<String> response, String limit) {
     assertThat(response.statusCode()).isEqualTo(429);

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
  * Requests that wait and subscriptions are bounded, leave nothing behind, and end with their node.
  */
 @Tag("slow")
+@Tag("long")
 @Timeout(60)
 class ServiceLimitsTest {
   private static final String SUBSCRIBE = "/v1/streams/s/subscribe";

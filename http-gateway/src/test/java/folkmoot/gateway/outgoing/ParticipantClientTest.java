@@ -46,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The only participant is a socket on the loopback, which the test itself serves. */
 @Tag("slow")
+@Tag("long")
 class ParticipantClientTest {
   private static final ActorTestKit KIT = ActorTestKit.create();
   private static final Duration PATIENCE = Duration.ofSeconds(30);

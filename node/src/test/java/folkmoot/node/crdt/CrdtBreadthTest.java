@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** How many nodes an update reaches, and a read hears. */
 @Tag("slow")
+@Tag("long")
 class CrdtBreadthTest {
   private static final Breadth LOCAL = new Breadth.Local();
   private static final Breadth MAJORITY = new Breadth.Majority();

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes with real remoting. */
 @Tag("slow")
+@Tag("long")
 class CrdtClusterTest {
   private static final Breadth LOCAL = new Breadth.Local();
 

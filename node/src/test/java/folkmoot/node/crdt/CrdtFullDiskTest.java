@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * mounted; where that is not allowed, the test is left out.
  */
 @Tag("slow")
+@Tag("long")
 class CrdtFullDiskTest {
   @TempDir private Path folder;
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Moves a group between stores. No gossip runs between them, so it cannot hide a fault. */
 @Tag("slow")
+@Tag("long")
 class CrdtMoveTest {
   private static final Breadth MAJORITY = new Breadth.Majority();
   private static final Update ONE = new Update.Increment(1);

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Prints figures, and asserts none of them: {@code -Dfolkmoot.crdt.rounds=10} for more of them. */
 @Tag("timed")
+@Tag("long")
 class CrdtNumbersTest {
   private static final int ROUNDS = Integer.getInteger("folkmoot.crdt.rounds", 1);
   private static final int ASKERS = 64;

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * may write no files. It is a process of its own.
  */
 @Tag("slow")
+@Tag("long")
 class CrdtRefusingDiskTest {
   @TempDir private Path folder;
 

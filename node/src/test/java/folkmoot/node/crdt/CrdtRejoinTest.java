@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Nothing is pruned of a node that was removed. */
 @Tag("slow")
+@Tag("long")
 class CrdtRejoinTest {
   @TempDir Path folder;
 

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node writes under the replica id of its present disk only. */
 @Tag("slow")
+@Tag("long")
 class CrdtReplicaIdTest {
   private static final Voter SECOND_DISK = new Voter("c", "disk-c-1");
   private static final ReplicaId LOST = CrdtDisk.replica(new Voter("c", "disk-c"), 1);

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A text that two write at two nodes, in chunks that are entries of their own. */
 @Tag("slow")
+@Tag("long")
 class CrdtTextTest {
   private static final Breadth LOCAL = new Breadth.Local();
 

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** Who watches values that merge is told what is there, and the last of what has changed. */
 @Tag("slow")
+@Tag("long")
 class CrdtWatchTest extends TwoPeers {
   private static final Breadth LOCAL = new Breadth.Local();
   private static final int KIB = 1024;

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
  * deaf to the other loses it, and has it back when it hears again.
  */
 @Tag("slow")
+@Tag("long")
 class DeafnessTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 

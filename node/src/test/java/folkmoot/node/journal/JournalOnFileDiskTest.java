@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("long")
 class JournalOnFileDiskTest extends JournalContract {
   @TempDir private Path folder;
   private final List<FileDisk> disks = new ArrayList<>();

@@ -4,6 +4,7 @@ import folkmoot.node.simulation.SimulatedDisk;
 import org.junit.jupiter.api.Tag;
 
 @Tag("slow")
+@Tag("long")
 class JournalOnSimulatedDiskTest extends JournalContract {
   @Override
   Disk emptyDisk() {

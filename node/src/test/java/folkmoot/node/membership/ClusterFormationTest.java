@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes form the Pekko Cluster with real actor systems, real remoting and real time. */
 @Tag("slow")
+@Tag("long")
 class ClusterFormationTest {
   private static final FormCluster FIRST = new FormCluster(1, "a", 1);
 

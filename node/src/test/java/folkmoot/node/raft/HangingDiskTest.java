@@ -47,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three replicas with real journals, in real time and real threads, on disks whose sync hangs. */
 @Tag("timed")
+@Tag("long")
 class HangingDiskTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final Duration LOOK = Duration.ofMillis(20);

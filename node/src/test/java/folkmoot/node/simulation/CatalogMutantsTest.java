@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * before the catalog that names the group is flushed.
  */
 @Tag("slow")
+@Tag("long")
 class CatalogMutantsTest {
   private static final MutationTarget<GroupsSimulation.Plan> SIMULATION =
       new MutationTarget<>(

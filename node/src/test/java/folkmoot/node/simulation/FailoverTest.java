@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** How soon another node leads after the process of the leader has ended. */
 @Tag("slow")
+@Tag("long")
 class FailoverTest {
   private static final int SEEDS = 24;
 

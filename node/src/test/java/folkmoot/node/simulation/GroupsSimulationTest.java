@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * -Dfolkmoot.groups.seeds=N} runs the first so many.
  */
 @Tag("slow")
+@Tag("long")
 class GroupsSimulationTest {
   private static final int SEEDS = Integer.getInteger("folkmoot.groups.seeds", 40);
 

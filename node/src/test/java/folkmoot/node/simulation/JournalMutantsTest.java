@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The simulation must find a journal that does not insist on what it should, as with MutantsTest.
  */
 @Tag("slow")
+@Tag("long")
 class JournalMutantsTest {
   private static final JournalRule STRICT = JournalRule.strict();
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * runs the first so many.
  */
 @Tag("slow")
+@Tag("long")
 class MembershipSimulationTest {
   private static final int SEEDS = Integer.getInteger("folkmoot.membership.seeds", 15);
   private static final GroupsSimulation.Plan PLAN = GroupsSimulation.Plan.withMembershipChanges();

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The simulation must find each of the {@link Mutants}: one that does not proves nothing. */
 @Tag("slow")
+@Tag("long")
 class MutantsTest {
   static final MutationTarget<Simulation.Plan> SIMULATION =
       new MutationTarget<>(

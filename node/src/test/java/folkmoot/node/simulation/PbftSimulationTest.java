@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * must find each of the {@link PbftMutants}, too: one that does not proves nothing.
  */
 @Tag("slow")
+@Tag("long")
 class PbftSimulationTest {
   private static final int SEEDS = Integer.getInteger("folkmoot.simulation.pbft.seeds", 45);
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The engine of quorum keyspaces keeps its promises in the simulation, and broken rules do not. */
 @Tag("slow")
+@Tag("long")
 class QuorumSimulationTest {
   private static final int SEEDS = Integer.getInteger("folkmoot.simulation.quorum.seeds", 40);
 

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
  * finds a broken read.
  */
 @Tag("slow")
+@Tag("long")
 class RealTimeOrderJudgeTest {
   @Test
   void itFindsALeaderThatReadsWithoutARound() {

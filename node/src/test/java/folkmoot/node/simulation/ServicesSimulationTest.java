@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Locks, streams and sagas are used under all faults. */
 @Tag("slow")
+@Tag("long")
 class ServicesSimulationTest {
   private static final int SEEDS = 10;
   private static final GroupsSimulation.Plan PLAN = GroupsSimulation.Plan.withServices();

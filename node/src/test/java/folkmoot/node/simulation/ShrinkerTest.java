@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /** A story of failure is told with fewer faults and operations, and ends the same way. */
 @Tag("slow")
+@Tag("long")
 class ShrinkerTest {
   private static final int MOST_OPERATIONS = 400;
 

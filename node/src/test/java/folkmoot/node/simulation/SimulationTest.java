@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
  * seed is repeated by the command that a failure prints.
  */
 @Tag("slow")
+@Tag("long")
 class SimulationTest {
   private static final int SEEDS = Integer.getInteger("folkmoot.simulation.seeds", 26);
   private static final int SMALL_SEEDS = 40;

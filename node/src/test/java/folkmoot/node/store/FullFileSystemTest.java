@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * system of 64 MiB is mounted; where that is not allowed, the test is left out.
  */
 @Tag("timed")
+@Tag("long")
 class FullFileSystemTest {
   @TempDir private Path folder;
 

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("long")
 class RocksStateStoreTest extends StateStoreContract {
   @TempDir private Path data;
   private Path folder;

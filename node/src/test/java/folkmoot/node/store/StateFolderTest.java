@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * What is done to the files of a real RocksDB is noticed, and never opens as if it were nothing.
  */
 @Tag("slow")
+@Tag("long")
 class StateFolderTest {
   private static final int KEYS = 2_000;
 

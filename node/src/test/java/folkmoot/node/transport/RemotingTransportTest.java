@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** Real actor systems, real Artery over TCP on loopback, no cluster joined. */
 @Tag("timed")
+@Tag("long")
 class RemotingTransportTest {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final Duration ADVERTISEMENTS = Duration.ofMillis(100);

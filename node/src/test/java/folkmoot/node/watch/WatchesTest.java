@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
 
 /** The watches of a node on real state machines. */
 @Tag("slow")
+@Tag("long")
 class WatchesTest {
   private static final ActorTestKit KIT = ActorTestKit.create(SettledTime.config());
   private static final ManualTime TIME = ManualTime.get(KIT.system());

@@ -87,6 +87,7 @@ class SnapshotTest {
 
   @Test
   @Tag("slow")
+  @Tag("long")
   void theLogIsKeptUntilTheReceiverHasCaughtUp() {
     try (TestCluster busy = Moot.of(3).seed(11).spareEntries(3).oneEntryInAMessage().start()) {
       TestNode receiver = busy.others(busy.awaitLeader()).get(0);

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
+@Tag("long")
 class HashRingTest {
   private static final int NAMES = 10_000;
 

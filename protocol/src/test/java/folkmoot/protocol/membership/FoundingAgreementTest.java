@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** No two clusters come of one configuration, whoever is killed or wiped while they bootstrap. */
 @Tag("slow")
+@Tag("long")
 class FoundingAgreementTest {
   private static final int SEEDS = 300;
 

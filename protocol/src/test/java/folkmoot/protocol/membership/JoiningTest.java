@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whoever is killed and starts again, and whoever leads: all that run come into one cluster. */
 @Tag("slow")
+@Tag("long")
 class JoiningTest {
   private static final int SEEDS = 2000;
 

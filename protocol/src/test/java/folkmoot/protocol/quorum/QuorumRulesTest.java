@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random histories of three members: the rules hold, and each broken one is found. */
 @Tag("slow")
+@Tag("long")
 class QuorumRulesTest {
   private static final int HISTORIES = 1000;
 

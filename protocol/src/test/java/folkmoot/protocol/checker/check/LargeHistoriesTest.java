@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * in the time for all of them: {@link HistoryBenchmark} has the full figures. 1 % are unknown.
  */
 @Tag("timed")
+@Tag("long")
 class LargeHistoriesTest {
   private static final long SECOND = 1_000_000_000L;
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The search with all its short cuts says what trying every order says. */
 @Tag("slow")
+@Tag("long")
 class LinearizabilityAgainstBruteForceTest {
   private static final int SEEDS = 2_000;
 
