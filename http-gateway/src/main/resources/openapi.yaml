@@ -17,6 +17,10 @@ info:
     misread; so does a body with a Content-Encoding, since none is unpacked.
 
 
+    A node that has too many connections answers every operation but /health/live, /health/ready and /metrics with 503, the
+    code `too_many_connections` and the outcome `not_applied`, and closes the connection.
+
+
     In a path a plus sign is itself, and a slash in a key is written %2F. In a query a plus sign is a space, and %2B a plus
     sign.
   license: { name: Apache-2.0, identifier: Apache-2.0 }
@@ -1159,6 +1163,7 @@ paths:
                   faults: { type: array, items: { $ref: "#/components/schemas/Fault" } }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/NoLab" }
+        "503": { $ref: "#/components/responses/Silence" }
     post:
       summary: >-
         Let something go wrong between nodes, or let nodes lie, for a time. All nodes are told first, then it begins; each
@@ -1189,6 +1194,7 @@ paths:
         "413": { $ref: "#/components/responses/TooLarge" }
         "415": { $ref: "#/components/responses/OtherForm" }
         "429": { $ref: "#/components/responses/Busy" }
+        "504": { $ref: "#/components/responses/Silence" }
     delete:
       summary: End all faults, at this node and at all that it reaches.
       operationId: healAll
@@ -1196,6 +1202,7 @@ paths:
         "200": { $ref: "#/components/responses/Healed" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/NoLab" }
+        "504": { $ref: "#/components/responses/Silence" }
   /v1/faults/{id}:
     parameters:
       - name: id
@@ -1212,6 +1219,7 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/NoLab" }
         "404": { $ref: "#/components/responses/NoFault" }
+        "503": { $ref: "#/components/responses/Silence" }
     delete:
       summary: End one fault, at this node and at all that it reaches.
       operationId: healFault
@@ -1220,6 +1228,7 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/NoLab" }
         "404": { $ref: "#/components/responses/NoFault" }
+        "504": { $ref: "#/components/responses/Silence" }
   /health/live:
     get:
       summary: The process answers.
@@ -1950,7 +1959,7 @@ components:
             required: [error, code]
             properties: { error: { type: string }, code: { enum: [forbidden, origin_not_allowed] }, outcome: { const: not_applied, description: On writes. } }
     NoMonitor:
-      description: The monitor is turned off (`monitor_disabled`).
+      description: The monitor is turned off (`monitor_disabled`), or does not answer in time (`unavailable`).
       content: { application/json: { schema: { $ref: "#/components/schemas/Error" } } }
     NoSuchName:
       description: Nothing has this name.
@@ -2067,7 +2076,7 @@ components:
             required: [error, code, outcome]
             properties:
               error: { type: string }
-              code: { enum: [no_leader, not_leader, unavailable, disk_full, shutting_down] }
+              code: { enum: [no_leader, not_leader, unavailable, disk_full, shutting_down, too_many_connections] }
               currentRole: { $ref: "#/components/schemas/Role" }
               leaderId: { type: [string, "null"] }
               outcome: { const: not_applied }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -32,6 +33,9 @@ public final class FakeWatches {
   /** How many clients have gone. */
   public final AtomicInteger closed = new AtomicInteger();
 
+  /** The request with the prefix {@code !late}, which the test answers itself. */
+  public final CompletableFuture<WatchRequest.Open> unanswered = new CompletableFuture<>();
+
   /** Clients that wait for what comes. */
   private final Queue<ActorRef<WatchReply>> waiting = new ConcurrentLinkedQueue<>();
 
@@ -42,7 +46,9 @@ public final class FakeWatches {
         context ->
             Behaviors.receiveMessage(
                 request -> {
-                  if (request instanceof WatchRequest.Open asked) {
+                  if (request instanceof WatchRequest.Open late && late.prefix().equals("!late")) {
+                    unanswered.complete(late);
+                  } else if (request instanceof WatchRequest.Open asked) {
                     WatchReply refusal = refusal(asked.prefix());
                     asked.replyTo().tell(refusal != null ? refusal : opened(context, asked));
                   } else if (request instanceof WatchRequest.OpenMerging asked) {

@@ -46,10 +46,27 @@ final class CatalogAsker {
     return Parameters.of(exchange.target(), Parameters.CATALOG, waits).timeout();
   }
 
+  /** If the catalog is silent, the reply is {@code Unknown}. */
   CompletionStage<CatalogReply> ask(
       Duration timeout, Function<ActorRef<CatalogReply>, CatalogRequest> request) {
-    return AskPattern.<CatalogRequest, CatalogReply>ask(
-        catalog, request::apply, timeout.plus(GRACE), system.scheduler());
+    return Unanswered.orElse(
+        AskPattern.<CatalogRequest, CatalogReply>ask(
+            catalog, request::apply, timeout.plus(GRACE), system.scheduler()),
+        () -> new CatalogReply.Unknown(Unanswered.REASON));
+  }
+
+  /**
+   * Asks for a request that has no effect if the reply is missing: the reply is never {@code
+   * Unknown}.
+   */
+  CompletionStage<CatalogReply> consult(
+      Duration timeout, Function<ActorRef<CatalogReply>, CatalogRequest> request) {
+    return ask(timeout, request)
+        .thenApply(
+            reply ->
+                reply instanceof CatalogReply.Unknown unknown
+                    ? new CatalogReply.Unavailable(unknown.reason())
+                    : reply);
   }
 
   /** The answer to {@code reply}, which is {@code Unavailable} or {@code Unknown}. */

@@ -38,7 +38,7 @@ final class ClusterRoute {
     Duration timeout = catalog.timeout(request, "a node");
     if (!request.writes())
       return catalog
-          .ask(timeout, to -> new CatalogRequest.ShowNodes(timeout, to))
+          .consult(timeout, to -> new CatalogRequest.ShowNodes(timeout, to))
           .thenApply(reply -> answer(request, reply));
     String nodeId =
         NodeBody.parse(body.bytes(MOST_BYTES, "Node"), settings.limits().maxJsonDepth());

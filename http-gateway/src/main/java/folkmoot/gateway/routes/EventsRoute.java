@@ -63,7 +63,7 @@ final class EventsRoute {
     Source<ByteString, ?> stream =
         Source.unfoldAsync(
                 new StreamPosition(true, Long.parseLong(lastId)),
-                position -> step(request, position))
+                position -> Unanswered.orElse(step(request, position), Optional::empty))
             .watchTermination(
                 (started, done) -> {
                   viewersGauge.set(viewers.incrementAndGet());

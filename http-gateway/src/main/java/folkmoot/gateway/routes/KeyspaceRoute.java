@@ -62,7 +62,7 @@ final class KeyspaceRoute {
     return switch (request.method()) {
       case "GET" ->
           catalog
-              .ask(timeout, to -> new CatalogRequest.Show(Optional.empty(), timeout, to))
+              .consult(timeout, to -> new CatalogRequest.Show(Optional.empty(), timeout, to))
               .thenApply(reply -> answer(request, reply));
       case "POST" -> {
         KeyspaceBody.Wanted wanted =
@@ -86,7 +86,7 @@ final class KeyspaceRoute {
     return switch (request.method()) {
       case "GET" ->
           catalog
-              .ask(timeout, to -> new CatalogRequest.Show(Optional.of(name), timeout, to))
+              .consult(timeout, to -> new CatalogRequest.Show(Optional.of(name), timeout, to))
               .thenCompose(reply -> described(request, reply));
       case "DELETE" ->
           catalog
@@ -105,7 +105,7 @@ final class KeyspaceRoute {
       RequestInfo request, String name, Function<Keyspace, CompletionStage<HttpResponse>> then) {
     Duration timeout = settings.waits().defaultTimeout();
     return catalog
-        .ask(timeout, to -> new CatalogRequest.Show(Optional.of(name), timeout, to))
+        .consult(timeout, to -> new CatalogRequest.Show(Optional.of(name), timeout, to))
         .thenCompose(
             reply ->
                 reply instanceof CatalogReply.Shown shown

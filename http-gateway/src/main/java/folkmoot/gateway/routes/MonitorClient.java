@@ -18,7 +18,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Asks the monitor of the node for the routes, and writes their answers. */
 final class MonitorClient {
-  /** The monitor answers within two seconds unless the node stops. */
+  /** The monitor answers within two seconds unless the node is overloaded or stops. */
   private static final long TIMEOUT_SECONDS = 10;
 
   /** Makes the response to a request from an assessment, or refuses the request. */
@@ -61,11 +61,12 @@ final class MonitorClient {
             });
   }
 
-  /** Returns the present assessment; none if the monitor is turned off. */
+  /** Returns the present assessment; none if the monitor is turned off or silent. */
   CompletionStage<Optional<Assessment>> assessIfPossible(RequestInfo request) {
     return monitor.isEmpty()
         ? CompletableFuture.completedFuture(Optional.empty())
-        : current(false).thenApply(all -> Optional.of(visibleTo(request, all)));
+        : Unanswered.orElse(
+            current(false).thenApply(all -> Optional.of(visibleTo(request, all))), Optional::empty);
   }
 
   CompletableFuture<Assessment> current(boolean watching) {

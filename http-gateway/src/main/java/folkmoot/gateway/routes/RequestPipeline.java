@@ -9,14 +9,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.headers.Connection;
 
 /**
  * Handles an HTTP request from its arrival to its response: admits or refuses it, reads its body,
  * has {@link Routes} answer it, and records duration and result.
  */
 public final class RequestPipeline {
+  /** The error for a connection beyond the limit. */
+  public static final String TOO_MANY_CONNECTIONS =
+      "This node has too many connections: try another node, or again later";
+
   private final RequestIds ids;
   private final Responses responses;
   private final DataAnswers answers;
@@ -90,6 +96,27 @@ public final class RequestPipeline {
         : answer;
   }
 
+  /**
+   * Answers the request of a connection beyond the limit, and ends the connection. Only a probe is
+   * served. No body is awaited, and refusals are counted but not logged, since they come in floods.
+   */
+  public CompletionStage<HttpResponse> answerExcess(HttpRequest request) {
+    long began = System.nanoTime();
+    RequestInfo exchange = RequestInfo.of(request, ids);
+    Route route = Route.of(exchange.target().path());
+    HttpHeader close = Connection.create("close");
+    if (route.isProbe() && request.entity().isStrict())
+      return answer(request).thenApply(response -> response.addHeader(close));
+    JsonWriter body =
+        Responses.error(TOO_MANY_CONNECTIONS, "too_many_connections")
+            .field("outcome", Responses.NOT_APPLIED);
+    HttpResponse refusal =
+        responses.json(exchange, 503, body, Responses.header("Retry-After", "1"));
+    meters.answered(route, exchange.method(), 503, System.nanoTime() - began);
+    boolean isEventSource = route.followsData() && EventSourceRefusal.isFor(request);
+    return done((isEventSource ? EventSourceRefusal.of(refusal) : refusal).addHeader(close));
+  }
+
   private CompletionStage<HttpResponse> answerAboutData(
       HttpRequest request, RequestInfo exchange, BodyReader reader, long began) {
     OptionalLong wait = rates.isEmpty() ? OptionalLong.empty() : rate(request, exchange, began);
@@ -140,13 +167,13 @@ public final class RequestPipeline {
     } catch (BadRequest refusal) {
       return done(responses.refusal(exchange, refusal));
     } catch (RuntimeException failure) {
-      return done(internal(exchange, failure));
+      return done(failed(exchange, failure));
     }
   }
 
   private HttpResponse answered(
       RequestInfo exchange, long began, HttpResponse response, Throwable failure) {
-    return answered(exchange, began, failure == null ? response : internal(exchange, failure));
+    return answered(exchange, began, failure == null ? response : failed(exchange, failure));
   }
 
   private HttpResponse answered(RequestInfo exchange, long began, HttpResponse response) {
@@ -158,11 +185,20 @@ public final class RequestPipeline {
     return guard.release(exchange, route, response);
   }
 
-  private HttpResponse internal(RequestInfo exchange, Throwable failure) {
+  private HttpResponse failed(RequestInfo exchange, Throwable failure) {
+    if (Unanswered.isCauseOf(failure)) return unanswered(exchange);
     log.broke(exchange, failure);
     JsonWriter body = Responses.error("Internal error", "internal");
     if (exchange.writes()) body.field("outcome", "unknown");
     return responses.json(exchange, 500, body);
+  }
+
+  /** A write may have been sent on before the answer failed to come. */
+  private HttpResponse unanswered(RequestInfo exchange) {
+    if (!exchange.writes())
+      return responses.refusal(exchange, new BadRequest(503, Unanswered.REASON, "unavailable"));
+    JsonWriter body = Responses.error(Unanswered.REASON, "unknown").field("outcome", "unknown");
+    return responses.json(exchange, 504, body);
   }
 
   private static CompletionStage<HttpResponse> done(HttpResponse response) {

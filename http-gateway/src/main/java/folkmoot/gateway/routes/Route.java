@@ -131,6 +131,11 @@ enum Route {
     return this == WATCH || this == STREAM_SUBSCRIPTION || this == SUBSCRIPTION;
   }
 
+  /** Tells whether the route is answered also on a connection beyond the limit. */
+  boolean isProbe() {
+    return this == LIVE || this == READY || this == METRICS;
+  }
+
   /** Tells whether a request may ask to wait, by {@code waitMs}. */
   boolean mayWait() {
     return this == LOCK || this == SAGA;

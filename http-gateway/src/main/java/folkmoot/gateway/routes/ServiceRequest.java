@@ -92,7 +92,8 @@ final class ServiceRequest {
   /** Goes on when this node knows all keyspaces that were created before. */
   CompletionStage<HttpResponse> withLatestKeyspaces(Continuation<KeyspaceCache> then) {
     return after(
-        gate.catalog().ask(timeout, to -> new CatalogRequest.Show(Optional.empty(), timeout, to)),
+        gate.catalog()
+            .consult(timeout, to -> new CatalogRequest.Show(Optional.empty(), timeout, to)),
         reply ->
             reply instanceof CatalogReply.Shown
                 ? then.apply(gate.keyspaces())

@@ -28,8 +28,9 @@ record StepGate(KeyspaceCache keyspaces, CatalogAsker catalog, Responses respons
             .filter(known -> known.level() >= Transaction.NEW_STEPS_LEVEL)
             .filter(known -> !withServices || known.find(Keyspace.SERVICES).isPresent());
     if (ready.isPresent()) return then.apply(ready.get());
+    // Whatever becomes of the catalog, the request itself is not sent before its answer.
     return catalog
-        .ask(timeout, to -> new CatalogRequest.EnableSteps(withServices, timeout, to))
+        .consult(timeout, to -> new CatalogRequest.EnableSteps(withServices, timeout, to))
         .thenCompose(
             reply ->
                 reply instanceof CatalogReply.Shown
@@ -50,11 +51,6 @@ record StepGate(KeyspaceCache keyspaces, CatalogAsker catalog, Responses respons
               .list("nodes", behind.nodes())
               .field("outcome", Responses.NOT_APPLIED));
     }
-    // Whatever has become of the catalog, the request itself was not sent.
-    return catalog.failure(
-        request,
-        reply instanceof CatalogReply.Unknown unknown
-            ? new CatalogReply.Unavailable(unknown.reason())
-            : reply);
+    return catalog.failure(request, reply);
   }
 }

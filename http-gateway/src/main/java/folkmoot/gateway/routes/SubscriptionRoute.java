@@ -17,6 +17,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -138,7 +139,8 @@ final class SubscriptionRoute {
                   });
               return started;
             })
-        .concat(end("stopping"));
+        .concat(end("stopping"))
+        .recoverWithRetries(1, TimeoutException.class, () -> end("busy"));
   }
 
   private CompletionStage<StreamSubscription.Batch> next(

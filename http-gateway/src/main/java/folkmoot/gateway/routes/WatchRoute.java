@@ -17,6 +17,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -107,10 +108,21 @@ final class WatchRoute {
                     : refused(exchange, reply));
   }
 
+  /** A watch that opens when its client was refused already is closed, to free its place. */
   private CompletionStage<WatchReply> ask(
       Function<ActorRef<WatchReply>, WatchRequest> request, Duration timeout) {
-    return AskPattern.<WatchRequest, WatchReply>ask(
-        watches, request::apply, timeout.plus(GRACE), system.scheduler());
+    WatchReply silence = new WatchReply.Unavailable(Unanswered.REASON);
+    CompletableFuture<WatchReply> first =
+        new CompletableFuture<WatchReply>()
+            .completeOnTimeout(silence, timeout.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS);
+    AskPattern.<WatchRequest, WatchReply>ask(watches, request::apply, SILENCE, system.scheduler())
+        .whenComplete(
+            (reply, failure) -> {
+              if (failure != null) first.completeExceptionally(failure);
+              else if (!first.complete(reply) && reply instanceof WatchReply.Opened late)
+                late.watch().tell(new WatchRequest.Close());
+            });
+    return Unanswered.orElse(first, () -> silence);
   }
 
   private static BadRequest notKnown() {
@@ -127,7 +139,11 @@ final class WatchRoute {
     Told told = new Told();
     Source<ByteString, NotUsed> coming =
         Source.unfoldAsync(
-            opened.watch(), watch -> told.isOver ? nothing() : next(watch, told, stream));
+            opened.watch(),
+            watch ->
+                told.isOver
+                    ? nothing()
+                    : Unanswered.orElse(next(watch, told, stream), Optional::empty));
     Source<ByteString, ?> events =
         Source.single(stream.begin(opened.seen()))
             .concat(coming)

@@ -31,6 +31,11 @@ public final class ConnectionLimit {
     return (int) Math.max(1, Math.min(configured, share));
   }
 
+  /** Returns the number of connections beyond the limit. They use reserved descriptors. */
+  static int spare(long descriptors) {
+    return (int) Math.max(4, Math.min(128, descriptors / 32));
+  }
+
   /** How many descriptors this process may have open ({@code ulimit -n}). */
   static long descriptors() {
     return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix

@@ -82,10 +82,13 @@ public final class GatewayServer {
         new HttpListener(
             system,
             new HttpConnection.Limits(server.idleTimeout(), server.bodyTimeout()),
-            connections(server.maxConnections()),
+            new ConnectionPlaces(
+                connections(server.maxConnections()),
+                ConnectionLimit.spare(ConnectionLimit.descriptors()),
+                backends.meters()),
             tuned,
             tls,
-            requests::answer);
+            new HttpListener.Routes(requests::answer, requests::answerExcess));
     GatewaySettings.Address address = settings.address();
     return listener
         .bind(address.host(), address.port(), server.backlog())

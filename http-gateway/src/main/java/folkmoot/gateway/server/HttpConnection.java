@@ -41,7 +41,7 @@ import org.apache.pekko.util.ByteString;
  * on which that does not succeed is reset.
  */
 final class HttpConnection implements Attributes.Attribute {
-  /** An idle connection is closed after this time if no other one can be opened. */
+  /** An idle connection is closed after this time if the limit of connections is reached. */
   private static final Duration IDLE_WHEN_FULL = Duration.ofSeconds(5);
 
   /**
@@ -110,7 +110,7 @@ final class HttpConnection implements Attributes.Attribute {
   private boolean isFinishing;
 
   /**
-   * @param isFull says whether no other connection can be opened
+   * @param isFull says whether the limit of connections is reached
    */
   HttpConnection(
       Channel socket,
@@ -164,6 +164,12 @@ final class HttpConnection implements Attributes.Attribute {
    */
   void finish() {
     if (logic != null) inStream.invoke(logic::finish);
+  }
+
+  /** Runs a task on the event loop when the stream has handled all bytes that were read so far. */
+  void afterReceived(Runnable task) {
+    if (closed.isDone()) task.run();
+    else inStream.invoke(() -> socket.eventLoop().execute(task));
   }
 
   /** Answers the request that is under way, if there is one, with {@code last}. */

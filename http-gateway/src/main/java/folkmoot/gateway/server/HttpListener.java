@@ -31,11 +31,17 @@ import org.apache.pekko.http.javadsl.model.RemoteAddress;
 import org.apache.pekko.http.javadsl.settings.ServerSettings;
 
 /**
- * Accepts connections, up to a number at a time, and serves HTTP on each. Further connections wait
- * in the backlog of the operating system, where they take no file descriptor of this process. They
- * also wait there while the node is behind, so that they do not delay the answers to earlier ones.
+ * Accepts connections as long as {@link ConnectionPlaces} has a place, and serves HTTP on each.
+ * Further connections wait in the backlog of the operating system, where they take no file
+ * descriptor of this process. They also wait there while the node is behind, so that they do not
+ * delay the answers to earlier ones.
  */
 final class HttpListener {
+  /** Answers the requests of connections within the limit, and of those beyond it. */
+  record Routes(
+      Function<HttpRequest, CompletionStage<HttpResponse>> ordinary,
+      Function<HttpRequest, CompletionStage<HttpResponse>> excess) {}
+
   /** Time to send the last response of a connection. */
   private static final Duration LAST = Duration.ofMillis(500);
 
@@ -50,10 +56,10 @@ final class HttpListener {
 
   private final ActorSystem<?> system;
   private final HttpConnection.Limits limits;
-  private final int maxConnections;
+  private final ConnectionPlaces places;
   private final ServerSettings settings;
   private final Optional<Supplier<SSLEngine>> tls;
-  private final Function<HttpRequest, CompletionStage<HttpResponse>> routes;
+  private final Routes routes;
   private final ConnectionStreams streams;
   private final Map<SocketChannel, HttpConnection> connections = new ConcurrentHashMap<>();
   private final CompletableFuture<Done> ended = new CompletableFuture<>();
@@ -67,13 +73,13 @@ final class HttpListener {
   HttpListener(
       ActorSystem<?> system,
       HttpConnection.Limits limits,
-      int maxConnections,
+      ConnectionPlaces places,
       ServerSettings settings,
       Optional<Supplier<SSLEngine>> tls,
-      Function<HttpRequest, CompletionStage<HttpResponse>> routes) {
+      Routes routes) {
     this.system = system;
     this.limits = limits;
-    this.maxConnections = maxConnections;
+    this.places = places;
     this.settings = settings;
     this.tls = tls;
     this.routes = routes;
@@ -115,9 +121,17 @@ final class HttpListener {
 
   /** Runs on the event loop. */
   private void serve(SocketChannel socket) {
-    tls.ifPresent(engines -> socket.pipeline().addLast(new TlsStarter(engines)));
+    Optional<ExcessConnection> excess =
+        places.isFull()
+            ? Optional.of(new ExcessConnection(socket, tls.isPresent()))
+            : Optional.empty();
+    TlsStarter.Turns turns = excess.isPresent() ? excess.get() : TlsStarter.Turns.IGNORED;
+    tls.ifPresent(engines -> socket.pipeline().addLast(new TlsStarter(engines, turns)));
+    Function<HttpRequest, CompletionStage<HttpResponse>> answers =
+        excess.isEmpty() ? routes.ordinary() : request -> answer(socket, excess.get(), request);
     HttpConnection connection =
-        new HttpConnection(socket, from(socket.remoteAddress()), limits, this::isFull);
+        new HttpConnection(socket, from(socket.remoteAddress(), answers), limits, places::isFull);
+    excess.ifPresentOrElse(state -> places.takeSpare(connection, state), places::take);
     connections.put(socket, connection);
     starting++;
     onConnectionsChanged(socket.parent());
@@ -126,13 +140,41 @@ final class HttpListener {
         .addListener(
             closed -> {
               connections.remove(socket);
+              places.release(connection);
               onConnectionsChanged(socket.parent());
             });
     connection.closed().thenRun(() -> closeWhenIdle(socket));
     streams
         .start(connection)
         .whenCompleteAsync(
-            (none, failure) -> onStarted(connection, failure == null), socket.eventLoop());
+            (none, failure) -> {
+              excess.ifPresent(ExcessConnection::started);
+              onStarted(connection, failure == null);
+            },
+            socket.eventLoop());
+  }
+
+  /** Answers on a connection that was beyond the limit when it came. A place may be free by now. */
+  private CompletionStage<HttpResponse> answer(
+      SocketChannel socket, ExcessConnection state, HttpRequest request) {
+    if (state.isAdmitted()) return routes.ordinary().apply(request);
+    return CompletableFuture.supplyAsync(() -> admits(socket, state), socket.eventLoop())
+        .thenComposeAsync(
+            isAdmitted ->
+                isAdmitted
+                    ? routes.ordinary().apply(request)
+                    : routes
+                        .excess()
+                        .apply(request)
+                        .whenComplete((any, failure) -> state.clientsTurn()),
+            system.executionContext());
+  }
+
+  /** Runs on the event loop. */
+  private boolean admits(SocketChannel socket, ExcessConnection state) {
+    if (state.isAdmitted() || places.tryToAdmit(connections.get(socket))) return true;
+    state.requested();
+    return false;
   }
 
   private void onStarted(HttpConnection connection, boolean runs) {
@@ -153,26 +195,23 @@ final class HttpListener {
     socket.closeFuture().addListener(closed -> timer.cancel(false));
   }
 
-  private boolean isFull() {
-    return connections.size() >= maxConnections;
-  }
-
   /** Netty accepts all of them before it reports the first, so they must fit below the limit. */
   private int acceptsPerPoll() {
-    return Math.max(1, Math.min(MOST_ACCEPTS_PER_POLL, maxConnections - connections.size()));
+    return Math.max(1, Math.min(MOST_ACCEPTS_PER_POLL, places.free()));
   }
 
   private void onConnectionsChanged(Channel port) {
     accepts.maxMessagesPerRead(acceptsPerPoll());
-    if (port.isOpen()) port.config().setAutoRead(starting == 0 && !isFull());
+    if (port.isOpen()) port.config().setAutoRead(starting == 0 && places.free() > 0);
     else if (connections.isEmpty()) ended.complete(Done.getInstance());
   }
 
   /** The routes, which see the address of the client if the settings say so. */
-  private Function<HttpRequest, CompletionStage<HttpResponse>> from(InetSocketAddress client) {
-    if (!settings.getRemoteAddressAttribute()) return routes;
+  private Function<HttpRequest, CompletionStage<HttpResponse>> from(
+      InetSocketAddress client, Function<HttpRequest, CompletionStage<HttpResponse>> answers) {
+    if (!settings.getRemoteAddressAttribute()) return answers;
     RemoteAddress address = RemoteAddress.create(client);
-    return request -> routes.apply(request.addAttribute(AttributeKeys.remoteAddress, address));
+    return request -> answers.apply(request.addAttribute(AttributeKeys.remoteAddress, address));
   }
 
   /**

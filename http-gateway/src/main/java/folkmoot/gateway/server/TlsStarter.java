@@ -19,6 +19,15 @@ import javax.net.ssl.SSLEngine;
  * do.
  */
 final class TlsStarter extends ChannelInboundHandlerAdapter {
+  /** Hears which side of a handshake has to go on. */
+  interface Turns {
+    Turns IGNORED = new Turns() {};
+
+    default void serversTurn() {}
+
+    default void clientsTurn() {}
+  }
+
   /** The first byte that a TLS client sends (RFC 8446 §5.1). */
   private static final byte HANDSHAKE = 22;
 
@@ -38,13 +47,15 @@ final class TlsStarter extends ChannelInboundHandlerAdapter {
       Executors.newSingleThreadExecutor(new DefaultThreadFactory("tls-hello", true));
 
   private final Supplier<SSLEngine> engines;
+  private final Turns turns;
   private SslHandler tls;
   private int earlyBytes;
   private boolean hasHello;
   private volatile boolean isHelloAnswered;
 
-  TlsStarter(Supplier<SSLEngine> engines) {
+  TlsStarter(Supplier<SSLEngine> engines, Turns turns) {
     this.engines = engines;
+    this.turns = turns;
   }
 
   @Override
@@ -75,10 +86,12 @@ final class TlsStarter extends ChannelInboundHandlerAdapter {
   private void run(Runnable task, ChannelHandlerContext context) {
     if (!hasHello) {
       hasHello = true;
+      turns.serversTurn();
       HELLOS.execute(
           () -> {
             isHelloAnswered = true;
             if (context.channel().isOpen()) task.run();
+            turns.clientsTurn();
           });
     } else if (tls.handshakeFuture().isDone()
         && tls.engine().getSession().getProtocol().equals("TLSv1.2")) {

@@ -74,6 +74,12 @@ class ContractTest {
               "GET /v1/events 200",
               "GET /v1/events 429",
               "GET " + RUNBOOK + " 429",
+              // EndedPartsTest has these.
+              "GET " + FAULTS + " 503",
+              "GET " + FAULT + " 503",
+              "POST " + FAULTS + " 504",
+              "DELETE " + FAULTS + " 504",
+              "DELETE " + FAULT + " 504",
               "GET /status 504"));
 
   /** What an answer bears only if the question was of a certain kind. */

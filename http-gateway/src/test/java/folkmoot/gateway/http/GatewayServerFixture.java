@@ -22,6 +22,7 @@ import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.FaultRequest;
 import folkmoot.protocol.client.Forward;
 import folkmoot.protocol.client.Role;
+import folkmoot.protocol.client.WatchRequest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -34,6 +35,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -77,6 +79,10 @@ final class GatewayServerFixture implements AutoCloseable {
   final GatewayServer server;
   final FakeMonitor monitor;
   final ServiceClient services;
+
+  /** The actors that the routes ask directly. */
+  final List<ActorRef<?>> askedParts = new ArrayList<>();
+
   private final HttpClient client =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -109,6 +115,9 @@ final class GatewayServerFixture implements AutoCloseable {
     monitor = new FakeMonitor(keyspaces);
     services = new ServiceClient(gateway, keyspaces, watch -> {});
     ActorRef<CatalogRequest> catalog = kit.spawn(FakeCatalog.create(keyspaces, ready));
+    ActorRef<WatchRequest> watching = kit.spawn(watches.create());
+    askedParts.addAll(List.of(catalog, watching));
+    faults.ifPresent(askedParts::add);
     server =
         GatewayServer.bind(
                 kit.system(),
@@ -117,7 +126,7 @@ final class GatewayServerFixture implements AutoCloseable {
                     gateway,
                     keyspaces,
                     catalog,
-                    kit.spawn(watches.create()),
+                    watching,
                     faults,
                     ready ? Optional.of(monitor) : Optional.empty(),
                     () -> List.of("http://node-2:4000", "http://[::1]:4003"),

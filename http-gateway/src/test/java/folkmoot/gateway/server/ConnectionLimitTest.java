@@ -20,4 +20,10 @@ class ConnectionLimitTest {
   void httpLeavesDescriptorsToTheRestOfTheNode(int configured, long descriptors, int connections) {
     assertThat(ConnectionLimit.of(configured, descriptors)).isEqualTo(connections);
   }
+
+  @ParameterizedTest
+  @CsvSource({"1048576, 128", "1024, 32", "256, 8", "3, 4"})
+  void sparePlacesFollowTheDescriptors(long descriptors, int spare) {
+    assertThat(ConnectionLimit.spare(descriptors)).isEqualTo(spare);
+  }
 }

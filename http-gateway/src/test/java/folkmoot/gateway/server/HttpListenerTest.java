@@ -3,6 +3,7 @@ package folkmoot.gateway.server;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.protocol.metrics.Meters;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -27,10 +28,10 @@ class HttpListenerTest {
       new HttpListener(
               kit.system(),
               new HttpConnection.Limits(LIMIT, LIMIT),
-              1,
+              new ConnectionPlaces(1, 0, Meters.NONE),
               ServerSettings.create(kit.system().classicSystem()),
               Optional.empty(),
-              HttpListenerTest::route)
+              new HttpListener.Routes(HttpListenerTest::route, HttpListenerTest::route))
           .bind("127.0.0.1", 0, 10)
           .toCompletableFuture()
           .join();
