@@ -3,6 +3,7 @@ package folkmoot.node.catalog;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineRouter;
 import folkmoot.node.engine.GroupStorage;
+import folkmoot.node.engine.KeepsStates;
 import folkmoot.node.engine.OpenGroups;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
@@ -71,6 +72,8 @@ final class LocalGroups {
       each.engine().types().forEach(type -> groups.putAll(groupsHere(type.strategy())));
       groups.values().removeIf(group -> !open.mayOpen(group.id(), storage(group)));
       groups.forEach((id, group) -> all.put(id, storage(group)));
+      if (each.engine() instanceof KeepsStates engine)
+        engine.prepare(groups.values().stream().map(this::storage).toList());
       each.actor().tell(new Engine.SetGroups(groups, settings(groups), catalog.disks()));
     }
     open.set(all);

@@ -3,11 +3,12 @@ package folkmoot.node.raft;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineContext;
 import folkmoot.node.engine.GroupRedirector;
+import folkmoot.node.engine.KeepsStates;
 import folkmoot.node.engine.UnavailableEngine;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.statemachine.StateMachineSettings;
 import folkmoot.node.store.CacheBudget;
-import folkmoot.node.store.StateStore;
+import folkmoot.node.store.StateStores;
 import folkmoot.node.watch.Watches;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
@@ -17,9 +18,9 @@ import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.raft.FailoverRule;
 import folkmoot.protocol.raft.MembershipRules;
 import folkmoot.protocol.raft.RaftRules;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -30,7 +31,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
  * Serves the keyspaces whose partitions are Raft groups. It also keeps the catalog of all
  * keyspaces.
  */
-public final class RaftEngine implements Engine {
+public final class RaftEngine implements Engine, KeepsStates {
   private static final DispatcherSelector DISK_THREADS =
       DispatcherSelector.fromConfig("folkmoot.state-machine-dispatcher");
 
@@ -53,7 +54,7 @@ public final class RaftEngine implements Engine {
   public record Dependencies(
       Settings settings,
       RaftRules rules,
-      Function<String, StateStore> stores,
+      StateStores stores,
       RaftReplica.NodeFacts facts,
       Supplier<UnavailableEngine> starting,
       ActorRef<RaftReplica.Notice> node,
@@ -78,6 +79,11 @@ public final class RaftEngine implements Engine {
   @Override
   public List<RaftStrategy> types() {
     return List.of(RaftStrategy.values());
+  }
+
+  @Override
+  public void prepare(Collection<String> storages) {
+    dependencies.stores().prepare(storages);
   }
 
   @Override
@@ -167,8 +173,7 @@ public final class RaftEngine implements Engine {
             : StateMachineSettings.DEFAULT;
     ActorRef<StateMachine.Command> stateMachine =
         parent.spawn(
-            StateMachine.create(
-                () -> dependencies.stores().apply(copy.storage()), settings, reportTo),
+            StateMachine.create(dependencies.stores(), copy.storage(), settings, reportTo),
             "state-machine",
             DISK_THREADS);
     // Other copies serve watches once they are filled.

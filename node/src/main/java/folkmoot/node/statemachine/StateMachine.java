@@ -4,6 +4,7 @@ import folkmoot.node.store.BatchEnd;
 import folkmoot.node.store.StateSnapshot;
 import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StateStore.Versioned;
+import folkmoot.node.store.StateStores;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.raft.ConfigurationEntry;
@@ -295,5 +296,12 @@ public final class StateMachine {
   public static Behavior<Command> create(
       Supplier<StateStore> opening, StateMachineSettings settings, ActorRef<Event> replica) {
     return StateMachineBehavior.create(opening, settings, replica);
+  }
+
+  /** The same for a state that may have to be created first. No thread waits for that. */
+  public static Behavior<Command> create(
+      StateStores stores, String storage, StateMachineSettings settings, ActorRef<Event> replica) {
+    return StateMachineBehavior.whenReady(
+        stores, storage, create(() -> stores.open(storage), settings, replica));
   }
 }

@@ -20,6 +20,7 @@ import folkmoot.node.statemachine.StateMachine.TryAgain;
 import folkmoot.node.statemachine.StateMachine.Unstage;
 import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StateStore.Change;
+import folkmoot.node.store.StateStores;
 import folkmoot.node.store.StoreFailedException;
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.once.Outcome;
@@ -99,6 +100,22 @@ final class StateMachineBehavior {
                           new StateMachineBehavior(
                                   context, timers, stash, opening.get(), settings, replica)
                               .open()));
+        });
+  }
+
+  /** Keeps all messages until the state exists. */
+  static Behavior<Command> whenReady(StateStores stores, String storage, Behavior<Command> next) {
+    return Behaviors.setup(
+        context -> {
+          ActorRef<Command> self = context.getSelf();
+          if (stores.isReady(storage, () -> self.tell(new TryAgain()))) return next;
+          return Behaviors.withStash(
+              STASH,
+              stash ->
+                  Behaviors.receive(Command.class)
+                      .onMessage(TryAgain.class, ready -> stash.unstashAll(next))
+                      .onAnyMessage(then(stash::stash))
+                      .build());
         });
   }
 

@@ -20,6 +20,11 @@ final class RocksFailure {
     return new StoreFailedException(message, cause);
   }
 
+  /** Returns true if the call may succeed when flushes and compactions have caught up. */
+  static boolean isWriteStall(RocksDBException cause) {
+    return cause.getStatus() != null && cause.getStatus().getCode() == Status.Code.TryAgain;
+  }
+
   private static boolean isDamage(RocksDBException cause) {
     Status status = cause.getStatus();
     if (status == null) return false;

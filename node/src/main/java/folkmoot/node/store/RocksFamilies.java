@@ -2,14 +2,12 @@ package folkmoot.node.store;
 
 import folkmoot.protocol.Invariants;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import org.rocksdb.ColumnFamilyDescriptor;
+import java.util.concurrent.CompletableFuture;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.FlushOptions;
@@ -22,18 +20,17 @@ import org.rocksdb.WriteOptions;
  * a snapshot has taken its place, in {@code group/name#number}: the database's default family says
  * in which, and writing that down is what installs a snapshot. Any other family of the group is a
  * snapshot on its way, or what one has replaced. No name of a group has a {@code #} in it. Any
- * thread may call it.
+ * thread may call it, but only one at a time for each group.
  */
 final class RocksFamilies {
   private static final String GROUP_PREFIX = "group/";
   private static final String NUMBER = "#";
 
   private final RocksDB database;
-  private final ColumnFamilyOptions options;
   private final WriteOptions writing;
   private final FlushOptions waiting;
   private final RocksFamily names;
-  private final SortedMap<String, RocksFamily> families = new TreeMap<>();
+  private final FamilyTable families;
 
   /**
    * @param handles of all families of the database
@@ -48,37 +45,47 @@ final class RocksFamilies {
       List<ColumnFamilyHandle> handles)
       throws RocksDBException {
     this.database = database;
-    this.options = options;
     this.writing = writing;
     this.waiting = waiting;
-    for (ColumnFamilyHandle handle : handles) {
-      String name = new String(handle.getName(), StandardCharsets.UTF_8);
-      families.put(name, new RocksFamily(name, handle));
-    }
-    this.names = families.remove(new String(RocksDB.DEFAULT_COLUMN_FAMILY, StandardCharsets.UTF_8));
+    this.families = new FamilyTable(database, options, handles);
+    this.names =
+        families
+            .find(new String(RocksDB.DEFAULT_COLUMN_FAMILY, StandardCharsets.UTF_8))
+            .orElseThrow();
+  }
+
+  /** Begins to create a family for each of these groups that has none. */
+  void prepare(Collection<String> groups) {
+    families.create(
+        groups.stream().filter(group -> of(group).isEmpty()).map(GROUP_PREFIX::concat).toList());
+  }
+
+  /** See {@link StateStores#isReady}. */
+  boolean isReady(String group, Runnable otherwise) throws RocksDBException {
+    CompletableFuture<RocksFamily> family = families.create(currentName(group));
+    if (family.isDone()) return true;
+    family.whenComplete((created, failed) -> otherwise.run());
+    return false;
   }
 
   /** Where the state of a group is; made if there is none. */
-  synchronized RocksFamily current(String group) throws RocksDBException {
-    Invariants.check(!group.contains(NUMBER), "the group %s has no # in its name", group);
-    String name = currentName(group);
-    RocksFamily known = families.get(name);
-    return known != null ? known : make(name);
+  RocksFamily current(String group) throws RocksDBException {
+    return families.await(currentName(group));
   }
 
   /** The family into which a snapshot was taken in, whole or not; none if there was none. */
-  synchronized Optional<RocksFamily> staged(String group) throws RocksDBException {
-    return Optional.ofNullable(families.get(nextName(group)));
+  Optional<RocksFamily> staged(String group) throws RocksDBException {
+    return families.find(nextName(group));
   }
 
   /** A new family for a snapshot of a group. */
-  synchronized RocksFamily stage(String group) throws RocksDBException {
-    dropOthers(group);
-    return make(nextName(group));
+  RocksFamily stage(String group) throws RocksDBException {
+    families.drop(others(group));
+    return families.await(nextName(group));
   }
 
   /** From now on, durably, the state of the group is in this family. */
-  synchronized void install(String group, RocksFamily staged) throws RocksDBException {
+  void install(String group, RocksFamily staged) throws RocksDBException {
     String former = currentName(group);
     database.put(names.handle(), writing, utf8(group), utf8(staged.name()));
     try {
@@ -88,19 +95,23 @@ final class RocksFamilies {
       database.put(names.handle(), writing, utf8(group), utf8(former));
       throw failed;
     }
-    dropOthers(group);
+    families.drop(others(group));
   }
 
-  /** Drops all families of a group but the one where its state is. */
-  synchronized void dropOthers(String group) throws RocksDBException {
-    for (RocksFamily other : others(group)) drop(other);
+  /**
+   * Drops all families of a group but the one where its state is. It waits if one is a snapshot,
+   * which must not come back after a crash.
+   */
+  void dropOthers(String group) throws RocksDBException {
+    boolean hasSnapshot = staged(group).isPresent();
+    families.drop(others(group));
+    if (hasSnapshot) families.awaitChanges();
   }
 
   /** The groups of which there is a family. */
-  synchronized SortedSet<String> groups() {
+  SortedSet<String> groups() {
     SortedSet<String> groups = new TreeSet<>();
-    for (String name : families.keySet()) {
-      if (!name.startsWith(GROUP_PREFIX)) continue;
+    for (String name : families.names(GROUP_PREFIX)) {
       int number = name.indexOf(NUMBER);
       groups.add(name.substring(GROUP_PREFIX.length(), number < 0 ? name.length() : number));
     }
@@ -108,37 +119,28 @@ final class RocksFamilies {
   }
 
   /**
-   * Drops all families of a group. What says where its state was is left: nobody asks for a group
-   * of its name again.
+   * Drops all families of these groups, without waiting. What says where a state was is left:
+   * nobody asks for a group of its name again.
    */
-  synchronized void forget(String group) throws RocksDBException {
-    for (RocksFamily family : of(group)) drop(family);
+  void forget(Collection<String> groups) {
+    families.drop(groups.stream().flatMap(group -> of(group).stream()).toList());
   }
 
-  private void drop(RocksFamily family) throws RocksDBException {
-    families.remove(family.name());
-    database.dropColumnFamily(family.handle());
-    family.retire();
-  }
-
-  private List<RocksFamily> others(String group) throws RocksDBException {
-    String current = currentName(group);
-    List<RocksFamily> others = of(group);
-    others.removeIf(family -> family.name().equals(current));
+  private SortedSet<String> others(String group) throws RocksDBException {
+    SortedSet<String> others = of(group);
+    others.remove(currentName(group));
     return others;
   }
 
-  private List<RocksFamily> of(String group) {
+  private SortedSet<String> of(String group) {
     String base = GROUP_PREFIX + group;
-    List<RocksFamily> found = new ArrayList<>();
-    for (RocksFamily family : families.tailMap(base).values()) {
-      boolean isOfGroup = family.name().equals(base) || family.name().startsWith(base + NUMBER);
-      if (isOfGroup) found.add(family);
-    }
+    SortedSet<String> found = families.names(base);
+    found.removeIf(name -> !name.equals(base) && !name.startsWith(base + NUMBER));
     return found;
   }
 
   private String currentName(String group) throws RocksDBException {
+    Invariants.check(!group.contains(NUMBER), "the group %s has no # in its name", group);
     byte[] name = database.get(names.handle(), utf8(group));
     return name == null ? GROUP_PREFIX + group : new String(name, StandardCharsets.UTF_8);
   }
@@ -150,17 +152,8 @@ final class RocksFamilies {
     return base + NUMBER + (number + 1);
   }
 
-  private RocksFamily make(String name) throws RocksDBException {
-    ColumnFamilyHandle handle =
-        database.createColumnFamily(new ColumnFamilyDescriptor(utf8(name), options));
-    RocksFamily made = new RocksFamily(name, handle);
-    families.put(name, made);
-    return made;
-  }
-
-  synchronized void close() {
-    families.values().forEach(RocksFamily::close);
-    names.close();
+  void close() {
+    families.close();
   }
 
   private static byte[] utf8(String text) {

@@ -95,7 +95,7 @@ final class RocksStateStore extends RecordStateStore {
   public void afterApply() {
     checkOpen();
     try {
-      if (buffer.isTooLargeToKeep()) writeThrough(new LinkedHashMap<>());
+      if (buffer.isTooLargeToKeep(stores.bufferShare())) writeThrough(new LinkedHashMap<>());
     } catch (RocksDBException failed) {
       StoreFailedException why =
           RocksFailure.of("cannot write through entry " + appliedIndex(), failed);
@@ -185,16 +185,20 @@ final class RocksStateStore extends RecordStateStore {
   @Override
   public void startFlush() {
     if (flushStartedAt > flushedIndex()) return;
-    flush(starting);
-    flushStartedAt = appliedIndex();
+    if (flush(starting)) flushStartedAt = appliedIndex();
   }
 
-  private void flush(FlushOptions options) {
+  /**
+   * Returns false if RocksDB has stopped all writes: it then refuses a flush that does not wait.
+   */
+  private boolean flush(FlushOptions options) {
     checkOpen();
     try {
       if (!buffer.records().isEmpty()) writeThrough(new LinkedHashMap<>());
       database.flush(options, family);
+      return true;
     } catch (RocksDBException failed) {
+      if (RocksFailure.isWriteStall(failed)) return false;
       throw RocksFailure.of("cannot flush", failed);
     }
   }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
@@ -48,7 +49,11 @@ public final class RocksStores implements AutoCloseable {
   private static final int KNOWN_KEYS = 1 << 20;
 
   private static final int CACHE_SHARD_BITS = 2;
-  private static final long ARENA_BLOCK_BYTES = 64 << 10;
+  private static final long ARENA_BLOCK_BYTES = 8 << 10;
+
+  /** The heap in which the {@link WriteBuffer}s of all groups keep small batches. */
+  private static final int BUFFERED_BYTES = 8 << 20;
+
   private static final String CURRENT = "CURRENT";
   private static final byte[] DEFAULT_FAMILY = RocksDB.DEFAULT_COLUMN_FAMILY;
 
@@ -67,6 +72,7 @@ public final class RocksStores implements AutoCloseable {
   /** The groups that there were when the stores were opened; empty until that is known. */
   private Optional<SortedSet<String>> settled = Optional.empty();
 
+  private volatile int bufferShare = BUFFERED_BYTES;
   private int uses;
   private boolean closed;
 
@@ -137,11 +143,9 @@ public final class RocksStores implements AutoCloseable {
    * @param rules by which it applies commands
    * @throws folkmoot.protocol.Invariants.InvariantBroken if it is handed out and not closed yet
    */
-  public synchronized StateStore store(String group, StateRules rules) {
-    Invariants.check(!closed, "the stores are open when the one of %s is asked for", group);
-    Invariants.check(handedOut.add(group), "the store of %s is handed out once", group);
+  public StateStore store(String group, StateRules rules) {
+    handOut(group);
     try {
-      use();
       return new RocksStateStore(group, this, database, families, rules);
     } catch (RocksDBException failed) {
       giveBack(group);
@@ -151,6 +155,47 @@ public final class RocksStores implements AutoCloseable {
       giveBack(group);
       throw failed;
     }
+  }
+
+  private synchronized void handOut(String group) {
+    Invariants.check(!closed, "the stores are open when the one of %s is asked for", group);
+    Invariants.check(handedOut.add(group), "the store of %s is handed out once", group);
+    bufferShare = BUFFERED_BYTES / handedOut.size();
+    use();
+  }
+
+  /** Returns these stores as an engine uses them. */
+  public StateStores with(StateRules rules) {
+    return new StateStores() {
+      @Override
+      public StateStore open(String storage) {
+        return store(storage, rules);
+      }
+
+      @Override
+      public void prepare(Collection<String> storages) {
+        families.prepare(storages);
+      }
+
+      @Override
+      public boolean isReady(String storage, Runnable otherwise) {
+        return RocksStores.this.isReady(storage, otherwise);
+      }
+    };
+  }
+
+  private synchronized boolean isReady(String group, Runnable otherwise) {
+    Invariants.check(!closed, "the stores are open when the one of %s is asked for", group);
+    try {
+      return families.isReady(group, otherwise);
+    } catch (RocksDBException failed) {
+      throw RocksFailure.of("cannot open the store of " + group, failed);
+    }
+  }
+
+  /** Returns how many bytes the {@link WriteBuffer} of one group may keep. */
+  int bufferShare() {
+    return bufferShare;
   }
 
   /** Hands out no more stores; does not flush. */
@@ -167,6 +212,7 @@ public final class RocksStores implements AutoCloseable {
   /** The store of a group is closed. */
   synchronized void giveBack(String group) {
     handedOut.remove(group);
+    bufferShare = BUFFERED_BYTES / Math.max(1, handedOut.size());
     leave();
   }
 
@@ -187,25 +233,17 @@ public final class RocksStores implements AutoCloseable {
   }
 
   /**
-   * Forgets every group of which this is true: its data goes from the disk.
+   * Forgets every group of which this is true: its data leave the disk soon.
    *
    * @param dropped not true of one that is handed out
-   * @throws StoreFailedException if the database cannot do it, and not for want of room
    */
   public synchronized void forget(Predicate<String> dropped) {
     Invariants.check(!closed, "the stores are open when groups are forgotten");
     settled.ifPresent(groups -> groups.removeIf(dropped));
-    try {
-      for (String group : families.groups()) {
-        if (!dropped.test(group)) continue;
-        Invariants.check(!handedOut.contains(group), "%s is closed when it is forgotten", group);
-        families.forget(group);
-      }
-    } catch (RocksDBException failed) {
-      StoreFailedException why = RocksFailure.of("cannot forget what was dropped", failed);
-      // For want of room it stays until it is tried again, at the next start at the latest.
-      if (!why.isForWantOfRoom()) throw why;
-    }
+    List<String> groups = families.groups().stream().filter(dropped).toList();
+    for (String group : groups)
+      Invariants.check(!handedOut.contains(group), "%s is closed when it is forgotten", group);
+    families.forget(groups);
     endRebuilding();
   }
 
@@ -296,10 +334,9 @@ public final class RocksStores implements AutoCloseable {
             .setTableFormatConfig(tables)
             .setWriteBufferSize(settings.writeBufferBytes() / 2)
             .setMaxWriteBufferNumber(4)
-            // Of the memory for all groups each takes a block and a filter, however little it has.
+            // Of the memory for all groups each takes a block, however little it has. Memtables
+            // have no filter, because it would take its memory even while they are empty.
             .setArenaBlockSize(ARENA_BLOCK_BYTES)
-            .setMemtablePrefixBloomSizeRatio(0.005)
-            .setMemtableWholeKeyFiltering(true)
             .setCompressionType(CompressionType.LZ4_COMPRESSION)
             .setForceConsistencyChecks(true)
             .setLevelCompactionDynamicLevelBytes(true));

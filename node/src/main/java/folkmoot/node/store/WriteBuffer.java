@@ -39,8 +39,11 @@ final class WriteBuffer {
     return true;
   }
 
-  boolean isTooLargeToKeep() {
-    return bytes > KEPT_BYTES;
+  /**
+   * @param shareBytes the part of this buffer in the heap for all buffers of the node
+   */
+  boolean isTooLargeToKeep(int shareBytes) {
+    return bytes > Math.min(KEPT_BYTES, shareBytes);
   }
 
   private static int size(Optional<byte[]> value) {
