@@ -8,6 +8,7 @@ import folkmoot.protocol.quorum.Roster;
 import folkmoot.protocol.quorum.Writer;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -54,5 +55,19 @@ final class Peers {
     ReplicaMessage wire =
         new ReplicaMessage(group, self, roster.get().epoch(), QuorumMessageCodec.encode(message));
     for (String member : members) transport.tell(new Transport.Send(member, wire));
+  }
+
+  /** Sends a report to all others, and tells each how far its clock is ahead. */
+  void report(QuorumMessage.Have have, ClockOffsets clocks) {
+    SortedSet<String> others = others();
+    if (others.isEmpty()) return;
+    observer.sent(self, have);
+    byte[] bytes = QuorumMessageCodec.encode(have);
+    for (String member : others) {
+      Optional<Long> lead = Optional.of(clocks.leadOf(member));
+      transport.tell(
+          new Transport.Send(
+              member, new ReplicaMessage(group, self, roster.get().epoch(), bytes, lead)));
+    }
   }
 }

@@ -108,6 +108,7 @@ final class QuorumReplica {
   private final ActorRef<QuorumDisk.Event> diskEvents;
 
   private final Admission admission;
+  private final ClockOffsets clocks = new ClockOffsets();
 
   private Reports reports;
   private long numbers;
@@ -294,7 +295,7 @@ final class QuorumReplica {
     else if (message instanceof Fetch fetch) onFetch(sender, fetch);
     else if (message instanceof Fetched fetched)
       reads.fetched(sender, fetched, dependencies.clock().nanos());
-    else if (message instanceof Have have) onHave(sender, have);
+    else if (message instanceof Have have) onHave(sender, have, wire.leadMicros());
     else if (message instanceof FetchWrites fetch) catchUp.asked(sender, fetch);
     else if (message instanceof FetchKeys fetch) catchUp.asked(sender, fetch);
     else if (message instanceof Writes told) catchUp.told(sender, told);
@@ -342,8 +343,11 @@ final class QuorumReplica {
             isSame ? Optional.empty() : Optional.of(state)));
   }
 
-  private void onHave(Writer sender, Have have) {
-    admission.heard(sender, wallMicros() - have.wallMicros());
+  private void onHave(Writer sender, Have have, Optional<Long> leadMicros) {
+    long ageMicros = wallMicros() - have.wallMicros();
+    boolean wasFarAhead = clocks.isFarAhead(sender.nodeId());
+    admission.heard(sender, clocks.heard(sender.nodeId(), ageMicros, leadMicros));
+    if (!wasFarAhead && clocks.isFarAhead(sender.nodeId())) next.add(this::report);
     if (have.report().seen().minus(partition.now().seen()).writers().contains(self))
       throw new LostDataException(
           "others have writes of this disk that it does not know: it is an older copy");
@@ -440,7 +444,7 @@ final class QuorumReplica {
             self, durable.count(), durable.timeMicros(), durable.seen(), durable.roster().epoch());
     reports = reports.with(report);
     Have have = new Have(report, durable.roster(), durable.isComplete(), wallMicros());
-    peers.send(peers.others(), have);
+    peers.report(have, clocks);
     moves.heard(have);
   }
 

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -238,6 +239,20 @@ class QuorumNodesTest {
     assertThat(statusFarAhead(QuorumRules.standard())).isEqualTo(503);
     assertThat(statusFarAhead(QuorumRules.standard().with((SkewRule) ahead -> true)))
         .isEqualTo(200);
+  }
+
+  @Test
+  void lateReportsAreNotTakenForAClockThatIsAhead() {
+    try (Nodes nodes = new Nodes(1, 0, QuorumRules.standard(), QuorumObserver.NONE)) {
+      nodes.network.strand(nodes.address(0));
+      nodes.go(Duration.ofSeconds(15));
+      nodes.network.cut(nodes.address(1), nodes.address(0));
+      nodes.network.cut(nodes.address(2), nodes.address(0));
+      nodes.go(Duration.ofSeconds(60));
+      nodes.network.release(nodes.address(0), 1, new Random(1));
+      nodes.go(Duration.ofMillis(10));
+      assertThat(nodes.status(0, "put", "k", "one")).isEqualTo(200);
+    }
   }
 
   private static int statusFarAhead(QuorumRules rules) {
