@@ -166,7 +166,8 @@ final class NodeActors {
         ProcessMonitor.create(
             context.messageAdapter(ProcessMonitor.PeerDown.class, Node.Disconnected::new),
             parts.settings().membership().helloInterval(),
-            parts.clock()),
+            parts.clock(),
+            parts.meters()),
         "connections",
         Props.empty());
   }

@@ -1,19 +1,26 @@
 package folkmoot.node.transport;
 
 import folkmoot.node.time.Clock;
+import folkmoot.protocol.metrics.Counter;
+import folkmoot.protocol.metrics.Meters;
+import folkmoot.protocol.metrics.Metric;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * Reports within milliseconds that the process of another node has ended, because the operating
  * system then closes its connections. It has one {@link ProcessProbe} for each peer. A power
- * failure or a broken network closes no connection; timeouts detect those.
+ * failure or a broken network closes no connection; timeouts detect those. When a probe finds the
+ * network cut, the {@link TcpConnections} to that peer are given up, so that new ones are opened as
+ * soon as it works again.
  */
 public final class ProcessMonitor {
   /** What the node tells it. */
@@ -32,14 +39,32 @@ public final class ProcessMonitor {
   /** The process of this node has ended: it closed its connection and refuses a new one. */
   public record PeerDown(String nodeId) {}
 
+  private record Cut(String nodeId, InetSocketAddress address) implements Command {}
+
   private record Watched(String address, ProcessProbe probe) {}
 
+  private static final Metric ABORTED =
+      Metric.counter(
+          "folkmoot_link_aborted_connections_total",
+          "Connections to other nodes that were given up because the network lost their packets.");
+
+  private final ActorContext<Command> context;
+  private final TcpConnections tcp;
+  private final Counter aborted;
   private final ActorRef<PeerDown> listener;
   private final Duration retry;
   private final Clock clock;
   private final SortedMap<String, Watched> peers = new TreeMap<>();
 
-  private ProcessMonitor(ActorRef<PeerDown> listener, Duration retry, Clock clock) {
+  private ProcessMonitor(
+      ActorContext<Command> context,
+      ActorRef<PeerDown> listener,
+      Duration retry,
+      Clock clock,
+      Meters meters) {
+    this.context = context;
+    this.tcp = new TcpConnections(context.getSystem());
+    this.aborted = meters.counter(ABORTED);
     this.listener = listener;
     this.retry = retry;
     this.clock = clock;
@@ -48,13 +73,15 @@ public final class ProcessMonitor {
   /**
    * @param retry pause before a peer that is down is tried again
    */
-  public static Behavior<Command> create(ActorRef<PeerDown> listener, Duration retry, Clock clock) {
+  public static Behavior<Command> create(
+      ActorRef<PeerDown> listener, Duration retry, Clock clock, Meters meters) {
     return Behaviors.setup(
         context -> {
-          ProcessMonitor connections = new ProcessMonitor(listener, retry, clock);
+          ProcessMonitor connections = new ProcessMonitor(context, listener, retry, clock, meters);
           return Behaviors.receive(Command.class)
               .onMessage(Watch.class, connections::onWatch)
               .onMessage(Forget.class, connections::onForget)
+              .onMessage(Cut.class, connections::onCut)
               .onSignal(PostStop.class, stopped -> connections.onStopped())
               .build();
         });
@@ -65,8 +92,14 @@ public final class ProcessMonitor {
     if (before != null && before.address().equals(watch.address())) return Behaviors.same();
     if (before != null) before.probe().close();
     PeerDown report = new PeerDown(watch.nodeId());
+    ActorRef<Command> self = context.getSelf();
     ProcessProbe probe =
-        ProcessProbe.start(watch.address(), retry, clock, () -> listener.tell(report));
+        ProcessProbe.start(
+            watch.address(),
+            retry,
+            clock,
+            () -> listener.tell(report),
+            address -> self.tell(new Cut(watch.nodeId(), address)));
     peers.put(watch.nodeId(), new Watched(watch.address(), probe));
     return Behaviors.same();
   }
@@ -74,6 +107,14 @@ public final class ProcessMonitor {
   private Behavior<Command> onForget(Forget forget) throws IOException {
     Watched watched = peers.remove(forget.nodeId());
     if (watched != null) watched.probe().close();
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onCut(Cut cut) {
+    int count = tcp.abandon(cut.address());
+    aborted.add(count);
+    if (count > 0)
+      context.getLog().warn("the network loses the packets to {}: connecting again", cut.nodeId());
     return Behaviors.same();
   }
 

@@ -1,22 +1,19 @@
 package folkmoot.node.transport;
 
-import static jdk.net.ExtendedSocketOptions.TCP_KEEPIDLE;
-import static jdk.net.ExtendedSocketOptions.TCP_KEEPINTERVAL;
-
 import folkmoot.node.time.Clock;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketException;
-import java.net.SocketOption;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * An idle TCP connection to the remoting port of one peer. It carries no byte: remoting waits for
@@ -24,6 +21,9 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>When the connection ends, a new one is tried at once. If the port refuses it, the process has
  * ended. If not, something between the nodes has only dropped an idle connection.
+ *
+ * <p>The two operating systems exchange keep-alive packets on it, however slow or paused the
+ * processes are. If those are lost, or a new connection gets no answer, the network is cut.
  *
  * <p>It has a thread of its own. As a stream it would pass a dozen mailboxes, and wait at each of
  * them on a busy node.
@@ -41,7 +41,13 @@ final class ProcessProbe implements AutoCloseable {
    */
   private static final Duration RECHECK = Duration.ofMillis(20);
 
-  private static final int KEEP_ALIVE_SECONDS = 5;
+  /** A cut of two seconds is noticed. After a shorter one, TCP sends again soon by itself. */
+  private static final int KEEP_ALIVE_SECONDS = 1;
+
+  private static final int KEEP_ALIVE_PROBES = 2;
+
+  /** The JDK's own text. Other errors have texts of the system, which depend on the locale. */
+  private static final String RESET = "Connection reset";
 
   private enum End {
     /** The connection was established first. */
@@ -60,25 +66,38 @@ final class ProcessProbe implements AutoCloseable {
   private final Duration retry;
   private final Clock clock;
   private final Runnable onDown;
+  private final Consumer<InetSocketAddress> onCut;
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile Socket socket = new Socket(Proxy.NO_PROXY);
 
-  private ProcessProbe(String address, Duration retry, Clock clock, Runnable onDown) {
+  private ProcessProbe(
+      String address,
+      Duration retry,
+      Clock clock,
+      Runnable onDown,
+      Consumer<InetSocketAddress> onCut) {
     int colon = address.lastIndexOf(':');
     this.host = address.substring(0, colon);
     this.port = Integer.parseInt(address.substring(colon + 1));
     this.retry = retry;
     this.clock = clock;
     this.onDown = onDown;
+    this.onCut = onCut;
   }
 
   /**
    * @param address {@code host:remotePort}
    * @param retry pause before a peer that is down is tried again
    * @param onDown runs on the thread of the probe, once for each process that ends there
+   * @param onCut runs on that thread, every few seconds while packets to this address are lost
    */
-  static ProcessProbe start(String address, Duration retry, Clock clock, Runnable onDown) {
-    ProcessProbe probe = new ProcessProbe(address, retry, clock, onDown);
+  static ProcessProbe start(
+      String address,
+      Duration retry,
+      Clock clock,
+      Runnable onDown,
+      Consumer<InetSocketAddress> onCut) {
+    ProcessProbe probe = new ProcessProbe(address, retry, clock, onDown, onCut);
     Thread thread = new Thread(probe::run, "process-probe-" + address);
     thread.setDaemon(true);
     thread.start();
@@ -114,12 +133,13 @@ final class ProcessProbe implements AutoCloseable {
    * @param longest how long the connection is kept; zero means no limit
    */
   private End connectAndWait(Duration longest) {
+    InetSocketAddress peer = new InetSocketAddress(host, port);
     Socket next = new Socket(Proxy.NO_PROXY);
     socket = next;
     try (next) {
       if (closed.getCount() == 0) return End.UNREACHABLE;
-      keepAlive(next);
-      next.connect(new InetSocketAddress(host, port), (int) (2 * PROMPT.toMillis()));
+      KeepAlive.enable(next, KEEP_ALIVE_SECONDS, KEEP_ALIVE_PROBES);
+      next.connect(peer, (int) (2 * PROMPT.toMillis()));
       // On one machine, the system may give this socket the free port of the peer.
       if (next.getLocalSocketAddress().equals(next.getRemoteSocketAddress())) {
         next.setSoLinger(true, 0);
@@ -130,21 +150,17 @@ final class ProcessProbe implements AutoCloseable {
       return End.DROPPED;
     } catch (ConnectException refused) {
       return End.REFUSED;
-    } catch (SocketTimeoutException late) {
-      return next.isConnected() ? End.EXPIRED : End.UNREACHABLE;
+    } catch (SocketTimeoutException | NoRouteToHostException late) {
+      if (next.isConnected()) return End.EXPIRED;
+      onCut.accept(peer);
+      return End.UNREACHABLE;
     } catch (IOException failed) {
-      if (next.isConnected()) return End.DROPPED;
+      if (next.isConnected()) {
+        if (closed.getCount() > 0 && !RESET.equals(failed.getMessage())) onCut.accept(peer);
+        return End.DROPPED;
+      }
       // A process that is ending resets the connections that wait at its port.
       return failed.getClass() == SocketException.class ? End.FAILED : End.UNREACHABLE;
-    }
-  }
-
-  /** A host that loses power does not close the connection, and no data would show that. */
-  private static void keepAlive(Socket connection) throws IOException {
-    connection.setKeepAlive(true);
-    for (SocketOption<Integer> option : List.of(TCP_KEEPIDLE, TCP_KEEPINTERVAL)) {
-      if (connection.supportedOptions().contains(option))
-        connection.setOption(option, KEEP_ALIVE_SECONDS);
     }
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import folkmoot.node.time.Clock;
 import folkmoot.node.transport.ProcessMonitor.PeerDown;
+import folkmoot.protocol.metrics.Meters;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -22,12 +23,14 @@ import org.junit.jupiter.api.Test;
 
 /** The peer is a server socket of this test. */
 class PeerConnectionsTest {
-  private static final String KEEP_ALIVE_TIMER = "02";
+  static final String KEEP_ALIVE_TIMER = "02";
 
   private final ActorTestKit kit = ActorTestKit.create();
   private final TestProbe<PeerDown> reports = kit.createTestProbe(PeerDown.class);
   private final ActorRef<ProcessMonitor.Command> connections =
-      kit.spawn(ProcessMonitor.create(reports.getRef(), Duration.ofMillis(50), Clock.system()));
+      kit.spawn(
+          ProcessMonitor.create(
+              reports.getRef(), Duration.ofMillis(50), Clock.system(), Meters.NONE));
 
   @AfterEach
   void stop() {
@@ -108,7 +111,7 @@ class PeerConnectionsTest {
 
   /** Else the probe would wait for ever on a connection that a restarted host has forgotten. */
   @Test
-  void theSystemChecksTheIdleConnectionWithinFiveSeconds() throws IOException {
+  void theSystemChecksTheIdleConnectionWithinASecond() throws IOException {
     try (ServerSocket peer = listen(0)) {
       watch(peer.getLocalPort());
       try (Socket connection = peer.accept()) {
@@ -118,13 +121,13 @@ class PeerConnectionsTest {
             "this kernel does not show the timers of sockets");
         String[] timer = timerOf(connection.getPort(), connection.getLocalPort()).split(":");
         assertThat(timer[0]).isEqualTo(KEEP_ALIVE_TIMER);
-        assertThat(Long.parseLong(timer[1], 16)).as("hundredths of a second").isLessThan(510);
+        assertThat(Long.parseLong(timer[1], 16)).as("hundredths of a second").isLessThan(110);
       }
     }
   }
 
   /** Returns the field {@code tr:tm->when} of the kernel's table of sockets; see proc(5). */
-  private static String timerOf(int localPort, int remotePort) throws IOException {
+  static String timerOf(int localPort, int remotePort) throws IOException {
     String local = String.format(Locale.ROOT, ":%04X", localPort);
     String remote = String.format(Locale.ROOT, ":%04X", remotePort);
     // A line can be missed if other sockets close while the table is read.
