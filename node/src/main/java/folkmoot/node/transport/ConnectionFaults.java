@@ -62,6 +62,10 @@ final class ConnectionFaults {
     release();
   }
 
+  boolean isImpaired() {
+    return !impairment.equals(Impairment.NONE);
+  }
+
   /** Whether what arrives may be looked at. */
   boolean letsIn() {
     return !impairment.cutIn();

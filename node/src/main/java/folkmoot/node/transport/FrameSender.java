@@ -1,5 +1,7 @@
 package folkmoot.node.transport;
 
+import java.util.Optional;
+
 /**
  * Carries frames to the {@link Transport} of other nodes. The seam for the simulation; that of the
  * fault lab is {@link ConnectionFaults}.
@@ -13,4 +15,9 @@ public interface FrameSender {
    * @param toAddress where the links of the receiver listen, {@code host:remotePort}
    */
   void send(String toAddress, Frame frame);
+
+  /** Returns a sender whose frames do not wait behind those of this one, if there is such a way. */
+  default Optional<FrameSender> express() {
+    return Optional.empty();
+  }
 }

@@ -24,6 +24,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 /**
  * Sends and receives all messages between this node and one peer. Messages that wait in the mailbox
  * together share a frame: the first of them sends a {@link Flush}, which arrives after the others.
+ * Messages of the {@link ExpressLane} have frames of their own, which can pass the other frames.
  */
 final class PeerConnection {
   /** Most channels that get a warning of their own; further ones are logged at debug. */
@@ -77,6 +78,10 @@ final class PeerConnection {
   private final String peer;
   private final Shared shared;
   private final FrameBatcher batcher;
+  private final Optional<FrameSender> express;
+  private final FrameBatcher expressBatcher;
+  private final ExpressLane expressLane = new ExpressLane();
+  private final Backlog backlog = new Backlog();
   private final Reassembly reassembly;
   private final IncarnationFilter lives = new IncarnationFilter();
   private final TreeSet<String> warned = new TreeSet<>();
@@ -89,6 +94,8 @@ final class PeerConnection {
 
   /** Messages that were packed since the last frame left. */
   private int packed;
+
+  private int packedExpress;
 
   private PeerConnection(
       ActorContext<Command> context,
@@ -107,6 +114,8 @@ final class PeerConnection {
             : (due, delay) -> timers.startSingleTimer(due, due, delay);
     faults = new ConnectionFaults(timer, frame -> shared.transport().send(peer, frame), meters);
     batcher = new FrameBatcher(shared.settings().frameBytes());
+    express = shared.transport().express();
+    expressBatcher = new FrameBatcher(shared.settings().frameBytes());
     reassembly = new Reassembly(shared.settings().messageBytes());
   }
 
@@ -146,11 +155,28 @@ final class PeerConnection {
       var tooLarge = new IllegalArgumentException(message.length + " bytes");
       return fail(send.message().channel(), "is too large", tooLarge);
     }
-    boolean flushing = !batcher.isEmpty();
-    packed++;
-    batcher.add(message).forEach(this::send);
+    if (!backlog.admits(send.message(), message.length)) {
+      meters.withheld();
+      return Behaviors.same();
+    }
+    boolean flushing = !batcher.isEmpty() || !expressBatcher.isEmpty();
+    if (expressLane.admits(send.message()) && fitsExpress(message)) {
+      packedExpress++;
+      expressBatcher.add(message).forEach(this::sendExpress);
+    } else {
+      packed++;
+      batcher.add(message).forEach(this::send);
+    }
     if (!flushing) context.getSelf().tell(Flush.INSTANCE);
     return Behaviors.same();
+  }
+
+  /** The peer puts chunks together in one order only, and injected faults keep one order, too. */
+  private boolean fitsExpress(byte[] message) {
+    return express.isPresent()
+        && peerLevel >= ExpressLane.LEVEL
+        && !faults.isImpaired()
+        && Payload.WHOLE_HEADER_BYTES + message.length <= shared.settings().frameBytes();
   }
 
   /** Lets the peer find out that it runs on an old copy of its data folder. */
@@ -164,6 +190,7 @@ final class PeerConnection {
   }
 
   private void flush() {
+    if (!expressBatcher.isEmpty()) sendExpress(expressBatcher.take());
     if (!batcher.isEmpty()) send(batcher.take());
   }
 
@@ -185,6 +212,7 @@ final class PeerConnection {
   }
 
   private Behavior<Command> onArrived(Receive receive) {
+    backlog.heard();
     if (!faults.letsIn()) {
       meters.dropped();
       return Behaviors.same();
@@ -245,6 +273,7 @@ final class PeerConnection {
     } else if (recipient == null) {
       context.getLog().debug("nobody is registered for channel {}", channel);
     } else {
+      expressLane.heard(message);
       recipient.tell(new Transport.Received(frame.from().nodeId(), peer, message));
     }
   }
@@ -257,14 +286,23 @@ final class PeerConnection {
   private void send(byte[] payload) {
     meters.sent(packed, payload.length);
     packed = 0;
+    faults.send(frameOf(payload));
+  }
+
+  private void sendExpress(byte[] payload) {
+    meters.sent(packedExpress, payload.length);
+    packedExpress = 0;
+    express.orElseThrow().send(peer, frameOf(payload));
+  }
+
+  private Frame frameOf(byte[] payload) {
     TransportSettings settings = shared.settings();
-    faults.send(
-        new Frame(
-            settings.self(),
-            settings.address(),
-            settings.incarnation(),
-            subscriptions.clusterId(),
-            payload));
+    return new Frame(
+        settings.self(),
+        settings.address(),
+        settings.incarnation(),
+        subscriptions.clusterId(),
+        payload);
   }
 
   private void reportGivenUp() {

@@ -159,7 +159,17 @@ public final class Transport {
         context -> {
           var shared =
               new PeerConnection.Shared(settings, sender, codec, meters, context.getSelf(), alarm);
+          if (sender.express().isPresent())
+            context.spawn(passingTo(context.getSelf()), RemotingFrameSender.EXPRESS_NAME);
           return new Transport(context, shared).open();
+        });
+  }
+
+  private static Behavior<Command> passingTo(ActorRef<Command> transport) {
+    return Behaviors.receiveMessage(
+        frame -> {
+          transport.tell(frame);
+          return Behaviors.same();
         });
   }
 

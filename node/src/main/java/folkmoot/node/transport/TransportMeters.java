@@ -14,6 +14,7 @@ final class TransportMeters {
   private final Counter receivedFrames;
   private final Counter receivedBytes;
   private final Counter droppedFrames;
+  private final Counter withheldMessages;
   private final Gauge heldBytes;
 
   TransportMeters(Meters meters, String peer) {
@@ -28,6 +29,8 @@ final class TransportMeters {
     droppedFrames =
         family.counter(
             "dropped_frames", "Frames to and from the peer that fault injection dropped.");
+    withheldMessages =
+        family.counter("withheld_messages", "Messages not sent because the peer is silent.");
     heldBytes = family.gauge("held_bytes", "Bytes of frames that fault injection delays.");
   }
 
@@ -50,6 +53,10 @@ final class TransportMeters {
 
   void dropped() {
     droppedFrames.add(1);
+  }
+
+  void withheld() {
+    withheldMessages.add(1);
   }
 
   void held(int bytes) {

@@ -9,6 +9,9 @@
  * and by the simulated network in the simulation. {@link folkmoot.node.transport.ConnectionFaults}
  * can drop, delay and repeat frames in between.
  *
+ * <p>Votes and heartbeats take an express lane, a second TCP connection, on which they pass bulk
+ * data. Connections whose packets the network loses are aborted and opened again.
+ *
  * <table>
  * <caption>Messages</caption>
  * <tr><th>message</th><th>sender</th><th>receiver</th><th>purpose</th></tr>
@@ -26,8 +29,8 @@
  *     <td>the injected faults of each connection</td></tr>
  * <tr><td>Transport.CountErrors → ErrorCount</td><td>node</td><td>Transport</td>
  *     <td>the number of messages that could not be sent or read</td></tr>
- * <tr><td>Frame</td><td>FrameSender of another node</td><td>Transport</td>
- *     <td>the only message that crosses the network</td></tr>
+ * <tr><td>Frame</td><td>FrameSender of another node</td><td>Transport, or its child
+ *     {@code express}</td><td>the only message that crosses the network</td></tr>
  * <tr><td>Transport.Unreadable</td><td>FrameSerializer</td><td>Transport</td>
  *     <td>received bytes are not a frame</td></tr>
  * <tr><td>PeerConnection.Send, Receive, Subscriptions, Impaired</td><td>Transport</td>

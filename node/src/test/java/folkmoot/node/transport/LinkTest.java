@@ -3,8 +3,10 @@ package folkmoot.node.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.protocol.Release;
+import folkmoot.protocol.faults.Impairment;
 import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.membership.JoinBlocked;
+import folkmoot.protocol.membership.NodeHeartbeat;
 import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.membership.Start;
 import folkmoot.protocol.metrics.Meters;
@@ -30,13 +32,33 @@ class LinkTest {
   private static final String CLUSTER = "c0ffee";
   private static final String ADDRESS = "127.0.0.1:14001";
   private static final Hello HELLO = WireSamples.hello(false);
+  private static final WireMessage BEAT = new NodeHeartbeat(1, 0);
+  private static final WireMessage VOTE =
+      new RaftMessage.RequestPreVote("default", 2, WireSamples.N1, 1, 1);
+  private static final WireMessage HEARTBEAT =
+      new RaftMessage.AppendEntries("default", 1, WireSamples.N1, 1, 1, List.of(), 1, 1, true);
+  private static final WireMessage ANSWER =
+      new RaftMessage.AppendEntriesReply("default", 1, WireSamples.N1, true, 1, 0, 0, 0, 1);
 
   private final List<Frame> frames = new ArrayList<>();
+  private final List<Frame> expressFrames = new ArrayList<>();
   private final TestInbox<Transport.Command> transport = TestInbox.create();
   private final TestInbox<Transport.Received> raft = TestInbox.create();
   private final TestInbox<Transport.Received> hello = TestInbox.create();
   private final BehaviorTestKit<PeerConnection.Command> node1 = link(WireSamples.N1, 3, CLUSTER);
   private final BehaviorTestKit<PeerConnection.Command> node2 = link(WireSamples.N2, 1, CLUSTER);
+
+  private final class TwoLanes implements FrameSender {
+    @Override
+    public void send(String toAddress, Frame frame) {
+      frames.add(frame);
+    }
+
+    @Override
+    public Optional<FrameSender> express() {
+      return Optional.of((toAddress, frame) -> expressFrames.add(frame));
+    }
+  }
 
   private BehaviorTestKit<PeerConnection.Command> link(
       Voter self, long incarnation, String cluster) {
@@ -44,7 +66,7 @@ class LinkTest {
     PeerConnection.Shared shared =
         new PeerConnection.Shared(
             settings,
-            (to, frame) -> frames.add(frame),
+            new TwoLanes(),
             new WireCodec(),
             Meters.NONE,
             transport.getRef(),
@@ -63,6 +85,7 @@ class LinkTest {
   private List<Frame> say(
       BehaviorTestKit<PeerConnection.Command> connection, WireMessage... messages) {
     frames.clear();
+    expressFrames.clear();
     for (WireMessage message : messages) connection.run(new PeerConnection.Send(message));
     while (connection.selfInbox().hasMessages()) connection.runOne();
     return List.copyOf(frames);
@@ -91,6 +114,77 @@ class LinkTest {
     assertThat(heard(raft))
         .containsExactly(
             WireSamples.timeoutNow(1), WireSamples.timeoutNow(2), WireSamples.timeoutNow(3));
+  }
+
+  private void tellNode1(WireMessage message) {
+    for (Frame frame : say(node2, message)) node1.run(new PeerConnection.Receive(frame, true));
+  }
+
+  private void node2Speaks(int level) {
+    tellNode1(new Speaks("disk-b", 1, level, "now", Optional.empty()));
+  }
+
+  private boolean goesExpress(WireMessage message) {
+    return say(node1, message).isEmpty() && expressFrames.size() == 1;
+  }
+
+  private void beat(int times) {
+    for (int beat = 0; beat < times; beat++) say(node1, BEAT);
+  }
+
+  @Test
+  void aVotePassesAMessageInChunksAndBothArrive() {
+    node2Speaks(ExpressLane.LEVEL);
+    List<Frame> chunks = say(node1, WireSamples.appendOf(2000), VOTE);
+    assertThat(expressFrames).hasSize(1);
+    arrive(chunks.get(0));
+    arrive(expressFrames.get(0));
+    chunks.subList(1, chunks.size()).forEach(this::arrive);
+    assertThat(heard(raft)).hasSize(2).startsWith(VOTE);
+    assertThat(failures()).isZero();
+  }
+
+  @Test
+  void heartbeatsOfAGroupPassOnlyWhileItIsIdle() {
+    node2Speaks(ExpressLane.LEVEL);
+    assertThat(goesExpress(BEAT)).isTrue();
+    assertThat(goesExpress(HEARTBEAT)).isTrue();
+    assertThat(goesExpress(WireSamples.appendOf(10))).isFalse();
+    beat(ExpressLane.QUIET_BEATS);
+    assertThat(goesExpress(HEARTBEAT)).isFalse();
+    beat(ExpressLane.QUIET_BEATS);
+    assertThat(goesExpress(HEARTBEAT)).isTrue();
+    assertThat(goesExpress(ANSWER)).isTrue();
+    tellNode1(WireSamples.appendOf(10));
+    assertThat(goesExpress(ANSWER)).isFalse();
+  }
+
+  @Test
+  void aPeerOfAnOlderReleaseHasOneLane() {
+    node2Speaks(ExpressLane.LEVEL - 1);
+    assertThat(say(node1, VOTE, BEAT, HEARTBEAT)).hasSize(1);
+    assertThat(expressFrames).isEmpty();
+  }
+
+  @Test
+  void anInjectedCutStopsVotesToo() {
+    node2Speaks(ExpressLane.LEVEL);
+    node1.run(new PeerConnection.Impaired(new Impairment(true, false, 0, 0, 0, 0), 1));
+    assertThat(say(node1, VOTE, BEAT)).isEmpty();
+    assertThat(expressFrames).isEmpty();
+  }
+
+  @Test
+  void aSilentPeerGetsOnlyALimitedBacklogUntilItSpeaks() {
+    WireMessage data = WireSamples.appendOf(4000);
+    for (int bytes = 0; bytes <= Backlog.MOST_BYTES; bytes += 4000) say(node1, data);
+    assertThat(say(node1, data)).as("a burst is no silence").isNotEmpty();
+    beat(Backlog.SILENT_BEATS);
+    assertThat(say(node1, data)).isEmpty();
+    assertThat(say(node1, BEAT)).isNotEmpty();
+    assertThat(say(node1, HELLO)).isNotEmpty();
+    tellNode1(BEAT);
+    assertThat(say(node1, data)).isNotEmpty();
   }
 
   @Test

@@ -7,6 +7,8 @@ import com.typesafe.config.ConfigFactory;
 import folkmoot.gateway.metrics.PrometheusMeters;
 import folkmoot.protocol.client.Forwarded;
 import folkmoot.protocol.membership.Hello;
+import folkmoot.protocol.membership.NodeHeartbeat;
+import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.wire.WireMessage;
 import java.io.IOException;
@@ -15,6 +17,7 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.pekko.actor.DeadLetter;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -147,6 +150,21 @@ class RemotingTransportTest {
     for (int i = 0; i < 20_000; i++) {
       assertThat(two.hear()).isEqualTo(WireSamples.timeoutNow(i));
     }
+  }
+
+  @Test
+  void heartbeatsOnTheExpressLaneReachTheLinks() {
+    Peer one = start("node-1", 0, 1);
+    Peer two = start("node-2", 0, 1);
+    one.system.tell(new Transport.Register(Speaks.CHANNEL, one.heard.getRef()));
+    two.system.tell(new Transport.Register(NodeHeartbeat.CHANNEL, two.heard.getRef()));
+    two.send(one, new Speaks("disk-node-2", 1, ExpressLane.LEVEL, "now", Optional.empty()));
+    one.hear();
+    one.send(two, new NodeHeartbeat(1, 0));
+    assertThat(two.hear()).isEqualTo(new NodeHeartbeat(1, 0));
+    assertThat(config(0).getStringList("pekko.remote.artery.large-message-destinations"))
+        .containsExactly(
+            "/user/" + RemotingFrameSender.LINKS_NAME + "/" + RemotingFrameSender.EXPRESS_NAME);
   }
 
   @Test

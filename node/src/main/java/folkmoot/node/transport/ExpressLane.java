@@ -1,0 +1,64 @@
+package folkmoot.node.transport;
+
+import folkmoot.protocol.membership.NodeHeartbeat;
+import folkmoot.protocol.raft.RaftMessage;
+import folkmoot.protocol.wire.WireMessage;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * Chooses the messages to one peer that may pass bulk data: the heartbeats of the node, votes, and
+ * the heartbeats of idle Raft groups with their answers. Used by one link.
+ *
+ * <p>The messages of a busy group stay in their order. A heartbeat that passed entries would be
+ * refused, and the entries would be sent again.
+ */
+final class ExpressLane {
+  /** Nodes of a lower level have no recipient for this lane. */
+  static final int LEVEL = 7;
+
+  /** A group is idle after one or two times so many heartbeats of the node; it rests after 20. */
+  static final int QUIET_BEATS = 40;
+
+  private Set<String> busy = new HashSet<>();
+  private Set<String> busyBefore = new HashSet<>();
+  private int beats;
+
+  /** Notes a message to the peer, and tells whether it may pass others. */
+  boolean admits(WireMessage message) {
+    if (message instanceof NodeHeartbeat) {
+      if (++beats == QUIET_BEATS) {
+        beats = 0;
+        busyBefore = busy;
+        busy = new HashSet<>();
+      }
+      return true;
+    }
+    if (!(message instanceof RaftMessage raft)) return false;
+    if (isVote(raft)) return true;
+    if (isHeartbeat(raft))
+      return !busy.contains(raft.group()) && !busyBefore.contains(raft.group());
+    busy.add(raft.group());
+    return false;
+  }
+
+  /** Notes a message from the peer. */
+  void heard(WireMessage message) {
+    if (message instanceof RaftMessage raft && !isHeartbeat(raft) && !isVote(raft))
+      busy.add(raft.group());
+  }
+
+  private static boolean isHeartbeat(RaftMessage message) {
+    return message instanceof RaftMessage.AppendEntries append
+        ? append.entries().isEmpty()
+        : message instanceof RaftMessage.AppendEntriesReply;
+  }
+
+  private static boolean isVote(RaftMessage message) {
+    return message instanceof RaftMessage.RequestPreVote
+        || message instanceof RaftMessage.PreVoteReply
+        || message instanceof RaftMessage.RequestVote
+        || message instanceof RaftMessage.VoteReply
+        || message instanceof RaftMessage.AddressedVote;
+  }
+}
