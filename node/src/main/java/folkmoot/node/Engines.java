@@ -121,7 +121,7 @@ record Engines(
         new QuorumEngine.Dependencies(
             QuorumRules.standard(),
             parts.quorum()::exist,
-            parts.quorum()::open,
+            () -> DiskReserve.of(parts).guard(parts.quorum().open()),
             host::placeOf,
             host::heard,
             host::starting,

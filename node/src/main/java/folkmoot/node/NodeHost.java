@@ -29,7 +29,7 @@ record NodeHost(
 
   @Override
   public RowStore rows() {
-    return parts.pluginData().rows(engine);
+    return DiskReserve.of(parts).guard(parts.pluginData().rows(engine));
   }
 
   @Override

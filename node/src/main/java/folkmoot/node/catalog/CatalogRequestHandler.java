@@ -119,7 +119,7 @@ final class CatalogRequestHandler {
       return decide(CatalogCodec.decode(before), found.version());
     }
     if (reply(read.answer()) instanceof ClientReply.Absent) return decide(Catalog.EMPTY, 0);
-    return end(new CatalogReply.Unavailable("The catalog cannot be read: no leader answers"));
+    return end(unavailable("read", read.answer()));
   }
 
   private Behavior<Command> decide(Catalog catalog, long version) {
@@ -201,8 +201,16 @@ final class CatalogRequestHandler {
             || (reply != null && reply.nothingApplied());
     return end(
         nothing
-            ? new CatalogReply.Unavailable("The catalog cannot be changed: no leader answers")
+            ? unavailable("changed", written.answer())
             : new CatalogReply.Unknown("It is not known whether the catalog was changed"));
+  }
+
+  private static CatalogReply unavailable(String verb, Answer answer) {
+    String reason = "no leader answers";
+    if (answer instanceof Answer.CannotServe no) reason = no.reason();
+    else if (answer instanceof Answer.TooMany || reply(answer) instanceof ClientReply.Overloaded)
+      reason = "too many requests are under way";
+    return new CatalogReply.Unavailable("The catalog cannot be " + verb + ": " + reason);
   }
 
   private Behavior<Command> await(long version) {

@@ -39,6 +39,10 @@ final class DiskSpaceMonitor {
     find(FreeSpace.of(disk.usableBytes(), reserveBytes, freeSpace));
   }
 
+  boolean isShort() {
+    return freeSpace != FreeSpace.AMPLE;
+  }
+
   /** A write has failed for want of room. */
   void foundNone() {
     find(FreeSpace.NONE);

@@ -463,6 +463,7 @@ public final class Journal {
 
   private Behavior<Command> onLook() throws IOException {
     room.look();
+    if (room.isShort()) segments.tellWhoTakesRoom(this::tellThatItPins);
     lookLater();
     return Behaviors.same();
   }

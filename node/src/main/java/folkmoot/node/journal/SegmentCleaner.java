@@ -8,6 +8,12 @@ import java.util.function.ObjLongConsumer;
 
 /** The segments that are there, from the oldest on: the first go when no group needs them. */
 final class SegmentCleaner {
+  /** Smaller segments free too little to be worth a flush of their groups. */
+  private static final int WORTH_FREEING_BYTES = 1 << 20;
+
+  /** A group may answer by writing what it needs again, which must not go on without a pause. */
+  private static final int CALLS_PER_ROUND = 10;
+
   private final Disk disk;
   private final JournalSettings settings;
   private final JournalRule rule;
@@ -15,6 +21,11 @@ final class SegmentCleaner {
   private final SegmentWriter writer;
   private final EntryReader reader;
   private long first;
+
+  /** The segments before this one are freed in the present round. */
+  private long roundEnd;
+
+  private int callsUntilRound;
 
   SegmentCleaner(
       Disk disk,
@@ -59,6 +70,23 @@ final class SegmentCleaner {
   void tellWhoPins(ObjLongConsumer<String> listener) {
     long segments = writer.segmentNumber() - first + 1;
     if (segments * settings.segmentBytes() <= settings.retainedBytes()) return;
+    tellWhoNeedsFirst(listener);
+  }
+
+  /**
+   * Names the groups that need the oldest segment, however few there are. It is called again and
+   * again while the disk is full, so that no more of the log goes than must.
+   */
+  void tellWhoTakesRoom(ObjLongConsumer<String> listener) {
+    if (settings.segmentBytes() < WORTH_FREEING_BYTES) return;
+    if (--callsUntilRound <= 0) {
+      roundEnd = writer.segmentNumber();
+      callsUntilRound = CALLS_PER_ROUND;
+    }
+    if (first < roundEnd) tellWhoNeedsFirst(listener);
+  }
+
+  private void tellWhoNeedsFirst(ObjLongConsumer<String> listener) {
     groups.forEach(
         (group, log) -> {
           if (log.firstSegment() == first) listener.accept(group, log.lastIndexIn(first));

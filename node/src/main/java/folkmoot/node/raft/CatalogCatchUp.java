@@ -15,6 +15,7 @@ final class CatalogCatchUp {
   private final Replica replica;
   private Optional<LogPosition> until;
   private Optional<StateStore.Versioned> withheld = Optional.empty();
+  private int catalogBytes;
 
   CatalogCatchUp(Replica replica) {
     this.replica = replica;
@@ -40,6 +41,11 @@ final class CatalogCatchUp {
     replica.notice(new RaftReplica.CaughtUp(replica.settings().group()));
   }
 
+  /** Returns the size of the catalog that was applied last; 0 in other groups. */
+  int catalogBytes() {
+    return catalogBytes;
+  }
+
   /** The state of the catalog survives a crash up to here. */
   void flushed(long index) {
     if (replica.settings().group().equals(Keyspace.SYSTEM))
@@ -52,6 +58,7 @@ final class CatalogCatchUp {
    * nothing until the state is complete.
    */
   void announce(StateStore.Versioned catalog) {
+    catalogBytes = catalog.value().length;
     withheld = replica.rebuild().isOn() ? Optional.of(catalog) : Optional.empty();
     if (withheld.isEmpty())
       replica.notice(new RaftReplica.Announced(replica.settings().group(), catalog));

@@ -1,6 +1,5 @@
 package folkmoot.node.raft;
 
-import folkmoot.node.journal.FreeSpace;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.raft.Configuration;
@@ -37,7 +36,7 @@ final class LeaderWrites {
   /** Proposes the write, or tells the client why not. */
   void accept(ClientRequest request, Operation.Write write) {
     if (proposals.joins(request, write)) return;
-    if (replica.health().room() != FreeSpace.AMPLE) replica.clients().diskFull(request);
+    if (!DiskAdmission.of(replica).admits(write)) replica.clients().diskFull(request);
     else if (replica.rebuild().isOn()) replica.clients().unavailable(request, StateRebuild.REASON);
     else if (transfer.isUnderWay())
       replica.clients().unavailable(request, "The leader is transferring its leadership");

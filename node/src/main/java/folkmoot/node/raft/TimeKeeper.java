@@ -27,7 +27,7 @@ final class TimeKeeper {
   void sweep(boolean hasCaughtUp) {
     warnOfClock();
     boolean due = replica.storageEvents().nextExpiryMillis() <= replica.logClock().millis();
-    if (due && hasCaughtUp && proposals.size() == 0 && replica.health().room() == FreeSpace.AMPLE)
+    if (due && hasCaughtUp && proposals.size() == 0 && replica.health().room() != FreeSpace.NONE)
       proposals.add(LogEntry.Kind.NO_OP, new byte[0]);
   }
 

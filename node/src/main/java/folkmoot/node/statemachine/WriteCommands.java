@@ -35,7 +35,8 @@ public record WriteCommands(
     return new StoreCommand.Once(mark.turn(), keyed, change);
   }
 
-  private static StoreCommand.Change change(Operation.Write write) {
+  /** Returns what a write does to the keys; it must not be the opening of a session. */
+  public static StoreCommand.Change change(Operation.Write write) {
     if (write instanceof Operation.Put put) return new StoreCommand.Put(put.key(), put.value());
     if (write instanceof Operation.PutFor put)
       return new StoreCommand.PutFor(put.key(), put.value(), put.ttlMillis());

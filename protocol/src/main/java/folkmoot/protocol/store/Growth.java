@@ -1,0 +1,40 @@
+package folkmoot.protocol.store;
+
+import folkmoot.protocol.data.Transaction.Step;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Tells the commands that add data from those that a nearly full disk must still take. */
+public final class Growth {
+  private Growth() {}
+
+  /**
+   * Returns true if the command may store a value. Deletes do not, nor does the bookkeeping of a
+   * group, which has limits of its own.
+   */
+  public static boolean addsData(StoreCommand command) {
+    StoreCommand bare = bare(command);
+    if (bare instanceof StoreCommand.Transact transact)
+      return Stream.concat(
+              transact.transaction().then().stream(), transact.transaction().otherwise().stream())
+          .anyMatch(Growth::addsData);
+    return bare instanceof StoreCommand.Change && !(bare instanceof StoreCommand.Delete);
+  }
+
+  private static boolean addsData(Step step) {
+    return !(step instanceof Step.Delete
+        || step instanceof Step.Get
+        || step instanceof Step.Extend);
+  }
+
+  /** Returns the put that the command makes, if that is all it does. */
+  public static Optional<StoreCommand.Put> put(StoreCommand command) {
+    return bare(command) instanceof StoreCommand.Put put ? Optional.of(put) : Optional.empty();
+  }
+
+  private static StoreCommand bare(StoreCommand command) {
+    if (command instanceof StoreCommand.Once once) return bare(once.change());
+    if (command instanceof StoreCommand.After after) return bare(after.change());
+    return command instanceof StoreCommand.When when ? when.change() : command;
+  }
+}
