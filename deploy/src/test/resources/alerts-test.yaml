@@ -167,6 +167,21 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: 'folkmoot_crdt_memory_bytes{job="folkmoot-bad"}'
+        values: 81x30
+      - series: 'folkmoot_crdt_memory_limit_bytes{job="folkmoot-bad"}'
+        values: 100x30
+      - series: 'folkmoot_crdt_memory_bytes{job="folkmoot-good"}'
+        values: 79x30
+      - series: 'folkmoot_crdt_memory_limit_bytes{job="folkmoot-good"}'
+        values: 100x30
+    promql_expr_test:
+      - expr: count by (job) (ALERTS{alertname="FolkmootCrdtMemoryFills",alertstate="firing"})
+        eval_time: 20m
+        exp_samples: [{ labels: '{job="folkmoot-bad"}', value: 1 }]
+
+  - interval: 1m
+    input_series:
       - series: 'folkmoot_alert{job="folkmoot-bad",name="minority"}'
         values: 1x30
       - series: 'folkmoot_alert{job="folkmoot-bad",name="hot_key"}'

@@ -68,6 +68,14 @@ groups:
           summary: '{{ $labels.instance }} has less than 2 GiB of free disk space.'
           runbook: docs/operations.md#disks
 
+      - alert: FolkmootCrdtMemoryFills
+        expr: folkmoot_crdt_memory_bytes >= 0.8 * folkmoot_crdt_memory_limit_bytes
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The CRDT values at {{ $labels.instance }} take 80 % or more of their memory budget.'
+          runbook: moot runbook capacity
+
       - alert: FolkmootCertificateExpires
         expr: folkmoot_tls_expires_seconds < 14 * 86400
         labels: { severity: warning }

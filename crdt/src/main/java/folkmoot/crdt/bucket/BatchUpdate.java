@@ -3,6 +3,7 @@ package folkmoot.crdt.bucket;
 import folkmoot.crdt.bucket.BucketRules.Seeding;
 import folkmoot.crdt.update.Outcome;
 import folkmoot.crdt.update.ReplicatedType;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -59,7 +60,19 @@ public final class BatchUpdate<T extends AbstractDeltaReplicatedData<T, T> & Rep
    * @return empty if the bucket is split: nothing was done
    */
   public Optional<Outcome<T>> edit(String key, Function<T, Outcome<T>> step) {
-    if (before.isSplit() || splits) return Optional.empty();
+    return before.isSplit() || splits ? Optional.empty() : edit(key, step, true);
+  }
+
+  /**
+   * Updates a key in this bucket, even if it is split. A child would need a copy of the value.
+   *
+   * @param step must not let the value grow
+   */
+  public Outcome<T> editInPlace(String key, Function<T, Outcome<T>> step) {
+    return edit(key, step, false).orElseThrow();
+  }
+
+  private Optional<Outcome<T>> edit(String key, Function<T, Outcome<T>> step, boolean maySplit) {
     Edited<T> known = Optional.ofNullable(edited.get(key)).orElseGet(() -> known(key));
     Outcome<T> outcome = step.apply(known.value());
     if (!(outcome instanceof Outcome.Made<T> made) || made.value().deltaData().isEmpty()) {
@@ -68,7 +81,7 @@ public final class BatchUpdate<T extends AbstractDeltaReplicatedData<T, T> & Rep
     boolean isNew = known.bytes().length == 0;
     byte[] after = type.codec().encode(made.value());
     int grown = isNew ? Bucket.entrySize(key, after.length) : after.length - known.bytes().length;
-    if (rules.fullness().isFull(depth, bytes + grown, isNew ? keys + 1 : keys)) {
+    if (maySplit && rules.fullness().isFull(depth, bytes + grown, isNew ? keys + 1 : keys)) {
       splits = true;
       return Optional.empty();
     }
@@ -98,7 +111,8 @@ public final class BatchUpdate<T extends AbstractDeltaReplicatedData<T, T> & Rep
           boolean isSeeded = one.lacks() && rules.seeding() == Seeding.ALL_THAT_IS_KNOWN;
           byte[] change = isSeeded ? one.bytes() : type.codec().encode(delta(one));
           now.put(key, one.lacks() && !isSeeded ? withAlone(key, one) : one.bytes());
-          told.put(key, change);
+          // The change of a register is its whole value, and others keep it for a while.
+          told.put(key, Arrays.equals(change, one.bytes()) ? one.bytes() : change);
         });
     Bucket after = told.isEmpty() ? before : before.grown(now, told);
     return splits ? after.splitting() : after;

@@ -32,6 +32,9 @@ public final class Bucket extends AbstractDeltaReplicatedData<Bucket, Bucket>
   /** One key in so many: looking them up is less than to go through all. */
   private static final int FEW = 8;
 
+  /** A key has a string, two arrays with their padding, and references to them. */
+  private static final int KEY_HEAP_BYTES = 72;
+
   private final ReplicatedType<?> type;
   private final KeyTable values;
   private final boolean split;
@@ -106,6 +109,11 @@ public final class Bucket extends AbstractDeltaReplicatedData<Bucket, Bucket>
   /** How large it is on its way, but for a few bytes. */
   public int bytes() {
     return bytes;
+  }
+
+  /** Estimates the heap that its keys and values take. */
+  public long heapBytes() {
+    return bytes + (long) KEY_HEAP_BYTES * size();
   }
 
   /**

@@ -19,6 +19,9 @@ final class Chunk {
   /** An upper bound of its bytes. */
   static final int MOST_BYTES = 32 * 1024;
 
+  /** A run has a record, a string and up to two ids of characters. */
+  private static final int RUN_HEAP_BYTES = 160;
+
   private final ReplicaId author;
   private final int from;
   private final Edit[] edits;
@@ -71,6 +74,11 @@ final class Chunk {
       else high = middle - 1;
     }
     return low;
+  }
+
+  /** Estimates its heap. One character beyond Latin-1 makes a string take two bytes for each. */
+  long heapBytes() {
+    return 2L * bytes + (long) RUN_HEAP_BYTES * edits.length;
   }
 
   int size() {

@@ -87,6 +87,17 @@ public final class TextDocument extends AbstractDeltaReplicatedData<TextDocument
     return reading().sequence().text();
   }
 
+  /** Estimates the heap that its edits take. */
+  public long heapBytes() {
+    return chunks().stream().mapToLong(Chunk::heapBytes).sum();
+  }
+
+  /** Estimates the heap that it takes once it is read: each unit has an int in the layout. */
+  public long readHeapBytes() {
+    long units = chunks().stream().mapToLong(chunk -> chunk.end() - chunk.first()).sum();
+    return 2 * heapBytes() + Integer.BYTES * units;
+  }
+
   /** Edits that were seen and wait for others: 0 where all that was done before came too. */
   public int waiting() {
     int waiting = 0;
@@ -240,9 +251,10 @@ public final class TextDocument extends AbstractDeltaReplicatedData<TextDocument
     return change.isEmpty() ? this : new TextDocument(rules, chains, reading, Optional.empty());
   }
 
+  /** It is not read, so the chunk that the replicator builds on it keeps no layout. */
   @Override
   public TextDocument zero() {
-    return empty(rules);
+    return new TextDocument(rules, new TreeMap<>(), null, Optional.empty());
   }
 
   @Override

@@ -150,6 +150,26 @@ public sealed interface Refusal {
   }
 
   /**
+   * The values have used up their memory, and the update would take more.
+   *
+   * @param limit in bytes of heap
+   */
+  record MemoryFull(long limit) implements Refusal {
+    @Override
+    public String sentence() {
+      return String.format(
+          Locale.ROOT,
+          "The CRDT values have used up their memory of %d bytes, so they cannot grow: drop a CRDT keyspace, or raise the heap or folkmoot.crdt.max-bytes on all nodes",
+          limit);
+    }
+
+    @Override
+    public String code() {
+      return "crdt_full";
+    }
+  }
+
+  /**
    * Past a limit.
    *
    * @param what is too large

@@ -130,6 +130,9 @@ public final class ReplicatedType<T extends AbstractDeltaReplicatedData<T, T> & 
           PN_COUNTER,
           TEXT);
 
+  /** The numbers in a value get longer now and then. A further replica id takes more than this. */
+  private static final int CARRY_BYTES = 8;
+
   private final String name;
   private final T empty;
   private final Codec<T> codec;
@@ -197,6 +200,14 @@ public final class ReplicatedType<T extends AbstractDeltaReplicatedData<T, T> & 
 
   public Shown show(T value) {
     return show.apply(value);
+  }
+
+  /** Tells whether an update has made a value larger, by more than a digit of some count. */
+  public boolean grows(T before, T after) {
+    int more = codec.encode(after).length - codec.encode(before).length;
+    if (more <= 0 || more > CARRY_BYTES) return more > 0;
+    Shown shown = show(after);
+    return !(shown instanceof Shown.Number) && shown.size() > show(before).size();
   }
 
   /** Makes an update. */

@@ -4,12 +4,14 @@ import folkmoot.crdt.bucket.BatchUpdate;
 import folkmoot.crdt.bucket.Bucket;
 import folkmoot.crdt.bucket.BucketRules;
 import folkmoot.crdt.update.Outcome;
+import folkmoot.crdt.update.Refusal;
 import folkmoot.crdt.update.ReplicatedType;
 import folkmoot.crdt.update.UpdateContext;
 import folkmoot.protocol.crdt.Copies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.apache.pekko.cluster.ddata.AbstractDeltaReplicatedData;
 import org.apache.pekko.cluster.ddata.ReplicatedDelta;
 
@@ -44,22 +46,51 @@ final class Batch {
 
   /**
    * @param known what there is of the bucket
+   * @param belongsHere is false for a write that must go to another bucket
+   * @param full is the answer to updates that grow, if there is no room for them
    */
-  void run(Bucket known) {
+  void run(Bucket known, Predicate<BucketWrite> belongsHere, Optional<Refusal> full) {
     before = known;
-    run(bucket.name().held());
+    run(bucket.name().held(), belongsHere, full);
   }
 
   private <T extends AbstractDeltaReplicatedData<T, T> & ReplicatedDelta> void run(
-      ReplicatedType<T> type) {
+      ReplicatedType<T> type, Predicate<BucketWrite> belongsHere, Optional<Refusal> full) {
     BatchUpdate<T> batchUpdate =
         new BatchUpdate<>(rules, bucket.name(), type, before, key -> joined(type, key, above));
     for (BucketWrite write : writes) {
-      Optional<Outcome<T>> outcome =
-          batchUpdate.edit(write.key(), value -> type.update(value, write.update(), at));
+      Optional<Outcome<T>> outcome;
+      if (!belongsHere.test(write)) outcome = Optional.empty();
+      else if (full.isEmpty())
+        outcome = batchUpdate.edit(write.key(), value -> type.update(value, write.update(), at));
+      else
+        outcome =
+            Optional.of(
+                batchUpdate.editInPlace(
+                    write.key(), value -> withoutGrowth(type, value, write, full.get())));
       updateResult.add(outcome.map(made -> UpdateResult.of(type, made)));
     }
     after = batchUpdate.after();
+  }
+
+  private <T extends AbstractDeltaReplicatedData<T, T> & ReplicatedDelta> Outcome<T> withoutGrowth(
+      ReplicatedType<T> type, T value, BucketWrite write, Refusal full) {
+    Outcome<T> outcome = type.update(value, write.update(), at);
+    boolean grows =
+        outcome instanceof Outcome.Made<T> made
+            && made.value().deltaData().isPresent()
+            && (!before.has(write.key()) || type.grows(value, made.value()));
+    return grows ? new Outcome.Refused<>(full) : outcome;
+  }
+
+  /** Returns the bytes of heap that it adds. */
+  long growth() {
+    return Math.max(0, after.heapBytes() - before.heapBytes());
+  }
+
+  /** Returns the keys that it changes. */
+  List<String> changedKeys() {
+    return after.deltaData().map(delta -> delta.keysFrom("")).orElse(List.of());
   }
 
   /** Made of what there is of the bucket by now. Called by the replicator, on its own thread. */
@@ -91,7 +122,7 @@ final class Batch {
     return writes;
   }
 
-  /** What came of one of its writes; empty if it is to go to a child. */
+  /** What came of one of its writes; empty if it is to go to another bucket. */
   Optional<UpdateResult> answered(int index) {
     return updateResult.get(index);
   }

@@ -1,13 +1,17 @@
 package folkmoot.node.crdt;
 
 import folkmoot.crdt.bucket.Bucket;
+import folkmoot.crdt.bucket.BucketName;
 import folkmoot.crdt.bucket.BucketRules;
+import folkmoot.crdt.update.ReplicatedType;
 import folkmoot.crdt.update.UpdateContext;
 import folkmoot.protocol.crdt.Copies;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -28,6 +32,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Those that this node alone is to have before they are answered go in turns: all that wait, of
  * whatever bucket, are one write to the disk.
+ *
+ * <p>While the memory is full, a value is updated in the bucket that has it, and must not grow.
  */
 final class BucketWrites {
   static final String MAY_SPREAD =
@@ -39,14 +45,24 @@ final class BucketWrites {
   private static final int MOST_AT_ONCE = 512;
   private static final Logger LOG = LoggerFactory.getLogger(BucketWrites.class);
 
+  private record KeyId(String group, String type, String key) {}
+
   private final ReplicatorClient replicator;
   private final QuorumRequests quorums;
   private final WriteAhead writeAhead;
   private final Buckets buckets;
   private final BucketRules rules;
   private final Supplier<UpdateContext> now;
+  private final CrdtMemory memory;
   private final CrdtMeters meters;
   private final Set<BucketState> due = new LinkedHashSet<>();
+
+  /**
+   * The keys with a change that is on its way to the disk. No other bucket may update them
+   * meanwhile: it would miss the change, and count on from the same number.
+   */
+  private final Map<KeyId, BucketState> unwritten = new HashMap<>();
+
   private boolean turning;
 
   BucketWrites(
@@ -56,7 +72,9 @@ final class BucketWrites {
       Buckets buckets,
       BucketRules rules,
       Supplier<UpdateContext> now,
+      CrdtMemory memory,
       CrdtMeters meters) {
+    this.memory = memory;
     this.replicator = replicator;
     this.quorums = quorums;
     this.writeAhead = writeAhead;
@@ -68,13 +86,24 @@ final class BucketWrites {
 
   /** All on the path of the key is known. */
   void write(BucketWrite write) {
-    BucketState leaf = buckets.leaf(write);
-    if (leaf.isKnown()) {
-      leaf.add(write);
-      begin(leaf);
+    BucketState target = target(write, isFull(write.type()));
+    if (target.isKnown()) {
+      target.add(write);
+      begin(target);
     } else {
-      leaf.whenKnown(() -> write(write));
+      target.whenKnown(() -> write(write));
     }
+  }
+
+  private BucketState target(BucketWrite write, boolean isFull) {
+    BucketState changing = unwritten.get(new KeyId(write.group(), write.type(), write.key()));
+    if (changing != null) return changing;
+    return isFull ? buckets.holder(write) : buckets.leaf(write);
+  }
+
+  /** The bucket of a text only counts the chunks of edits that {@link Documents} has admitted. */
+  private boolean isFull(String type) {
+    return !type.equals(ReplicatedType.TEXT.name()) && memory.isFull();
   }
 
   private void begin(BucketState bucket) {
@@ -128,8 +157,8 @@ final class BucketWrites {
       endTurn(batches, Optional.empty());
       return;
     }
-    writeAhead.append(
-        changing.stream().map(Batch::change).toList(),
+    append(
+        changing,
         isKept -> {
           if (isKept) changing.forEach(batch -> spread(batch, response -> {}));
           // What comes next is told to the replicator behind this.
@@ -201,8 +230,8 @@ final class BucketWrites {
       spread(batch, response -> onSpread(batch, response));
       return;
     }
-    writeAhead.append(
-        List.of(batch.change()),
+    append(
+        List.of(batch),
         isKept -> {
           if (isKept) spread(batch, response -> onSpread(batch, response));
           else finish(batch, Optional.of(NOT_ON_DISK));
@@ -237,7 +266,7 @@ final class BucketWrites {
 
   private Optional<Batch> made(
       BucketState bucket, List<BucketWrite> writes, GetResponse<?> response) {
-    if (response instanceof GetDataDeleted) {
+    if (response instanceof GetDataDeleted || !buckets.isHeld(bucket)) {
       undo(bucket, writes, Buckets.GONE);
       return Optional.empty();
     }
@@ -248,14 +277,39 @@ final class BucketWrites {
     buckets.hear(bucket, before);
     List<Bucket> above = buckets.above(bucket).stream().map(BucketState::latest).toList();
     Batch batch = new Batch(bucket, writes, above, rules, now.get());
+    boolean isFull = isFull(bucket.name().type());
     try {
-      batch.run(before);
+      batch.run(
+          before,
+          write -> target(write, isFull) == bucket,
+          isFull ? Optional.of(memory.refusal()) : Optional.empty());
     } catch (RuntimeException failed) {
       LOG.error("an update of {} failed", bucket.name(), failed);
       undo(bucket, writes, "The update failed");
       return Optional.empty();
     }
+    memory.reserve(batch.growth());
+    for (KeyId key : changedKeys(batch)) unwritten.put(key, bucket);
     return Optional.of(batch);
+  }
+
+  private void append(List<Batch> batches, Consumer<Boolean> then) {
+    writeAhead.append(
+        batches.stream().map(Batch::change).toList(),
+        isKept -> {
+          for (Batch batch : batches) {
+            memory.release(batch.growth());
+            changedKeys(batch).forEach(unwritten::remove);
+          }
+          then.accept(isKept);
+        });
+  }
+
+  private static List<KeyId> changedKeys(Batch batch) {
+    BucketName name = batch.bucket().name();
+    return batch.changedKeys().stream()
+        .map(key -> new KeyId(name.group(), name.type(), key))
+        .toList();
   }
 
   private void spread(Batch batch, Consumer<UpdateResponse<?>> then) {
@@ -286,7 +340,7 @@ final class BucketWrites {
     for (int i = 0; i < batch.writes().size(); i++) {
       BucketWrite write = batch.writes().get(i);
       Optional<UpdateResult> updateResult = batch.answered(i);
-      // It goes to a child, once the bucket is split.
+      // It goes to another bucket, such as a child of one that was split.
       if (updateResult.isEmpty() && isKept) write(write);
       else if (updateResult.isEmpty()) write.then().undone(NOT_ON_DISK);
       else if (trouble.isEmpty() || updateResult.get() instanceof UpdateResult.Refused)

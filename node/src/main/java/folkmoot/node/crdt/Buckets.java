@@ -339,6 +339,20 @@ final class Buckets {
     return bucket(path.get(path.size() - 1));
   }
 
+  /** Returns false once the group of the bucket was dropped. */
+  boolean isHeld(BucketState bucket) {
+    return held.get(bucket.name()) == bucket;
+  }
+
+  /** Returns the deepest bucket that has the key, or the leaf if the key is new. */
+  BucketState holder(BucketWrite write) {
+    ReplicatedType<?> type = ReplicatedType.named(write.type()).orElseThrow();
+    List<BucketName> path = path(write.group(), type, write.key());
+    for (int i = path.size() - 1; i >= 0; i--)
+      if (bucket(path.get(i)).latest().has(write.key())) return bucket(path.get(i));
+    return leaf(write);
+  }
+
   List<BucketState> above(BucketState bucket) {
     List<BucketState> above = new ArrayList<>();
     for (BucketName name : bucket.name().above()) above.add(bucket(name));

@@ -6,6 +6,7 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.crdt.CopyRule;
 import folkmoot.protocol.crdt.CrdtMessage;
 import folkmoot.protocol.raft.Voter;
+import folkmoot.protocol.wire.WireMessage;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -18,14 +19,14 @@ import java.util.function.Supplier;
 final class CrdtGroups {
   private final Voter self;
   private final CrdtDisk disk;
-  private final BiConsumer<String, CrdtMessage> network;
+  private final BiConsumer<String, WireMessage> network;
   private final Supplier<Optional<Catalog>> known;
   private final SortedMap<String, CopyRule> rules = new TreeMap<>();
 
   CrdtGroups(
       Voter self,
       CrdtDisk disk,
-      BiConsumer<String, CrdtMessage> network,
+      BiConsumer<String, WireMessage> network,
       Supplier<Optional<Catalog>> known) {
     this.self = self;
     this.disk = disk;
@@ -78,6 +79,14 @@ final class CrdtGroups {
     if (!has(group) || nodeId.equals(self.nodeId())) return;
     long revision = Math.max(revision(group), disk.fence(group).revision());
     network.accept(nodeId, new CrdtMessage(group, self, revision, body));
+  }
+
+  /** Returns the other nodes that keep any of the groups. */
+  SortedSet<String> otherNodes() {
+    SortedSet<String> nodes = new TreeSet<>();
+    rules.values().forEach(rule -> nodes.addAll(rule.group().nodes()));
+    nodes.remove(self.nodeId());
+    return nodes;
   }
 
   /** Tells whether the membership of the cluster has ever changed. */

@@ -36,6 +36,11 @@ final class CrdtMeters {
       Metric.gauge("folkmoot_crdt_buckets", "Buckets with values.");
   private static final Metric BYTES =
       Metric.gauge("folkmoot_crdt_bucket_bytes", "Bytes of all buckets.");
+  private static final Metric MEMORY =
+      Metric.gauge("folkmoot_crdt_memory_bytes", "Estimated heap of all CRDT values.");
+  private static final Metric MEMORY_LIMIT =
+      Metric.gauge(
+          "folkmoot_crdt_memory_limit_bytes", "The smallest budget of the members for that heap.");
   private static final Metric SPLITS =
       Metric.counter("folkmoot_crdt_splits_total", "Buckets that this node has split.");
   private static final Metric SYNC =
@@ -55,6 +60,8 @@ final class CrdtMeters {
   private final Counter timeouts;
   private final Gauge buckets;
   private final Gauge bytes;
+  private final Gauge memory;
+  private final Gauge memoryLimit;
   private final Counter splits;
   private final Distribution sync;
   private final Counter synced;
@@ -70,6 +77,8 @@ final class CrdtMeters {
     timeouts = meters.counter(TIMEOUTS);
     buckets = meters.gauge(BUCKETS);
     bytes = meters.gauge(BYTES);
+    memory = meters.gauge(MEMORY);
+    memoryLimit = meters.gauge(MEMORY_LIMIT);
     splits = meters.counter(SPLITS);
     sync = meters.distribution(SYNC);
     synced = meters.counter(SYNCED);
@@ -108,6 +117,11 @@ final class CrdtMeters {
   void holds(int many, long bytesOfAll) {
     buckets.set(many);
     bytes.set(bytesOfAll);
+  }
+
+  void show(CrdtMemory now) {
+    memory.set(now.used());
+    memoryLimit.set(now.limit());
   }
 
   void synced(long bytesOfAll, long nanos) {

@@ -55,8 +55,11 @@ public record CrdtSettings(
         budgetOf(Runtime.getRuntime().maxMemory()));
   }
 
-  /** Returns the default budget for a heap of this size. */
+  /**
+   * Returns the default budget for a heap of this size. Each side of a partition may fill the
+   * budget, and merges are never refused: the heap has room for five sides.
+   */
   public static long budgetOf(long heapBytes) {
-    return heapBytes / 5;
+    return heapBytes / 8;
   }
 }

@@ -16,10 +16,12 @@ import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.crdt.Copies;
 import folkmoot.protocol.crdt.CopyRule;
+import folkmoot.protocol.crdt.CrdtBudget;
 import folkmoot.protocol.crdt.CrdtMessage;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.merge.Breadth;
 import folkmoot.protocol.metrics.Meters;
+import folkmoot.protocol.monitor.EngineReport;
 import folkmoot.protocol.monitor.ReplicaReport;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.wire.WireMessage;
@@ -67,6 +69,8 @@ public final class CrdtStore {
 
   private record Tick() implements Engine.Command {}
 
+  private record TellBudget() implements Engine.Command {}
+
   private record Updated(UpdateResponse<?> response) implements Engine.Command {}
 
   private record Got(GetResponse<?> response) implements Engine.Command {}
@@ -101,7 +105,7 @@ public final class CrdtStore {
       BucketRules rules,
       UpdateContext.Replicas replicas,
       org.apache.pekko.actor.typed.ActorRef<Engine.Notice> node,
-      BiConsumer<String, CrdtMessage> network,
+      BiConsumer<String, WireMessage> network,
       Supplier<Optional<Catalog>> catalog,
       RandomGenerator random,
       Clock clock,
@@ -120,6 +124,7 @@ public final class CrdtStore {
   private final Dependencies dependencies;
   private final CrdtSettings settings;
   private final CrdtMeters meters;
+  private final CrdtMemory memory;
   private final Served served;
   private final ReplicatorClient distributed;
   private final WriteAhead writeAhead;
@@ -144,6 +149,8 @@ public final class CrdtStore {
     this.dependencies = dependencies;
     this.settings = settings;
     this.meters = new CrdtMeters(dependencies.meters());
+    this.memory = new CrdtMemory(settings.maxBytes());
+    meters.show(memory);
     this.served = new Served(dependencies.self().nodeId(), Role.PEER, Optional.empty());
     ActorRef answers = answers();
     this.distributed =
@@ -166,7 +173,14 @@ public final class CrdtStore {
         new Buckets(distributed, quorums, dependencies.rules(), meters, this::onBucketHeard);
     BucketWrites writes =
         new BucketWrites(
-            distributed, quorums, writeAhead, buckets, dependencies.rules(), this::now, meters);
+            distributed,
+            quorums,
+            writeAhead,
+            buckets,
+            dependencies.rules(),
+            this::now,
+            memory,
+            meters);
     this.documents =
         new Documents(
             distributed,
@@ -175,6 +189,7 @@ public final class CrdtStore {
             buckets,
             writes,
             this::now,
+            memory,
             meters,
             settings.openTexts(),
             this::onChunkRead);
@@ -193,6 +208,7 @@ public final class CrdtStore {
             DiskAssignmentWriter.create(dependencies.disk(), dependencies.assigned()),
             "disk-assignments");
     timers.startTimerWithFixedDelay(new Tick(), settings.gossip().dividedBy(3));
+    timers.startTimerWithFixedDelay(new TellBudget(), settings.gossip());
   }
 
   private <T> org.apache.pekko.actor.typed.ActorRef<T> spawnWriter(
@@ -217,7 +233,11 @@ public final class CrdtStore {
                 context.getSystem(),
                 settings,
                 RocksDurableStore.props(
-                        dependencies.disk(), dependencies.clock(), meters, told(context.getSelf()))
+                        dependencies.disk(),
+                        dependencies.clock(),
+                        memory,
+                        meters,
+                        told(context.getSelf()))
                     .withDispatcher(DISK_THREAD)),
             CRDT_REPLICATOR);
     context.watch(Adapter.toTyped(replicator));
@@ -272,6 +292,7 @@ public final class CrdtStore {
         .onMessage(ServeWatches.class, same(serve -> watches.serve()))
         .onMessage(Received.class, same(this::onReceived))
         .onMessage(Tick.class, same(tick -> onTick()))
+        .onMessage(TellBudget.class, same(tell -> tellBudget()))
         .onMessage(QuorumRequests.Expired.class, same(quorums::onExpired))
         .onMessage(Engine.SetGroups.class, this::onSetGroups)
         .onMessage(Engine.Report.class, this::onReport)
@@ -348,11 +369,14 @@ public final class CrdtStore {
     for (String group : groups.ids()) if (!before.contains(group)) buckets.open(group);
     quorums.onGroupsChanged();
     moves.onGroupsChanged(pending);
+    tellBudget();
     assignments.tell(wanted.disks());
     return Behaviors.same();
   }
 
   private void onReceived(Received received) {
+    if (received.message() instanceof CrdtBudget budget)
+      memory.heard(budget.nodeId(), budget.bytes());
     if (!(received.message() instanceof CrdtMessage message) || !groups.has(message.group()))
       return;
     quorums.onMessage(message);
@@ -362,9 +386,18 @@ public final class CrdtStore {
   private void onTick() {
     quorums.onTick();
     moves.onTick();
+    meters.show(memory);
+  }
+
+  private void tellBudget() {
+    Set<String> others = groups.otherNodes();
+    memory.keepOnly(others);
+    CrdtBudget own = new CrdtBudget(dependencies.self().nodeId(), settings.maxBytes());
+    for (String node : others) dependencies.network().accept(node, own);
   }
 
   private Behavior<Engine.Command> onReport(Engine.Report report) {
+    report.replyTo().tell(new EngineReport.CrdtUsage(memory.percent()));
     moves.report(report.replyTo());
     for (String group : groups.ids())
       report.replyTo().tell(ReplicaReport.leaderless(group, true, List.of()));

@@ -27,9 +27,10 @@ final class Document {
   private final Map<ChunkName, Sent> sent = new HashMap<>();
   private final Map<Copies, Map<ReplicaId, BigInteger>> counted = new HashMap<>();
   private final Deque<Edit> waiting = new ArrayDeque<>();
-  private List<Runnable> whenOpen = new ArrayList<>();
+  private final Deque<Runnable> whenOpen = new ArrayDeque<>();
   private TextDocument text = TextDocument.EMPTY;
   private int ownParts = -1;
+  private long heapBytes = -1;
   private int unheard;
   private boolean busy;
 
@@ -88,6 +89,13 @@ final class Document {
 
   void merge(TextDocument more) {
     text = text.mergeData(more).resetDelta();
+    heapBytes = -1;
+  }
+
+  /** Estimates the heap that the text takes in its readable form. */
+  long heapBytes() {
+    if (heapBytes < 0) heapBytes = text.readHeapBytes();
+    return heapBytes;
   }
 
   /** A chunk of which nothing was heard yet. */
@@ -95,13 +103,13 @@ final class Document {
     unheard++;
   }
 
-  /** What this node has of an awaited chunk was heard. */
-  List<Runnable> heard() {
+  /**
+   * What this node has of an awaited chunk was heard. The text stays awaited until its last waiter
+   * runs, so no earlier one can close it.
+   */
+  void heard() {
     unheard--;
-    if (unheard > 0) return List.of();
-    List<Runnable> then = whenOpen;
-    whenOpen = new ArrayList<>();
-    return then;
+    while (isOpen() && !whenOpen.isEmpty()) whenOpen.remove().run();
   }
 
   boolean isOpen() {

@@ -7,6 +7,7 @@ import folkmoot.crdt.update.ReplicatedType;
 import folkmoot.crdt.update.UpdateContext;
 import folkmoot.protocol.crdt.Copies;
 import folkmoot.protocol.merge.Shown;
+import folkmoot.protocol.merge.Update;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -40,6 +41,7 @@ final class Documents {
   private final Buckets buckets;
   private final ChunkWrites writes;
   private final Supplier<UpdateContext> now;
+  private final CrdtMemory memory;
   private final int most;
   private final BiConsumer<String, TextDocument> read;
   private final Map<Id, Document> open = new LinkedHashMap<>(16, 0.75f, true);
@@ -56,6 +58,7 @@ final class Documents {
       Buckets buckets,
       BucketWrites bucketWrites,
       Supplier<UpdateContext> now,
+      CrdtMemory memory,
       CrdtMeters meters,
       int most,
       BiConsumer<String, TextDocument> read) {
@@ -64,6 +67,7 @@ final class Documents {
     this.buckets = buckets;
     this.writes = new ChunkWrites(quorums, writeAhead, buckets, bucketWrites, meters);
     this.now = now;
+    this.memory = memory;
     this.most = most;
     this.read = read;
   }
@@ -76,7 +80,7 @@ final class Documents {
     listen(document);
     if (document.isOpen()) then.accept(document);
     else document.whenOpen(() -> then.accept(document));
-    closeOne();
+    closeOldest();
   }
 
   /** Asks for every chunk that is not known yet. */
@@ -112,7 +116,8 @@ final class Documents {
       document.merge(chunk);
       read.accept(found.key().id(), chunk);
     }
-    document.heard().forEach(Runnable::run);
+    document.heard();
+    if (document.isOpen()) closeOldest();
   }
 
   /** True if it was of a chunk. */
@@ -132,14 +137,18 @@ final class Documents {
     }
   }
 
-  private void closeOne() {
-    if (open.size() <= most) return;
-    for (Iterator<Document> all = open.values().iterator(); all.hasNext(); ) {
+  /** Closes the oldest idle texts until the others fit into half the budget. The latest stays. */
+  private void closeOldest() {
+    long bytes = 0;
+    for (Document document : open.values()) bytes += document.heapBytes();
+    Iterator<Document> all = open.values().iterator();
+    for (int older = open.size() - 1; older > 0; older--) {
+      if (open.size() <= most && bytes <= memory.limit() / 2) return;
       Document document = all.next();
       if (!document.isIdle() || document.isAwaited() || !document.isOpen()) continue;
       all.remove();
       forget(document);
-      return;
+      bytes -= document.heapBytes();
     }
   }
 
@@ -224,7 +233,7 @@ final class Documents {
     TextDocument after = document.text();
     List<Outcome<TextDocument>> outcomes = new ArrayList<>();
     for (Document.Edit edit : edits) {
-      Outcome<TextDocument> outcome = TEXT.update(after, edit.update(), at);
+      Outcome<TextDocument> outcome = update(after, edit.update(), at);
       if (outcome instanceof Outcome.Made<TextDocument> made) after = made.value();
       outcomes.add(outcome);
     }
@@ -243,6 +252,8 @@ final class Documents {
     }
     List<TextDocument> own = after.parts(at.by());
     int first = Math.max(0, document.ownParts(at.by()) - 1);
+    long growth = change.get().heapBytes();
+    memory.reserve(growth);
     writes.put(
         new ChunkWrites.Written(
             document,
@@ -254,6 +265,7 @@ final class Documents {
         new ChunkWrites.Then() {
           @Override
           public void made(Optional<String> trouble) {
+            memory.release(growth);
             document.merge(change.get());
             document.hasOwnParts(own.size());
             answer(document, edits, updateResult, trouble);
@@ -261,15 +273,25 @@ final class Documents {
 
           @Override
           public void notKept() {
+            memory.release(growth);
             answer(document, edits, updateResult, Optional.of(BucketWrites.NOT_ON_DISK));
           }
 
           @Override
           public void undone(String why) {
+            memory.release(growth);
             edits.forEach(edit -> edit.then().undone(why));
             end(document);
           }
         });
+  }
+
+  private Outcome<TextDocument> update(TextDocument text, Update update, UpdateContext at) {
+    boolean isFull =
+        update instanceof Update.Insert
+            ? memory.isFull()
+            : update instanceof Update.Delete && memory.isFullForDeletions();
+    return isFull ? new Outcome.Refused<>(memory.refusal()) : TEXT.update(text, update, at);
   }
 
   private void answer(
@@ -289,6 +311,6 @@ final class Documents {
   private void end(Document document) {
     document.busy(false);
     begin(document);
-    closeOne();
+    closeOldest();
   }
 }

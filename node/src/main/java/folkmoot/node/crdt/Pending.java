@@ -80,7 +80,10 @@ final class Pending {
   }
 
   void refuse(Refusal why) {
-    boolean isConflict = why instanceof Refusal.AnotherType || why instanceof Refusal.Oversell;
+    boolean isConflict =
+        why instanceof Refusal.AnotherType
+            || why instanceof Refusal.Oversell
+            || why instanceof Refusal.MemoryFull;
     answer(
         isConflict
             ? new ClientReply.Conflict(id(), why.code(), why.sentence(), served)

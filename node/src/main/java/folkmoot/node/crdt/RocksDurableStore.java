@@ -54,6 +54,7 @@ final class RocksDurableStore extends AbstractActorWithTimers {
 
   private final CrdtDisk disk;
   private final Clock clock;
+  private final CrdtMemory memory;
   private final CrdtMeters meters;
   private final Told told;
   private final Map<String, Bucket> written = new HashMap<>();
@@ -67,9 +68,11 @@ final class RocksDurableStore extends AbstractActorWithTimers {
   private final List<Append> appends = new ArrayList<>();
   private boolean writing;
 
-  private RocksDurableStore(CrdtDisk disk, Clock clock, CrdtMeters meters, Told told) {
+  private RocksDurableStore(
+      CrdtDisk disk, Clock clock, CrdtMemory memory, CrdtMeters meters, Told told) {
     this.disk = disk;
     this.clock = clock;
+    this.memory = memory;
     this.meters = meters;
     this.told = told;
   }
@@ -105,9 +108,9 @@ final class RocksDurableStore extends AbstractActorWithTimers {
    */
   record Appended(Consumer<Boolean> then, boolean isKept) {}
 
-  static Props props(CrdtDisk disk, Clock clock, CrdtMeters meters, Told told) {
+  static Props props(CrdtDisk disk, Clock clock, CrdtMemory memory, CrdtMeters meters, Told told) {
     return Props.create(
-        RocksDurableStore.class, () -> new RocksDurableStore(disk, clock, meters, told));
+        RocksDurableStore.class, () -> new RocksDurableStore(disk, clock, memory, meters, told));
   }
 
   @Override
@@ -152,6 +155,7 @@ final class RocksDurableStore extends AbstractActorWithTimers {
 
   private void remember(String entry, ReplicatedData value) {
     disk.is(entry, value != DELETED);
+    memory.holds(entry, value);
     if (value instanceof Bucket bucket) written.put(entry, bucket);
     else written.remove(entry);
     if (value == DELETED) deleted.add(entry);

@@ -20,6 +20,9 @@
  * text it subscribes to the chunks, and does not keep the text in memory. A chunk costs a few
  * hundred bytes here and in the replicator while a client watches it.
  *
+ * <p><b>Memory.</b> All entries are in the heap of every node. {@code CrdtMemory} estimates their
+ * size. At the budget, updates that grow are refused; what other nodes send is always merged.
+ *
  * <p><b>Replicator.</b> This package uses the classic replicator, since the typed wrapper creates a
  * future for each message. Pruning is off: it would lose what a node wrote after its removal. All
  * entries are durable, and their names contain the id of the group, which is never used again. An
@@ -66,6 +69,8 @@
  *     <td>read or write an entry at several nodes, once the membership has changed</td></tr>
  * <tr><td>CrdtMessage: Fetch → Fetched; Filled</td><td>CrdtStore</td>
  *     <td>CrdtStore of another node</td><td>fill the members of a moving group</td></tr>
+ * <tr><td>CrdtBudget</td><td>CrdtStore</td><td>CrdtStore of another node</td>
+ *     <td>the memory that this node has for values</td></tr>
  * <tr><td>FenceWriter.Write</td><td>CrdtStore</td><td>FenceWriter</td>
  *     <td>write down that a move has begun</td></tr>
  * <tr><td>Engine.StepDone</td><td>CrdtStore</td><td>the node</td><td>a move can end</td></tr>

@@ -39,6 +39,7 @@ final class ReportBuilder {
 
   private SortedMap<String, ConflictReport> conflicts = new TreeMap<>();
   private Optional<DiskRoom> disk = Optional.empty();
+  private Optional<Integer> crdtPercent = Optional.empty();
   private Optional<GatewaySample> sample = Optional.empty();
   private Optional<List<FaultReply.Active>> faults = Optional.empty();
   private int silentReplicas;
@@ -84,6 +85,8 @@ final class ReportBuilder {
       commits.add(timed.latencies());
     } else if (report instanceof EngineReport.DiskSpace space) {
       disk = Optional.of(space.room());
+    } else if (report instanceof EngineReport.CrdtUsage usage) {
+      crdtPercent = Optional.of(usage.percent());
     }
   }
 
@@ -114,7 +117,8 @@ final class ReportBuilder {
             disk,
             node.syncTimes().get(),
             Latencies.sum(commits),
-            Optional.of(node.stuckSagas().getAsInt()));
+            Optional.of(node.stuckSagas().getAsInt()),
+            crdtPercent);
     commits.clear();
     return new NodeReport(
         ++sequence,

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.client.Forwarded;
+import folkmoot.protocol.crdt.CrdtBudget;
 import folkmoot.protocol.crdt.CrdtMessage;
 import folkmoot.protocol.faults.FaultMessage;
 import folkmoot.protocol.membership.Hello;
@@ -89,6 +90,7 @@ public final class WireCodec {
     register(mapper, 84, WatchMessage.Gone.class);
     register(mapper, 85, WatchMessage.Refused.class);
     register(mapper, 88, CrdtMessage.class, 5);
+    register(mapper, 89, CrdtBudget.class, 7);
     register(mapper, 96, SignedMessage.class, 2);
     register(mapper, 112, ReplicaMessage.class, 3);
     // Only nodes that have the engine get it, and they all know it.

@@ -21,6 +21,7 @@ import folkmoot.protocol.merge.Shown;
 import folkmoot.protocol.merge.Update;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.raft.Voter;
+import folkmoot.protocol.wire.WireMessage;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -72,7 +73,6 @@ final class Peers implements AutoCloseable {
 
   private final Path folder;
   private final int members;
-  private final CrdtSettings settings;
   private final TreeMap<String, Long> incarnations = new TreeMap<>();
   private final TreeMap<String, Integer> ports = new TreeMap<>();
   private final TreeMap<String, Integer> replaced = new TreeMap<>();
@@ -81,6 +81,9 @@ final class Peers implements AutoCloseable {
 
   /** Says which messages of the stores do not reach a node. */
   volatile BiPredicate<String, CrdtMessage> isLost = (node, message) -> false;
+
+  /** The next node starts with these. */
+  volatile CrdtSettings settings;
 
   final List<Engine.Notice> notices = new CopyOnWriteArrayList<>();
   volatile Optional<Catalog> catalog = Optional.empty();
@@ -133,8 +136,8 @@ final class Peers implements AutoCloseable {
     for (Peer peer : List.copyOf(running)) peer.kill();
   }
 
-  private void send(String node, CrdtMessage message) {
-    if (isLost.test(node, message)) return;
+  private void send(String node, WireMessage message) {
+    if (message instanceof CrdtMessage ofGroup && isLost.test(node, ofGroup)) return;
     for (Peer peer : running)
       if (peer.name.equals(node))
         peer.system.tell(new CrdtStore.Received(codec.decode(codec.encode(message))));
@@ -181,6 +184,7 @@ final class Peers implements AutoCloseable {
     }
 
     private Behavior<Engine.Command> guardian(boolean removed) {
+      CrdtSettings settings = Peers.this.settings;
       return Behaviors.setup(
           context -> {
             if (removed)

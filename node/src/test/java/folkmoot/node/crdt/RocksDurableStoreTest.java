@@ -60,7 +60,8 @@ class RocksDurableStoreTest {
         };
     store =
         system.actorOf(
-            RocksDurableStore.props(disk, Clock.system(), new CrdtMeters(Meters.NONE), told));
+            RocksDurableStore.props(
+                disk, Clock.system(), new CrdtMemory(1 << 20), new CrdtMeters(Meters.NONE), told));
     store.tell(LoadAll$.MODULE$, replicator.getRef());
     replicator.expectMsg(LoadAllCompleted$.MODULE$);
   }

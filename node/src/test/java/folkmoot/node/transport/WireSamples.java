@@ -12,6 +12,7 @@ import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.client.WriteConcern;
+import folkmoot.protocol.crdt.CrdtBudget;
 import folkmoot.protocol.crdt.CrdtMessage;
 import folkmoot.protocol.data.Comparison;
 import folkmoot.protocol.data.Comparison.Relation;
@@ -131,6 +132,7 @@ final class WireSamples {
             N1,
             7,
             new CrdtMessage.Fetched("", List.of(new CrdtMessage.Entry("ß", bytes(90))), "ß", 3)),
+        new CrdtBudget("node-ß", Long.MAX_VALUE),
         new SignedMessage("größe", false, "node-1", bytes(90), bytes(64), bytes(1000)),
         new SignedMessage("größe", true, "node-ß", bytes(0), bytes(0), SignedMessage.NOTHING),
         new EngineMessage("mirror", "größe", bytes(90)),
@@ -451,7 +453,8 @@ final class WireSamples {
         1L << 32,
         1000,
         true,
-        new NodeReport.Host(5, Optional.of(DiskRoom.LOW), some, Latencies.NONE, Optional.of(2)),
+        new NodeReport.Host(
+            5, Optional.of(DiskRoom.LOW), some, Latencies.NONE, Optional.of(2), Optional.of(81)),
         new NodeReport.Links(
             new TreeSet<>(List.of("n2")),
             new TreeSet<>(),

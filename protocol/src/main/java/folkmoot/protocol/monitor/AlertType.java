@@ -11,6 +11,7 @@ public enum AlertType {
   NO_LEADER(3, "", Runbook.SPLIT_BRAIN),
   DISK_LOW(0, "", Runbook.REPLICATION_LAG),
   NO_REDUNDANCY(10, "", Runbook.REPLICATION_LAG),
+  CRDT_MEMORY(0, "", Runbook.CAPACITY),
   SAGA_STUCK(0, "", Runbook.STUCK_SAGAS),
   REPLICATION_LAG(10, "ms", Runbook.REPLICATION_LAG),
   CONFLICTS(60, "%", Runbook.CONTENTION),

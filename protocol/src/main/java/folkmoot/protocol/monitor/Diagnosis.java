@@ -129,6 +129,13 @@ final class Diagnosis {
         "disk space", AlertType.DISK_LOW, "Free some space. The node then continues by itself.");
   }
 
+  RunbookStep crdtMemory() {
+    return ofAlert(
+        "crdt memory",
+        AlertType.CRDT_MEMORY,
+        "Drop a CRDT keyspace, or restart the nodes one by one with a larger heap. The smallest budget of all nodes counts.");
+  }
+
   RunbookStep diskSpeed() {
     Measurement slowest =
         Measurements.slowest(seen, "disk syncs", report -> List.of(report.host().fsync()));

@@ -8,6 +8,7 @@ public sealed interface EngineReport
         ConflictReport,
         EngineReport.DiskSpace,
         EngineReport.Commits,
+        EngineReport.CrdtUsage,
         EngineReport.Moving {
 
   /**
@@ -20,6 +21,9 @@ public sealed interface EngineReport
 
   /** Tells the times from proposal to commit at one replica since its last report. */
   record Commits(Latencies latencies) implements EngineReport {}
+
+  /** Tells how much of their memory budget the CRDT values take. */
+  record CrdtUsage(int percent) implements EngineReport {}
 
   /** Tells how much room the disk of the node has. */
   record DiskSpace(DiskRoom room) implements EngineReport {}

@@ -17,6 +17,8 @@ final class Measurements {
   /** A share of conflicts says little about fewer writes in a minute. */
   private static final int MIN_WRITES = 100;
 
+  private static final int CRDT_PERCENT = 80;
+
   private final Observation seen;
   private final List<Availability> keyspaces;
   private final SortedMap<String, NodeReport> reports;
@@ -58,6 +60,7 @@ final class Measurements {
               "The next failure stops ",
               "No keyspace is served by its last quorum.");
       case DISK_LOW -> disks();
+      case CRDT_MEMORY -> crdtMemory();
       case REPLICATION_LAG -> lag();
       case CONFLICTS -> conflicts();
       case STALE_READS -> staleReads();
@@ -116,6 +119,20 @@ final class Measurements {
         low,
         "Free disk space is below the reserve at ",
         "All disks have more free space than the reserve.");
+  }
+
+  /** It counts nodes, so the alert resolves as soon as all are below the mark again. */
+  private Measurement crdtMemory() {
+    List<String> high = new ArrayList<>();
+    reports.forEach(
+        (node, report) -> {
+          int percent = report.host().crdtPercent().orElse(0);
+          if (percent >= CRDT_PERCENT) high.add(node + " (" + percent + " %)");
+        });
+    return counted(
+        high,
+        "CRDT values cannot grow beyond their memory budget, and take most or all of it at ",
+        "CRDT values take less than " + CRDT_PERCENT + " % of their memory budget.");
   }
 
   private static Measurement counted(List<String> names, String beginning, String otherwise) {

@@ -50,13 +50,25 @@ public record NodeReport(
    * @param fsync the syncs of the log since the last report
    * @param consensus the times from proposal to commit in all its groups since the last report
    * @param stuckSagas 0 unless this node coordinates the sagas; empty below level 6
+   * @param crdtPercent of their memory budget that the CRDT values take; empty below level 7
    */
   public record Host(
       long uptimeMs,
       Optional<DiskRoom> disk,
       Latencies fsync,
       Latencies consensus,
-      Optional<Integer> stuckSagas) {}
+      Optional<Integer> stuckSagas,
+      Optional<Integer> crdtPercent) {
+    /** Creates one that says nothing about CRDT values. */
+    public Host(
+        long uptimeMs,
+        Optional<DiskRoom> disk,
+        Latencies fsync,
+        Latencies consensus,
+        Optional<Integer> stuckSagas) {
+      this(uptimeMs, disk, fsync, consensus, stuckSagas, Optional.empty());
+    }
+  }
 
   /**
    * Describes the links to other nodes.

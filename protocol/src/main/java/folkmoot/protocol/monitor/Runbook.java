@@ -11,7 +11,8 @@ public enum Runbook {
   SPLIT_BRAIN("Finds out who leads, who is cut off, and whether a partition has lost writes."),
   CONSISTENCY("Compares the copies of keys, and shows what happened before they differed."),
   CONTENTION("Finds the keys that clients compete for, and says what to use instead."),
-  STUCK_SAGAS("Finds the sagas that wait for an operator.");
+  STUCK_SAGAS("Finds the sagas that wait for an operator."),
+  CAPACITY("Finds the nodes that run out of memory for CRDT values, or of disk space.");
 
   private final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');
   private final String purpose;
@@ -69,6 +70,7 @@ public enum Runbook {
       case CONSISTENCY -> List.of(check.order(), copies.step(), check.votes(), check.history());
       case CONTENTION -> List.of(check.conflicts(), check.hotKeys());
       case STUCK_SAGAS -> List.of(check.stuckSagas());
+      case CAPACITY -> List.of(check.crdtMemory(), check.diskSpace());
     };
   }
 }

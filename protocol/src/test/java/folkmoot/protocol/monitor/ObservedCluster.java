@@ -63,6 +63,7 @@ final class ObservedCluster {
     long reportAgeMillis = 500;
     int silentReplicas;
     Optional<Integer> stuckSagas = Optional.empty();
+    Optional<Integer> crdtPercent = Optional.of(79);
     List<EngineReport.Moving> moving = List.of();
 
     NodeReport report() {
@@ -70,7 +71,8 @@ final class ObservedCluster {
               1,
               1000,
               false,
-              new NodeReport.Host(1, Optional.of(room), Latencies.NONE, consensus, stuckSagas),
+              new NodeReport.Host(
+                  1, Optional.of(room), Latencies.NONE, consensus, stuckSagas, crdtPercent),
               new NodeReport.Links(reaches, reaches, faults),
               NodeReport.Groups.of(replicas, silentReplicas, moving),
               traffic,
