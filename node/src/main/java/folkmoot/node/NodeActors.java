@@ -319,7 +319,7 @@ final class NodeActors {
     List<EngineRouter.Started> started = new ArrayList<>();
     for (Engine engine : all) {
       ActorRef<Engine.Command> actor =
-          start(engine.create(common), engine.name(), engine.threads());
+          start(DiskReserve.of(parts).guard(engine, common), engine.name(), engine.threads());
       started.add(new EngineRouter.Started(engine, actor));
     }
     return new EngineRouter(keyspaces, started);
