@@ -46,6 +46,8 @@ final class RaftListener {
       cluster.tellKeyspaces(new Keyspaces.Announced(announced.value()));
     } else if (notice instanceof RaftReplica.CaughtUp) {
       cluster.tellKeyspaces(new Keyspaces.CaughtUp());
+    } else if (notice instanceof RaftReplica.UpToDate copy) {
+      if (isSystem(copy.group())) cluster.tellKeyspaces(new Keyspaces.UpToDate());
     } else if (notice instanceof RaftReplica.Flushed flushed) {
       cluster.tellKeyspaces(new Keyspaces.Flushed(flushed.index()));
     }

@@ -29,7 +29,8 @@ public record Moot(StageSettings settings) {
             settings.messageBytes(),
             settings.snapshots(),
             settings.rules(),
-            settings.failover()));
+            settings.failover(),
+            settings.backOff()));
   }
 
   /** No message between replicas bears more than one entry of the log. */
@@ -54,7 +55,7 @@ public record Moot(StageSettings settings) {
    * All replicas decide by this rule instead of the one of its type; the others stay.
    *
    * @param rule one of the components of {@link RaftRules}, for example a {@code CommitRule}, or a
-   *     {@link FailoverRule}
+   *     {@link FailoverRule} or a {@code BackOffRule}
    * @throws IllegalArgumentException if it is no rule
    */
   public Moot rule(Object rule) {
@@ -91,7 +92,8 @@ public record Moot(StageSettings settings) {
             messageBytes,
             snapshots,
             rules,
-            settings.failover()));
+            settings.failover(),
+            settings.backOff()));
   }
 
   /** The cluster at the moment of its start: all nodes are up, nobody leads, no time has passed. */

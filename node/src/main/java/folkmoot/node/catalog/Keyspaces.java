@@ -61,6 +61,9 @@ public final class Keyspaces {
   /** What is announced from now on, and was last, is not behind what this disk has seen. */
   public record CaughtUp() implements Command {}
 
+  /** The last announced catalog has what the cluster had committed when this node started. */
+  public record UpToDate() implements Command {}
+
   /** The catalog as it was at this index survives a crash. */
   public record Flushed(long index) implements Command {}
 
@@ -178,6 +181,7 @@ public final class Keyspaces {
     return Behaviors.receive(Command.class)
         .onMessage(Announced.class, this::onAnnounced)
         .onMessage(CaughtUp.class, caughtUp -> onCaughtUp())
+        .onMessage(UpToDate.class, upToDate -> onUpToDate())
         .onMessage(Flushed.class, flushed -> onFlushed(flushed.index()))
         .onMessage(FromEngine.class, told -> onNotice(told.notice()))
         .onMessage(LeaderIs.class, this::onLeader)
@@ -215,6 +219,11 @@ public final class Keyspaces {
 
   private Behavior<Command> onCaughtUp() {
     groups.onCaughtUp();
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onUpToDate() {
+    dependencies.engines().awaitCopies(dependencies.self().nodeId());
     return Behaviors.same();
   }
 

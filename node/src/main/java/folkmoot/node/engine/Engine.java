@@ -48,6 +48,14 @@ public interface Engine {
     return "";
   }
 
+  /**
+   * Returns true while the copy of this group has not caught up with the others since the node
+   * started. Until then the node is not ready. Asked from any thread.
+   */
+  default boolean isCatchingUp(String group) {
+    return false;
+  }
+
   /** A message to an engine. */
   interface Command {}
 

@@ -23,6 +23,7 @@ public final class EngineRouter implements Consumer<ClientRequest> {
 
   private final KeyspaceCache keyspaces;
   private final List<Started> engines;
+  private final AwaitedCopies awaited;
   private final SortedMap<String, ActorRef<Engine.Command>> byStrategy = new TreeMap<>();
 
   /**
@@ -31,6 +32,7 @@ public final class EngineRouter implements Consumer<ClientRequest> {
   public EngineRouter(KeyspaceCache keyspaces, List<Started> engines) {
     this.keyspaces = keyspaces;
     this.engines = List.copyOf(engines);
+    this.awaited = new AwaitedCopies(keyspaces, engines.stream().map(Started::engine).toList());
     for (Started each : engines) {
       for (EngineType type : each.engine().types()) byStrategy.put(type.strategy(), each.actor());
     }
@@ -91,5 +93,10 @@ public final class EngineRouter implements Consumer<ClientRequest> {
       if (!reason.isEmpty()) reasons.add(reason);
     }
     return String.join("; ", reasons);
+  }
+
+  /** The catalog is up to date: the node is ready when the copies that it names are, too. */
+  public void awaitCopies(String self) {
+    awaited.begin(self);
   }
 }

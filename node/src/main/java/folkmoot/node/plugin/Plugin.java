@@ -109,5 +109,10 @@ public record Plugin(
     public String notReady() {
       return engine.notReady();
     }
+
+    @Override
+    public boolean isCatchingUp(String group) {
+      return engine.isCatchingUp(group);
+    }
   }
 }

@@ -62,7 +62,11 @@ abstract class AbstractCandidate extends NonLeaderRole {
                         replica.rules().tally(),
                         question()),
                     replica.transport(),
-                    replica.settings().timing().heartbeat(),
+                    replica
+                        .settings()
+                        .timing()
+                        .heartbeat()
+                        .multipliedBy(replica.timeouts().factor()),
                     replica.context().getSelf()),
                 String.format(
                     Locale.ROOT,

@@ -1,6 +1,5 @@
 package folkmoot.node.raft;
 
-import folkmoot.node.journal.FreeSpace;
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.raft.AppendRule;
@@ -70,8 +69,7 @@ final class Follower extends NonLeaderRole {
 
   @Override
   boolean hearsLeader() {
-    Duration least =
-        replica.settings().timing().electionMin().plus(replica.health().health().allowance());
+    Duration least = replica.timing().electionMin().plus(replica.health().health().allowance());
     return leader.isPresent() && replica.clock().nanos() - heard() < least.toNanos();
   }
 
@@ -121,6 +119,7 @@ final class Follower extends NonLeaderRole {
   void onPeerDown(String nodeId) {
     if (leader.filter(voter -> voter.nodeId().equals(nodeId)).isEmpty()) return;
     replica.observer().leaderDown(replica.self());
+    replica.termTracker().leaderEnded();
     RaftSettings settings = replica.settings();
     Duration usual = settings.timing().electionMin().dividedBy(3);
     Duration wait =
@@ -128,7 +127,7 @@ final class Follower extends NonLeaderRole {
             .failover()
             .standsAfter(settings.group(), replica.configuration(), replica.self(), nodeId, usual);
     if (!replica.candidacy().isFitToLead())
-      wait = wait.plus(settings.timing().electionMax().multipliedBy(2));
+      wait = wait.plus(replica.timing().electionMax().multipliedBy(2));
     replica.transitions().followerWithoutLeader(wait);
     ReplicaRole waiting = replica.role();
     // That candidate may only have learned sooner that the leader is gone.
@@ -144,10 +143,12 @@ final class Follower extends NonLeaderRole {
   @Override
   void onPreVoteAnswered(RaftMessage.RequestPreVote request, boolean granted) {
     if (!granted) refused = Optional.of(request);
-    if (!waitsForTurn()) return;
-    if (granted) replica.transitions().follower(Optional.empty());
-    else if (replica.votes().compareLogWith(request) > 0 && replica.candidacy().mayBeAskedToStand())
-      replica.transitions().preCandidate(true);
+    if (granted && (waitsForTurn() || replica.termTracker().givesWay()))
+      replica.transitions().follower(Optional.empty());
+    else if (!granted
+        && waitsForTurn()
+        && replica.votes().compareLogWith(request) > 0
+        && replica.candidacy().mayBeAskedToStand()) replica.transitions().preCandidate(true);
   }
 
   private boolean waitsForTurn() {
@@ -158,7 +159,7 @@ final class Follower extends NonLeaderRole {
   private Duration drawPatience() {
     Duration drawn = replica.candidacy().randomElectionTimeout();
     if (replica.candidacy().isFitToLead()) return drawn;
-    return drawn.plus(replica.settings().timing().electionMax().multipliedBy(2));
+    return drawn.plus(replica.timing().electionMax().multipliedBy(2));
   }
 
   @Override
@@ -187,11 +188,12 @@ final class Follower extends NonLeaderRole {
     boolean late = now - wakeDueNanos > replica.settings().timing().heartbeat().toNanos();
     long left = heard() + patience.toNanos() - now;
     if (left > 0) {
+      noteSilence(now);
       wasLate = false;
       wakeAfter(Duration.ofNanos(left));
     } else if (late && !wasLate) {
       wasLate = true;
-      wakeAfter(replica.settings().timing().electionMin());
+      wakeAfter(replica.timing().electionMin());
     } else if (replica.rules().slowDisk().mayStand(replica.health().diskIsSlow())) {
       replica.transitions().preCandidate(waitsForTurn());
     } else {
@@ -204,6 +206,7 @@ final class Follower extends NonLeaderRole {
     hear(message.from());
     rests = message.rests();
     leadersLife = replica.facts().heartbeats().life(message.from().disk());
+    replica.startCatchUp().heard(message.commitIndex());
     AppendRule.Decision decision = replica.rules().append().decide(replica.log().terms(), message);
     if (decision instanceof AppendRule.Accept accept) accept(message, accept);
     else refuse(message, (AppendRule.Refuse) decision);
@@ -219,7 +222,9 @@ final class Follower extends NonLeaderRole {
   private void hear(Voter speaker) {
     refused = Optional.empty();
     replica.observer().heard(replica.self(), replica.term());
-    heardNanos = replica.clock().nanos();
+    long now = replica.clock().nanos();
+    noteSilence(now);
+    heardNanos = now;
     patience = drawPatience();
     if (leader.filter(speaker::equals).isPresent()) return;
     Invariants.check(
@@ -228,9 +233,15 @@ final class Follower extends NonLeaderRole {
     replica.transitions().announce();
   }
 
+  /** A leader that is only just heard in time keeps the timeouts long. */
+  private void noteSilence(long now) {
+    if (leader.isPresent() && replica.timeouts().factor() > 1)
+      replica.timeouts().waited(now - heard(), replica.timing().electionMin());
+  }
+
   private void accept(RaftMessage.AppendEntries message, AppendRule.Accept accept) {
     List<LogEntry> fresh = message.entries().subList(accept.skip(), message.entries().size());
-    if (!hasRoomFor(fresh)) {
+    if (!DiskAdmission.of(replica).stores(fresh)) {
       onAppendEntries(withoutFresh(message, accept.skip()));
       return;
     }
@@ -246,12 +257,6 @@ final class Follower extends NonLeaderRole {
     Runnable acknowledge = () -> acknowledge(message, accept.matchedIndex());
     boolean isHeartbeat = message.entries().isEmpty();
     replica.log().whenDurable(isHeartbeat ? Revealed.TERM : Revealed.LOG, acknowledge);
-  }
-
-  /** Entries of the group itself are small. Without them it could neither serve reads nor move. */
-  private boolean hasRoomFor(List<LogEntry> entries) {
-    return replica.health().room() != FreeSpace.NONE
-        || entries.stream().allMatch(entry -> entry.kind() != LogEntry.Kind.COMMAND);
   }
 
   /** There is no room for them: the leader is heard, and learns how much of it is here. */

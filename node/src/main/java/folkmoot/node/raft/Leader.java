@@ -49,7 +49,7 @@ final class Leader extends ReplicaRole {
         new FollowerTable(
             replica.self(),
             replica.clock().nanos(),
-            replica.settings().timing().checkQuorum().multipliedBy(16));
+            replica.timing().checkQuorum().multipliedBy(16));
     this.quiescence = new Quiescence(replica, followers);
     this.contact = new QuorumContact(replica, quiescence);
     this.reconfiguration = new Reconfiguration(replica, followers, contact);
@@ -115,7 +115,7 @@ final class Leader extends ReplicaRole {
     proposals.refuseAll();
     pending.leadershipLost(
         Configuration.majority(configuration().size()),
-        replica.clock().nanos() + replica.settings().timing().checkQuorum().toNanos());
+        replica.clock().nanos() + replica.timing().checkQuorum().toNanos());
     transfer.end();
   }
 
@@ -311,6 +311,7 @@ final class Leader extends ReplicaRole {
     for (StateMachine.Result result : applied.results()) {
       if (result.term() == term && !hasCaughtUp) {
         hasCaughtUp = true;
+        replica.startCatchUp().heard(applied.throughIndex());
         replica.notice(new RaftReplica.Leads(replica.settings().group(), term));
         keepHistory();
       }
@@ -389,7 +390,7 @@ final class Leader extends ReplicaRole {
   /** Gives up when this process was not running for so long that others may lead by now. */
   @Override
   void onWake(long silentNanos) {
-    RaftSettings.Timing timing = replica.settings().timing();
+    RaftSettings.Timing timing = replica.timing();
     boolean paused =
         replica
             .rules()
@@ -417,6 +418,7 @@ final class Leader extends ReplicaRole {
     rounds.expireReads(now);
     time.sweep(hasCaughtUp);
     tellLags();
+    contact.noteSilence(now);
     if (!contact.holds(now)) stepDown("no majority answers");
     else if (!transfer.isUnderWay() && replica.health().diskHangs() && othersAreFaster()) {
       replica.context().getLog().warn("the disk is slow: leadership of term {} is given up", term);
@@ -462,6 +464,8 @@ final class Leader extends ReplicaRole {
   @Override
   void onBalance(String nodeId) {
     if (transfer.isUnderWay() || reconfiguration.isUnderWay()) return;
+    // Elections have failed lately, and a transfer is one more.
+    if (replica.timeouts().factor() > 1) return;
     Optional<Voter> successor =
         configuration().voters().stream()
             .filter(voter -> voter.nodeId().equals(nodeId) && transfer.isClose(voter))

@@ -3,11 +3,9 @@ package folkmoot.node.raft;
 import folkmoot.node.engine.EngineContext;
 import folkmoot.node.heartbeat.PeerLiveness;
 import folkmoot.protocol.catalog.Keyspace;
-import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.placement.LeaderPlan;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -32,8 +30,7 @@ public final class LeaderBalancer {
   private final Duration after;
   private final SortedSet<String> led = new TreeSet<>();
   private SortedMap<String, Steady> steady = new TreeMap<>();
-  private List<Keyspace.Group> planned = List.of();
-  private LeaderPlan plan = LeaderPlan.of(planned);
+  private final PlannedLeaders planned;
   private List<Transfer> last = List.of();
 
   /**
@@ -43,6 +40,7 @@ public final class LeaderBalancer {
     this.engine = engine;
     this.heartbeats = heartbeats;
     this.after = after;
+    this.planned = new PlannedLeaders(engine.directory());
   }
 
   void leads(String group, boolean isLeader) {
@@ -58,9 +56,7 @@ public final class LeaderBalancer {
         .forEach(failed -> steady.remove(failed.nodeId()));
     long now = engine.clock().nanos();
     observe(others, now);
-    List<Keyspace.Group> groups = groups();
-    if (!groups.equals(planned)) plan = LeaderPlan.of(groups);
-    planned = groups;
+    LeaderPlan plan = planned.plan();
     last =
         plan.surplus(engine.self().nodeId(), led).stream()
             .filter(
@@ -86,17 +82,5 @@ public final class LeaderBalancer {
           other.nodeId(), before != null && before.life() == life ? before : new Steady(life, now));
     }
     steady = next;
-  }
-
-  private List<Keyspace.Group> groups() {
-    List<Keyspace.Group> groups = new ArrayList<>();
-    for (Keyspace keyspace : engine.directory().all())
-      if (engine
-          .directory()
-          .types()
-          .of(keyspace)
-          .filter(RaftStrategy.class::isInstance)
-          .isPresent()) groups.addAll(keyspace.groups());
-    return groups;
   }
 }

@@ -65,7 +65,7 @@ final class LeadershipTransfer {
       boolean stepsDown,
       Optional<Voter> successor) {
     end();
-    long until = replica.clock().nanos() + replica.settings().timing().electionMax().toNanos();
+    long until = replica.clock().nanos() + replica.timing().electionMax().toNanos();
     transferAttempt = Optional.of(new TransferAttempt(replyTo, until, stepsDown, successor));
   }
 

@@ -52,8 +52,9 @@ final class PreCandidate extends AbstractCandidate {
    */
   @Override
   void onPreVoteAnswered(RaftMessage.RequestPreVote request, boolean granted) {
-    if (!isFailover || !granted) return;
-    if (replica.votes().compareLogWith(request) < 0 || request.from().compareTo(replica.self()) < 0)
+    boolean isSecond =
+        replica.votes().compareLogWith(request) < 0 || request.from().compareTo(replica.self()) < 0;
+    if (granted && isSecond && (isFailover || replica.termTracker().givesWay()))
       replica.transitions().follower(Optional.empty());
   }
 }

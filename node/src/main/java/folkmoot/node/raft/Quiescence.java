@@ -46,7 +46,7 @@ final class Quiescence {
   boolean isThere(Voter voter) {
     if (voter.equals(replica.self())) return true;
     OptionalLong answered = replica.facts().heartbeats().answeredNanos(voter.disk());
-    long most = replica.settings().timing().electionMin().toNanos();
+    long most = replica.timing().electionMin().toNanos();
     return answered.isPresent() && replica.clock().nanos() - answered.getAsLong() <= most;
   }
 
@@ -67,7 +67,7 @@ final class Quiescence {
   }
 
   private boolean hasJustEnded(long now) {
-    long window = replica.settings().timing().checkQuorum().toNanos();
+    long window = replica.timing().checkQuorum().toNanos();
     return endedNanos.isPresent() && now - endedNanos.getAsLong() < window;
   }
 }

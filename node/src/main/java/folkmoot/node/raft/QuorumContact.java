@@ -23,9 +23,16 @@ final class QuorumContact {
         .holds(replica.configuration(), voter -> quiescence.heard(voter, now), now, window());
   }
 
+  /** A majority that answers only just in time keeps the timeouts long. */
+  void noteSilence(long now) {
+    if (replica.timeouts().factor() == 1) return;
+    long heard = replica.configuration().reachedByQuorum(voter -> quiescence.heard(voter, now));
+    replica.timeouts().waited(now - heard, replica.timing().checkQuorum());
+  }
+
   /** For how long a voter may be silent; longer if this replica itself is late, at most twice. */
   private Duration window() {
-    Duration window = replica.settings().timing().checkQuorum();
+    Duration window = replica.timing().checkQuorum();
     Duration allowance = replica.health().health().allowance();
     return window.plus(allowance.compareTo(window) < 0 ? allowance : window);
   }

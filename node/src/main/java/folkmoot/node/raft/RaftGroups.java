@@ -12,19 +12,23 @@ import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.SnapshotMessage;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.store.StoreCommand;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
  * Supervises the Raft replicas of this node: it starts and stops one {@code raft-{group}} for each
@@ -41,6 +45,8 @@ public final class RaftGroups {
 
   private record Noticed(RaftReplica.Notice notice) implements Engine.Command {}
 
+  private record StartMore() implements Engine.Command {}
+
   private record Balance() implements Engine.Command {}
 
   private record HandedOver(long round) implements Engine.Command {}
@@ -52,12 +58,27 @@ public final class RaftGroups {
    * @param absent answers what is asked of a group that has no replica here
    * @param node is told what the replicas tell
    * @param balancer empty if leaders stay where they were elected
+   * @param startPatience returns how long a group without a leader keeps others from starting
+   * @param upToDate gets the groups that no longer keep the node from being ready; other threads
+   *     read it
    */
   public record Dependencies(
       Spawning spawn,
       Absent absent,
       ActorRef<RaftReplica.Notice> node,
-      Optional<LeaderBalancer> balancer) {}
+      Optional<LeaderBalancer> balancer,
+      Supplier<Duration> startPatience,
+      Set<String> upToDate) {
+
+    /** Of groups that nothing waits for. */
+    public Dependencies(
+        Spawning spawn,
+        Absent absent,
+        ActorRef<RaftReplica.Notice> node,
+        Optional<LeaderBalancer> balancer) {
+      this(spawn, absent, node, balancer, () -> Duration.ofSeconds(1), new TreeSet<>());
+    }
+  }
 
   /** Answers in place of a replica. */
   public interface Absent {
@@ -79,12 +100,15 @@ public final class RaftGroups {
   private record LocalGroup(Keyspace.Group group, ActorRef<RaftReplica.Command> replica) {}
 
   private static final String REPLICA = "raft-";
+  private static final Duration LOOK_AT_STARTS = Duration.ofMillis(200);
 
   private final ActorContext<Engine.Command> context;
+  private final TimerScheduler<Engine.Command> timers;
   private final EngineContext engine;
   private final Dependencies dependencies;
   private final ActorRef<RaftReplica.Notice> notices;
   private final SortedMap<String, LocalGroup> groups = new TreeMap<>();
+  private final StartQueue starts = new StartQueue();
   private final SortedSet<String> closing = new TreeSet<>();
 
   /** Those that are not served, and why. */
@@ -97,8 +121,12 @@ public final class RaftGroups {
   private boolean ending;
 
   private RaftGroups(
-      ActorContext<Engine.Command> context, EngineContext engine, Dependencies dependencies) {
+      ActorContext<Engine.Command> context,
+      TimerScheduler<Engine.Command> timers,
+      EngineContext engine,
+      Dependencies dependencies) {
     this.context = context;
+    this.timers = timers;
     this.engine = engine;
     this.dependencies = dependencies;
     this.notices = context.messageAdapter(RaftReplica.Notice.class, Noticed::new);
@@ -110,7 +138,7 @@ public final class RaftGroups {
           if (dependencies.balancer().isPresent())
             timers.startTimerWithFixedDelay(new Balance(), LeaderBalancer.INTERVAL);
           return Behaviors.setup(
-              context -> new RaftGroups(context, engine, dependencies).serving());
+              context -> new RaftGroups(context, timers, engine, dependencies).serving());
         });
   }
 
@@ -124,6 +152,7 @@ public final class RaftGroups {
         .onMessage(Engine.DeleteGroups.class, deleted -> Behaviors.same())
         .onMessage(Engine.PeersChanged.class, this::onPeersChanged)
         .onMessage(Engine.PeerDown.class, this::onPeerDown)
+        .onMessage(StartMore.class, due -> startMore())
         .onMessage(Balance.class, due -> onBalance())
         .onMessage(Propose.class, this::onPropose)
         .onMessage(Engine.PrepareStop.class, this::onPrepareStop)
@@ -136,6 +165,7 @@ public final class RaftGroups {
 
   private Behavior<Engine.Command> onExecute(ClientRequest request) {
     String group = request.group();
+    if (!ending) starts.take(group).ifPresent(this::serve);
     if (groups.containsKey(group)) {
       groups.get(group).replica().tell(new RaftReplica.Client(request));
     } else if (lost.containsKey(group)) dependencies.absent().lost(request, lost.get(group));
@@ -150,19 +180,38 @@ public final class RaftGroups {
     for (String group : new TreeSet<>(groups.keySet())) {
       if (!wanted.groups().containsKey(group)) close(group);
     }
-    for (String group : new TreeSet<>(lost.keySet())) {
+    SortedSet<String> withoutReplica = starts.waiting();
+    withoutReplica.addAll(lost.keySet());
+    for (String group : withoutReplica) {
       if (wanted.groups().containsKey(group)) continue;
       lost.remove(group);
+      starts.remove(group);
+      dependencies.upToDate().remove(group);
       engine.node().tell(new Engine.GroupClosed(group));
     }
-    wanted.groups().values().forEach(this::serve);
+    for (Keyspace.Group group : wanted.groups().values()) {
+      if (groups.containsKey(group.id())) serve(group);
+      else if (!lost.containsKey(group.id())) {
+        starts.add(group);
+        starts.next().ifPresent(this::serve);
+      }
+    }
+    return startMore();
+  }
+
+  /** Starts the groups that wait, as far as there is room. */
+  private Behavior<Engine.Command> startMore() {
+    if (ending || starts.isEmpty()) return Behaviors.same();
+    starts.expire(engine.clock().nanos(), dependencies.startPatience().get());
+    for (var next = starts.next(); next.isPresent(); next = starts.next()) serve(next.get());
+    if (!starts.isEmpty()) timers.startSingleTimer(new StartMore(), LOOK_AT_STARTS);
     return Behaviors.same();
   }
 
   private void serve(Keyspace.Group group) {
     String id = group.id();
     LocalGroup before = groups.get(id);
-    if (lost.containsKey(id) || before != null && before.group().equals(group)) return;
+    if (before != null && before.group().equals(group)) return;
     LocalGroup local = new LocalGroup(group, before == null ? start(group) : before.replica());
     groups.put(id, local);
     if (group.revision() > 0) local.replica().tell(new RaftReplica.SetMembers(group));
@@ -180,6 +229,7 @@ public final class RaftGroups {
 
   private void close(String group) {
     closing.add(group);
+    starts.remove(group);
     groups.remove(group).replica().tell(new RaftReplica.Close());
   }
 
@@ -190,6 +240,7 @@ public final class RaftGroups {
     Invariants.check(closing.remove(group), "the replica of %s ends when it is told to", group);
     if (ending) return closing.isEmpty() ? Behaviors.stopped() : Behaviors.same();
     unregister(group);
+    dependencies.upToDate().remove(group);
     dependencies.balancer().ifPresent(balancer -> balancer.leads(group, false));
     engine.meters().forget("group", group);
     engine.node().tell(new Engine.GroupClosed(group));
@@ -249,17 +300,22 @@ public final class RaftGroups {
   }
 
   private Behavior<Engine.Command> onNotice(RaftReplica.Notice notice) {
-    if (notice instanceof RaftReplica.RoleChanged changed)
-      dependencies
-          .balancer()
-          .ifPresent(
-              balancer -> balancer.leads(changed.group(), changed.view().role() == Role.LEADER));
+    if (notice instanceof RaftReplica.RoleChanged changed) onRole(changed.group(), changed.view());
+    if (notice instanceof RaftReplica.UpToDate copy) dependencies.upToDate().add(copy.group());
     if (notice instanceof RaftReplica.Moved moved)
       engine.node().tell(new Engine.StepDone(moved.group(), moved.revision(), true));
     if (notice instanceof RaftReplica.Filled filled && !filled.group().equals(Keyspace.SYSTEM))
       engine.watches().tell(new Watches.Serves(filled.group(), filled.stateMachine()));
     dependencies.node().tell(notice);
     return Behaviors.same();
+  }
+
+  private void onRole(String group, ReplicaView view) {
+    dependencies
+        .balancer()
+        .ifPresent(balancer -> balancer.leads(group, view.role() == Role.LEADER));
+    starts.observe(group, view.leaderId().isPresent(), engine.clock().nanos());
+    startMore();
   }
 
   private Behavior<Engine.Command> onBalance() {
@@ -318,6 +374,8 @@ public final class RaftGroups {
       String group = name.substring(REPLICA.length());
       context.getLog().error("{} is not served: {}", group, reason.get().getMessage());
       groups.remove(group);
+      starts.remove(group);
+      dependencies.upToDate().add(group);
       unregister(group);
       lost.put(group, reason.get().getMessage());
       return Behaviors.same();

@@ -128,6 +128,7 @@ public final class RaftReplica {
    * @param meters where it reports; {@link Meters#NONE} in the simulation
    * @param cacheRoom what the ends of all logs of the node have in memory; empty for one of its own
    * @param failover when this replica stands after the process of its leader has ended
+   * @param timeouts those of the node; empty for its own
    */
   public record Dependencies(
       ActorRef<Transport.Command> transport,
@@ -143,7 +144,44 @@ public final class RaftReplica {
       Optional<CacheBudget> cacheRoom,
       FailoverRule failover,
       MembershipSupport membership,
-      WriteLoad load) {
+      WriteLoad load,
+      Optional<Timeouts> timeouts,
+      StartSupport start) {
+
+    /** Of a replica that backs off by itself, and that nothing waits for. */
+    public Dependencies(
+        ActorRef<Transport.Command> transport,
+        ActorRef<Journal.Command> journal,
+        StateMachineFactory stateMachine,
+        Clock clock,
+        RandomGenerator random,
+        NodeFacts facts,
+        ActorRef<Notice> node,
+        Props diskThread,
+        ReplicaObserver probe,
+        Meters meters,
+        Optional<CacheBudget> cacheRoom,
+        FailoverRule failover,
+        MembershipSupport membership,
+        WriteLoad load) {
+      this(
+          transport,
+          journal,
+          stateMachine,
+          clock,
+          random,
+          facts,
+          node,
+          diskThread,
+          probe,
+          meters,
+          cacheRoom,
+          failover,
+          membership,
+          load,
+          Optional.empty(),
+          StartSupport.NONE);
+    }
 
     /** Of a replica that keeps the end of its log in room of its own. */
     public Dependencies(
@@ -239,6 +277,9 @@ public final class RaftReplica {
 
   /** What the replica of the catalog announces is not behind what this node has acted upon. */
   public record CaughtUp(String group) implements Notice {}
+
+  /** This copy no longer keeps its node from being ready, see {@link StartCatchUp}. */
+  public record UpToDate(String group) implements Notice {}
 
   /** The state of the catalog survives a crash up to this index. */
   public record Flushed(String group, long index) implements Notice {}

@@ -45,6 +45,18 @@ public record RaftSettings(
       Duration diskPatience,
       Duration batchDelay) {
 
+    /** Returns this with longer timeouts. The heartbeat stays: others may not have backed off. */
+    Timing stretched(int factor) {
+      if (factor == 1) return this;
+      return new Timing(
+          heartbeat,
+          electionMin.multipliedBy(factor),
+          electionMax.multipliedBy(factor),
+          checkQuorum.multipliedBy(factor),
+          diskPatience.multipliedBy(factor),
+          batchDelay);
+    }
+
     /** A leader with nothing to do rests after this, and speaks as seldom while it rests. */
     Duration rest() {
       return heartbeat.multipliedBy(20);

@@ -6,13 +6,14 @@ import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.statemachine.StateMachineRef;
 import folkmoot.node.time.Clock;
 import folkmoot.node.transport.Transport;
+import folkmoot.protocol.metrics.Meters;
+import folkmoot.protocol.raft.BackOffRule;
 import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.FailoverRule;
 import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.RaftRules;
 import folkmoot.protocol.raft.TermRule;
 import folkmoot.protocol.raft.Voter;
-import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
@@ -70,6 +71,9 @@ final class Replica {
   private final Candidacy candidacy;
   private final ChildActors children;
   private final SweepTimer sweepTimer;
+  private final Timeouts timeouts;
+  private final TermTracker termTracker;
+  private final StartCatchUp startCatchUp;
 
   private ActorRef<SnapshotSender.Command> snapshots;
   private final long flushedAtStart;
@@ -91,9 +95,14 @@ final class Replica {
     this.dependencies = dependencies;
     this.log = log;
     this.stateMachine = stateMachine;
-    this.health =
-        new ReplicaHealth(
-            dependencies.clock(), log, rules.slowDisk(), settings.timing().diskPatience());
+    this.timeouts =
+        dependencies
+            .timeouts()
+            .orElseGet(
+                () -> new Timeouts(BackOffRule.DOUBLING, settings.timing(), clock(), Meters.NONE));
+    this.termTracker = new TermTracker(timeouts, clock(), log.term());
+    this.startCatchUp = new StartCatchUp(this, dependencies.start().upToDate());
+    this.health = new ReplicaHealth(clock(), log, rules.slowDisk(), () -> timing().diskPatience());
     this.recovery = new Recovery(this, opened.damage());
     this.configurations =
         new Configurations(
@@ -146,11 +155,12 @@ final class Replica {
             "snapshot-source",
             dependencies.diskThread());
     if (rebuild.lacks()) applier.suspend();
-    transitions.follower(Optional.empty());
+    transitions.firstFollower(dependencies.start().plannedLeader());
     rebuild.look();
     catalogCatchUp.flushed(flushedAtStart);
     catalogCatchUp.look();
     initialCatchUp.look();
+    startCatchUp.begin();
     return role().behavior();
   }
 
@@ -191,6 +201,25 @@ final class Replica {
 
   RaftSettings settings() {
     return settings;
+  }
+
+  /** Returns the timing with the timeouts as they are now. */
+  RaftSettings.Timing timing() {
+    int factor = timeouts.factor();
+    if (factor > 1) observer().backedOff(self(), factor);
+    return settings.timing().stretched(factor);
+  }
+
+  Timeouts timeouts() {
+    return timeouts;
+  }
+
+  TermTracker termTracker() {
+    return termTracker;
+  }
+
+  StartCatchUp startCatchUp() {
+    return startCatchUp;
   }
 
   RaftRules rules() {

@@ -6,6 +6,7 @@ import folkmoot.protocol.raft.LocalHealth;
 import folkmoot.protocol.raft.SlowDiskRule;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * How well this replica does, as it can tell itself: whether it runs, and what its disk is like.
@@ -17,14 +18,15 @@ final class ReplicaHealth {
   private final Clock clock;
   private final DurableLog log;
   private final SlowDiskRule slowDisk;
-  private final Duration diskPatience;
+  private final Supplier<Duration> diskPatience;
   private LocalHealth health = LocalHealth.GOOD;
   private long sweptNanos;
   private long takenNanos;
   private Optional<Long> slowNanos = Optional.empty();
   private FreeSpace freeSpace = FreeSpace.AMPLE;
 
-  ReplicaHealth(Clock clock, DurableLog log, SlowDiskRule slowDisk, Duration diskPatience) {
+  ReplicaHealth(
+      Clock clock, DurableLog log, SlowDiskRule slowDisk, Supplier<Duration> diskPatience) {
     this.clock = clock;
     this.log = log;
     this.slowDisk = slowDisk;
@@ -65,14 +67,14 @@ final class ReplicaHealth {
 
   /** True if the disk keeps a write waiting for too long. */
   boolean diskHangs() {
-    return slowDisk.isSlow(log.waitedNanos(clock.nanos()), diskPatience);
+    return slowDisk.isSlow(log.waitedNanos(clock.nanos()), diskPatience.get());
   }
 
   /** True if it does, or did so a short time ago. */
   boolean diskIsSlow() {
     long now = clock.nanos();
     if (diskHangs()) slowNanos = Optional.of(now);
-    return slowNanos.filter(last -> now - last <= diskPatience.toNanos()).isPresent();
+    return slowNanos.filter(last -> now - last <= diskPatience.get().toNanos()).isPresent();
   }
 
   /** How much room the disk has. */

@@ -79,6 +79,9 @@ public interface ReplicaObserver {
   /** The replica has learned that the process of its leader has ended. */
   default void leaderDown(Voter self) {}
 
+  /** The replica uses timeouts that are longer by this factor. */
+  default void backedOff(Voter self, int factor) {}
+
   /** The replica is about to grant this request for its vote, or for the promise of one. */
   default void granted(Voter self, RaftMessage request) {}
 

@@ -91,6 +91,7 @@ final class StorageEventHandler {
     replica.rebuild().look();
     replica.catalogCatchUp().look();
     replica.initialCatchUp().look();
+    replica.startCatchUp().look();
   }
 
   private void installed(StateMachine.Installed installed) {
@@ -105,6 +106,7 @@ final class StorageEventHandler {
     replica.catalogCatchUp().flushed(installed.end().index());
     replica.catalogCatchUp().look();
     replica.initialCatchUp().look();
+    replica.startCatchUp().look();
     installed
         .formation()
         .ifPresent(formation -> replica.notice(new RaftReplica.FormationApplied(formation)));

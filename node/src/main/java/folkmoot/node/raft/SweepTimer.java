@@ -35,6 +35,7 @@ final class SweepTimer {
     replica.pending().expire(now, replica.role()::holders);
     replica.rebuild().sweep(now);
     replica.role().onSweep();
+    replica.startCatchUp().look();
     compaction.compact();
     replica.stats().sample(applier.handedBytes());
     boolean rests =

@@ -42,6 +42,25 @@ final class Transitions {
     follower(Optional.empty());
   }
 
+  /**
+   * Takes the first role. In a new group the planned leader stands at once, and the others leave it
+   * the time for that.
+   */
+  void firstFollower(Optional<String> plannedLeader) {
+    Optional<Duration> turn =
+        plannedLeader
+            .filter(planned -> replica.term() == 0)
+            .map(
+                planned ->
+                    planned.equals(replica.self().nodeId())
+                        ? Duration.ZERO
+                        : replica
+                            .timing()
+                            .electionMax()
+                            .plus(replica.candidacy().randomElectionTimeout()));
+    become(new Follower(replica, Optional.empty(), turn));
+  }
+
   /** Follows, in the term it has. */
   void follower(Optional<Voter> leader) {
     become(new Follower(replica, leader));
@@ -76,6 +95,7 @@ final class Transitions {
    */
   void candidate(boolean transfer) {
     replica.meters().electionsStarted.add(1);
+    if (!transfer) replica.termTracker().electionBegins();
     replica.log().persist(new HardState(replica.term() + 1, Optional.of(replica.self())));
     become(new Candidate(replica, ++attempts, transfer));
   }
@@ -100,6 +120,7 @@ final class Transitions {
   void announce() {
     ReplicaView view = view();
     writeDown(view);
+    replica.termTracker().observe(view);
     replica.stats().leaderIs(view.leaderId());
     replica.observer().role(replica.self(), view);
     replica.notice(new RaftReplica.RoleChanged(replica.settings().group(), view));

@@ -85,7 +85,8 @@ final class LivenessInvariant {
       return;
     }
     long since = leadsSinceNanos.computeIfAbsent(machine.life().name(), life -> time.nowNanos());
-    long limit = time.nowNanos() - PATIENCE.toNanos();
+    Duration patience = PATIENCE.multipliedBy(invariants.timeoutFactor(machine.voter));
+    long limit = time.nowNanos() - patience.toNanos();
     if (since > limit) return;
     long heard =
         cluster.members().stream()
@@ -99,7 +100,7 @@ final class LivenessInvariant {
         "thesis §6.2: %s still leads, and only %s can have answered within %s",
         machine.voter,
         heard,
-        PATIENCE);
+        patience);
   }
 
   /**

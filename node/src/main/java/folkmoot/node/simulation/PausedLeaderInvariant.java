@@ -14,13 +14,15 @@ final class PausedLeaderInvariant {
   private static final Duration SURELY_LONG =
       Conditions.TIMING.checkQuorum().multipliedBy(108).dividedBy(100).plusMillis(20);
 
-  private record Pause(long term, long untilNanos) {}
+  private record Pause(long term, Duration span, long untilNanos) {}
 
   private final ViolationLog log;
+  private final TimeoutFactors factors;
   private final SortedMap<Voter, Pause> pauses = new TreeMap<>();
 
-  PausedLeaderInvariant(ViolationLog log) {
+  PausedLeaderInvariant(ViolationLog log, TimeoutFactors factors) {
     this.log = log;
+    this.factors = factors;
   }
 
   void opened(Voter self) {
@@ -30,12 +32,16 @@ final class PausedLeaderInvariant {
   /** From now on, for so long, the node does not run; it leads this term if it leads at all. */
   void paused(Voter self, long term, Duration span) {
     if (span.compareTo(SURELY_LONG) < 0) return;
-    pauses.put(self, new Pause(term, log.nowNanos() + span.toNanos()));
+    pauses.put(self, new Pause(term, span, log.nowNanos() + span.toNanos()));
   }
 
   /** The node does in this term what only a leader does. */
   void leads(Voter self, long term, Object what) {
     Pause pause = pauses.get(self);
+    if (pause != null && pause.span().compareTo(SURELY_LONG.multipliedBy(factors.of(self))) < 0) {
+      pauses.remove(self);
+      return;
+    }
     log.check(
         pause == null || pause.term() != term || log.nowNanos() < pause.untilNanos(),
         "pause: %s goes on leading term %s after a pause that ended at %s ns: %s",

@@ -42,6 +42,7 @@ final class RaftInvariants implements ReplicaObserver {
   private final RejectedWriteInvariant rejectedWriteInvariant;
   private final ReadRoundInvariant readRoundInvariant;
   private final Applications applications;
+  private final TimeoutFactors factors;
   private final SlowDiskInvariant patience;
   private final PausedLeaderInvariant pausedLeaderInvariant;
   private final SnapshotInvariants snapshots;
@@ -74,8 +75,9 @@ final class RaftInvariants implements ReplicaObserver {
     this.leaderStabilityInvariant = new LeaderStabilityInvariant(findings);
     this.rejectedWriteInvariant = new RejectedWriteInvariant(findings);
     this.readRoundInvariant = new ReadRoundInvariant(findings);
-    this.patience = new SlowDiskInvariant(findings, Configuration.majority(voters));
-    this.pausedLeaderInvariant = new PausedLeaderInvariant(findings);
+    this.factors = new TimeoutFactors(findings);
+    this.patience = new SlowDiskInvariant(findings, factors, Configuration.majority(voters));
+    this.pausedLeaderInvariant = new PausedLeaderInvariant(findings, factors);
     this.snapshots = new SnapshotInvariants(findings, committed, rules);
     this.applications = new Applications(findings, committed, snapshots.model());
     this.votePersistenceInvariant = new VotePersistenceInvariant(findings, committed);
@@ -373,6 +375,15 @@ final class RaftInvariants implements ReplicaObserver {
     readRoundInvariant.counted(self, term, reply);
     patience.counted(self, term, reply);
     pausedLeaderInvariant.leads(self, term, reply);
+  }
+
+  @Override
+  public void backedOff(Voter self, int factor) {
+    factors.used(self, factor);
+  }
+
+  int timeoutFactor(Voter self) {
+    return factors.of(self);
   }
 
   @Override

@@ -61,7 +61,8 @@ public final class ScriptedCluster implements AutoCloseable {
             world,
             conditions,
             GroupInvariants.of(SimulatedCluster.GROUP, invariants),
-            new SimulatedCluster.Rules(settings.rules(), JournalRule.strict(), settings.failover()),
+            new SimulatedCluster.Rules(
+                settings.rules(), JournalRule.strict(), settings.failover(), settings.backOff()),
             Optional.empty());
     livenessInvariant =
         new LivenessInvariant(world, cluster, invariants, conditions.snapshots().spareEntries());

@@ -6,6 +6,7 @@ import folkmoot.node.raft.RaftSettings;
 import folkmoot.node.watch.Watches;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientRequest;
+import folkmoot.protocol.raft.BackOffRule;
 import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.FailoverRule;
 import folkmoot.protocol.raft.RaftRules;
@@ -73,9 +74,9 @@ final class SimulatedCluster implements Machines.Processes {
   }
 
   /** By which all nodes decide. */
-  record Rules(RaftRules raft, JournalRule journal, FailoverRule failover) {
+  record Rules(RaftRules raft, JournalRule journal, FailoverRule failover, BackOffRule backOff) {
     static Rules of(RaftRules raft, JournalRule journal) {
-      return new Rules(raft, journal, FailoverRule.inTurn());
+      return new Rules(raft, journal, FailoverRule.inTurn(), BackOffRule.DOUBLING);
     }
   }
 

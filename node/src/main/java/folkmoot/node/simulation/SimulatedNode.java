@@ -15,6 +15,8 @@ import folkmoot.node.journal.JournalSettings;
 import folkmoot.node.raft.MembershipSupport;
 import folkmoot.node.raft.RaftReplica;
 import folkmoot.node.raft.RaftSettings;
+import folkmoot.node.raft.StartSupport;
+import folkmoot.node.raft.Timeouts;
 import folkmoot.node.raft.WriteLoad;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.statemachine.StateMachineSettings;
@@ -157,6 +159,7 @@ final class SimulatedNode {
   private final Handles handles;
   private final Machines.Ending ending;
   private final HeartbeatTable heartbeatTable;
+  private final Timeouts timeouts;
   private Optional<SimulatedGroups> hosted = Optional.empty();
   private ActorRef<RaftReplica.Command> endsLast;
 
@@ -167,6 +170,9 @@ final class SimulatedNode {
     this.handles = handles;
     this.ending = ending;
     this.heartbeatTable = new HeartbeatTable(parts.clock(), parts.settings().incarnation());
+    this.timeouts =
+        new Timeouts(
+            parts.decides().backOff(), parts.settings().timing(), parts.clock(), Meters.NONE);
   }
 
   static Behavior<Command> create(Parts parts, Handles handles, Machines.Ending ending) {
@@ -281,7 +287,9 @@ final class SimulatedNode {
         Optional.empty(),
         parts.decides().failover(),
         membership,
-        new WriteLoad(parts.isBusy() ? 1 : Integer.MAX_VALUE));
+        new WriteLoad(parts.isBusy() ? 1 : Integer.MAX_VALUE),
+        Optional.of(timeouts),
+        StartSupport.NONE);
   }
 
   private void startHeart(ActorRef<Transport.Command> transport) {

@@ -42,6 +42,7 @@ final class SlowDiskInvariant {
   private record Counted(long term, SortedMap<Voter, Long> matches) {}
 
   private final ViolationLog log;
+  private final TimeoutFactors factors;
   private final int majority;
   private final SortedMap<Voter, Deque<Waiting>> disks = new TreeMap<>();
   private final SortedMap<Voter, Counted> counts = new TreeMap<>();
@@ -49,8 +50,9 @@ final class SlowDiskInvariant {
   /** Since when a leader should have seen that it is of no use. */
   private final SortedMap<Voter, Long> uselessSince = new TreeMap<>();
 
-  SlowDiskInvariant(ViolationLog log, int majority) {
+  SlowDiskInvariant(ViolationLog log, TimeoutFactors factors, int majority) {
     this.log = log;
+    this.factors = factors;
     this.majority = majority;
   }
 
@@ -88,7 +90,7 @@ final class SlowDiskInvariant {
     log.check(
         role != Role.CANDIDATE
             || oldest.isEmpty()
-            || log.nowNanos() - oldest.get().atNanos() <= STANDING.toNanos(),
+            || log.nowNanos() - oldest.get().atNanos() <= factors.of(self) * STANDING.toNanos(),
         "slow disk: %s stands after term %s, and its disk has kept %s waiting",
         self,
         term,
@@ -104,7 +106,7 @@ final class SlowDiskInvariant {
     long since = uselessSince.computeIfAbsent(self, voter -> log.nowNanos());
     long began = Math.max(since, oldest(self).orElseThrow().atNanos());
     log.check(
-        log.nowNanos() - began <= LEADING.toNanos(),
+        log.nowNanos() - began <= factors.of(self) * LEADING.toNanos(),
         "slow disk: %s still leads term %s, and its disk has kept %s waiting, which others have",
         self,
         term,

@@ -2,6 +2,7 @@ package folkmoot.node.simulation;
 
 import folkmoot.node.journal.JournalSettings;
 import folkmoot.node.raft.RaftSettings;
+import folkmoot.protocol.raft.BackOffRule;
 import folkmoot.protocol.raft.FailoverRule;
 import folkmoot.protocol.raft.RaftRules;
 
@@ -16,6 +17,7 @@ import folkmoot.protocol.raft.RaftRules;
  * @param snapshots how much of the log is kept, and how snapshots are sent
  * @param rules by which all replicas decide
  * @param failover when they stand after the process of their leader has ended
+ * @param backOff by how much they stretch their timeouts after failed elections
  */
 public record StageSettings(
     long seed,
@@ -24,12 +26,25 @@ public record StageSettings(
     int messageBytes,
     RaftSettings.Snapshots snapshots,
     RaftRules rules,
-    FailoverRule failover) {
+    FailoverRule failover,
+    BackOffRule backOff) {
   public StageSettings {
     if (nodes < 1) throw new IllegalArgumentException("a cluster has a node, not " + nodes);
     if (messageBytes < 1) {
       throw new IllegalArgumentException("a message has room for a byte, not " + messageBytes);
     }
+  }
+
+  /** With the usual back-off. */
+  public StageSettings(
+      long seed,
+      int nodes,
+      boolean frames,
+      int messageBytes,
+      RaftSettings.Snapshots snapshots,
+      RaftRules rules,
+      FailoverRule failover) {
+    this(seed, nodes, frames, messageBytes, snapshots, rules, failover, BackOffRule.DOUBLING);
   }
 
   /** With the usual order in which followers stand. */

@@ -1,0 +1,36 @@
+package folkmoot.node.raft;
+
+import folkmoot.gateway.KeyspaceCache;
+import folkmoot.protocol.catalog.Catalog;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.engine.raft.RaftStrategy;
+import folkmoot.protocol.placement.LeaderPlan;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Computes the {@link LeaderPlan} of all Raft groups, once for each version of the catalog. */
+final class PlannedLeaders {
+
+  private final KeyspaceCache directory;
+  private Catalog planned = Catalog.EMPTY;
+  private LeaderPlan plan = LeaderPlan.of(List.of());
+
+  PlannedLeaders(KeyspaceCache directory) {
+    this.directory = directory;
+  }
+
+  LeaderPlan plan() {
+    Catalog catalog = directory.catalog().orElse(Catalog.EMPTY);
+    if (!catalog.equals(planned)) plan = LeaderPlan.of(groups(catalog));
+    planned = catalog;
+    return plan;
+  }
+
+  private List<Keyspace.Group> groups(Catalog catalog) {
+    List<Keyspace.Group> groups = new ArrayList<>();
+    for (Keyspace keyspace : catalog.keyspaces().values())
+      if (directory.types().of(keyspace).filter(RaftStrategy.class::isInstance).isPresent())
+        groups.addAll(keyspace.groups());
+    return groups;
+  }
+}

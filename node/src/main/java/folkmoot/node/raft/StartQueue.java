@@ -1,0 +1,68 @@
+package folkmoot.node.raft;
+
+import folkmoot.protocol.catalog.Keyspace;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Lets the groups of a node start a few at a time, so that their first elections neither fail for
+ * each other nor hold up the groups that serve. A group makes room when it has a leader, so groups
+ * start as fast as the cluster elects. All nodes go by the order of the ids, so the copies of a
+ * group start together.
+ */
+final class StartQueue {
+
+  static final int AT_A_TIME = 16;
+
+  private final SortedMap<String, Keyspace.Group> waiting = new TreeMap<>();
+
+  /** The groups that have no leader yet, and since when they have read their disk. */
+  private final SortedMap<String, OptionalLong> starting = new TreeMap<>();
+
+  /** Adds a group, or replaces one that waits by a later revision. */
+  void add(Keyspace.Group group) {
+    waiting.put(group.id(), group);
+  }
+
+  SortedSet<String> waiting() {
+    return new TreeSet<>(waiting.keySet());
+  }
+
+  boolean isEmpty() {
+    return waiting.isEmpty();
+  }
+
+  /** Takes the next group to start, if there is room for it. */
+  Optional<Keyspace.Group> next() {
+    if (waiting.isEmpty() || starting.size() >= AT_A_TIME) return Optional.empty();
+    return take(waiting.firstKey());
+  }
+
+  /** Takes this group out of turn, if it waits. */
+  Optional<Keyspace.Group> take(String group) {
+    Optional<Keyspace.Group> taken = Optional.ofNullable(waiting.remove(group));
+    if (taken.isPresent()) starting.put(group, OptionalLong.empty());
+    return taken;
+  }
+
+  /** The replica of a group has told its role. */
+  void observe(String group, boolean hasLeader, long now) {
+    if (hasLeader) starting.remove(group);
+    else starting.replace(group, OptionalLong.empty(), OptionalLong.of(now));
+  }
+
+  /** A group that finds no leader for so long makes room: it may lack a majority. */
+  void expire(long now, Duration patience) {
+    starting.values().removeIf(since -> now - since.orElse(now) > patience.toNanos());
+  }
+
+  void remove(String group) {
+    waiting.remove(group);
+    starting.remove(group);
+  }
+}

@@ -1,0 +1,15 @@
+package folkmoot.node.raft;
+
+import java.util.Optional;
+
+/**
+ * Holds what a replica needs of its node when it starts.
+ *
+ * @param plannedLeader the node that stands first if the group is new
+ * @param upToDate is run once, see {@link StartCatchUp}
+ */
+public record StartSupport(Optional<String> plannedLeader, Runnable upToDate) {
+
+  /** No leader is planned, and nothing waits for the replica. */
+  public static final StartSupport NONE = new StartSupport(Optional.empty(), () -> {});
+}

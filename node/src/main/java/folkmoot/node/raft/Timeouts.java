@@ -1,0 +1,60 @@
+package folkmoot.node.raft;
+
+import folkmoot.node.time.Clock;
+import folkmoot.protocol.metrics.Gauge;
+import folkmoot.protocol.metrics.MeterFamily;
+import folkmoot.protocol.metrics.Meters;
+import folkmoot.protocol.raft.BackOff;
+import folkmoot.protocol.raft.BackOffRule;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
+
+/**
+ * Holds how far the timeouts of a node have backed off ({@link BackOffRule}). A machine is slow for
+ * all its groups, so they share one, and a new group starts with what the others have learned. It
+ * is used by many threads.
+ */
+public final class Timeouts {
+
+  private final BackOffRule rule;
+  private final Duration electionMax;
+  private final Clock clock;
+  private final Gauge gauge;
+  private volatile BackOff backOff = BackOff.NONE;
+
+  public Timeouts(BackOffRule rule, RaftSettings.Timing configured, Clock clock, Meters meters) {
+    this.rule = rule;
+    this.electionMax = configured.electionMax();
+    this.clock = clock;
+    this.gauge =
+        MeterFamily.of(meters, "folkmoot_raft_")
+            .gauge(
+                "timeout_factor", "Factor of all Raft timeouts; above 1 after failed elections.");
+    gauge.set(1);
+  }
+
+  /** Returns by how much the configured timeouts are multiplied now. */
+  public int factor() {
+    BackOff known = backOff;
+    if (known.steps() > 0 && !rule.faded(known, clock.nanos(), electionMax).equals(known))
+      change(UnaryOperator.identity());
+    return rule.factor(backOff);
+  }
+
+  /** See {@link BackOffRule#afterTerm}. */
+  void termEnds(long beganNanos, OptionalLong ledNanos) {
+    change(before -> rule.afterTerm(before, beganNanos, ledNanos, clock.nanos(), electionMax));
+  }
+
+  /** See {@link BackOffRule#afterWait}. */
+  void waited(long nanos, Duration timeout) {
+    if (backOff.steps() > 0)
+      change(before -> rule.afterWait(before, nanos, timeout, clock.nanos()));
+  }
+
+  private synchronized void change(UnaryOperator<BackOff> step) {
+    backOff = step.apply(rule.faded(backOff, clock.nanos(), electionMax));
+    gauge.set(rule.factor(backOff));
+  }
+}

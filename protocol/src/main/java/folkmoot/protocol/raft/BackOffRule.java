@@ -1,0 +1,65 @@
+package folkmoot.protocol.raft;
+
+import java.time.Duration;
+import java.util.OptionalLong;
+
+/**
+ * Decides by how much a node stretches its timeouts. Raft needs timeouts well above the time of a
+ * round trip (§5.6), and on a slow machine no fixed range is. So they double while terms fail, as
+ * those of PBFT do (Castro and Liskov 1999, §4.5.2).
+ *
+ * <p>Only terms count, and a term begins only after a majority has granted a pre-vote. So a node
+ * that is cut off, or whose peers are down, does not back off. The rule changes how long a replica
+ * waits, and never what it decides. Each {@code electionMax} is the configured one.
+ */
+public interface BackOffRule {
+
+  /** The rule as it is described here. */
+  BackOffRule DOUBLING = new BackOffRule() {};
+
+  /** Returns the factor of all timeouts. The first step is free: split votes are normal. */
+  default int factor(BackOff backOff) {
+    return 1 << Math.max(0, backOff.steps() - 1);
+  }
+
+  /**
+   * An election begins that no leader has asked for. It adds a step if the term before it had no
+   * leader, or lost it soon. Terms that fail together, in many groups, add one step.
+   *
+   * @param beganNanos when the term before it began
+   * @param ledNanos since when that term had a leader
+   */
+  default BackOff afterTerm(
+      BackOff before, long beganNanos, OptionalLong ledNanos, long now, Duration electionMax) {
+    long brief = Duration.ofSeconds(2).toNanos() + twoTimeouts(before, electionMax);
+    boolean hasLasted = ledNanos.isPresent() && now - ledNanos.getAsLong() > brief;
+    boolean isCounted = before.steps() > 0 && beganNanos - before.raisedNanos() < 0;
+    if (hasLasted || isCounted) return before;
+    int mostSteps = 6;
+    return new BackOff(Math.min(mostSteps, before.steps() + 1), now, now);
+  }
+
+  /**
+   * A replica has waited for others. If half of its timeout would not have been enough, the last
+   * step is still needed.
+   */
+  default BackOff afterWait(BackOff before, long waitedNanos, Duration timeout, long now) {
+    boolean isNeeded = factor(before) > 1 && waitedNanos > timeout.toNanos() / 2;
+    return isNeeded ? new BackOff(before.steps(), before.raisedNanos(), now) : before;
+  }
+
+  /** Forgets one step for each five seconds and two timeouts in which it was not needed. */
+  default BackOff faded(BackOff before, long now, Duration electionMax) {
+    BackOff left = before;
+    while (left.steps() > 0) {
+      long quiet = Duration.ofSeconds(5).toNanos() + twoTimeouts(left, electionMax);
+      if (now - left.neededNanos() < quiet) break;
+      left = new BackOff(left.steps() - 1, left.raisedNanos(), left.neededNanos() + quiet);
+    }
+    return left;
+  }
+
+  private long twoTimeouts(BackOff backOff, Duration electionMax) {
+    return 2L * factor(backOff) * electionMax.toNanos();
+  }
+}
