@@ -92,7 +92,7 @@ public final class EngineRouter implements Consumer<ClientRequest> {
       String reason = isInUse(each.engine()) ? each.engine().notReady() : "";
       if (!reason.isEmpty()) reasons.add(reason);
     }
-    return String.join("; ", reasons);
+    return reasons.isEmpty() ? awaited.reason() : String.join("; ", reasons);
   }
 
   /** The catalog is up to date: the node is ready when the copies that it names are, too. */

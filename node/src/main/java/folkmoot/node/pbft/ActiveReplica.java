@@ -81,6 +81,7 @@ final class ActiveReplica
   private final Agreement agreement;
   private final CatchUp catchUp;
   private final Handover handover;
+  private final StartLag startLag;
   private final ActorRef<Signed<Checkpoint>> checkpoints;
 
   /** Of a view that this replica has not entered yet. */
@@ -136,6 +137,8 @@ final class ActiveReplica
     this.proposer = new Proposer(parts, executor::sent, this::wanted, agreement::begin);
     this.queries = new ReplicaQueries(parts, stateMachine, stateReplies);
     this.reporter = new PhaseReporter(parts, executor, peers, lostLog, handover);
+    this.startLag =
+        new StartLag(epoch.members().oneCorrect(), parts.clock().nanos(), dependencies.upToDate());
     this.checkpoints =
         context.spawn(
             CheckpointCollector.create(parts.members(), parts.rules(), context.getSelf()),
@@ -219,6 +222,7 @@ final class ActiveReplica
     lookWhetherWhole();
     proposer.look();
     handover.look();
+    startLag.look(peers, executor.executed(), parts.clock().nanos());
   }
 
   private void onRevised(PbftReplica.Revised revised) {

@@ -18,6 +18,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -43,14 +44,20 @@ final class PbftGroups {
   private final LocalReplicas replicas;
   private final String publicKey;
   private final SortedMap<String, ActorRef<PbftClient.Command>> clients = new TreeMap<>();
+
+  /** The members that keep the node from being ready; other threads use it, too. */
+  private final Set<String> catchingUp;
+
   private boolean isStopping;
 
   private PbftGroups(
       ActorContext<Engine.Command> context,
       EngineContext engine,
-      PbftEngine.Dependencies dependencies) {
+      PbftEngine.Dependencies dependencies,
+      Set<String> catchingUp) {
     this.context = context;
     this.engine = engine;
+    this.catchingUp = catchingUp;
     this.publicKey = HexFormat.of().formatHex(engine.signatures().publicKey());
     this.replicas =
         new LocalReplicas(engine.self(), group -> watched(replicaOf(group), REPLICA + group.id()));
@@ -60,7 +67,13 @@ final class PbftGroups {
 
   static Behavior<Engine.Command> create(
       EngineContext engine, PbftEngine.Dependencies dependencies) {
-    return Behaviors.setup(context -> new PbftGroups(context, engine, dependencies).serving());
+    return create(engine, dependencies, java.util.concurrent.ConcurrentHashMap.newKeySet());
+  }
+
+  static Behavior<Engine.Command> create(
+      EngineContext engine, PbftEngine.Dependencies dependencies, Set<String> catchingUp) {
+    return Behaviors.setup(
+        context -> new PbftGroups(context, engine, dependencies, catchingUp).serving());
   }
 
   private Behavior<Engine.Command> serving() {
@@ -199,6 +212,7 @@ final class PbftGroups {
   private Behavior<PbftReplica.Command> replicaOf(Keyspace.Group group) {
     Epoch epoch = Epoch.of(group);
     String storage = group.storageOn(engine.self());
+    if (epoch.members().contains(engine.self().nodeId())) catchingUp.add(group.id());
     return PbftReplica.create(
         new PbftReplica.Dependencies(
             epoch,
@@ -218,13 +232,15 @@ final class PbftGroups {
             dependencies.crypto(),
             dependencies.disk(),
             dependencies.keptBytes(),
-            dependencies.observers().of(engine, settled(group))));
+            dependencies.observers().of(engine, settled(group)),
+            () -> catchingUp.remove(group.id())));
   }
 
   private Behavior<Engine.Command> onStopped(Terminated stopped) {
     String name = stopped.getRef().path().name();
     if (!name.startsWith(REPLICA)) return Behaviors.same();
     String group = name.substring(REPLICA.length());
+    catchingUp.remove(group);
     replicas.stopped(group).forEach(this::onExecute);
     if (isStopping) return stopIfDone();
     if (replicas.has(group)) return Behaviors.same();

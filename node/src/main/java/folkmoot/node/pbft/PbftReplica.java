@@ -98,6 +98,7 @@ final class PbftReplica {
    * @param disk where snapshots are read
    * @param keptBytes most bytes of batches before the stable checkpoint that are kept for others
    * @param observer is told each step
+   * @param upToDate is run once, see {@link StartLag}
    */
   record Dependencies(
       Epoch epoch,
@@ -117,7 +118,8 @@ final class PbftReplica {
       Props crypto,
       Props disk,
       long keptBytes,
-      PbftObserver observer) {}
+      PbftObserver observer,
+      Runnable upToDate) {}
 
   /** Starts the state machine of a replica. */
   @FunctionalInterface

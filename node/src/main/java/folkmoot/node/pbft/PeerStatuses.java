@@ -80,6 +80,11 @@ final class PeerStatuses {
     return views.values().stream().filter(seen -> seen > view).min(Comparator.naturalOrder());
   }
 
+  /** Returns how many members have said where they are. */
+  int size() {
+    return latest.size();
+  }
+
   /** So many members say that they have executed all up to there. */
   long executedBy(int members) {
     List<Long> executed =

@@ -187,7 +187,7 @@ public final class GroupsSimulation {
             around,
             conditions,
             invariants,
-            SimulatedCluster.Rules.of(plan.rules(), plan.journal()),
+            SimulatedCluster.Rules.of(plan.rules(), plan.journal(), around.lots()),
             Optional.of(hosting));
     this.faults = new RaftFaults(around, cluster, conditions, Selection.ALL);
     this.world = new GroupsWorld(around, conditions, cluster, invariants, scene);

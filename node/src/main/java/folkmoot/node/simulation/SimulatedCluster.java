@@ -6,6 +6,7 @@ import folkmoot.node.raft.RaftSettings;
 import folkmoot.node.watch.Watches;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientRequest;
+import folkmoot.protocol.raft.BackOff;
 import folkmoot.protocol.raft.BackOffRule;
 import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.FailoverRule;
@@ -75,8 +76,24 @@ final class SimulatedCluster implements Machines.Processes {
 
   /** By which all nodes decide. */
   record Rules(RaftRules raft, JournalRule journal, FailoverRule failover, BackOffRule backOff) {
-    static Rules of(RaftRules raft, JournalRule journal) {
-      return new Rules(raft, journal, FailoverRule.inTurn(), BackOffRule.DOUBLING);
+    private static final BackOffRule FIXED_TIMEOUTS =
+        new BackOffRule() {
+          @Override
+          public int factor(BackOff backOff) {
+            return 1;
+          }
+        };
+
+    /**
+     * Every seventh seed backs off. The faults come so often that its timeouts stay long, and most
+     * mistakes are found in runs with many elections.
+     */
+    static Rules of(RaftRules raft, JournalRule journal, SeededRandom seed) {
+      return new Rules(
+          raft,
+          journal,
+          FailoverRule.inTurn(),
+          seed.isEvery(7) ? BackOffRule.DOUBLING : FIXED_TIMEOUTS);
     }
   }
 

@@ -203,7 +203,7 @@ public final class Simulation {
             world,
             conditions,
             GroupInvariants.of(SimulatedCluster.GROUP, invariants),
-            SimulatedCluster.Rules.of(plan.rules(), plan.journal()),
+            SimulatedCluster.Rules.of(plan.rules(), plan.journal(), world.lots()),
             Optional.empty());
     this.faults = new RaftFaults(world, cluster, conditions, plan.selection());
     this.watchers = new Watchers(log, invariants, conditions);
