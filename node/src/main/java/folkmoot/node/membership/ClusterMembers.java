@@ -22,9 +22,11 @@ final class ClusterMembers {
   private final TreeSet<String> left = new TreeSet<>();
 
   static ClusterMember of(UniqueAddress member) {
-    Address address = member.address();
-    return new ClusterMember(
-        address.getHost().orElse("") + ":" + address.getPort().orElse(0), member.longUid());
+    return new ClusterMember(addressOf(member.address()), member.longUid());
+  }
+
+  static String addressOf(Address address) {
+    return address.getHost().orElse("") + ":" + address.getPort().orElse(0);
   }
 
   static ClusterMember of(Member member) {

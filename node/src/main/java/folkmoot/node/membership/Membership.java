@@ -7,14 +7,16 @@ import folkmoot.protocol.membership.FormationRule;
 import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.membership.JoinBlocked;
 import folkmoot.protocol.membership.NodeRoster;
+import folkmoot.protocol.membership.RestartTurn;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.store.StoreCommand.ClusterMember;
-import java.util.Locale;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -86,6 +88,8 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
 
   private record Quarantined(Address by) implements Command {}
 
+  private record PendingRestart(String reason, RestartTurn turn) {}
+
   /** What it decides by. */
   public record Rules(FormationRule formation, DowningRule downing) {}
 
@@ -132,6 +136,11 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
   private String toldReason = NOT_JOINED;
   private boolean listenedLong;
   private boolean leads;
+  private Optional<PendingRestart> restart = Optional.empty();
+  private int restartWaitedFor;
+
+  /** The looks since this node has last heard less than half of the cluster. */
+  private long looksAmongHalf;
 
   private Membership(
       ActorContext<Command> context,
@@ -249,6 +258,7 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
 
   private Behavior<Command> forget(String nodeId) {
     heard.remove(nodeId);
+    if (!hearsHalf()) looksAmongHalf = 0;
     return decide();
   }
 
@@ -268,8 +278,57 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
   }
 
   private Behavior<Command> lookWhetherKnown(LookWhetherKnown message) {
-    unknownFor = inEpoch == 0 || cluster.isKnown().getAsBoolean() ? 0 : unknownFor + 1;
+    unknownFor = seemsUnknown() ? unknownFor + 1 : 0;
+    if (hearsHalf()) looksAmongHalf++;
+    if (restart.isPresent()) restartWaitedFor++;
+    restartIfDue();
     return decide();
+  }
+
+  /**
+   * A node that is Up was known to all, and stays known. For a node that hears no member, a restart
+   * would change nothing.
+   */
+  private boolean seemsUnknown() {
+    return inEpoch != 0
+        && !isUp
+        && !cluster.isKnown().getAsBoolean()
+        && heard.values().stream().anyMatch(hello -> hello.formationEpoch() == inEpoch);
+  }
+
+  /**
+   * Asks for a new actor system. A node that has been part of a majority for a while first waits
+   * for its turn. A node that was cut off serves nobody, and restarts at once.
+   *
+   * @param isAlike whether another node may have to restart for the same cause
+   */
+  private void restartInTurn(String reason, Predicate<Hello> isAlike) {
+    if (restart.isPresent()) return;
+    List<String> alike =
+        heard.values().stream()
+            .filter(hello -> looksAmongHalf >= 2 && isAlike.test(hello))
+            .map(hello -> hello.self().nodeId())
+            .toList();
+    RestartTurn turn = RestartTurn.of(settings.self().nodeId(), alike);
+    restart = Optional.of(new PendingRestart(reason, turn));
+    if (!turn.before().isEmpty())
+      getContext().getLog().warn("{}; this node restarts after {}", reason, turn.before());
+    restartIfDue();
+  }
+
+  private void restartIfDue() {
+    restart
+        .filter(pending -> pending.turn().isDue(restartWaitedFor, heard.keySet()))
+        .ifPresent(pending -> parent.tell(new RestartSystem(pending.reason())));
+  }
+
+  /**
+   * True if this node and those that it hears are at least half of the cluster. Otherwise the
+   * silence of the others says more about this node, which may be slow or cut off, than about them.
+   */
+  private boolean hearsHalf() {
+    long others = heard.keySet().stream().filter(roster::has).count();
+    return 2 * (others + 1) >= roster.nodeIds().size();
   }
 
   private Behavior<Command> hear(Heard heard) {
@@ -317,12 +376,11 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
    * tells it nothing, not even the log that says so: only by this it can learn of it.
    */
   private Behavior<Command> quarantined(Quarantined quarantined) {
-    parent.tell(
-        new RestartSystem(
-            String.format(
-                Locale.ROOT,
-                "%s removed this node from the Pekko Cluster, and hears it no more",
-                quarantined.by().hostPort())));
+    String by = ClusterMembers.addressOf(quarantined.by());
+    restartInTurn(
+        quarantined.by().hostPort()
+            + " removed this node from the Pekko Cluster, and hears it no more",
+        hello -> !hello.address().equals(by));
     return this;
   }
 
@@ -339,6 +397,7 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
     inEpoch = joining;
     if (!isUp) getContext().getLog().info("in the Pekko Cluster of epoch {}", inEpoch);
     isUp = true;
+    unknownFor = 0;
     bootstrap.tell(new Bootstrap.InFormation(inEpoch));
     return decide();
   }
@@ -355,8 +414,8 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
       join(via.epoch(), cluster.at(via.address()));
     } else if (decision instanceof FormationRule.ProposeFormation proposal) {
       propose(proposal.formation());
-    } else if (decision instanceof FormationRule.RestartActorSystem restart) {
-      parent.tell(new RestartSystem(restart.reason()));
+    } else if (decision instanceof FormationRule.RestartActorSystem outdated) {
+      restartInTurn(outdated.reason(), hello -> hello.formationEpoch() == inEpoch);
     }
     return this;
   }
@@ -386,8 +445,8 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
       getContext().getLog().warn("downs {}, as the log says", down.members());
       down.members()
           .forEach(member -> cluster.manager().tell(new Down(cluster.at(member.address()))));
-    } else if (decision instanceof DowningRule.RestartActorSystem restart) {
-      parent.tell(new RestartSystem(restart.reason()));
+    } else if (decision instanceof DowningRule.RestartActorSystem outside) {
+      parent.tell(new RestartSystem(outside.reason()));
     }
   }
 
@@ -410,7 +469,8 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
   }
 
   private boolean isSilent(String address) {
-    return heard.values().stream().noneMatch(hello -> hello.address().equals(address));
+    return hearsHalf()
+        && heard.values().stream().noneMatch(hello -> hello.address().equals(address));
   }
 
   private SortedSet<String> waiting() {
@@ -461,7 +521,7 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
         heard,
         settings.founders(),
         roster.nodeIds(),
-        listenedLong,
+        listenedLong && hearsHalf(),
         leads);
   }
 }

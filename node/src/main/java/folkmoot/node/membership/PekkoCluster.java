@@ -18,8 +18,8 @@ import org.apache.pekko.cluster.typed.ClusterStateSubscription;
  * The ends of Pekko Cluster that {@link Membership} holds.
  *
  * @param self this actor system as a member, told from its former incarnations at the same address
- * @param isKnown whether the reachable members that are Up know this one; to be asked while it is
- *     in a cluster
+ * @param isKnown whether a reachable member that is Up has known this one; one thread asks it,
+ *     while this node is in a cluster
  */
 public record PekkoCluster(
     UniqueAddress self,
@@ -30,22 +30,27 @@ public record PekkoCluster(
   /** Those of an actor system that is configured by {@code cluster.conf}. */
   public static PekkoCluster of(ActorSystem<?> system) {
     Cluster cluster = Cluster.get(system);
+    Set<UniqueAddress> witnesses = new HashSet<>();
     return new PekkoCluster(
         cluster.selfMember().uniqueAddress(),
         cluster.manager(),
         cluster.subscriptions(),
-        () -> isKnown(cluster));
+        () -> isKnown(cluster.state(), witnesses));
   }
 
-  /** Who does not know a node ignores its gossip, and so never has seen the latest. */
-  private static boolean isKnown(Cluster cluster) {
-    CurrentClusterState state = cluster.state();
-    Set<Address> up = new HashSet<>();
+  /**
+   * A member that has seen any gossip of this node knows it, and tells the others. On a slow or
+   * unsteady network the latest gossip is seldom seen by all, so earlier witnesses count, too.
+   */
+  private static boolean isKnown(CurrentClusterState state, Set<UniqueAddress> witnesses) {
+    boolean isKnown = false;
     for (Member member : state.getMembers()) {
-      boolean isReachable = !state.getUnreachable().contains(member);
-      if (isReachable && member.status().equals(MemberStatus.up())) up.add(member.address());
+      if (!member.status().equals(MemberStatus.up())) continue;
+      if (state.getSeenBy().contains(member.address())) witnesses.add(member.uniqueAddress());
+      isKnown |=
+          witnesses.contains(member.uniqueAddress()) && !state.getUnreachable().contains(member);
     }
-    return !up.isEmpty() && state.getSeenBy().containsAll(up);
+    return isKnown;
   }
 
   /** Another node's actor system; every node's bears the same name. */

@@ -23,7 +23,6 @@ import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.DispatcherSelector;
-import org.apache.pekko.actor.typed.eventstream.EventStream;
 import org.apache.pekko.cluster.ClusterEvent.MemberEvent;
 import org.apache.pekko.cluster.ClusterEvent.MemberJoined;
 import org.apache.pekko.cluster.ClusterEvent.MemberUp;
@@ -171,8 +170,87 @@ class MembershipTest {
     hear("b", 4, 0);
     membership.tell(new Membership.LeaderIs(true));
     expectNothing(PRESENCE_TIMEOUT.minusMillis(1));
+    hear("c", 1, 0);
     time.timePasses(Duration.ofMillis(1));
     expectProposal(8);
+  }
+
+  /** A new epoch would restart all others at once. */
+  @Test
+  void aLeaderThatHearsNobodyBeginsNoNewEpoch() {
+    membership.tell(new Membership.Applied(BY_B));
+    membership.tell(new Membership.LeaderIs(true));
+    expectNothing(Duration.ofMinutes(1));
+  }
+
+  @Test
+  void aNodeThatIsUpIsNotAskedAgainWhetherItIsKnown() {
+    becomeUp();
+    isKnown = false;
+    for (int look = 0; look < 10; look++) {
+      hear("b", 4, 7);
+      expectNothing(PRESENCE_TIMEOUT.minusMillis(1));
+    }
+  }
+
+  @Test
+  void aNodeThatIsCutOffWhileItJoinsDoesNotRestart() {
+    membership.tell(new Membership.Applied(BY_B));
+    hear("b", 4, 7);
+    manager.expectMessageClass(Join.class);
+    tellMember(new MemberJoined(self(MemberStatus.joining())));
+    isKnown = false;
+    for (int look = 0; look < 10; look++) expectNothing(PRESENCE_TIMEOUT);
+  }
+
+  /** The node "0" has a lower id than this one. */
+  @Test
+  void nodesOfAnOldEpochRestartOneAfterTheOther() {
+    becomeUp();
+    serveAmongOthers();
+    membership.tell(new Membership.Applied(new FormCluster(8, "c", 2)));
+    expectNothing(PRESENCE_TIMEOUT);
+    expectNothing(PRESENCE_TIMEOUT);
+    expectNothing(PRESENCE_TIMEOUT.minusMillis(1));
+    hear("0", 2, 8);
+    time.timePasses(Duration.ofMillis(1));
+    parent.expectMessageClass(Membership.RestartSystem.class);
+  }
+
+  @Test
+  void nodesThatOneNodeHasQuarantinedRestartOneAfterTheOther() {
+    becomeUp();
+    serveAmongOthers();
+    quarantine();
+    expectNothing(PRESENCE_TIMEOUT);
+    for (int look = 0; look < 24; look++) time.timePasses(PRESENCE_TIMEOUT);
+    parent.expectMessageClass(Membership.RestartSystem.class);
+  }
+
+  @Test
+  void aNodeThatWasCutOffDoesNotWaitForItsTurn() {
+    becomeUp();
+    expectNothing(PRESENCE_TIMEOUT);
+    hear("b", 4, 7);
+    hear("0", 1, 7);
+    quarantine();
+    parent.expectMessageClass(Membership.RestartSystem.class);
+  }
+
+  private void serveAmongOthers() {
+    for (int half = 0; half < 4; half++) {
+      time.timePasses(PRESENCE_TIMEOUT.dividedBy(2));
+      hear("b", 4, 7);
+      hear("0", 1, 7);
+    }
+  }
+
+  private void becomeUp() {
+    membership.tell(new Membership.Applied(BY_B));
+    hear("b", 4, 7);
+    manager.expectMessageClass(Join.class);
+    tellMember(new MemberUp(self(MemberStatus.up())));
+    parent.expectMessage(new Membership.Joined(""));
   }
 
   @Test
@@ -208,8 +286,9 @@ class MembershipTest {
     isKnown = false;
     for (int i = 0; i < 3; i++) {
       parent.expectNoMessage(Duration.ofMillis(20));
+      time.timePasses(Duration.ofMillis(1));
       hear("b", 4, 7);
-      time.timePasses(PRESENCE_TIMEOUT);
+      time.timePasses(PRESENCE_TIMEOUT.minusMillis(1));
     }
     assertThat(parent.receiveMessage())
         .isEqualTo(
@@ -271,17 +350,17 @@ class MembershipTest {
   /** Nothing that the other has reaches it any more, so the log cannot say so. */
   @Test
   void whoIsQuarantinedAsksForANewActorSystem() {
-    org.apache.pekko.remote.UniqueAddress self = quarantinedAddress("a", 1);
-    testKit
-        .system()
-        .eventStream()
-        .tell(
-            new EventStream.Publish<>(
-                new ThisActorSystemQuarantinedEvent(self, quarantinedAddress("b", 2))));
+    quarantine();
     assertThat(parent.receiveMessage())
         .isEqualTo(
             new Membership.RestartSystem(
                 "folkmoot@b:14001 removed this node from the Pekko Cluster, and hears it no more"));
+  }
+
+  private void quarantine() {
+    ThisActorSystemQuarantinedEvent event =
+        new ThisActorSystemQuarantinedEvent(quarantinedAddress("a", 1), quarantinedAddress("b", 2));
+    testKit.system().classicSystem().eventStream().publish(event);
   }
 
   private static org.apache.pekko.remote.UniqueAddress quarantinedAddress(String host, long uid) {

@@ -62,7 +62,7 @@ class NodeSettingsTest {
                     Duration.ofMillis(500),
                     Duration.ofSeconds(2),
                     Duration.ofSeconds(5),
-                    Duration.ofMinutes(10)),
+                    Duration.ofHours(24)),
                 PlacementSettings.DEFAULT,
                 new RaftEngine.Settings(
                     new Timing(
