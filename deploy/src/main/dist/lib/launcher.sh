@@ -39,6 +39,46 @@ set_classpath() {
   while read -r jar; do classpath=$classpath${classpath:+:}$home/lib/$jar; done <"$home/lib/$1"
 }
 
+# read_options [OPTION...]: sets `given` to all options that the user gives to the JVM, in the order in which the JVM
+# reads them, with spaces around each. Files of options count, too.
+read_options() {
+  given=' '
+  set -f
+  # shellcheck disable=SC2086 # several options, or none
+  for option in ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} "$@" ${_JAVA_OPTIONS:-}; do
+    case $option in
+      @*) option=$(sed 's/#.*//' "${option#@}" 2>/dev/null) ;;
+      -XX:VMOptionsFile=*) option=$(cat "${option#*=}" 2>/dev/null) ;;
+    esac
+    for word in $option; do
+      word=${word#[\"\']}
+      given="$given${word%[\"\']} "
+    done
+  done
+}
+
+# by_default OPTION...: adds those options to `defaults` that the user has not set. The JVM lets its command line win
+# over the environment, so a default must be left out to lose.
+by_default() {
+  for option in "$@"; do
+    name=${option#-XX:}
+    name=${name#[+-]}
+    name=${name%%=*}
+    case $given in
+      *" $name="* | *" -XX:$name="* | *" -XX:"[+-]"$name "*) ;;
+      *) defaults="$defaults $option" ;;
+    esac
+  done
+}
+
+# True if the user has chosen a garbage collector. The JVM refuses to choose between two.
+has_collector() {
+  for word in $given; do
+    case $word in -XX:+Use*GC) return 0 ;; esac
+  done
+  return 1
+}
+
 # Exports PLUGINS_DIR as an absolute path, since `moot up` starts each node in a folder of its own.
 set_plugins_dir() {
   PLUGINS_DIR=${PLUGINS_DIR:-$home/lib/plugins}

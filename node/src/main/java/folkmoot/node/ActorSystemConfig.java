@@ -6,6 +6,8 @@ import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import folkmoot.node.settings.NodeAddresses;
 import folkmoot.node.settings.NodeSettings;
+import folkmoot.node.settings.Resources;
+import java.util.Map;
 
 /** The configuration of the actor system of a node, which Pekko and the gateway read. */
 final class ActorSystemConfig {
@@ -16,6 +18,7 @@ final class ActorSystemConfig {
    */
   static Config of(Config config, NodeSettings settings) {
     NodeAddresses where = settings.where();
+    Resources resources = Resources.read(config);
     String httpInterface = config.getString("folkmoot.gateway.interface");
     if (httpInterface.equals("auto"))
       httpInterface = where.isOnLoopback() ? "127.0.0.1" : NodeAddresses.EVERYWHERE;
@@ -25,6 +28,17 @@ final class ActorSystemConfig {
                 ? ConfigFactory.parseResources("event-loop.conf")
                 : ConfigFactory.empty())
         .withFallback(ConfigFactory.parseResources("node.conf"))
+        .withFallback(ConfigFactory.parseResources("slow-start.conf"))
+        .withValue(
+            "pekko.actor.default-dispatcher.fork-join-executor",
+            ConfigValueFactory.fromMap(
+                Map.of(
+                    "parallelism-min",
+                    resources.threads(),
+                    "parallelism-max",
+                    resources.threads())))
+        .withValue(poolSize("state-machine"), value(resources.diskThreads()))
+        .withValue(poolSize("pbft"), value(resources.signatureThreads()))
         .withValue("pekko.remote.artery.transport", value(where.tls() ? "tls-tcp" : "tcp"))
         .withValue("pekko.remote.artery.canonical.hostname", value(where.host()))
         .withValue("pekko.remote.artery.canonical.port", value(where.remotePort()))
@@ -37,6 +51,10 @@ final class ActorSystemConfig {
                 .withValue("folkmoot.gateway.write-quorum", value(settings.writeQuorum()))
                 .withValue("folkmoot.gateway.read-quorum", value(settings.readQuorum())))
         .resolve();
+  }
+
+  private static String poolSize(String dispatcher) {
+    return "folkmoot." + dispatcher + "-dispatcher.thread-pool-executor.fixed-pool-size";
   }
 
   private static ConfigValue value(Object plain) {

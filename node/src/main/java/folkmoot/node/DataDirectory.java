@@ -58,7 +58,8 @@ record DataDirectory(
    *
    * @throws IOException if the directory cannot be used; nothing of it stays open then
    */
-  static DataDirectory open(Path folder, String nodeId, Meters meters) throws IOException {
+  static DataDirectory open(Path folder, String nodeId, RocksSettings store, Meters meters)
+      throws IOException {
     FileDisk journal = FileDisk.open(folder.resolve(JOURNAL));
     RocksStores stores = null;
     try {
@@ -66,7 +67,7 @@ record DataDirectory(
       SecureRandom random = new SecureRandom();
       Identity identity = Identity.open(journal, nodeId, random);
       Signatures signatures = NodeKeyFile.open(folder, random);
-      stores = openState(folder, identity.incarnation() > 1, random, meters);
+      stores = openState(folder, identity.incarnation() > 1, store, random, meters);
       requireKeyspaces(stores, folder);
       CrdtDisk crdt = CrdtDisk.open(folder.resolve(CRDT), identity.voter(), identity.incarnation());
       return new DataDirectory(
@@ -112,12 +113,13 @@ record DataDirectory(
 
   /** Opens the state; a damaged one is moved aside, counted and logged. */
   private static RocksStores openState(
-      Path folder, boolean startedBefore, SecureRandom random, Meters meters) throws IOException {
+      Path folder, boolean startedBefore, RocksSettings store, SecureRandom random, Meters meters)
+      throws IOException {
     StateDirectory state = new StateDirectory(folder.resolve(STATE));
     Counter damages = meters.counter(STATE_DAMAGED);
     return state.open(
         startedBefore,
-        RocksSettings.DEFAULT,
+        store,
         random,
         damage -> {
           damages.add(1);

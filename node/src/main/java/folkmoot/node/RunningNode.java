@@ -1,10 +1,12 @@
 package folkmoot.node;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
 import folkmoot.gateway.Exposure;
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.access.AccessFile;
 import folkmoot.gateway.metrics.PrometheusMeters;
+import folkmoot.gateway.routes.Backends;
 import folkmoot.gateway.server.EventLoop;
 import folkmoot.gateway.server.GatewayServer;
 import folkmoot.node.engine.Engine;
@@ -12,11 +14,13 @@ import folkmoot.node.journal.MeteredDisk;
 import folkmoot.node.plugin.Plugins;
 import folkmoot.node.raft.ReplicaObserver;
 import folkmoot.node.settings.NodeSettings;
+import folkmoot.node.settings.Resources;
 import folkmoot.node.settings.TlsSettings;
 import folkmoot.node.time.Clock;
 import folkmoot.node.tls.NodeTls;
 import folkmoot.protocol.raft.RaftRules;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.security.SecureRandom;
@@ -34,6 +38,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -60,9 +65,11 @@ public final class RunningNode {
   /** Every node's actor system bears this name: it is part of the address of its links. */
   static final String SYSTEM = "folkmoot";
 
+  private static final Logger LOG = LoggerFactory.getLogger(RunningNode.class);
   private static final Duration HAND_OVER = Duration.ofSeconds(2);
   private static final Duration DRAIN = Duration.ofSeconds(5);
-  private static final Duration CLOSE = Duration.ofSeconds(10);
+  private static final Duration FLUSH = Duration.ofSeconds(10);
+  private static final Duration PROGRESS = Duration.ofSeconds(5);
 
   private final ActorSystem<Node.Command> system;
   private final GatewayServer server;
@@ -107,7 +114,15 @@ public final class RunningNode {
   /** Starts a node with these plug-ins, and looks for no others. */
   public static RunningNode start(Config config, RaftRules rules, Plugins plugins)
       throws IOException {
+    try (Progress progress = progress("checks its settings")) {
+      return start(config, rules, plugins, progress);
+    }
+  }
+
+  private static RunningNode start(
+      Config config, RaftRules rules, Plugins plugins, Progress progress) throws IOException {
     NodeSettings settings = NodeSettings.read(config);
+    Resources resources = Resources.read(config);
     Config complete = ActorSystemConfig.of(config, settings);
     Exposure exposure =
         ExposureRule.require(
@@ -127,9 +142,18 @@ public final class RunningNode {
     ActorSystem<Node.Command> system = null;
     Node.StartupHandles handles = Node.StartupHandles.closed();
     EventLoop loop = new EventLoop();
+    boolean isAccepted = false;
     try {
       Optional<NodeTls> tls = tls(config, meters);
-      data = DataDirectory.open(settings.dataDir(), settings.where().nodeId(), meters);
+      progress.step("opens its data folder");
+      data =
+          DataDirectory.open(
+              settings.dataDir(), settings.where().nodeId(), resources.store(), meters);
+      isAccepted = true;
+      LOG.info(
+          "the node has {}, {}",
+          resources,
+          settings.eventLoop() ? "actors on the event loop" : "actors on a thread pool");
       NodeDependencies dependencies =
           new NodeDependencies(
               settings,
@@ -147,33 +171,64 @@ public final class RunningNode {
               ReplicaObserver.NONE,
               meters,
               plugins);
+      progress.step("starts its actor system");
       system =
           ActorSystem.create(
               Node.create(dependencies, handles), SYSTEM, setup(complete, tls).withSetup(loop));
       if (tls.isPresent()) keepReloading(tls.get(), system);
+      endWith(system, handles.ending());
+      progress.step("starts its actors");
+      Backends backends = await(handles.gateway(), handles.ending());
+      progress.step("starts its HTTP server");
       GatewayServer server =
-          wait(
+          await(
               GatewayServer.bind(
-                  system,
-                  gateway,
-                  wait(handles.gateway(), CLOSE),
-                  tls.map(each -> each::createHttpEngine)),
-              CLOSE);
+                  system, gateway, backends, tls.map(each -> each::createHttpEngine)),
+              handles.ending());
       return new RunningNode(system, server, handles.ending(), data, meters);
     } catch (IOException | RuntimeException failed) {
-      if (system != null) {
-        system.terminate();
-        waitQuietly(system.getWhenTerminated(), CLOSE);
-      }
+      ExitReason ended = handles.ending().getNow(null);
+      progress.step("stops its actor system");
+      if (system != null) terminate(system);
       loop.close();
       if (data != null) data.close();
       meters.close();
       // The journal opens while the HTTP server does: if it cannot, the server fails as well.
-      if (handles.ending().isDone()) throw new EndedAtStart(handles.ending().join(), failed);
+      if (ended != null) throw new EndedAtStart(ended, failed);
       Optional<DataFolderRefused> refused = DataFolderRefused.within(failed, settings.dataDir());
       if (refused.isPresent()) throw refused.get();
+      if (isAccepted && !isForTheUser(failed))
+        throw new EndedAtStart(new ExitReason.Failed("the start", Optional.of(failed)), failed);
       throw failed;
     }
+  }
+
+  /** Once the settings and the data folder are accepted, the user can correct only these. */
+  private static boolean isForTheUser(Throwable failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof BindException || cause instanceof ConfigException) return true;
+    }
+    return false;
+  }
+
+  /** Pekko ends an actor system by itself if its remoting fails again and again. */
+  private static void endWith(ActorSystem<?> system, CompletableFuture<ExitReason> ending) {
+    system
+        .getWhenTerminated()
+        .whenComplete(
+            (done, failure) ->
+                ending.complete(
+                    new ExitReason.Failed("the actor system", Optional.ofNullable(failure))));
+  }
+
+  private static Progress progress(String firstStep) {
+    return new Progress(firstStep, PROGRESS, LOG::info);
+  }
+
+  /** The files may be closed only after this, however long it takes: actors still use them. */
+  private static void terminate(ActorSystem<?> system) {
+    system.terminate();
+    system.getWhenTerminated().toCompletableFuture().handle((done, failure) -> done).join();
   }
 
   private static Optional<NodeTls> tls(Config config, PrometheusMeters meters) throws IOException {
@@ -243,22 +298,28 @@ public final class RunningNode {
 
   /** Lets go of everything after the guardian has ended, or makes it end. */
   void release() throws IOException {
-    waitQuietly(system.getWhenTerminated(), CLOSE);
-    system.terminate();
-    waitQuietly(system.getWhenTerminated(), CLOSE);
-    system.settings().setup().get(EventLoop.class).ifPresent(EventLoop::close);
-    data.close();
-    meters.close();
+    try (Progress progress = progress("flushes its data")) {
+      waitQuietly(system.getWhenTerminated(), FLUSH);
+      progress.step("stops its actor system");
+      terminate(system);
+      system.settings().setup().get(EventLoop.class).ifPresent(EventLoop::close);
+      progress.step("closes its data folder");
+      data.close();
+      meters.close();
+    }
   }
 
-  private static <T> T wait(CompletionStage<T> stage, Duration longest) throws IOException {
+  /** Waits for a step of the start, unless the node ends first. */
+  private static <T> T await(CompletionStage<T> step, CompletableFuture<ExitReason> ending)
+      throws IOException {
+    CompletableFuture<T> result = step.toCompletableFuture();
     try {
-      return stage.toCompletableFuture().get(longest.toMillis(), TimeUnit.MILLISECONDS);
+      CompletableFuture.anyOf(result, ending).get();
+      if (!result.isDone()) throw new IOException("the node ended while it was started");
+      return result.get();
     } catch (ExecutionException failed) {
       if (failed.getCause() instanceof RuntimeException because) throw because;
       throw new IOException(failed.getCause());
-    } catch (TimeoutException late) {
-      throw new IOException("not done within " + longest, late);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", interrupted);
@@ -267,9 +328,14 @@ public final class RunningNode {
 
   private static void waitQuietly(CompletionStage<?> stage, Duration longest) {
     try {
-      wait(stage, longest);
-    } catch (IOException | RuntimeException failed) {
-      LoggerFactory.getLogger(RunningNode.class).warn("while stopping: {}", failed.toString());
+      stage.toCompletableFuture().get(longest.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException | TimeoutException failed) {
+      LOG.warn(
+          "the stop goes on without a step that may take {} s: {}",
+          longest.toSeconds(),
+          failed.toString());
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
     }
   }
 }

@@ -2,6 +2,7 @@ package folkmoot.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.node.store.RocksSettings;
 import folkmoot.protocol.metrics.Meters;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,7 +13,8 @@ class DataDirectoryTest {
   @TempDir private Path folder;
 
   private byte[] publicKey() throws IOException {
-    try (DataDirectory data = DataDirectory.open(folder, "node-1", Meters.NONE)) {
+    try (DataDirectory data =
+        DataDirectory.open(folder, "node-1", RocksSettings.DEFAULT, Meters.NONE)) {
       return data.signatures().publicKey();
     }
   }

@@ -51,7 +51,8 @@ public record Installation(Path folder) {
 
   /**
    * How a node is started, without its settings: those are its environment. It runs on the Java of
-   * this process, and {@code JAVA_OPTS} of the environment is not for it.
+   * this process, and {@code JAVA_OPTS} of the environment is not for it. The node is small,
+   * because it shares its machine with others.
    *
    * @param options for its JVM, which win over the defaults
    */
@@ -59,6 +60,7 @@ public record Installation(Path folder) {
     List<String> command = new ArrayList<>(List.of("env"));
     command.add("JAVA_HOME=" + System.getProperty("java.home"));
     command.add("JAVA_OPTS=");
+    command.add("SMALL_NODE=true");
     command.add(nodeLauncher().toString());
     command.addAll(options);
     return command;

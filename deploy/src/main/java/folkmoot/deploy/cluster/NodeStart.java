@@ -50,9 +50,12 @@ public final class NodeStart {
   /** Each step of the nice value changes the weight by that. */
   private static final double NICE_STEP = 1.25;
 
-  /** Of one node: its folder, its log and its settings are put in; the words are its command. */
+  /**
+   * Of one node: its folder, its log, its settings and its own options are put in; the words are
+   * its command.
+   */
   private static final String START =
-      "(cd %s && exec </dev/null >>%s 2>&1 && exec env %s $own $batch \"$@\") & echo $!\n";
+      "(cd %s && exec </dev/null >>%s 2>&1 && exec env %s $own $batch \"$@\" %s) & echo $!\n";
 
   private NodeStart() {}
 
@@ -108,7 +111,8 @@ public final class NodeStart {
               START,
               quoted(node.data().toString()),
               quoted(node.log().toString()),
-              settings(NodeProcess.settings(cluster, node))));
+              settings(NodeProcess.settings(cluster, node)),
+              ownOptions(node)));
     }
     ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", DETACHED, "moot");
     builder.environment().remove("HOST"); // some shells set it to something else
@@ -128,6 +132,14 @@ public final class NodeStart {
       }
       throw new IOException(pids.lines().findFirst().orElse("no shell"));
     }
+  }
+
+  /** {@code MOOT_NODE_2_OPTS} has options for {@code node-2} alone. */
+  private static String ownOptions(ClusterNode node) {
+    String variable = "MOOT_" + node.id().toUpperCase(Locale.ROOT).replace('-', '_') + "_OPTS";
+    return JvmOptions.words(System.getenv().getOrDefault(variable, "")).stream()
+        .map(NodeStart::quoted)
+        .collect(Collectors.joining(" "));
   }
 
   private static String settings(Map<String, String> settings) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -45,14 +46,15 @@ class LaunchersTest {
         "-Xmx48m                          | MaxHeapSize = 50331648 | UseSerialGC = true",
         "-Xms300m -Xmx300m                | InitialHeapSize = 314572800 | UseSerialGC = true",
         "-XX:MaxHeapSize=64m              | MaxHeapSize = 67108864 | UseSerialGC = true",
-        "-XX:MaxRAMPercentage=10          | MaxRAMPercentage = 10.000000 | UseSerialGC = true",
+        "-XX:MaxRAMPercentage=10          | MaxRAMPercentage = 10.000000 | ExitOnOutOfMemoryError = true",
+        "-XX:MaxRAM=64g                   | MaxHeapSize = 17179869184 | UseG1GC = true",
         "-XX:+UseG1GC                     | MaxHeapSize = 159383552 | UseG1GC = true",
         "-XX:+UseParallelGC -Xmx200m      | MaxHeapSize = 209715200 | UseParallelGC = true",
         "-XX:Tier3InvocationThreshold=200 | Tier3InvocationThreshold = 200 | UseSerialGC = true",
       })
   void optionsOfTheUserWinAndTheJvmStartsWithoutAWarning(String users, String first, String second)
       throws IOException {
-    List<String> lines = finalFlags(Map.of("JAVA_OPTS", users));
+    List<String> lines = finalFlags(Map.of("JAVA_OPTS", users, "SMALL_NODE", "true"));
     assertThat(lines).contains(first, second);
     assertThat(lines).noneMatch(line -> line.contains("warning"));
   }
@@ -63,11 +65,43 @@ class LaunchersTest {
         .contains("MaxHeapSize = 209715200");
   }
 
-  /** An environment may name a collector for every JVM. */
+  @ParameterizedTest
+  @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS", "JAVA_OPTS"})
+  void optionsWinFromEveryVariable(String variable) throws IOException {
+    String options = "-Xms512m -Xmx1g -XX:+UseG1GC -XX:MaxInlineLevel=9";
+    assertThat(finalFlags(Map.of(variable, options, "SMALL_NODE", "true")))
+        .contains("MaxHeapSize = 1073741824", "InitialHeapSize = 536870912")
+        .contains("UseG1GC = true", "MaxInlineLevel = 9", "FreqInlineSize = 100");
+  }
+
   @Test
-  void aCollectorForAllJvmsDoesNotStopTheNode() throws IOException {
-    assertThat(finalFlags(Map.of("JAVA_TOOL_OPTIONS", "-XX:+UseG1GC")))
-        .contains("UseSerialGC = true");
+  void optionsWinFromAFile() throws IOException {
+    Path file = Files.writeString(folder.resolve("options"), "# -XX:+UseZGC\n-Xms300m\n");
+    assertThat(finalFlags(Map.of("JDK_JAVA_OPTIONS", "@" + file, "SMALL_NODE", "true")))
+        .contains("InitialHeapSize = 314572800");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"JAVA_TOOL_OPTIONS, -XX:+UseG2GC, UseG2GC", "JAVA_OPTS, -Xmx1x, -Xmx1x"})
+  void aWrongOptionIsNamedInOneLine(String variable, String option, String named)
+      throws IOException {
+    assertThat(run(Map.of(variable, option), "bin/folkmoot"))
+        .singleElement()
+        .asString()
+        .contains("folkmoot: the JVM refuses an option", named);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"17179869184, -XX:+UseG1GC", "268435456, -XX:+UseSerialGC", "134217728, -Xmx152m"})
+  void theHeapFollowsTheMachine(long quarter, String option) throws IOException {
+    Path java = java("17.0.1");
+    Files.writeString(
+        java.resolve("bin/java"),
+        "echo ' size_t MaxHeapSize = " + quarter + " {product}'\n",
+        StandardOpenOption.APPEND);
+    List<String> options = run(Map.of("JAVA_HOME", java.toString()), "bin/folkmoot");
+    assertThat(options).contains(option);
+    assertThat(options.contains("-Xmx152m")).isEqualTo(option.equals("-Xmx152m"));
   }
 
   @Test

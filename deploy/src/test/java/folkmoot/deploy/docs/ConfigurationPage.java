@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigValueFactory;
 import folkmoot.gateway.Exposure;
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.node.settings.NodeSettings;
+import folkmoot.node.settings.Resources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -184,6 +185,7 @@ final class ConfigurationPage {
       GatewaySettings.read(
           wrong, new GatewaySettings.Identity("node-1", "default", "default", Exposure.LOOPBACK));
       NodeSettings.read(wrong);
+      Resources.read(wrong);
       return "";
     } catch (RuntimeException refused) {
       Matcher allowed = ALLOWED.matcher(refused.getMessage());

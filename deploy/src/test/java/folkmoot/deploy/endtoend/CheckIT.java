@@ -30,6 +30,8 @@ class CheckIT {
     Path folder = ground.file("honest");
     try {
       assertThat(ground.moot("up", "-n", "3").code()).isZero();
+      assertThat(ground.cluster().node("node-1").log()).content().contains("on the event loop");
+      assertThat(ground.cluster().node("node-2").log()).content().contains("on a thread pool");
       Said said = check(ground, folder, "--seconds", "12", "--nemesis", "partition,kill,pause");
       assertThat(said.code()).as(said.toString()).isZero();
       JsonNode result = said.json();

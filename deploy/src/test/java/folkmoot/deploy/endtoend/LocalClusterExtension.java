@@ -173,6 +173,11 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
     environment.put("MOOT_HOME", home().toString());
     environment.put("MOOT_PORT", Integer.toString(firstPort));
     environment.put("MOOT_NODE_OPTS", String.join(" ", nodeOptions()));
+    // On any machine, odd nodes run their actors on the event loop, and even ones on a pool.
+    for (int number = 1; number <= nodes; number++) {
+      int cores = number % 2 == 1 ? 2 : 4;
+      environment.put("MOOT_NODE_" + number + "_OPTS", "-XX:ActiveProcessorCount=" + cores);
+    }
     return environment;
   }
 

@@ -177,6 +177,7 @@ final class Setting {
   }
 
   private static String size(long bytes) {
+    if (bytes > 1 << 30 && bytes % (1 << 30) == 0) return (bytes >> 30) + " GiB";
     if (bytes % (1 << 20) == 0) return (bytes >> 20) + " MiB";
     return bytes % (1 << 10) == 0 ? (bytes >> 10) + " KiB" : bytes + " bytes";
   }
