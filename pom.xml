@@ -58,6 +58,9 @@
     <archunit.version>1.5.0</archunit.version>
     <kubernetes-model.version>7.7.0</kubernetes-model.version>
     <google-java-format.version>1.28.0</google-java-format.version>
+    <!-- The last version that runs on Java 17, and the analysis that it needs. -->
+    <error-prone.version>2.42.0</error-prone.version>
+    <dataflow.version>3.41.0-eisop1</dataflow.version>
   </properties>
 
   <dependencyManagement>
@@ -445,6 +448,53 @@
       <properties>
         <not.verified/>
       </properties>
+    </profile>
+    <!-- -Plint leaves what .ci/lint needs: the class paths, and Error Prone, which lints new Java files. -->
+    <profile>
+      <id>lint</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>class-path</id>
+                <phase>test-compile</phase>
+                <goals>
+                  <goal>build-classpath</goal>
+                </goals>
+                <configuration>
+                  <outputFile>${project.build.directory}/lint.classpath</outputFile>
+                </configuration>
+              </execution>
+              <execution>
+                <id>error-prone</id>
+                <inherited>false</inherited>
+                <phase>test-compile</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/error-prone</outputDirectory>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>com.google.errorprone</groupId>
+                      <artifactId>error_prone_core</artifactId>
+                      <version>${error-prone.version}</version>
+                      <classifier>with-dependencies</classifier>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>io.github.eisop</groupId>
+                      <artifactId>dataflow-errorprone</artifactId>
+                      <version>${dataflow.version}</version>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- -Dtest=NAME runs the test in the phase test, whatever its tags, in a usual JVM. -->
     <profile>
