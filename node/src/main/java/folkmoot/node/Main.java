@@ -4,6 +4,7 @@ import ch.qos.logback.classic.LoggerContext;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import folkmoot.node.logs.LogSetup;
+import folkmoot.node.logs.StandardStreams;
 import folkmoot.node.settings.NodeSettings;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,9 +27,11 @@ public final class Main {
 
   /** Takes its settings from the environment, see {@code reference.conf}. */
   public static void main(String[] arguments) {
+    StandardStreams streams = StandardStreams.install();
     forgetAddressesSoon();
     Signal signal = Signal.listen();
     int code = run(signal);
+    streams.drain();
     signal.done();
     Runtime.getRuntime().exit(code);
   }

@@ -11,6 +11,7 @@ import folkmoot.gateway.server.EventLoop;
 import folkmoot.gateway.server.GatewayServer;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.journal.MeteredDisk;
+import folkmoot.node.logs.StandardStreams;
 import folkmoot.node.plugin.Plugins;
 import folkmoot.node.raft.ReplicaObserver;
 import folkmoot.node.settings.NodeSettings;
@@ -138,6 +139,7 @@ public final class RunningNode {
     requireFree(gateway.address().host(), gateway.address().port());
     requireFree(settings.where().bindHost(), settings.where().remotePort());
     PrometheusMeters meters = new PrometheusMeters();
+    StandardStreams.countIn(meters);
     DataDirectory data = null;
     ActorSystem<Node.Command> system = null;
     Node.StartupHandles handles = Node.StartupHandles.closed();

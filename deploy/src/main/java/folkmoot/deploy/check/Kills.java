@@ -9,6 +9,7 @@ import folkmoot.deploy.lifecycle.Startup;
 import folkmoot.deploy.terminal.Terminal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 
 /** SIGKILL; put right by a start on the same disk. */
@@ -31,7 +32,7 @@ record Kills(Home home, Cluster cluster, Installation installation, Terminal ter
 
   private void start(NodeProcess process) {
     if (process.state().lives()) return;
-    Startup startup = new Startup(cluster, installation, terminal, PATIENCE);
+    Startup startup = new Startup(cluster, installation, terminal, Optional.empty());
     home.exclusively(() -> startup.begin(process.node()));
     startup.awaitAnswer(process.node());
   }

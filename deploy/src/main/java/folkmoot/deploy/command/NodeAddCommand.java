@@ -65,7 +65,7 @@ final class NodeAddCommand extends MovingCommand {
                     : cluster);
     Cluster cluster = cluster();
     ClusterNode added = cluster.node(cluster.changes().in(Stage.ADDING).get(0));
-    Startup startup = new Startup(cluster, surroundings.installation(), terminal, START);
+    Startup startup = new Startup(cluster, surroundings.installation(), terminal, Optional.empty());
     surroundings
         .home()
         .exclusively(

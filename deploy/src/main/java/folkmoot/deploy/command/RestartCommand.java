@@ -10,6 +10,7 @@ import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -22,8 +23,8 @@ final class RestartCommand extends NodesCommand {
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
-      description = "How long to wait for each to answer (60).")
-  int timeoutSeconds = 60;
+      description = "How long to wait for each to answer (60, more for slow nodes).")
+  Integer timeoutSeconds;
 
   RestartCommand(Dependencies dependencies) {
     super(dependencies);
@@ -36,7 +37,7 @@ final class RestartCommand extends NodesCommand {
           ExitCode.PRECONDITION,
           process.node().id()
               + " was given up by `moot recover` and must not start again; `moot node add` starts a new node");
-    Duration patience = Duration.ofSeconds(timeoutSeconds);
+    Optional<Duration> patience = Optional.ofNullable(timeoutSeconds).map(Duration::ofSeconds);
     Startup startup = new Startup(cluster, surroundings.installation(), terminal, patience);
     surroundings
         .home()

@@ -50,8 +50,8 @@ final class UpCommand extends MootCommand {
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
-      description = "How long to wait until all serve (60).")
-  int timeoutSeconds = 60;
+      description = "How long to wait until all serve (60, more for slow nodes).")
+  Integer timeoutSeconds;
 
   @Option(names = "--no-faults", description = "Without the fault lab, which is there otherwise.")
   boolean noFaults;
@@ -77,7 +77,8 @@ final class UpCommand extends MootCommand {
   @Override
   ExitCode run(Terminal terminal) {
 
-    if (timeoutSeconds < 1) throw Failure.usage("--timeout " + timeoutSeconds + ": at least 1");
+    if (timeoutSeconds != null && timeoutSeconds < 1)
+      throw Failure.usage("--timeout " + timeoutSeconds + ": at least 1");
     Startup[] startup = new Startup[1];
     surroundings.home().exclusively(() -> startup[0] = begin(terminal));
     ClusterSnapshot clusterSnapshot = startup[0].awaitService();
@@ -126,7 +127,7 @@ final class UpCommand extends MootCommand {
     if (secure && !planned.secure() && anyLives(planned))
       throw Failure.usage("it runs without TLS: `moot down` first to change that");
     Cluster cluster = secure ? planned.secured() : planned;
-    Duration patience = Duration.ofSeconds(timeoutSeconds);
+    Optional<Duration> patience = Optional.ofNullable(timeoutSeconds).map(Duration::ofSeconds);
     Startup startup = new Startup(cluster, surroundings.installation(), terminal, patience);
     startup.begin(
         () -> {

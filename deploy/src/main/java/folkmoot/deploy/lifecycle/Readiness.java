@@ -15,6 +15,8 @@ import javax.net.ssl.SSLException;
 public record Readiness(Phase phase, String reason) {
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
+  static final Readiness SILENT = new Readiness(Phase.STARTING, "it does not answer yet");
+
   /** In this order. */
   public enum Phase {
     STARTING,
@@ -31,7 +33,7 @@ public record Readiness(Phase phase, String reason) {
     } catch (SSLException refused) {
       return new Readiness(Phase.STARTING, refused.getMessage());
     } catch (IOException e) {
-      return new Readiness(Phase.STARTING, "it does not answer yet");
+      return SILENT;
     }
   }
 

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
@@ -24,19 +25,28 @@ import java.util.stream.Collectors;
 public final class Startup {
   private static final Duration POLL = Duration.ofMillis(100);
   private static final int EVIDENCE_LINES = 15;
+  private static final Duration USUAL_PATIENCE = Duration.ofMinutes(1);
+  private static final Duration LONGEST_START = Duration.ofMinutes(10);
 
   private final Cluster cluster;
   private final Installation installation;
   private final Terminal terminal;
   private final Duration patience;
+  private final boolean waitsForSlowNodes;
   private final long begun = System.nanoTime();
+  private long patientSince = begun;
   private final Map<NodeProcess, LogTail> started = new LinkedHashMap<>();
 
-  public Startup(Cluster cluster, Installation installation, Terminal terminal, Duration patience) {
+  /**
+   * @param timeout without one, the nodes have ten minutes to answer, and then one to serve
+   */
+  public Startup(
+      Cluster cluster, Installation installation, Terminal terminal, Optional<Duration> timeout) {
     this.cluster = cluster;
     this.installation = installation;
     this.terminal = terminal;
-    this.patience = patience;
+    this.patience = timeout.orElse(USUAL_PATIENCE);
+    this.waitsForSlowNodes = timeout.isEmpty();
   }
 
   /**
@@ -77,9 +87,10 @@ public final class Startup {
         () -> {
           died(List.of(node));
           terminal.progress(node.id() + " starting", elapsed());
+          waitLonger();
           return Readiness.live(node);
         },
-        () -> node.id() + " does not answer after " + patience.toSeconds() + " s");
+        () -> node.id() + " does not answer after " + seconds() + " s");
     terminal.clear();
   }
 
@@ -125,6 +136,7 @@ public final class Startup {
         () -> {
           died(settled.nodes());
           settled.nodes().forEach(node -> seen.put(node, Readiness.of(node)));
+          if (seen.containsValue(Readiness.SILENT)) waitLonger();
           boolean ready = seen.values().stream().allMatch(r -> r.phase() == Readiness.Phase.READY);
           terminal.progress(ready ? "all ready, looking for the leader" : stage(seen), elapsed());
           if (ready) survey[0] = survey(settled);
@@ -145,7 +157,7 @@ public final class Startup {
 
   private void await(BooleanSupplier done, java.util.function.Supplier<String> complaint) {
     while (!done.getAsBoolean()) {
-      if (System.nanoTime() - begun > patience.toNanos()) {
+      if (System.nanoTime() - patientSince > patience.toNanos()) {
         terminal.clear();
         throw Failure.unavailable(complaint.get())
             .because(
@@ -153,6 +165,16 @@ public final class Startup {
       }
       NodeProcess.rest(POLL);
     }
+  }
+
+  /** A node that lives and does not answer yet may only be slow. */
+  private void waitLonger() {
+    long now = System.nanoTime();
+    if (waitsForSlowNodes && now - begun < LONGEST_START.toNanos()) patientSince = now;
+  }
+
+  private long seconds() {
+    return patience.plusNanos(patientSince - begun).toSeconds();
   }
 
   private String elapsed() {
@@ -176,7 +198,7 @@ public final class Startup {
             .map(each -> each.getKey().id() + " (" + each.getValue().reason() + ")")
             .collect(Collectors.joining(", "));
     String what = waiting.isEmpty() ? "no agreement on one leader" : "not ready: " + waiting;
-    return "after " + patience.toSeconds() + " s " + what;
+    return "after " + seconds() + " s " + what;
   }
 
   /** If a node that must live does not, stops what was started here and tells why. */
