@@ -53,6 +53,10 @@ final class FamilyTable {
     return Optional.ofNullable(families.get(name));
   }
 
+  synchronized List<RocksFamily> all() {
+    return List.copyOf(families.values());
+  }
+
   /** Returns the names with this prefix, also of families that are about to be created. */
   synchronized SortedSet<String> names(String prefix) {
     String end = prefix + Character.MAX_VALUE;

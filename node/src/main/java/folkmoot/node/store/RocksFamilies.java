@@ -108,6 +108,10 @@ final class RocksFamilies {
     if (hasSnapshot) families.awaitChanges();
   }
 
+  List<RocksFamily> all() {
+    return families.all();
+  }
+
   /** The groups of which there is a family. */
   SortedSet<String> groups() {
     SortedSet<String> groups = new TreeSet<>();

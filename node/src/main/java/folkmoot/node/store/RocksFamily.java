@@ -9,11 +9,17 @@ import org.rocksdb.ColumnFamilyHandle;
 final class RocksFamily {
   private final String name;
   private final ColumnFamilyHandle handle;
+  private final Garbage garbage;
   private int uses;
   private boolean retired;
   private boolean closed;
 
   RocksFamily(String name, ColumnFamilyHandle handle) {
+    this(name, handle, new Garbage());
+  }
+
+  RocksFamily(String name, ColumnFamilyHandle handle, Garbage garbage) {
+    this.garbage = garbage;
     this.name = name;
     this.handle = handle;
   }
@@ -24,6 +30,20 @@ final class RocksFamily {
 
   ColumnFamilyHandle handle() {
     return handle;
+  }
+
+  Garbage garbage() {
+    return garbage;
+  }
+
+  /** Like {@link #use}, but returns false if the family is dropped. */
+  synchronized boolean tryUse() {
+    if (!retired) use();
+    return !retired;
+  }
+
+  synchronized boolean isRetired() {
+    return retired;
   }
 
   synchronized void use() {

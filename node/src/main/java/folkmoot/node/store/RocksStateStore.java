@@ -14,6 +14,7 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.ReadTier;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
@@ -23,6 +24,12 @@ import org.rocksdb.WriteOptions;
  * is on the disk is the state at the end of some batch.
  */
 final class RocksStateStore extends RecordStateStore {
+  /** A seek that takes longer has probably stepped over many tombstones. */
+  private static final long SLOW_SEEK_NANOS = 100_000;
+
+  /** All keys of records are less than this one. */
+  private static final byte[] AFTER_ALL = {(byte) 0xff};
+
   private final String group;
   private final RocksStores stores;
   private final RocksDB database;
@@ -40,6 +47,11 @@ final class RocksStateStore extends RecordStateStore {
   private final ExistingKeyCache known;
   private final byte[] firstBytes = new byte[RecordLayout.HEAD_BYTES];
   private final WriteBuffer buffer = new WriteBuffer();
+  private final EmptyRanges empty = new EmptyRanges();
+
+  /** What the batches in the buffer have deleted. */
+  private Garbage.Amount unwritten = Garbage.Amount.NONE;
+
   private RocksFamily own;
   private ColumnFamilyHandle family;
   private Optional<RocksStaging> staging = Optional.empty();
@@ -83,11 +95,34 @@ final class RocksStateStore extends RecordStateStore {
   void write(Progress next, Map<ByteBuffer, Optional<byte[]>> changed) {
     changed.put(ByteBuffer.wrap(RecordLayout.PROGRESS_KEY), Optional.of(next.encoded()));
     try {
+      Garbage.Amount deleted = deletedBy(changed);
       if (!buffer.offer(changed)) writeThrough(changed);
+      unwritten = unwritten.plus(deleted);
+      if (buffer.records().isEmpty()) countGarbage();
     } catch (RocksDBException failed) {
       throw RocksFailure.of("cannot apply through entry " + next.applied().index(), failed);
     }
     remember(changed);
+  }
+
+  /** Only values of users are measured. The batch has just read their heads, so they are cached. */
+  private Garbage.Amount deletedBy(Map<ByteBuffer, Optional<byte[]>> changed)
+      throws RocksDBException {
+    long bytes = 0;
+    long tombstones = 0;
+    for (var record : changed.entrySet()) {
+      if (record.getValue().isPresent()) continue;
+      tombstones++;
+      byte[] key = record.getKey().array();
+      if (RecordLayout.isUserKey(key))
+        bytes += Math.max(0, database.get(family, reading, key, firstBytes));
+    }
+    return new Garbage.Amount(bytes, tombstones);
+  }
+
+  private void countGarbage() {
+    own.garbage().add(unwritten);
+    unwritten = Garbage.Amount.NONE;
   }
 
   /** On a full disk the buffer stays, and the first batch that does not fit into it fails. */
@@ -95,7 +130,8 @@ final class RocksStateStore extends RecordStateStore {
   public void afterApply() {
     checkOpen();
     try {
-      if (buffer.isTooLargeToKeep(stores.bufferShare())) writeThrough(new LinkedHashMap<>());
+      if (buffer.isTooLargeToKeep(stores.bufferShare()) || unwritten.isNotable())
+        writeThrough(new LinkedHashMap<>());
     } catch (RocksDBException failed) {
       StoreFailedException why =
           RocksFailure.of("cannot write through entry " + appliedIndex(), failed);
@@ -112,13 +148,18 @@ final class RocksStateStore extends RecordStateStore {
       database.write(unlogged, batch);
     }
     buffer.clear();
+    countGarbage();
   }
 
   private void add(Map.Entry<ByteBuffer, Optional<byte[]>> record, WriteBatch batch)
       throws RocksDBException {
     byte[] key = record.getKey().array();
-    if (record.getValue().isPresent()) batch.put(family, key, record.getValue().get());
-    else batch.delete(family, key);
+    if (record.getValue().isEmpty()) {
+      batch.delete(family, key);
+    } else {
+      batch.put(family, key, record.getValue().get());
+      empty.put(key);
+    }
   }
 
   private void remember(Map<ByteBuffer, Optional<byte[]>> changed) {
@@ -161,7 +202,21 @@ final class RocksStateStore extends RecordStateStore {
 
   @Override
   RecordCursor from(byte[] key) {
-    return buffer.over(new RocksCursor(database.newIterator(family, scanning), key), key);
+    RocksIterator records = database.newIterator(family, scanning);
+    long begin = System.nanoTime();
+    RocksCursor stored = new RocksCursor(records, empty.skip(key));
+    if (System.nanoTime() - begin > SLOW_SEEK_NANOS) rememberGap(key, records);
+    return buffer.over(stored, key);
+  }
+
+  private void rememberGap(byte[] from, RocksIterator sought) {
+    try {
+      sought.status();
+      empty.add(from, sought.isValid() ? sought.key() : AFTER_ALL);
+    } catch (RocksDBException failed) {
+      sought.close();
+      throw RocksFailure.of("cannot scan", failed);
+    }
   }
 
   @Override
@@ -270,6 +325,8 @@ final class RocksStateStore extends RecordStateStore {
       former.leave();
       known.clear();
       buffer.clear();
+      empty.clear();
+      unwritten = Garbage.Amount.NONE;
       flushStartedAt = 0;
       return progress(family, reading);
     } catch (RocksDBException failed) {

@@ -63,6 +63,7 @@ public final class RocksStores implements AutoCloseable {
 
   private final RocksDB database;
   private final RocksFamilies families;
+  private final Reclaimer reclaimer;
   private final Deque<AutoCloseable> owned;
   private final StateDirectory folder;
   private final ExistingKeyCache.Table existingKeys;
@@ -79,12 +80,14 @@ public final class RocksStores implements AutoCloseable {
   private RocksStores(
       RocksDB database,
       RocksFamilies families,
+      Reclaimer reclaimer,
       Deque<AutoCloseable> owned,
       StateDirectory folder,
       RandomGenerator secrets) {
     this.existingKeys = new ExistingKeyCache.Table(KNOWN_KEYS, secrets);
     this.database = database;
     this.families = families;
+    this.reclaimer = reclaimer;
     this.owned = owned;
     this.folder = folder;
   }
@@ -113,7 +116,9 @@ public final class RocksStores implements AutoCloseable {
       RocksFamilies families =
           new RocksFamilies(database, familyOptions, writing, waiting, handles);
       owned.push(families::close);
-      return new RocksStores(database, families, owned, new StateDirectory(folder), secrets);
+      Reclaimer reclaimer = own(owned, Reclaimer.start(database, folder, families::all));
+      return new RocksStores(
+          database, families, reclaimer, owned, new StateDirectory(folder), secrets);
     } catch (RocksDBException failed) {
       release(owned);
       throw RocksFailure.of("cannot open the stores in " + folder, failed);
@@ -203,6 +208,10 @@ public final class RocksStores implements AutoCloseable {
   public synchronized void close() {
     closed = true;
     releaseIfUnused();
+  }
+
+  Reclaimer reclaimer() {
+    return reclaimer;
   }
 
   ExistingKeyCache.Table existingKeys() {

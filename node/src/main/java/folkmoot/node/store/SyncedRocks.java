@@ -21,6 +21,7 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import org.rocksdb.SizeApproximationFlag;
 import org.rocksdb.Slice;
 import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteBatch;
@@ -41,6 +42,11 @@ public final class SyncedRocks implements AutoCloseable {
   /** All keys from the first one on that are less than the second, in the order of their bytes. */
   public record Range(byte[] from, byte[] to) {}
 
+  /** A row of at most this size may replace a large one, as the mark of a deletion does. */
+  private static final int SMALL_ROW_BYTES = 512;
+
+  private static final byte[] NO_BYTES = {};
+
   private final Path folder;
   private final Deque<AutoCloseable> owned = new ArrayDeque<>();
 
@@ -52,6 +58,11 @@ public final class SyncedRocks implements AutoCloseable {
 
   private RocksDB database;
   private WriteOptions synced;
+  private Reclaimer reclaimer;
+
+  /** It outlasts an opening after a refused write, when the room is needed most. */
+  private final Garbage garbage = new Garbage();
+
   private boolean refuses;
   private boolean closed;
 
@@ -69,6 +80,9 @@ public final class SyncedRocks implements AutoCloseable {
       Options options = own(options().setCreateIfMissing(mayBegin));
       synced = own(new WriteOptions().setSync(true));
       database = own(RocksDB.open(options, folder.toString()));
+      List<RocksFamily> only =
+          List.of(new RocksFamily("default", database.getDefaultColumnFamily(), garbage));
+      reclaimer = own(Reclaimer.start(database, folder, () -> only));
     } catch (RocksDBException failed) {
       release();
       throw failed;
@@ -162,7 +176,11 @@ public final class SyncedRocks implements AutoCloseable {
         if (row.value() == null) batch.delete(row.key());
         else batch.put(row.key(), row.value());
       }
+      Garbage.Amount replaced = replacedBy(rows);
+      List<Garbage.DeletedRange> ranges = deleted.stream().map(this::measure).toList();
       database.write(synced, batch);
+      garbage.add(replaced);
+      ranges.forEach(garbage::add);
     } catch (RocksDBException refused) {
       refuses = true;
       TreeMap<byte[], byte[]> ranges = new TreeMap<>(Arrays::compare);
@@ -175,6 +193,33 @@ public final class SyncedRocks implements AutoCloseable {
       }
       throw refused;
     }
+  }
+
+  private Garbage.Amount replacedBy(List<Row> rows) throws RocksDBException {
+    long bytes = 0;
+    long tombstones = 0;
+    for (Row row : rows) {
+      int size = row.value() == null ? 0 : row.value().length;
+      if (row.value() == null) tombstones++;
+      if (size <= SMALL_ROW_BYTES) bytes += Math.max(0, database.get(row.key(), NO_BYTES) - size);
+    }
+    return new Garbage.Amount(bytes, tombstones);
+  }
+
+  private Garbage.DeletedRange measure(Range range) {
+    try (Slice from = new Slice(range.from());
+        Slice to = new Slice(range.to())) {
+      long[] sizes =
+          database.getApproximateSizes(
+              List.of(new org.rocksdb.Range(from, to)),
+              SizeApproximationFlag.INCLUDE_FILES,
+              SizeApproximationFlag.INCLUDE_MEMTABLES);
+      return new Garbage.DeletedRange(range, sizes[0]);
+    }
+  }
+
+  Reclaimer reclaimer() {
+    return reclaimer;
   }
 
   private byte[] known(Row row) {

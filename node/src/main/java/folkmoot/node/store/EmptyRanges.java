@@ -1,0 +1,44 @@
+package folkmoot.node.store;
+
+import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Remembers a few ranges of keys without a record. A scan that begins in one need not step over the
+ * tombstones in it, as the read of a trimmed stream would. The ranges do not overlap.
+ */
+final class EmptyRanges {
+  private static final int MOST = 16;
+
+  /** The key after each range, by its first key. */
+  private final TreeMap<byte[], byte[]> ends = new TreeMap<>(Arrays::compareUnsigned);
+
+  /** Returns the first key from this one on that may have a record. */
+  byte[] skip(byte[] key) {
+    Map.Entry<byte[], byte[]> range = ends.floorEntry(key);
+    return range != null && Arrays.compareUnsigned(key, range.getValue()) < 0
+        ? range.getValue()
+        : key;
+  }
+
+  /** The first record from a key on was found at {@code next}. */
+  void add(byte[] from, byte[] next) {
+    if (Arrays.compareUnsigned(from, next) >= 0) return;
+    Map.Entry<byte[], byte[]> before = ends.floorEntry(from);
+    boolean joins = before != null && Arrays.compareUnsigned(from, before.getValue()) <= 0;
+    byte[] first = joins ? before.getKey() : from;
+    ends.subMap(first, next).clear();
+    if (ends.size() == MOST) ends.clear();
+    ends.put(first, next);
+  }
+
+  /** This key has a record now. */
+  void put(byte[] key) {
+    if (Arrays.compareUnsigned(skip(key), key) > 0) ends.put(ends.floorKey(key), key);
+  }
+
+  void clear() {
+    ends.clear();
+  }
+}

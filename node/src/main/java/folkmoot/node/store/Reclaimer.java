@@ -1,0 +1,112 @@
+package folkmoot.node.store;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Compacts the column families of a database in which much was deleted. RocksDB compacts only when
+ * enough is written; until then deleted data keep their space, and scans step over them.
+ */
+final class Reclaimer implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Reclaimer.class);
+  private static final Duration LOOK = Duration.ofSeconds(2);
+  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(2);
+
+  /** It pauses so many times as long as it has worked. */
+  private static final int PAUSE_FACTOR = 9;
+
+  private final RocksDB database;
+  private final Path folder;
+  private final Supplier<List<RocksFamily>> families;
+  private final BackgroundThread thread = new BackgroundThread("folkmoot-reclaimer");
+  private final CompactRangeOptions options =
+      new CompactRangeOptions()
+          .setExclusiveManualCompaction(false)
+          .setBottommostLevelCompaction(BottommostLevelCompaction.kForceOptimized);
+  private volatile boolean closed;
+
+  private Reclaimer(RocksDB database, Path folder, Supplier<List<RocksFamily>> families) {
+    this.database = database;
+    this.folder = folder;
+    this.families = families;
+  }
+
+  /** Starts one, which must be closed before the families and the database. */
+  static Reclaimer start(RocksDB database, Path folder, Supplier<List<RocksFamily>> families) {
+    Reclaimer reclaimer = new Reclaimer(database, folder, families);
+    // This creates the native flag, which must exist before a compaction reads the options.
+    reclaimer.options.setCanceled(false);
+    reclaimer.thread.runAfter(LOOK, reclaimer::lookAndPause);
+    return reclaimer;
+  }
+
+  /** Compacts as if the deletes had ended a while ago, and waits for that. */
+  void reclaimNow() {
+    thread.run(this::look);
+    thread.run(this::look);
+    thread.awaitTasks();
+  }
+
+  private void lookAndPause() {
+    long begin = System.nanoTime();
+    try {
+      look();
+    } finally {
+      long pause = Math.min(PAUSE_FACTOR * (System.nanoTime() - begin), LONGEST_PAUSE.toNanos());
+      thread.runAfter(LOOK.plusNanos(pause), this::lookAndPause);
+    }
+  }
+
+  private void look() {
+    for (RocksFamily family : families.get()) {
+      if (closed || !family.tryUse()) continue;
+      try {
+        reclaim(family);
+      } catch (RocksDBException failed) {
+        if (!closed && !family.isRetired())
+          LOG.warn("deleted data in {} stay for now: {}", folder, failed.getMessage());
+      } finally {
+        family.leave();
+      }
+    }
+  }
+
+  private void reclaim(RocksFamily family) throws RocksDBException {
+    Garbage garbage = family.garbage();
+    if (!garbage.isRecovered())
+      garbage.recover(database.getPropertiesOfAllTables(family.handle()).values());
+    List<Garbage.DeletedRange> ranges = garbage.ranges();
+    Optional<Garbage.Amount> due = garbage.due();
+    if (due.isEmpty()) return;
+    long stored = database.getLongProperty(family.handle(), "rocksdb.live-sst-files-size");
+    long usable = folder.toFile().getUsableSpace();
+    if (!due.get().fits(stored, usable)) return;
+    if (due.get().isWorthRewriting(stored, usable)) {
+      database.compactRange(family.handle(), null, null, options);
+      garbage.reclaimed(due.get(), ranges);
+      return;
+    }
+    for (Garbage.DeletedRange range : ranges) {
+      database.compactRange(family.handle(), range.keys().from(), range.keys().to(), options);
+      garbage.reclaimed(range.amount(), List.of(range));
+    }
+  }
+
+  /** Cancels a compaction that is under way. */
+  @Override
+  public void close() {
+    closed = true;
+    options.setCanceled(true);
+    thread.close();
+    options.close();
+  }
+}

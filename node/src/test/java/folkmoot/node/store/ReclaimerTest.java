@@ -1,0 +1,126 @@
+package folkmoot.node.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import folkmoot.node.store.StateStore.Change;
+import folkmoot.protocol.store.StateRules;
+import folkmoot.protocol.store.StoreCommand;
+import folkmoot.protocol.watch.HistoryBounds;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.RocksDBException;
+
+/** Deleted data leave the disk although nothing more is written. */
+@Tag("slow")
+@Tag("long")
+class ReclaimerTest {
+  private static final int VALUES = 40;
+  private static final int VALUE_BYTES = 100_000;
+  private static final long ALL = (long) VALUES * VALUE_BYTES;
+  private static final SyncedRocks.Range GROUP_ONE =
+      new SyncedRocks.Range(new byte[] {1}, new byte[] {2});
+
+  @TempDir private Path folder;
+
+  private static byte[] value(int number) {
+    byte[] value = new byte[VALUE_BYTES];
+    new Random(number).nextBytes(value);
+    return value;
+  }
+
+  private long dataBytes() {
+    return Stream.of(folder.toFile().listFiles())
+        .filter(file -> file.getName().endsWith(".sst") || file.getName().endsWith(".log"))
+        .mapToLong(File::length)
+        .sum();
+  }
+
+  private static void apply(StateStore store, StoreCommand command) {
+    store.apply(List.of(new Change(store.appliedIndex() + 1, 1, 0, Optional.of(command))));
+    store.afterApply();
+  }
+
+  @Test
+  void deletedKeysOfAGroup() {
+    try (RocksStores stores = RocksStores.open(folder, RocksSettings.DEFAULT, new Random(1));
+        StateStore store = stores.store("group", StateRules.paper())) {
+      apply(store, new StoreCommand.KeepHistory(new HistoryBounds(1, 1)));
+      for (int i = 0; i < VALUES; i++) apply(store, new StoreCommand.Put("key-" + i, value(i)));
+      store.flush();
+      stores.reclaimer().reclaimNow();
+      assertThat(dataBytes()).isGreaterThan(ALL);
+
+      for (int i = 1; i < VALUES; i++) apply(store, new StoreCommand.Delete("key-" + i));
+      stores.reclaimer().reclaimNow();
+      assertThat(dataBytes()).isLessThan(ALL / 5);
+      assertThat(store.get("key-0").orElseThrow().value()).isEqualTo(value(0));
+    }
+  }
+
+  /** Returns rows that are in files, because an opening flushes the log. */
+  private SyncedRocks filledRows() throws RocksDBException {
+    try (SyncedRocks rocks = new SyncedRocks(folder)) {
+      rocks.write(List.of(), List.of(new SyncedRocks.Row(new byte[] {2}, value(0))));
+      rocks.write(
+          List.of(),
+          IntStream.range(0, VALUES)
+              .mapToObj(i -> new SyncedRocks.Row(new byte[] {1, (byte) i}, value(i)))
+              .toList());
+    }
+    assertThat(dataBytes()).isGreaterThan(ALL);
+    return new SyncedRocks(folder);
+  }
+
+  private void assertOnlyOtherRowsRemain(SyncedRocks rocks) throws RocksDBException {
+    rocks.reclaimer().reclaimNow();
+    assertThat(dataBytes()).isLessThan(ALL / 5);
+    assertThat(rocks.get(new byte[] {2})).isEqualTo(value(0));
+  }
+
+  @Test
+  void aDeletedRangeOfRows() throws RocksDBException {
+    try (SyncedRocks rocks = filledRows()) {
+      rocks.write(List.of(GROUP_ONE), List.of());
+      assertOnlyOtherRowsRemain(rocks);
+    }
+  }
+
+  @Test
+  void aRangeThatWasDeletedBeforeARestart() throws RocksDBException {
+    try (SyncedRocks rocks = filledRows()) {
+      rocks.write(List.of(GROUP_ONE), List.of());
+    }
+    try (SyncedRocks rocks = new SyncedRocks(folder)) {
+      assertOnlyOtherRowsRemain(rocks);
+    }
+  }
+
+  @Test
+  void rowsThatAreReplacedByMarksOfDeletion() throws RocksDBException {
+    try (SyncedRocks rocks = filledRows()) {
+      rocks.write(
+          List.of(),
+          IntStream.range(0, VALUES)
+              .mapToObj(i -> new SyncedRocks.Row(new byte[] {1, (byte) i}, new byte[20]))
+              .toList());
+      assertOnlyOtherRowsRemain(rocks);
+    }
+  }
+
+  @Test
+  void aLargeFamilyIsRewrittenForLittleOnlyIfTheDiskIsShortAndHasRoomForIt() {
+    Garbage.Amount little = new Garbage.Amount(2 << 20, 4);
+    assertThat(little.isWorthRewriting(50 << 20, 1 << 30)).isFalse();
+    assertThat(little.isWorthRewriting(50 << 20, 60 << 20)).isTrue();
+    assertThat(little.fits(50 << 20, 60 << 20)).isTrue();
+    assertThat(little.fits(90 << 20, 60 << 20)).isFalse();
+  }
+}
