@@ -65,8 +65,8 @@ final class Candidacy {
    * replica itself is late.
    */
   Duration randomElectionTimeout() {
-    long least = replica.settings().timing().electionMin().toNanos();
-    long most = replica.settings().timing().electionMax().toNanos();
+    long least = replica.timing().electionMin().toNanos();
+    long most = replica.timing().electionMax().toNanos();
     long drawn = least + (long) (random.nextDouble() * (most - least));
     return replica.health().health().allowance().plusNanos(drawn);
   }

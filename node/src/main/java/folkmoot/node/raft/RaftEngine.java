@@ -15,12 +15,15 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.engine.raft.RaftStrategy;
+import folkmoot.protocol.raft.BackOffRule;
 import folkmoot.protocol.raft.FailoverRule;
 import folkmoot.protocol.raft.MembershipRules;
 import folkmoot.protocol.raft.RaftRules;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -62,9 +65,13 @@ public final class RaftEngine implements Engine, KeepsStates {
       PlacementSettings placement,
       boolean hasGrown) {}
 
+  /** Holds what the replicas of a node share. */
+  private record Shared(SnapshotThrottle throttle, Timeouts timeouts, PlannedLeaders leaders) {}
+
   private final Dependencies dependencies;
   private final CacheBudget logCacheBudget;
   private final WriteLoad load = WriteLoad.standard();
+  private final Set<String> upToDate = ConcurrentHashMap.newKeySet();
 
   public RaftEngine(Dependencies dependencies) {
     this.dependencies = dependencies;
@@ -87,21 +94,31 @@ public final class RaftEngine implements Engine, KeepsStates {
   }
 
   @Override
+  public boolean isCatchingUp(String group) {
+    return !upToDate.contains(group);
+  }
+
+  @Override
   public Behavior<Command> create(EngineContext context) {
+    RaftSettings.Timing timing = dependencies.settings().timing();
+    Timeouts timeouts =
+        new Timeouts(BackOffRule.DOUBLING, timing, context.clock(), context.meters());
     SnapshotThrottle throttle =
         new SnapshotThrottle(dependencies.placement().bytesPerSecond(), context.clock()::nanos);
+    Shared shared = new Shared(throttle, timeouts, new PlannedLeaders(context.directory()));
     return RaftGroups.create(
         context,
         new RaftGroups.Dependencies(
-            (group, notices) -> replica(context, group, throttle, notices),
+            (group, notices) -> replica(context, group, shared, notices),
             absent(context),
             dependencies.node(),
             dependencies
                 .placement()
                 .balanceAfter()
                 .map(
-                    after ->
-                        new LeaderBalancer(context, dependencies.facts().heartbeats(), after))));
+                    after -> new LeaderBalancer(context, dependencies.facts().heartbeats(), after)),
+            () -> timing.electionMax().multipliedBy(4L * timeouts.factor()),
+            upToDate));
   }
 
   private RaftGroups.Absent absent(EngineContext context) {
@@ -124,7 +141,7 @@ public final class RaftEngine implements Engine, KeepsStates {
   private Behavior<RaftReplica.Command> replica(
       EngineContext context,
       Keyspace.Group group,
-      SnapshotThrottle throttle,
+      Shared shared,
       ActorRef<RaftReplica.Notice> notices) {
     Settings settings = dependencies.settings();
     MembershipRules rules = MembershipRules.PAPER;
@@ -157,8 +174,12 @@ public final class RaftEngine implements Engine, KeepsStates {
             context.meters(),
             Optional.of(logCacheBudget),
             FailoverRule.inTurn(),
-            new MembershipSupport(rules, throttle, hasChanged),
-            load));
+            new MembershipSupport(rules, shared.throttle(), hasChanged),
+            load,
+            Optional.of(shared.timeouts()),
+            new StartSupport(
+                Optional.ofNullable(shared.leaders().plan().leaders().get(group.id())),
+                () -> notices.tell(new RaftReplica.UpToDate(group.id())))));
   }
 
   private ActorRef<StateMachine.Command> spawnStateMachine(
