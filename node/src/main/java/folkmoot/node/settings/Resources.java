@@ -36,7 +36,9 @@ public record Resources(
   }
 
   /**
-   * @throws RefusedSetting if a value in the block {@code folkmoot.resources} is not allowed
+   * Reads the block {@code folkmoot.resources}.
+   *
+   * @throws RefusedSetting if a value is not allowed
    */
   public static Resources read(Config config) {
     return read(config.getConfig("folkmoot"), Hardware.ofThisJvm());
