@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -37,6 +38,12 @@ final class PeerConnection {
 
   /** A frame of the peer. It is not admitted if its node belongs on another disk or address. */
   record Receive(Frame frame, boolean isAdmitted) implements Command {}
+
+  /** One more channel has a recipient. Each group adds some, so the others are not told again. */
+  record Subscribe(String channel, ActorRef<Transport.Received> recipient) implements Command {}
+
+  /** These channels have no recipient any more. */
+  record Unsubscribe(SortedSet<String> channels) implements Command {}
 
   /** The cluster of this node, empty for none, and who gets the messages of which channel. */
   record Subscriptions(String clusterId, SortedMap<String, ActorRef<Transport.Received>> recipients)
@@ -87,7 +94,8 @@ final class PeerConnection {
   private final TreeSet<String> warned = new TreeSet<>();
   private final ConnectionFaults faults;
   private final TransportMeters meters;
-  private Subscriptions subscriptions;
+  private final SortedMap<String, ActorRef<Transport.Received>> recipients = new TreeMap<>();
+  private String clusterId;
 
   /** The level of messages that the peer has said to understand in its present incarnation. */
   private int peerLevel = Release.FIRST_LEVEL;
@@ -106,7 +114,8 @@ final class PeerConnection {
     this.context = context;
     this.peer = peer;
     this.shared = shared;
-    this.subscriptions = subscriptions;
+    this.clusterId = subscriptions.clusterId();
+    recipients.putAll(subscriptions.recipients());
     meters = new TransportMeters(shared.meters(), peer);
     BiConsumer<Due, Duration> timer =
         shared.alarm().isPresent()
@@ -135,6 +144,8 @@ final class PeerConnection {
         .onMessage(Receive.class, this::onArrived)
         .onMessage(Flush.class, this::onFlush)
         .onMessage(Subscriptions.class, this::onWiring)
+        .onMessage(Subscribe.class, this::onSubscribe)
+        .onMessage(Unsubscribe.class, this::onUnsubscribe)
         .onMessage(Impaired.class, this::onImpaired)
         .onMessage(Due.class, this::onDue)
         .build();
@@ -195,7 +206,19 @@ final class PeerConnection {
   }
 
   private Behavior<Command> onWiring(Subscriptions next) {
-    subscriptions = next;
+    clusterId = next.clusterId();
+    recipients.clear();
+    recipients.putAll(next.recipients());
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onSubscribe(Subscribe added) {
+    recipients.put(added.channel(), added.recipient());
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onUnsubscribe(Unsubscribe removed) {
+    removed.channels().forEach(recipients::remove);
     return Behaviors.same();
   }
 
@@ -266,7 +289,7 @@ final class PeerConnection {
       lives.hear(speaks.start());
     }
     String channel = message.channel();
-    ActorRef<Transport.Received> recipient = subscriptions.recipients().get(channel);
+    ActorRef<Transport.Received> recipient = recipients.get(channel);
     boolean isGreeting = channel.equals(Hello.CHANNEL) || channel.equals(Speaks.CHANNEL);
     if (!isGreeting && !(receive.isAdmitted() && !lives.isOldCopy() && isOfOurCluster(frame))) {
       context.getLog().debug("not of our cluster: {} in {}", channel, frame);
@@ -279,8 +302,7 @@ final class PeerConnection {
   }
 
   private boolean isOfOurCluster(Frame frame) {
-    return !subscriptions.clusterId().isEmpty()
-        && subscriptions.clusterId().equals(frame.clusterId());
+    return !clusterId.isEmpty() && clusterId.equals(frame.clusterId());
   }
 
   private void send(byte[] payload) {
@@ -298,11 +320,7 @@ final class PeerConnection {
   private Frame frameOf(byte[] payload) {
     TransportSettings settings = shared.settings();
     return new Frame(
-        settings.self(),
-        settings.address(),
-        settings.incarnation(),
-        subscriptions.clusterId(),
-        payload);
+        settings.self(), settings.address(), settings.incarnation(), clusterId, payload);
   }
 
   private void reportGivenUp() {

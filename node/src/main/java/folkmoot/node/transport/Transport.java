@@ -256,12 +256,12 @@ public final class Transport {
 
   private Behavior<Command> onRegister(Register register) {
     recipients.put(register.channel(), register.recipient());
-    return rewire();
+    return tellLinks(new PeerConnection.Subscribe(register.channel(), register.recipient()));
   }
 
   private Behavior<Command> onUnregister(Unregister unregister) {
     recipients.keySet().removeAll(unregister.channels());
-    return rewire();
+    return tellLinks(new PeerConnection.Unsubscribe(unregister.channels()));
   }
 
   private Behavior<Command> onImpair(Impair next) {
@@ -300,8 +300,11 @@ public final class Transport {
   }
 
   private Behavior<Command> rewire() {
-    PeerConnection.Subscriptions subscriptions = wiring();
-    links.values().forEach(connection -> connection.tell(subscriptions));
+    return tellLinks(wiring());
+  }
+
+  private Behavior<Command> tellLinks(PeerConnection.Command command) {
+    links.values().forEach(connection -> connection.tell(command));
     return Behaviors.same();
   }
 
