@@ -43,6 +43,9 @@ def isolated(main: Callable[[Path], int], keep: Path | None) -> int:
     """Starts this program again in new namespaces, where it calls `main` with an empty folder."""
     if os.getpid() == 1 and FOLDER in os.environ:
         signal.signal(signal.SIGTERM, lambda caught, _: os._exit(128 + caught))
+        # Linux shares the processors among sessions. This one gets the weight of three nodes, as in `moot up`.
+        with contextlib.suppress(OSError):
+            Path("/proc/self/autogroup").write_text("-5")
         return main(Path(os.environ[FOLDER]))
     os.environ["PATH"] += ":/usr/sbin:/sbin"
     missing = [tool for tool in ("unshare", "nsenter", "setpriv", "ip", "tc", "nft") if not shutil.which(tool)]
@@ -162,6 +165,7 @@ class Cluster:
         data.mkdir()
         scheme = "https" if self._tls else "http"
         settings = {"NODE_ID": node.name, "HOST": node.host, "PORT": str(node.port), "DATA_DIR": str(data),
+                    "SMALL_NODE": "true",
                     "PEERS": ",".join(f"{scheme}://{each.host}:{each.port}" for each in self.nodes)}
         if self._tls:
             settings |= {"TLS_DIR": f"{self.home}/secure/127.0.0.1", "ACCESS_FILE": f"{self.home}/secure/access"}
