@@ -12,8 +12,16 @@ import java.util.Optional;
 public abstract class Codec<T> {
   private static final int VERSION = 1;
 
+  /** Only nodes of level 7 read this version. */
+  private static final int COMPACT_VERSION = 2;
+
+  /** Tells whether these bytes of a value are in the compact form. */
+  public static boolean isCompactForm(byte[] bytes) {
+    return bytes[0] == COMPACT_VERSION;
+  }
+
   public final byte[] encode(T value) {
-    ValueWriter into = new ValueWriter().number(VERSION);
+    ValueWriter into = new ValueWriter().number(isCompact(value) ? COMPACT_VERSION : VERSION);
     write(value, into);
     return into.bytes();
   }
@@ -24,9 +32,7 @@ public abstract class Codec<T> {
    */
   public final T decode(byte[] bytes) {
     ValueReader from = new ValueReader(bytes);
-    long version = from.number();
-    if (version != VERSION) throw new MalformedValueException("of an unknown version: " + version);
-    T value = read(from);
+    T value = readAnyVersion(from);
     ValueReader.check(!from.hasMore(), "more than a value");
     ValueReader.check(Arrays.equals(bytes, encode(value)), "not in the one form of a value");
     return value;
@@ -34,9 +40,23 @@ public abstract class Codec<T> {
 
   /** The same of bytes that {@link #encode} has made, or {@link #decode} has seen. */
   public final T decodeKnown(byte[] bytes) {
-    ValueReader from = new ValueReader(bytes);
-    from.number();
-    return read(from);
+    return readAnyVersion(new ValueReader(bytes));
+  }
+
+  private T readAnyVersion(ValueReader from) {
+    long version = from.number();
+    if (version == VERSION) return read(from);
+    if (version == COMPACT_VERSION) return readCompact(from);
+    throw new MalformedValueException("of an unknown version: " + version);
+  }
+
+  /** Tells whether {@link #write} uses the compact form for this value. Few types have one. */
+  protected boolean isCompact(T value) {
+    return false;
+  }
+
+  protected T readCompact(ValueReader from) {
+    throw new MalformedValueException("of an unknown version: " + COMPACT_VERSION);
   }
 
   /**

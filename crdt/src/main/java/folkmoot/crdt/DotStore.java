@@ -18,10 +18,16 @@ import java.util.function.Predicate;
  * <p>A change of it is one of these too: the new write, and those that it removes as seen.
  *
  * @param standing under dots that are all in the context
+ * @param isCompact whether it is encoded in the {@link CompactForm}. That is part of the value and
+ *     survives every merge, so equal values have equal bytes at all replicas
  */
-record DotStore<E>(SortedMap<Dot, E> standing, DotContext context) {
+record DotStore<E>(SortedMap<Dot, E> standing, DotContext context, boolean isCompact) {
   DotStore {
     standing = Collections.unmodifiableSortedMap(new TreeMap<>(standing));
+  }
+
+  DotStore(SortedMap<Dot, E> standing, DotContext context) {
+    this(standing, context, false);
   }
 
   static <E> DotStore<E> empty() {
@@ -35,12 +41,12 @@ record DotStore<E>(SortedMap<Dot, E> standing, DotContext context) {
     seen.add(dot);
     TreeMap<Dot, E> standing = new TreeMap<>();
     standing.put(dot, written);
-    return new DotStore<>(standing, DotContext.of(seen));
+    return new DotStore<>(standing, DotContext.of(seen), isCompact);
   }
 
   /** The change that removes all that {@code removed} holds for. */
   DotStore<E> remove(Predicate<E> removed) {
-    return new DotStore<>(new TreeMap<>(), DotContext.of(dots(removed)));
+    return new DotStore<>(new TreeMap<>(), DotContext.of(dots(removed)), isCompact);
   }
 
   private TreeSet<Dot> dots(Predicate<E> chosen) {
@@ -54,18 +60,18 @@ record DotStore<E>(SortedMap<Dot, E> standing, DotContext context) {
 
   /** A write stands if both have it, or if one has it and the other has not seen it yet. */
   DotStore<E> merge(DotStore<E> other) {
-    TreeMap<Dot, E> kept = new TreeMap<>();
-    standing.forEach((dot, element) -> keep(kept, dot, element, other));
-    other.standing.forEach((dot, element) -> keep(kept, dot, element, this));
-    return new DotStore<>(kept, context.with(other.context));
-  }
-
-  private static <E> void keep(SortedMap<Dot, E> kept, Dot dot, E element, DotStore<E> judge) {
-    if (judge.standing.containsKey(dot) || !judge.context.has(dot)) kept.put(dot, element);
+    TreeMap<Dot, E> kept = new TreeMap<>(standing);
+    kept.keySet().removeIf(dot -> other.context.has(dot) && !other.standing.containsKey(dot));
+    other.standing.forEach(
+        (dot, element) -> {
+          if (!context.has(dot)) kept.put(dot, element);
+        });
+    return new DotStore<>(kept, context.with(other.context), isCompact || other.isCompact);
   }
 
   boolean isAtMost(DotStore<E> other) {
-    return context.isAtMost(other.context)
+    return (!isCompact || other.isCompact)
+        && context.isAtMost(other.context)
         && other.standing.keySet().stream()
             .allMatch(dot -> standing.containsKey(dot) || !context.has(dot));
   }

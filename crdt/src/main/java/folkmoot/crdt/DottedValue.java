@@ -1,6 +1,7 @@
 package folkmoot.crdt;
 
 import java.util.Optional;
+import java.util.TreeMap;
 import org.apache.pekko.cluster.ddata.AbstractDeltaReplicatedData;
 import org.apache.pekko.cluster.ddata.ReplicatedDelta;
 
@@ -23,6 +24,11 @@ abstract class DottedValue<T extends DottedValue<T, E>, E> extends AbstractDelta
 
   final T changed(DotStore<E> by) {
     return with(state.merge(by), Optional.of(change.map(before -> before.merge(by)).orElse(by)));
+  }
+
+  /** Returns the change that moves a value into the compact form. */
+  final DotStore<E> compaction() {
+    return new DotStore<>(new TreeMap<>(), DotContext.EMPTY, true);
   }
 
   final T without(DotStore<E> removed) {

@@ -46,11 +46,46 @@ public final class OrMap extends DottedValue<OrMap, OrMap.Write> {
 
   public static final OrMap EMPTY = new OrMap(DotStore.empty(), Optional.empty());
 
+  /** The writer is left out, since the dot names it. */
+  private static final CompactForm.Elements<Write> COMPACT =
+      new CompactForm.Elements<>() {
+        @Override
+        public Write none() {
+          return new Write("", 0, new ReplicaId("none", 1), "");
+        }
+
+        @Override
+        public void write(Write write, Write previous, ValueWriter into) {
+          CompactForm.writeText(write.field(), previous.field(), into);
+          CompactForm.writeTime(write.time(), previous.time(), into);
+          CompactForm.writeText(write.value(), previous.value(), into);
+        }
+
+        @Override
+        public Write read(Dot dot, Write previous, ValueReader from) {
+          String field = CompactForm.readText(previous.field(), from);
+          long time = CompactForm.readTime(previous.time(), from);
+          return new Write(
+              field, time, dot.replica(), CompactForm.readText(previous.value(), from));
+        }
+      };
+
   public static final Codec<OrMap> CODEC =
       new Codec<>() {
         @Override
         protected void write(OrMap map, ValueWriter into) {
-          map.state().write(into, Write::write);
+          if (isCompact(map)) CompactForm.write(map.state(), COMPACT, into);
+          else map.state().write(into, Write::write);
+        }
+
+        @Override
+        protected boolean isCompact(OrMap map) {
+          return map.state().isCompact();
+        }
+
+        @Override
+        protected OrMap readCompact(ValueReader from) {
+          return EMPTY.with(CompactForm.read(from, COMPACT), Optional.empty());
         }
 
         @Override
@@ -86,6 +121,11 @@ public final class OrMap extends DottedValue<OrMap, OrMap.Write> {
   /** Removes the writes to the field that were seen here; nothing if there are none. */
   public OrMap remove(String field) {
     return without(state().remove(seen -> seen.field().equals(field)));
+  }
+
+  /** Returns the same value in the compact form, which only nodes of level 7 read. */
+  public OrMap compacted() {
+    return changed(compaction());
   }
 
   /** The fields that have a value, in the order of their characters. */

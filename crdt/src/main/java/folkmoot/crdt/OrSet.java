@@ -12,11 +12,40 @@ import java.util.SortedSet;
 public final class OrSet extends DottedValue<OrSet, String> {
   public static final OrSet EMPTY = new OrSet(DotStore.empty(), Optional.empty());
 
+  private static final CompactForm.Elements<String> COMPACT =
+      new CompactForm.Elements<>() {
+        @Override
+        public String none() {
+          return "";
+        }
+
+        @Override
+        public void write(String element, String previous, ValueWriter into) {
+          CompactForm.writeText(element, previous, into);
+        }
+
+        @Override
+        public String read(Dot dot, String previous, ValueReader from) {
+          return CompactForm.readText(previous, from);
+        }
+      };
+
   public static final Codec<OrSet> CODEC =
       new Codec<>() {
         @Override
         protected void write(OrSet set, ValueWriter into) {
-          set.state().write(into, (element, to) -> to.text(element));
+          if (isCompact(set)) CompactForm.write(set.state(), COMPACT, into);
+          else set.state().write(into, (element, to) -> to.text(element));
+        }
+
+        @Override
+        protected boolean isCompact(OrSet set) {
+          return set.state().isCompact();
+        }
+
+        @Override
+        protected OrSet readCompact(ValueReader from) {
+          return EMPTY.with(CompactForm.read(from, COMPACT), Optional.empty());
         }
 
         @Override
@@ -46,6 +75,11 @@ public final class OrSet extends DottedValue<OrSet, String> {
   /** Removes the adds of this element that were seen here; nothing if there are none. */
   public OrSet remove(String element) {
     return without(state().remove(element::equals));
+  }
+
+  /** Returns the same value in the compact form, which only nodes of level 7 read. */
+  public OrSet compacted() {
+    return changed(compaction());
   }
 
   /** In the order of their characters. */

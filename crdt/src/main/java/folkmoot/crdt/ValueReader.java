@@ -15,7 +15,7 @@ public final class ValueReader {
   private static final int BITS_OF_A_LONG = 63;
 
   /** Counts and times end below this, so that whoever goes on from them does not overflow. */
-  private static final long MOST = 1L << 62;
+  static final long MOST = 1L << 62;
 
   private final byte[] bytes;
   private int at;
@@ -48,7 +48,12 @@ public final class ValueReader {
   }
 
   public byte[] block() {
-    int length = count();
+    return raw(number());
+  }
+
+  /** Reads so many bytes, without a length before them. */
+  byte[] raw(long count) {
+    int length = sized(count);
     byte[] block = Arrays.copyOfRange(bytes, at, at + length);
     at += length;
     return block;

@@ -80,6 +80,39 @@ final class LawfulSets {
     }
   }
 
+  /** A replica takes the compact form when it has two elements, so both forms meet in merges. */
+  static class OfCompactOrSet extends OfOrSet {
+    @Override
+    public Call operation(SplittableRandom chance) {
+      return new Call(chance.nextInt(3) > 0 ? "add" : "remove", packable(chance), 0);
+    }
+
+    @Override
+    public OrSet apply(OrSet set, ReplicaId by, Call call) {
+      OrSet after = super.apply(set, by, call);
+      return after.elements().size() > 1 ? after.compacted() : after;
+    }
+  }
+
+  static class OfCompactOrMap extends OfOrMap {
+    @Override
+    public Call operation(SplittableRandom chance) {
+      return new Call(
+          chance.nextInt(3) > 0 ? "put" : "remove", packable(chance), chance.nextInt(5));
+    }
+
+    @Override
+    public OrMap apply(OrMap map, ReplicaId by, Call call) {
+      OrMap after = super.apply(map, by, call);
+      return after.fields().size() > 1 ? after.compacted() : after;
+    }
+  }
+
+  /** The last two share the first byte of a character. */
+  private static String packable(SplittableRandom chance) {
+    return List.of("7", "k\u00e9", "k\u00e8").get(chance.nextInt(3));
+  }
+
   private static List<Event<Call>> standing(String name, List<Event<Call>> seen) {
     return seen.stream()
         .filter(write -> write.operation().name().equals(name))

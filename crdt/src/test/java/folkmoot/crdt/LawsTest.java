@@ -24,6 +24,8 @@ class LawsTest {
         Arguments.of("g_set", new LawfulSets.OfGSet()),
         Arguments.of("or_set", new LawfulSets.OfOrSet()),
         Arguments.of("or_map", new LawfulSets.OfOrMap()),
+        Arguments.of("compact or_set", new LawfulSets.OfCompactOrSet()),
+        Arguments.of("compact or_map", new LawfulSets.OfCompactOrMap()),
         Arguments.of("flag", new LawfulRegisters.OfFlag()),
         Arguments.of("lww_register", new LawfulRegisters.OfLwwRegister()),
         Arguments.of("mv_register", new LawfulRegisters.OfMvRegister()));

@@ -30,6 +30,7 @@ final class Mutants {
     mutants.<OrSet, String>ofRemoves("or_set", LawfulSets.OfOrSet::new);
     mutants.<OrMap, OrMap.Write>ofRemoves("or_map", LawfulSets.OfOrMap::new);
     mutants.ofMap();
+    mutants.ofCompactForm();
     return mutants.all;
   }
 
@@ -262,6 +263,24 @@ final class Mutants {
         "a delta tells the write and not what it replaced",
         Altered.of(of.get()).telling(delta -> writesOnly(delta)));
     add(type, "a batch is its last delta", Altered.of(of.get()).batching((one, next) -> next));
+  }
+
+  private void ofCompactForm() {
+    add(
+        "or_set",
+        "merge keeps the form of the left",
+        Mutants.<OrSet, String>dotted(
+            LawfulSets.OfCompactOrSet::new,
+            (l, r) -> new DotStore<>(l.merge(r).standing(), l.merge(r).context(), l.isCompact())));
+    add(
+        "or_map",
+        "a delta does not tell the form",
+        Altered.of(new LawfulSets.OfCompactOrMap())
+            .telling(
+                delta ->
+                    delta.with(
+                        new DotStore<>(delta.state().standing(), delta.state().context()),
+                        Optional.empty())));
   }
 
   /** Not of the MV-Register, where a write does replace all that its replica knows of. */

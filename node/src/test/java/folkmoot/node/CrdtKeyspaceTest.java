@@ -42,9 +42,22 @@ class CrdtKeyspaceTest {
       assertThat(read.body()).contains("\"nodes\":3");
       assertThat(read.statusCode()).as(read.body()).isEqualTo(200);
 
+      outgrowFirstForm(nodes);
+
       assertThat(nodes.send("DELETE", 1, "/v1/keyspaces/shop", "").statusCode()).isEqualTo(200);
       LocalNodes.await("it is gone", () -> increment(nodes, 2, "views", "").statusCode() == 404);
     }
+  }
+
+  /** The first field almost fills the limit. The gateway raises the level when more is needed. */
+  private static void outgrowFirstForm(LocalNodes nodes) {
+    String put = "{\"type\":\"or_map\",\"op\":\"put\",\"field\":\"%d\",\"value\":\"%s\"}";
+    for (int i = 0; i < 150; i++) {
+      String body = put.formatted(i, "x".repeat(i == 0 ? 52_000 : 0));
+      HttpResponse<String> answer = nodes.send("POST", 0, KEYS + "map/ops", body);
+      assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+    }
+    LocalNodes.await("the whole map", () -> read(nodes, 2, "map").contains("\"149\""));
   }
 
   private static void serves(LocalNodes nodes, int node) {

@@ -15,6 +15,7 @@ import folkmoot.crdt.text.TextDocument;
 import folkmoot.protocol.merge.Update;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** Each type's updates, one function for each type. */
 final class UpdateFunctions {
@@ -81,7 +82,7 @@ final class UpdateFunctions {
 
   static Optional<Outcome<OrSet>> orSet(OrSet value, Update update, UpdateContext at) {
     if (update instanceof Update.Add add) {
-      return fitting(OrSet.CODEC, value.add(at.by(), add.value()), at);
+      return fitting(OrSet.CODEC, value.add(at.by(), add.value()), OrSet::compacted, at);
     }
     if (update instanceof Update.Remove remove) return made(value.remove(remove.what()));
     return Optional.empty();
@@ -89,7 +90,11 @@ final class UpdateFunctions {
 
   static Optional<Outcome<OrMap>> orMap(OrMap value, Update update, UpdateContext at) {
     if (update instanceof Update.Put put) {
-      return fitting(OrMap.CODEC, value.put(at.by(), put.field(), put.value(), at.now()), at);
+      return fitting(
+          OrMap.CODEC,
+          value.put(at.by(), put.field(), put.value(), at.now()),
+          OrMap::compacted,
+          at);
     }
     if (update instanceof Update.Remove remove) return made(value.remove(remove.what()));
     return Optional.empty();
@@ -150,6 +155,21 @@ final class UpdateFunctions {
     int bytes = codec.encode(after).length;
     int most = at.limits().valueBytes();
     return bytes > most ? refused(new Refusal.TooLarge("A value", bytes, most)) : made(after);
+  }
+
+  /**
+   * The compact form closes the way back to older releases. So a value takes it only if it would be
+   * refused otherwise, and if that leaves a tenth of the limit free.
+   */
+  private static <T> Optional<Outcome<T>> fitting(
+      Codec<T> codec, T after, UnaryOperator<T> compacted, UpdateContext at) {
+    int bytes = codec.encode(after).length;
+    int most = at.limits().valueBytes();
+    if (bytes <= most) return made(after);
+    T compact = compacted.apply(after);
+    if (codec.encode(compact).length > most - most / 10)
+      return refused(new Refusal.TooLarge("A value", bytes, most));
+    return at.mayCompact() ? made(compact) : refused(new Refusal.NeedsCompactForm(bytes, most));
   }
 
   private static <T> Optional<Outcome<T>> made(T value) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import folkmoot.crdt.MalformedValueException;
+import folkmoot.crdt.OrMap;
+import folkmoot.crdt.OrSet;
 import folkmoot.crdt.ReplicaId;
 import folkmoot.protocol.merge.Update;
 import java.util.ArrayList;
@@ -34,6 +36,7 @@ class HostileBytesTest {
       SplittableRandom chance = new SplittableRandom(seed);
       byte[] bytes = type.codec().encode(value(type, chance));
       hold(type, damaged(bytes, chance));
+      hold(type, damaged(type.codec().encode(compacted(value(type, chance))), chance));
       hold(type, Arrays.copyOf(bytes, chance.nextInt(bytes.length)));
       hold(type, Arrays.copyOf(bytes, bytes.length + 1));
       byte[] noise = new byte[chance.nextInt(40)];
@@ -41,7 +44,15 @@ class HostileBytesTest {
       hold(type, noise);
       if (noise.length > 0) noise[0] = 1;
       hold(type, noise);
+      if (noise.length > 0) noise[0] = 2;
+      hold(type, noise);
     }
+  }
+
+  @SuppressWarnings("unchecked")
+  private static <T> T compacted(T value) {
+    if (value instanceof OrSet set) return (T) set.compacted();
+    return value instanceof OrMap map ? (T) map.compacted() : value;
   }
 
   private static <T extends AbstractDeltaReplicatedData<T, T> & ReplicatedDelta> void hold(

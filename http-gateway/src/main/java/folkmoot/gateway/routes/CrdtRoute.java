@@ -4,17 +4,25 @@ import static folkmoot.gateway.routes.Responses.header;
 
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.GatewaySettings;
+import folkmoot.protocol.client.CatalogReply;
+import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.engine.crdt.CrdtStrategy;
 import folkmoot.protocol.merge.Breadth;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** CRDT keyspaces: POST of an operation on a key, GET of keys, and watches. */
 final class CrdtRoute {
+  private static final CatalogReply NO_CATALOG =
+      new CatalogReply.Unavailable(
+          "The value fits only in the compact form. Its first use changes the catalog, which does not answer");
+
   private final GatewaySettings settings;
   private final GatewayClient gateway;
   private final Responses responses;
@@ -22,6 +30,7 @@ final class CrdtRoute {
   private final CrdtScanRoute scans;
   private final ReplicasRoute replicas;
   private final WatchRoute watches;
+  private final CatalogAsker catalog;
 
   CrdtRoute(
       GatewaySettings settings,
@@ -29,7 +38,8 @@ final class CrdtRoute {
       Responses responses,
       DataAnswers answers,
       ReplicasRoute replicas,
-      WatchRoute watches) {
+      WatchRoute watches,
+      CatalogAsker catalog) {
     this.settings = settings;
     this.gateway = gateway;
     this.responses = responses;
@@ -37,6 +47,7 @@ final class CrdtRoute {
     this.scans = new CrdtScanRoute(settings, gateway, responses, answers);
     this.replicas = replicas;
     this.watches = watches;
+    this.catalog = catalog;
   }
 
   /**
@@ -76,7 +87,37 @@ final class CrdtRoute {
         new Operation.Merge(key, wanted.type().name(), wanted.update(), asked.breadth());
     return gateway
         .toEngine(request, merge, asked.timeout())
-        .thenApply(answer -> answer(request, key, asked.breadth(), answer));
+        .thenCompose(
+            answer ->
+                needsCompactForm(answer)
+                    ? repeatCompact(request, merge, asked.timeout().dividedBy(2), answer)
+                    : CompletableFuture.completedFuture(
+                        answer(request, key, asked.breadth(), answer)));
+  }
+
+  private static boolean needsCompactForm(Answer answer) {
+    return answer instanceof Answer.Replied replied
+        && replied.reply() instanceof ClientReply.Refused refused
+        && refused.code().equals(ClientReply.Refused.TOO_LARGE)
+        && refused.reason().endsWith(CrdtStrategy.NEEDS_COMPACT_FORM);
+  }
+
+  /** Repeats an update once the catalog allows the compact form. Each of both has the timeout. */
+  private CompletionStage<HttpResponse> repeatCompact(
+      RequestInfo request, Operation.Merge merge, Duration timeout, Answer refusal) {
+    Continuation<CatalogReply> then =
+        reply -> {
+          if (reply instanceof CatalogReply.NotAllUpdated)
+            return CompletableFuture.completedFuture(answers.failure(request, refusal));
+          if (reply instanceof CatalogReply.Unavailable || reply instanceof CatalogReply.Unknown)
+            return CompletableFuture.completedFuture(catalog.failure(request, NO_CATALOG));
+          return gateway
+              .toEngine(request, merge, timeout)
+              .thenApply(answer -> answer(request, merge.key(), merge.breadth(), answer));
+        };
+    return catalog
+        .ask(timeout, to -> new CatalogRequest.RaiseLevel(CrdtStrategy.COMPACT_LEVEL, timeout, to))
+        .thenCompose(reply -> then.respond(reply, request, responses));
   }
 
   private CompletionStage<HttpResponse> read(RequestInfo request, String rawKey) throws BadRequest {

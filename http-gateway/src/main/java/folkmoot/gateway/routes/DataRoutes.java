@@ -51,7 +51,8 @@ final class DataRoutes {
     this.watches =
         new WatchRoute(
             shared.system(), settings, shared.behind(), responses, answers, shared.log());
-    this.merging = new CrdtRoute(settings, gateway, responses, answers, replicas, watches);
+    this.merging =
+        new CrdtRoute(settings, gateway, responses, answers, replicas, watches, gate.catalog());
     this.calls = new EngineCallRoute(settings, gateway, responses, answers);
   }
 

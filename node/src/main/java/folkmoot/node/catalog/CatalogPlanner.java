@@ -68,6 +68,7 @@ record CatalogPlanner(NodePlanner membership, boolean hasListened, Supplier<Stri
               .recovered(recovery.survivors()));
     if (request instanceof CatalogRequest.EnableSteps enable)
       return enableSteps(enable.withServices(), catalog);
+    if (request instanceof CatalogRequest.RaiseLevel raise) return raise(raise.level(), catalog);
     if (request instanceof CatalogRequest.ShowNodes) return new Unchanged();
     if (request instanceof CatalogRequest.RecordKeys) return recordKeys(catalog);
     return create((CatalogRequest.Create) request, catalog);
@@ -123,6 +124,15 @@ record CatalogPlanner(NodePlanner membership, boolean hasListened, Supplier<Stri
       next = next.with(Keyspace.SERVICES, settings, raft.place(Keyspace.SERVICES, settings, sites));
     }
     return next.equals(catalog) ? new Unchanged() : new Write(next);
+  }
+
+  /** It does not wait for news: during an upgrade, the refusal must be quick. */
+  private Plan raise(int level, Catalog catalog) {
+    if (level <= catalog.level()) return new Unchanged();
+    SortedSet<String> behind = below(level, catalog);
+    return behind.isEmpty()
+        ? new Write(catalog.atLevel(level))
+        : new Refuse(new CatalogReply.NotAllUpdated("", behind));
   }
 
   /** Returns the members that may not have reached a level. */

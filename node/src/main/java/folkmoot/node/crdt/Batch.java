@@ -17,6 +17,10 @@ import org.apache.pekko.cluster.ddata.ReplicatedDelta;
 
 /** What is done to a bucket at once. */
 final class Batch {
+  private static final int LARGE_CHARACTERS = 8 << 10;
+  private static final List<ReplicatedType<?>> COLLECTIONS =
+      List.of(ReplicatedType.OR_SET, ReplicatedType.OR_MAP);
+
   private final BucketState bucket;
   private final List<BucketWrite> writes;
   private final List<Bucket> above;
@@ -69,8 +73,22 @@ final class Batch {
                 batchUpdate.editInPlace(
                     write.key(), value -> withoutGrowth(type, value, write, full.get())));
       updateResult.add(outcome.map(made -> UpdateResult.of(type, made)));
+      if (COLLECTIONS.contains(type)) shareIfLarge(write.key());
     }
     after = batchUpdate.after();
+  }
+
+  /**
+   * Earlier updates of a large set or map show its latest state: a copy for each fills the heap.
+   */
+  private void shareIfLarge(String key) {
+    Optional<UpdateResult> latest = updateResult.get(updateResult.size() - 1);
+    if (!(latest.orElse(null) instanceof UpdateResult.Made made)
+        || made.value().size() < LARGE_CHARACTERS) return;
+    for (int i = 0; i < updateResult.size(); i++)
+      if (writes.get(i).key().equals(key)
+          && updateResult.get(i).orElse(null) instanceof UpdateResult.Made)
+        updateResult.set(i, latest);
   }
 
   private <T extends AbstractDeltaReplicatedData<T, T> & ReplicatedDelta> Outcome<T> withoutGrowth(

@@ -1,5 +1,6 @@
 package folkmoot.node.crdt;
 
+import folkmoot.crdt.Codec;
 import folkmoot.crdt.MalformedValueException;
 import folkmoot.crdt.ReplicaId;
 import folkmoot.crdt.ValueReader;
@@ -10,6 +11,7 @@ import folkmoot.protocol.raft.Voter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
@@ -41,10 +43,17 @@ public final class CrdtDisk implements AutoCloseable {
 
   private static final byte[] FENCES = {3};
 
+  /**
+   * This byte stands before the replica id once a value is in the compact form. Older releases then
+   * say that the data are of another version. Without it they would call them damaged.
+   */
+  private static final int HAS_COMPACT = 0;
+
   private final Path folder;
   private final SyncedRocks database;
   private final SortedSet<String> names = new TreeSet<>();
   private ReplicaId replica;
+  private boolean hasCompact;
   private DiskAssignments disks = DiskAssignments.NONE;
   private volatile SortedMap<String, Fence> fences = new TreeMap<>();
   private volatile String trouble = "";
@@ -106,7 +115,10 @@ public final class CrdtDisk implements AutoCloseable {
 
   private ReplicaId read(byte[] known) throws IOException {
     try {
-      return new ValueReader(known).replica();
+      ValueReader from = new ValueReader(known);
+      hasCompact = known.length > 0 && known[0] == HAS_COMPACT;
+      if (hasCompact) from.number();
+      return from.replica();
     } catch (MalformedValueException other) {
       throw otherVersion(other);
     }
@@ -204,17 +216,26 @@ public final class CrdtDisk implements AutoCloseable {
    * @param emptied entries of which all rows go, before these are written
    */
   synchronized void write(SortedSet<String> emptied, List<Row> rows) throws RocksDBException {
+    boolean marks = !hasCompact && rows.stream().anyMatch(CrdtDisk::isCompact);
+    List<Row> all = new ArrayList<>(rows);
+    if (marks)
+      all.add(new Row(OWNER, new ValueWriter().number(HAS_COMPACT).replica(replica).bytes()));
     try {
       database.write(
           emptied.stream()
               .map(entry -> new SyncedRocks.Range(Row.beginning(entry), Row.end(entry)))
               .toList(),
-          rows.stream().map(row -> new SyncedRocks.Row(row.key(), row.value())).toList());
+          all.stream().map(row -> new SyncedRocks.Row(row.key(), row.value())).toList());
+      hasCompact |= marks;
       trouble = "";
     } catch (RocksDBException refused) {
       trouble = "the disk of this node does not take values that merge: " + refused.getMessage();
       throw refused;
     }
+  }
+
+  private static boolean isCompact(Row row) {
+    return row.key().length > OWNER.length && !row.isHead() && Codec.isCompactForm(row.value());
   }
 
   private void write(byte[] key, byte[] value) throws RocksDBException {

@@ -94,6 +94,11 @@ final class CrdtGroups {
     return known.get().flatMap(Catalog::topology).isPresent();
   }
 
+  /** Tells whether a group that was open here is no longer in the catalog. */
+  boolean isDropped(String group) {
+    return known.get().isPresent() && !has(group) && !exists(group);
+  }
+
   /** Tells whether the catalog has this group, at whichever nodes. */
   boolean exists(String group) {
     return known

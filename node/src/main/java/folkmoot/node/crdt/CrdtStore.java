@@ -18,6 +18,7 @@ import folkmoot.protocol.crdt.Copies;
 import folkmoot.protocol.crdt.CopyRule;
 import folkmoot.protocol.crdt.CrdtBudget;
 import folkmoot.protocol.crdt.CrdtMessage;
+import folkmoot.protocol.engine.crdt.CrdtStrategy;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.merge.Breadth;
 import folkmoot.protocol.metrics.Meters;
@@ -135,6 +136,10 @@ public final class CrdtStore {
   private final WatchRegistry watches;
   private final org.apache.pekko.actor.typed.ActorRef<DiskAssignments> assignments;
   private final Set<Pending> pending = new LinkedHashSet<>();
+
+  /** The groups that were closed here, until the catalog shows that they were dropped. */
+  private final Set<String> closed = new LinkedHashSet<>();
+
   private final CrdtGroups groups;
   private final QuorumRequests quorums;
   private final GroupMoves moves;
@@ -276,7 +281,12 @@ public final class CrdtStore {
         dependencies.disk().replica(),
         dependencies.clock().wallMicros(),
         settings.limits(),
-        dependencies.replicas());
+        dependencies.replicas(),
+        dependencies
+            .catalog()
+            .get()
+            .filter(known -> known.level() >= CrdtStrategy.COMPACT_LEVEL)
+            .isPresent());
   }
 
   // ---- the phases
@@ -386,7 +396,20 @@ public final class CrdtStore {
   private void onTick() {
     quorums.onTick();
     moves.onTick();
+    freeDropped();
     meters.show(memory);
+  }
+
+  /**
+   * Frees the memory of dropped groups at once. {@code DeleteGroups} waits until the catalog is
+   * flushed, but a deletion that spreads from another node does not wait for that either.
+   */
+  private void freeDropped() {
+    for (String group : List.copyOf(closed)) {
+      if (!groups.isDropped(group)) continue;
+      closed.remove(group);
+      onDeleteGroups(new Engine.DeleteGroups(group::equals));
+    }
   }
 
   private void tellBudget() {
@@ -414,6 +437,7 @@ public final class CrdtStore {
     watches.drop(group);
     documents.drop(group);
     buckets.drop(group);
+    closed.add(group);
     dependencies.node().tell(new Engine.GroupClosed(group));
   }
 

@@ -35,16 +35,17 @@ class CatalogPlannerTest {
 
   /** The only node that can keep data is node-3. */
   private static CatalogPlanner planner(Keyspaces.Heard... heard) {
+    return planner((level, nodeIds) -> new TreeSet<>(), heard);
+  }
+
+  private static CatalogPlanner planner(Keyspaces.Levels levels, Keyspaces.Heard... heard) {
     SortedMap<String, Keyspaces.Heard> byNode = new TreeMap<>();
     for (Keyspaces.Heard each : heard) byNode.put(each.node().nodeId(), each);
     KnownNodes nodes = new KnownNodes(new TreeSet<>(List.of(OLD)), new TreeMap<>(), byNode);
 
     return new CatalogPlanner(
         new NodePlanner(
-            nodes,
-            (level, nodeIds) -> new TreeSet<>(),
-            new PlacementRule(TYPES, CatalogRule.strict(), 2),
-            RemovalRule.STRICT),
+            nodes, levels, new PlacementRule(TYPES, CatalogRule.strict(), 2), RemovalRule.STRICT),
         true,
         () -> "");
   }
@@ -81,6 +82,17 @@ class CatalogPlannerTest {
     Catalog written = written(replace(EMPTY, true, Catalog.EMPTY));
     assertThat(written.disks().say(EMPTY)).isTrue();
     assertThat(replace(EMPTY, false, written)).isEqualTo(new CatalogPlanner.Unchanged());
+  }
+
+  @Test
+  void theLevelRisesOnlyWhenAllMembersHaveIt() {
+    CatalogRequest raise = new CatalogRequest.RaiseLevel(7, Duration.ZERO, client.getRef());
+    CatalogPlanner withOldNode = planner((level, nodeIds) -> nodeIds);
+    assertThat(withOldNode.plan(raise, Catalog.EMPTY)).isInstanceOf(CatalogPlanner.Refuse.class);
+
+    Catalog raised = written(planner().plan(raise, Catalog.EMPTY));
+    assertThat(raised.level()).isEqualTo(7);
+    assertThat(withOldNode.plan(raise, raised)).isEqualTo(new CatalogPlanner.Unchanged());
   }
 
   @Test

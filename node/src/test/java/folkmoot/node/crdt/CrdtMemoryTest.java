@@ -3,7 +3,7 @@ package folkmoot.node.crdt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.crdt.Peers.Peer;
-import folkmoot.node.engine.Engine;
+import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
@@ -101,7 +101,7 @@ class CrdtMemoryTest {
       assertThat(fill(node, "more")).isPositive();
 
       node.keep("other.2.0");
-      node.system.tell(new Engine.DeleteGroups(Peers.GROUP::equals));
+      peers.catalog = Optional.of(Catalog.EMPTY);
       Operation put = new Operation.Merge("k", "flag", new Update.Enable(), new Breadth.Local());
       Peers.await("room", none -> !isFull(Peers.wait(node.ask("other.2.0", put, Peers.PATIENCE))));
     }
@@ -138,8 +138,8 @@ class CrdtMemoryTest {
       Peer large = peers.start("b");
       Keyspace.Group group =
           new Keyspace.Group(Peers.GROUP, new TreeSet<Voter>(List.of(small.self, large.self)));
-      small.keep(group);
       large.keep(group);
+      small.keep(group);
       // They have not formed a cluster, so no value spreads yet.
       int atSmall = fill(small, "a");
       int atLarge = fill(large, "b");

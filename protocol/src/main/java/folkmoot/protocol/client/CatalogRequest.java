@@ -92,4 +92,11 @@ public sealed interface CatalogRequest {
    */
   record EnableSteps(boolean withServices, Duration timeLeft, ActorRef<CatalogReply> replyTo)
       implements CatalogRequest {}
+
+  /**
+   * Allow the formats of a level, if all nodes have it. It is answered as {@link ShowNodes} once
+   * this node knows of it, or by {@code NotAllUpdated}.
+   */
+  record RaiseLevel(int level, Duration timeLeft, ActorRef<CatalogReply> replyTo)
+      implements CatalogRequest {}
 }

@@ -26,6 +26,16 @@ import java.util.TreeSet;
 public enum CrdtStrategy implements EngineType {
   CRDT;
 
+  /** The catalog has this level before a set or map takes the compact form. */
+  public static final int COMPACT_LEVEL = 7;
+
+  /**
+   * The reason of a refusal ends with this if the update needs {@link #COMPACT_LEVEL}. Its code is
+   * {@code too_large}, which older gateways know. Nodes compare this text, so it never changes.
+   */
+  public static final String NEEDS_COMPACT_FORM =
+      "; it fits in the compact form, whose first use needs all nodes to run a release of level 7 or higher";
+
   private static final SortedSet<Feature> FEATURES =
       Collections.unmodifiableSortedSet(
           new TreeSet<>(

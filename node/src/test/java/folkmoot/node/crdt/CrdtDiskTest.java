@@ -1,0 +1,48 @@
+package folkmoot.node.crdt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import folkmoot.crdt.MalformedValueException;
+import folkmoot.crdt.OrSet;
+import folkmoot.crdt.ReplicaId;
+import folkmoot.node.store.SyncedRocks;
+import folkmoot.protocol.raft.Voter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CrdtDiskTest {
+  private static final Voter OWNER = new Voter("a", "disk");
+  private static final ReplicaId FIRST = CrdtDisk.replica(OWNER, 1);
+
+  @TempDir private Path folder;
+
+  @Test
+  void older_releases_open_the_disk_until_it_has_a_compact_value() throws Exception {
+    OrSet set = OrSet.EMPTY.add(FIRST, "1");
+    write(set, 1);
+    assertThat(ownerAsOlderReleasesReadIt()).isEqualTo(FIRST);
+
+    write(set.compacted(), 2);
+    assertThatThrownBy(this::ownerAsOlderReleasesReadIt)
+        .isInstanceOf(MalformedValueException.class);
+
+    write(set, 3);
+  }
+
+  private void write(OrSet set, long incarnation) throws Exception {
+    try (CrdtDisk disk = CrdtDisk.open(folder, OWNER, incarnation)) {
+      assertThat(disk.replica()).isEqualTo(FIRST);
+      disk.write(new TreeSet<>(), List.of(Row.part("bucket", "key", OrSet.CODEC.encode(set))));
+    }
+  }
+
+  private ReplicaId ownerAsOlderReleasesReadIt() throws Exception {
+    try (SyncedRocks database = new SyncedRocks(folder)) {
+      return new folkmoot.crdt.ValueReader(database.get(new byte[] {0})).replica();
+    }
+  }
+}
