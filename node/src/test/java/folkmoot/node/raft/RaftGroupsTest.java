@@ -28,6 +28,7 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -141,6 +142,20 @@ class RaftGroupsTest {
     groups.tell(keep("a", "b"));
     ask("a");
     replicas.expectMessage("a Client");
+  }
+
+  @Test
+  void aGroupThatWaitsForItsTurnStartsWhenItIsAskedAndCanBeDropped() {
+    String[] first =
+        IntStream.range(0, StartQueue.AT_A_TIME).mapToObj(n -> "a" + n).toArray(String[]::new);
+    groups.tell(keep(Stream.concat(Stream.of(first), Stream.of("y", "z")).toArray(String[]::new)));
+    assertThat(replicas.receiveSeveralMessages(first.length))
+        .allMatch(told -> told.startsWith("a"));
+    ask("z");
+    assertThat(replicas.receiveSeveralMessages(2)).containsExactly("z SetLearners", "z Client");
+    groups.tell(keep(first));
+    closed.expectMessage(new Engine.GroupClosed("y"));
+    replicas.expectMessage("z Close");
   }
 
   /** Until then it may write to its log. */

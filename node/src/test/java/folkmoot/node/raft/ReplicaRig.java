@@ -70,7 +70,11 @@ final class ReplicaRig implements AutoCloseable {
   }
 
   ReplicaRig(RaftSettings settings, WriteLoad load) {
-    replica = kit.spawn(RaftReplica.create(settings, RaftRules.paper(), surroundings(load)));
+    this(settings, load, StartSupport.NONE);
+  }
+
+  ReplicaRig(RaftSettings settings, WriteLoad load, StartSupport start) {
+    replica = kit.spawn(RaftReplica.create(settings, RaftRules.paper(), surroundings(load, start)));
     disk = journal.expectMessageClass(Journal.Open.class).replyTo();
   }
 
@@ -91,7 +95,7 @@ final class ReplicaRig implements AutoCloseable {
         RaftSettings.Memory.DEFAULT);
   }
 
-  private RaftReplica.Dependencies surroundings(WriteLoad load) {
+  private RaftReplica.Dependencies surroundings(WriteLoad load, StartSupport start) {
     return new RaftReplica.Dependencies(
         transport.ref(),
         journal.ref(),
@@ -110,7 +114,9 @@ final class ReplicaRig implements AutoCloseable {
         Optional.empty(),
         FailoverRule.inTurn(),
         MembershipSupport.standalone(),
-        load);
+        load,
+        Optional.empty(),
+        start);
   }
 
   /** The disk is empty; the replica follows nobody. */
@@ -154,6 +160,13 @@ final class ReplicaRig implements AutoCloseable {
                   "test", 0, "default", new Operation.Describe(0), PATIENCE, steps.ref())));
       steps.receiveMessage(PATIENCE);
     }
+  }
+
+  /** Time goes on in one step, as if the process had not run. */
+  void jump(Duration span) {
+    nanos.addAndGet(span.toNanos());
+    time.timePasses(span);
+    settle();
   }
 
   void persist(Journal.Write write) {
