@@ -51,8 +51,9 @@ public record Resources(
     // The caches are outside the heap, and must fit beside a heap of any size.
     long room = Math.min(heap, (hardware.memoryBytes() - heap) / 2);
     RocksSettings least = RocksSettings.DEFAULT;
-    // Larger write buffers only lengthen the log that a start applies again.
-    long buffers = Math.min(1024 * MIB, Math.max(least.writeBufferBytes(), room / 8));
+    // On a full disk the write buffers are flushed into the reserve.
+    long reserve = Setting.of(folkmoot, "journal.reserve-bytes").bytes(MIB, 1024 * MIB);
+    long buffers = Math.max(least.writeBufferBytes(), Math.min(room / 8, reserve / 2));
     long cache = Math.max(least.blockCacheBytes(), (room - 128 * MIB) / 2);
     return new Resources(
         hardware,

@@ -22,7 +22,9 @@ class ResourcesTest {
   @Test
   void aServerGetsThreadsAndCachesThatFitIt() {
     assertThat(on(SERVER, ""))
-        .isEqualTo(new Resources(SERVER, 64, 32, 16, new RocksSettings(GIB, 8128 * MIB, 16)));
+        .isEqualTo(new Resources(SERVER, 64, 32, 16, new RocksSettings(32 * MIB, 8128 * MIB, 16)));
+    assertThat(on(SERVER, "journal.reserve-bytes = 1 GiB").store().writeBufferBytes())
+        .isEqualTo(512 * MIB);
   }
 
   @Test
