@@ -426,15 +426,19 @@ public final class Gateway {
           if (now - pending.journey().due() >= 0) due.add(number);
         });
     for (long number : due) again(number, now);
+    if (waiting > 0) endOverdueWaits(now);
+    meters.inFlight(flights.size() + waiting);
+    wakeLater();
+    return Behaviors.same();
+  }
+
+  private void endOverdueWaits(long now) {
     for (GroupState group : List.copyOf(groups.values())) {
       List<PendingRequest> late = group.overdue(now);
       waiting -= late.size();
       for (PendingRequest pending : late)
         take(policy.onDue(pending.journey(), now), pending.client(), now);
     }
-    meters.inFlight(flights.size() + waiting);
-    wakeLater();
-    return Behaviors.same();
   }
 
   /** Takes {@code step} after {@code before}, whose place is left if that is the end. */
