@@ -9,7 +9,9 @@ import folkmoot.protocol.engine.pbft.PbftStrategy;
 import folkmoot.protocol.pbft.PbftRules;
 import folkmoot.protocol.raft.Voter;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -58,6 +60,7 @@ public final class PbftEngine implements Engine {
   public static final long KEPT_BYTES = 4 << 20;
 
   private final Dependencies dependencies;
+  private final Set<String> catchingUp = ConcurrentHashMap.newKeySet();
 
   public PbftEngine(Dependencies dependencies) {
     this.dependencies = dependencies;
@@ -74,7 +77,12 @@ public final class PbftEngine implements Engine {
   }
 
   @Override
+  public boolean isCatchingUp(String group) {
+    return catchingUp.contains(group);
+  }
+
+  @Override
   public Behavior<Command> create(EngineContext context) {
-    return PbftGroups.create(context, dependencies);
+    return PbftGroups.create(context, dependencies, catchingUp);
   }
 }
