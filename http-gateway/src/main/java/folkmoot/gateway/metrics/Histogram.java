@@ -5,9 +5,12 @@ import folkmoot.protocol.metrics.Metric;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
+import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
+import org.HdrHistogram.AbstractHistogram;
 import org.HdrHistogram.AtomicHistogram;
 import org.HdrHistogram.HistogramIterationValue;
+import org.HdrHistogram.PackedHistogram;
 
 /**
  * One distribution: the same recorded values give the percentiles of {@code /status} and the
@@ -33,17 +36,27 @@ final class Histogram implements Distribution {
   };
   private static final double[] NUMBER = {1, 2, 4, 8, 16, 32, 64, 128, 256, 512, 1024, 4096};
 
-  private final AtomicHistogram recorded;
+  private final AbstractHistogram recorded;
+  private final boolean isPacked;
   private final LongAdder sum = new LongAdder();
   private final double[] bounds;
   private final double scale;
   private final long most;
 
-  Histogram(Metric.Unit unit) {
+  /**
+   * @param isPacked true for one of thousands: it takes a lock, and memory only for the values that
+   *     occur instead of 21 kB
+   */
+  Histogram(Metric.Unit unit, boolean isPacked) {
+    this.isPacked = isPacked;
     boolean time = unit == Metric.Unit.SECONDS;
     scale = time ? NANOS_PER_SECOND : 1;
     most = time ? MOST_NANOS : MOST;
-    recorded = new AtomicHistogram(time ? LEAST_NANOS : 1, most, DIGITS);
+    long least = time ? LEAST_NANOS : 1;
+    recorded =
+        isPacked
+            ? new PackedHistogram(least, most, DIGITS)
+            : new AtomicHistogram(least, most, DIGITS);
     bounds =
         switch (unit) {
           case SECONDS -> SECONDS;
@@ -56,18 +69,23 @@ final class Histogram implements Distribution {
   public void record(long value, long times) {
     if (times <= 0) return;
     long positive = Math.max(0, value);
-    recorded.recordValueWithCount(Math.min(positive, most), times);
+    if (isPacked) recordPacked(Math.min(positive, most), times);
+    else recorded.recordValueWithCount(Math.min(positive, most), times);
     sum.add(positive * times);
   }
 
+  private synchronized void recordPacked(long value, long times) {
+    recorded.recordValueWithCount(value, times);
+  }
+
   @Override
-  public long percentile(double percent) {
+  public synchronized long percentile(double percent) {
     return recorded.getTotalCount() == 0 ? 0 : recorded.getValueAtPercentile(percent);
   }
 
   HistogramDataPointSnapshot snapshot(Labels labels) {
     long[] counts = new long[bounds.length + 1];
-    for (HistogramIterationValue each : copy().recordedValues()) {
+    for (HistogramIterationValue each : values()) {
       counts[bucket(each.getValueIteratedTo())] += each.getCountAtValueIteratedTo();
     }
     ClassicHistogramBuckets.Builder buckets = ClassicHistogramBuckets.builder();
@@ -89,9 +107,10 @@ final class Histogram implements Distribution {
   }
 
   /** What is iterated over must not change meanwhile. */
-  private org.HdrHistogram.Histogram copy() {
+  private synchronized Iterable<HistogramIterationValue> values() {
+    if (recorded.getTotalCount() == 0) return List.of();
     org.HdrHistogram.Histogram copy = new org.HdrHistogram.Histogram(recorded);
     copy.add(recorded);
-    return copy;
+    return copy.recordedValues();
   }
 }

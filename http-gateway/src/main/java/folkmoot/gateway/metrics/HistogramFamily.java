@@ -19,7 +19,8 @@ final class HistogramFamily implements Collector {
 
   Histogram with(List<String> labelValues) {
     return series.computeIfAbsent(
-        Labels.of(metric.labels(), labelValues), labels -> new Histogram(metric.unit()));
+        Labels.of(metric.labels(), labelValues),
+        labels -> new Histogram(metric.unit(), metric.labels().contains("group")));
   }
 
   /** Those that bear this label are shown no more. */

@@ -66,11 +66,6 @@ final class PbftGroups {
   }
 
   static Behavior<Engine.Command> create(
-      EngineContext engine, PbftEngine.Dependencies dependencies) {
-    return create(engine, dependencies, java.util.concurrent.ConcurrentHashMap.newKeySet());
-  }
-
-  static Behavior<Engine.Command> create(
       EngineContext engine, PbftEngine.Dependencies dependencies, Set<String> catchingUp) {
     return Behaviors.setup(
         context -> new PbftGroups(context, engine, dependencies, catchingUp).serving());

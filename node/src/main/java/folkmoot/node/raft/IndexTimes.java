@@ -1,5 +1,7 @@
 package folkmoot.node.raft;
 
+import java.util.Arrays;
+
 /**
  * When something happened to the log up to which index, for the latest of such times; in arrays, so
  * that noting one allocates nothing. Indices ascend.
@@ -8,13 +10,19 @@ final class IndexTimes {
   /** A power of two, so that the place in the arrays is a mask away. */
   private static final int REMEMBERED = 1024;
 
-  private final long[] upTo = new long[REMEMBERED];
-  private final long[] nanos = new long[REMEMBERED];
+  /** The arrays begin small, because a node may keep thousands of idle groups. */
+  private long[] upTo = new long[4];
+
+  private long[] nanos = new long[upTo.length];
   private long first;
   private long next;
 
   /** It happened to everything after the last noted index up to this one. */
   void note(long index, long now) {
+    if (next - first == upTo.length && upTo.length < REMEMBERED) {
+      upTo = twice(upTo);
+      nanos = twice(nanos);
+    }
     int at = place(next++);
     upTo[at] = index;
     nanos[at] = now;
@@ -64,7 +72,14 @@ final class IndexTimes {
     first = next;
   }
 
-  private static int place(long number) {
-    return (int) (number & (REMEMBERED - 1));
+  /** Each value stands in both halves, so the longer mask finds it. */
+  private static long[] twice(long[] values) {
+    long[] longer = Arrays.copyOf(values, 2 * values.length);
+    System.arraycopy(values, 0, longer, values.length, values.length);
+    return longer;
+  }
+
+  private int place(long number) {
+    return (int) (number & (upTo.length - 1));
   }
 }

@@ -1,5 +1,6 @@
 package folkmoot.node.raft;
 
+import folkmoot.gateway.KeyspaceCache;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineContext;
 import folkmoot.node.transport.Transport;
@@ -8,6 +9,7 @@ import folkmoot.protocol.Invariants;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Role;
+import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.SnapshotMessage;
 import folkmoot.protocol.raft.Voter;
@@ -58,7 +60,7 @@ public final class RaftGroups {
    * @param absent answers what is asked of a group that has no replica here
    * @param node is told what the replicas tell
    * @param balancer empty if leaders stay where they were elected
-   * @param startPatience returns how long a group without a leader keeps others from starting
+   * @param startPatience returns how long a group without a majority keeps others from starting
    * @param upToDate gets the groups that no longer keep the node from being ready; other threads
    *     read it
    */
@@ -165,10 +167,11 @@ public final class RaftGroups {
 
   private Behavior<Engine.Command> onExecute(ClientRequest request) {
     String group = request.group();
-    if (!ending) starts.take(group).ifPresent(this::serve);
     if (groups.containsKey(group)) {
       groups.get(group).replica().tell(new RaftReplica.Client(request));
     } else if (lost.containsKey(group)) dependencies.absent().lost(request, lost.get(group));
+    else if (starts.isWaiting(group))
+      dependencies.absent().lost(request, "This copy waits for its turn to start");
     else dependencies.absent().elsewhere(request);
     return Behaviors.same();
   }
@@ -190,10 +193,13 @@ public final class RaftGroups {
       engine.node().tell(new Engine.GroupClosed(group));
     }
     for (Keyspace.Group group : wanted.groups().values()) {
+      // The readiness of the node and its catalog wait for no other group.
+      boolean isFirst =
+          List.of(Keyspace.SYSTEM, Keyspace.DEFAULT).contains(Keyspace.nameOf(group.id()));
       if (groups.containsKey(group.id())) serve(group);
       else if (!lost.containsKey(group.id())) {
         starts.add(group);
-        starts.next().ifPresent(this::serve);
+        (isFirst ? starts.take(group.id()) : starts.next()).ifPresent(this::serve);
       }
     }
     return startMore();
@@ -202,10 +208,26 @@ public final class RaftGroups {
   /** Starts the groups that wait, as far as there is room. */
   private Behavior<Engine.Command> startMore() {
     if (ending || starts.isEmpty()) return Behaviors.same();
-    starts.expire(engine.clock().nanos(), dependencies.startPatience().get());
+    starts.expire(engine.clock().nanos(), dependencies.startPatience().get(), this::hasMajority);
     for (var next = starts.next(); next.isPresent(); next = starts.next()) serve(next.get());
     if (!starts.isEmpty()) timers.startSingleTimer(new StartMore(), LOOK_AT_STARTS);
     return Behaviors.same();
+  }
+
+  /** Returns true if the nodes of most copies of a group were heard lately. */
+  private boolean hasMajority(String group) {
+    SortedSet<String> nodes = groups.get(group).group().nodes();
+    KeyspaceCache directory = engine.directory();
+    long heard =
+        nodes.stream()
+            .filter(
+                node ->
+                    directory
+                        .regionOf(node)
+                        .filter(region -> directory.keepers(group, region).contains(node))
+                        .isPresent())
+            .count();
+    return heard >= Configuration.majority(nodes.size());
   }
 
   private void serve(Keyspace.Group group) {

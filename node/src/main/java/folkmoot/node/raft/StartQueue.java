@@ -2,24 +2,28 @@ package folkmoot.node.raft;
 
 import folkmoot.protocol.catalog.Keyspace;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Lets the groups of a node start a few at a time, so that their first elections neither fail for
  * each other nor hold up the groups that serve. A group makes room when it has a leader, so groups
- * start as fast as the cluster elects. All nodes go by the order of the ids, so the copies of a
- * group start together.
+ * start as fast as the cluster elects. All nodes go by the order in which the catalog names them,
+ * so the copies of a group start together.
  */
 final class StartQueue {
 
   static final int AT_A_TIME = 16;
+  private static final int SLOW = 10;
 
-  private final SortedMap<String, Keyspace.Group> waiting = new TreeMap<>();
+  private final Map<String, Keyspace.Group> waiting = new LinkedHashMap<>();
 
   /** The groups that have no leader yet, and since when they have read their disk. */
   private final SortedMap<String, OptionalLong> starting = new TreeMap<>();
@@ -33,6 +37,10 @@ final class StartQueue {
     return new TreeSet<>(waiting.keySet());
   }
 
+  boolean isWaiting(String group) {
+    return waiting.containsKey(group);
+  }
+
   boolean isEmpty() {
     return waiting.isEmpty();
   }
@@ -40,7 +48,7 @@ final class StartQueue {
   /** Takes the next group to start, if there is room for it. */
   Optional<Keyspace.Group> next() {
     if (waiting.isEmpty() || starting.size() >= AT_A_TIME) return Optional.empty();
-    return take(waiting.firstKey());
+    return take(waiting.keySet().iterator().next());
   }
 
   /** Takes this group out of turn, if it waits. */
@@ -56,9 +64,19 @@ final class StartQueue {
     else starting.replace(group, OptionalLong.empty(), OptionalLong.of(now));
   }
 
-  /** A group that finds no leader for so long makes room: it may lack a majority. */
-  void expire(long now, Duration patience) {
-    starting.values().removeIf(since -> now - since.orElse(now) > patience.toNanos());
+  /**
+   * A group that finds no leader for so long makes room if it lacks a majority. Else its nodes are
+   * probably slow, and more groups would slow them further, so it gets far longer.
+   */
+  void expire(long now, Duration patience, Predicate<String> hasMajority) {
+    starting
+        .entrySet()
+        .removeIf(
+            group -> {
+              long waited = now - group.getValue().orElse(now);
+              return waited > patience.toNanos()
+                  && (waited > SLOW * patience.toNanos() || !hasMajority.test(group.getKey()));
+            });
   }
 
   void remove(String group) {

@@ -145,17 +145,16 @@ class RaftGroupsTest {
   }
 
   @Test
-  void aGroupThatWaitsForItsTurnStartsWhenItIsAskedAndCanBeDropped() {
+  void aGroupThatWaitsForItsTurnSaysSoAndCanBeDropped() {
     String[] first =
         IntStream.range(0, StartQueue.AT_A_TIME).mapToObj(n -> "a" + n).toArray(String[]::new);
-    groups.tell(keep(Stream.concat(Stream.of(first), Stream.of("y", "z")).toArray(String[]::new)));
+    groups.tell(keep(Stream.concat(Stream.of(first), Stream.of("z")).toArray(String[]::new)));
     assertThat(replicas.receiveSeveralMessages(first.length))
         .allMatch(told -> told.startsWith("a"));
     ask("z");
-    assertThat(replicas.receiveSeveralMessages(2)).containsExactly("z SetLearners", "z Client");
+    lost.expectMessage("z: This copy waits for its turn to start");
     groups.tell(keep(first));
-    closed.expectMessage(new Engine.GroupClosed("y"));
-    replicas.expectMessage("z Close");
+    closed.expectMessage(new Engine.GroupClosed("z"));
   }
 
   /** Until then it may write to its log. */

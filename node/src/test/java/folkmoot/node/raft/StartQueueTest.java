@@ -18,9 +18,18 @@ class StartQueueTest {
   /** The groups g10 to g25 start, and those from g26 on wait. */
   @BeforeEach
   void fill() {
-    for (int group = 40; group >= 10; group--)
+    for (int group = 10; group <= 40; group++)
       queue.add(new Keyspace.Group("g" + group, new TreeSet<>(List.of(ReplicaRig.SELF))));
     for (int started = 0; started < StartQueue.AT_A_TIME; started++) queue.next().orElseThrow();
+  }
+
+  @Test
+  void aGroupOfSlowNodesGetsFarLonger() {
+    queue.observe("g10", false, 0);
+    queue.expire(1000, PATIENCE, group -> true);
+    assertThat(queue.next()).isEmpty();
+    queue.expire(1001, PATIENCE, group -> true);
+    assertThat(queue.next()).isPresent();
   }
 
   @Test
@@ -33,12 +42,12 @@ class StartQueueTest {
   }
 
   @Test
-  void aGroupWithoutALeaderMakesRoomInTimeButNotWhileItReadsItsDisk() {
+  void aGroupWithoutAMajorityMakesRoomInTimeButNotWhileItReadsItsDisk() {
     queue.observe("g10", false, 1000);
     queue.observe("g10", false, 1050);
-    queue.expire(1100, PATIENCE);
+    queue.expire(1100, PATIENCE, group -> false);
     assertThat(queue.next()).isEmpty();
-    queue.expire(1101, PATIENCE);
+    queue.expire(1101, PATIENCE, group -> false);
     assertThat(queue.next()).isPresent();
     assertThat(queue.next()).isEmpty();
   }
