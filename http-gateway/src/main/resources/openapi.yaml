@@ -972,7 +972,7 @@ paths:
       summary: Run a runbook. It changes nothing, and takes at most 10 s.
       operationId: runRunbook
       parameters:
-        - { name: name, in: path, required: true, schema: { enum: [replication-lag, split-brain, consistency, contention, stuck-sagas] }, description: "The runbook." }
+        - { name: name, in: path, required: true, schema: { enum: [replication-lag, split-brain, consistency, contention, stuck-sagas, capacity] }, description: "The runbook." }
         - { name: keyspace, in: query, required: false, schema: { type: string }, description: "Compare the copies of this keyspace only." }
         - { name: deep, in: query, required: false, schema: { type: boolean }, description: "Compare all keys, not the first 100 of each partition." }
       responses:
@@ -1729,8 +1729,8 @@ components:
       content: { application/json: { schema: { $ref: "#/components/schemas/Merged" } } }
     Forbidden:
       description: >-
-        The key has another type as far as this node knows, or the bounded counter has not so many rights at this node; nothing was
-        applied.
+        The key has another type as far as this node knows, the bounded counter has not so many rights at this node, or the CRDT values
+        have used up their memory and cannot grow; nothing was applied.
       content:
         application/json:
           schema:
@@ -1738,7 +1738,7 @@ components:
             required: [error, code, outcome]
             properties:
               error: { type: string }
-              code: { enum: [another_type, oversell] }
+              code: { enum: [another_type, oversell, crdt_full] }
               outcome: { const: not_applied }
     Written:
       description: Durable on as many voters as were asked for; and committed and applied, unless fewer than a majority were.
@@ -2655,6 +2655,7 @@ components:
         fsync: { $ref: "#/components/schemas/Latencies" }
         consensus: { $ref: "#/components/schemas/Latencies", description: "From proposal to commit." }
         stuckSagas: { type: [integer, "null"], description: "0 unless this node coordinates the sagas." }
+        crdtPercent: { type: [integer, "null"], description: "How much of their memory budget the CRDT values take." }
     LinksReport:
       type: object
       required: [hears, reaches, faults]

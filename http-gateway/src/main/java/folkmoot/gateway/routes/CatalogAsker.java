@@ -4,6 +4,7 @@ import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
+import folkmoot.protocol.client.ClientReply;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -72,7 +73,8 @@ final class CatalogAsker {
   /** The answer to {@code reply}, which is {@code Unavailable} or {@code Unknown}. */
   HttpResponse failure(RequestInfo exchange, CatalogReply reply) {
     if (reply instanceof CatalogReply.Unavailable no) {
-      JsonWriter body = Responses.error(no.reason(), "unavailable");
+      boolean isFull = no.reason().endsWith(ClientReply.DiskFull.REASON);
+      JsonWriter body = Responses.error(no.reason(), isFull ? "disk_full" : "unavailable");
       if (exchange.writes()) body.field("outcome", Responses.NOT_APPLIED);
       return responses.json(exchange, 503, body);
     }
