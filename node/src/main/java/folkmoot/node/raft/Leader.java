@@ -84,6 +84,7 @@ final class Leader extends ReplicaRole {
   @Override
   void enter() {
     replica.stats().leads();
+    replica.timeouts().countLeader(1);
     onMembers();
     proposals.add(LogEntry.Kind.NO_OP, new byte[0]);
     onAppendProposals();
@@ -109,6 +110,7 @@ final class Leader extends ReplicaRole {
   @Override
   void leave() {
     replica.timers().cancel(Replica.Timer.HEARTBEAT);
+    replica.timeouts().countLeader(-1);
     replica.meters().noFollowers();
     replicators.stopAll();
     rounds.refuseReads();
@@ -171,9 +173,18 @@ final class Leader extends ReplicaRole {
     if (!(message instanceof RaftMessage.AppendEntriesReply reply && reply.success())) wakeUp();
   }
 
+  /** Keys expire at a sweep, so a group that has such keys sweeps as usual. */
+  @Override
+  boolean rests() {
+    return quiescence.isOn()
+        && replica.timeouts().leadsMany()
+        && replica.storageEvents().nextExpiryMillis() == Long.MAX_VALUE;
+  }
+
   /** There is something to do, or soon will be: the others are told at once. */
   private void wakeUp() {
     if (!quiescence.wakeUp()) return;
+    replica.sweepTimer().speedUp();
     beatEvery(replica.settings().timing().heartbeat());
     rounds.heartbeat();
   }
@@ -396,7 +407,7 @@ final class Leader extends ReplicaRole {
             .rules()
             .pause()
             .stepsDown(
-                silentNanos,
+                silentNanos - (quiescence.isOn() ? replica.sweepTimer().extraNanos() : 0),
                 replica.health().health().allowance(),
                 timing.electionMax(),
                 timing.checkQuorum());

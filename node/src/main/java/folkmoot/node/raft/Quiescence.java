@@ -38,7 +38,10 @@ final class Quiescence {
   /** Nothing is left to be said: rests from now on, if that was so for long enough. */
   boolean begins() {
     Duration quiet = Duration.ofNanos(replica.clock().nanos() - stirredNanos);
-    isOn = replica.rules().rest().mayRest(quiet, replica.settings().timing().rest());
+    RaftSettings.Timing timing = replica.settings().timing();
+    Duration restAfter =
+        replica.timeouts().leadsMany() ? timing.heartbeat().multipliedBy(3) : timing.rest();
+    isOn = replica.rules().rest().mayRest(quiet, restAfter);
     return isOn;
   }
 
@@ -46,8 +49,12 @@ final class Quiescence {
   boolean isThere(Voter voter) {
     if (voter.equals(replica.self())) return true;
     OptionalLong answered = replica.facts().heartbeats().answeredNanos(voter.disk());
-    long most = replica.timing().electionMin().toNanos();
-    return answered.isPresent() && replica.clock().nanos() - answered.getAsLong() <= most;
+    // The heartbeats of many groups delay the answers, and must not keep these groups from resting.
+    Duration most =
+        replica.timeouts().leadsMany()
+            ? replica.timing().checkQuorum().plus(replica.health().health().allowance())
+            : replica.timing().electionMin();
+    return answered.isPresent() && replica.clock().nanos() - answered.getAsLong() <= most.toNanos();
   }
 
   /**

@@ -28,6 +28,11 @@ final class SweepTimer {
     sweepEvery(USUAL);
   }
 
+  /** Returns by how much the present interval is longer than the usual one. */
+  long extraNanos() {
+    return interval.toNanos() - USUAL.toNanos();
+  }
+
   void onSweep() {
     long now = replica.clock().nanos();
     replica.health().swept(now, interval);

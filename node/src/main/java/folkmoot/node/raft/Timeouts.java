@@ -8,6 +8,7 @@ import folkmoot.protocol.raft.BackOff;
 import folkmoot.protocol.raft.BackOffRule;
 import java.time.Duration;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 
 /**
@@ -17,6 +18,9 @@ import java.util.function.UnaryOperator;
  */
 public final class Timeouts {
 
+  private static final int MANY_LEADERS = 16;
+
+  private final AtomicInteger leaders = new AtomicInteger();
   private final BackOffRule rule;
   private final Duration electionMax;
   private final Clock clock;
@@ -40,6 +44,19 @@ public final class Timeouts {
     if (known.steps() > 0 && !rule.faded(known, clock.nanos(), electionMax).equals(known))
       change(UnaryOperator.identity());
     return rule.factor(backOff);
+  }
+
+  /** A replica of this node begins to lead (1) or ends to (-1). */
+  void countLeader(int change) {
+    leaders.addAndGet(change);
+  }
+
+  /**
+   * Returns true if the timers of its leaders could keep this node busy. Then an idle leader rests
+   * sooner and sweeps seldom.
+   */
+  boolean leadsMany() {
+    return leaders.get() > MANY_LEADERS;
   }
 
   /** See {@link BackOffRule#afterTerm}. */

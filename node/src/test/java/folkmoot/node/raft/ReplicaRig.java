@@ -74,7 +74,14 @@ final class ReplicaRig implements AutoCloseable {
   }
 
   ReplicaRig(RaftSettings settings, WriteLoad load, StartSupport start) {
-    replica = kit.spawn(RaftReplica.create(settings, RaftRules.paper(), surroundings(load, start)));
+    this(settings, load, start, Optional.empty());
+  }
+
+  ReplicaRig(
+      RaftSettings settings, WriteLoad load, StartSupport start, Optional<Timeouts> timeouts) {
+    replica =
+        kit.spawn(
+            RaftReplica.create(settings, RaftRules.paper(), surroundings(load, start, timeouts)));
     disk = journal.expectMessageClass(Journal.Open.class).replyTo();
   }
 
@@ -95,7 +102,8 @@ final class ReplicaRig implements AutoCloseable {
         RaftSettings.Memory.DEFAULT);
   }
 
-  private RaftReplica.Dependencies surroundings(WriteLoad load, StartSupport start) {
+  private RaftReplica.Dependencies surroundings(
+      WriteLoad load, StartSupport start, Optional<Timeouts> timeouts) {
     return new RaftReplica.Dependencies(
         transport.ref(),
         journal.ref(),
@@ -115,7 +123,7 @@ final class ReplicaRig implements AutoCloseable {
         FailoverRule.inTurn(),
         MembershipSupport.standalone(),
         load,
-        Optional.empty(),
+        timeouts,
         start);
   }
 
