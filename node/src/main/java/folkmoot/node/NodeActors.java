@@ -166,7 +166,8 @@ final class NodeActors {
         ProcessMonitor.create(
             context.messageAdapter(ProcessMonitor.PeerDown.class, Node.Disconnected::new),
             parts.settings().membership().helloInterval(),
-            parts.clock()),
+            parts.clock(),
+            parts.meters()),
         "connections",
         Props.empty());
   }
@@ -318,7 +319,7 @@ final class NodeActors {
     List<EngineRouter.Started> started = new ArrayList<>();
     for (Engine engine : all) {
       ActorRef<Engine.Command> actor =
-          start(engine.create(common), engine.name(), engine.threads());
+          start(DiskReserve.of(parts).guard(engine, common), engine.name(), engine.threads());
       started.add(new EngineRouter.Started(engine, actor));
     }
     return new EngineRouter(keyspaces, started);

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -24,6 +25,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 /**
  * Sends and receives all messages between this node and one peer. Messages that wait in the mailbox
  * together share a frame: the first of them sends a {@link Flush}, which arrives after the others.
+ * Messages of the {@link ExpressLane} have frames of their own, which can pass the other frames.
  */
 final class PeerConnection {
   /** Most channels that get a warning of their own; further ones are logged at debug. */
@@ -36,6 +38,12 @@ final class PeerConnection {
 
   /** A frame of the peer. It is not admitted if its node belongs on another disk or address. */
   record Receive(Frame frame, boolean isAdmitted) implements Command {}
+
+  /** One more channel has a recipient. Each group adds some, so the others are not told again. */
+  record Subscribe(String channel, ActorRef<Transport.Received> recipient) implements Command {}
+
+  /** These channels have no recipient any more. */
+  record Unsubscribe(SortedSet<String> channels) implements Command {}
 
   /** The cluster of this node, empty for none, and who gets the messages of which channel. */
   record Subscriptions(String clusterId, SortedMap<String, ActorRef<Transport.Received>> recipients)
@@ -77,18 +85,25 @@ final class PeerConnection {
   private final String peer;
   private final Shared shared;
   private final FrameBatcher batcher;
+  private final Optional<FrameSender> express;
+  private final FrameBatcher expressBatcher;
+  private final ExpressLane expressLane = new ExpressLane();
+  private final Backlog backlog = new Backlog();
   private final Reassembly reassembly;
   private final IncarnationFilter lives = new IncarnationFilter();
   private final TreeSet<String> warned = new TreeSet<>();
   private final ConnectionFaults faults;
   private final TransportMeters meters;
-  private Subscriptions subscriptions;
+  private final SortedMap<String, ActorRef<Transport.Received>> recipients = new TreeMap<>();
+  private String clusterId;
 
   /** The level of messages that the peer has said to understand in its present incarnation. */
   private int peerLevel = Release.FIRST_LEVEL;
 
   /** Messages that were packed since the last frame left. */
   private int packed;
+
+  private int packedExpress;
 
   private PeerConnection(
       ActorContext<Command> context,
@@ -99,7 +114,8 @@ final class PeerConnection {
     this.context = context;
     this.peer = peer;
     this.shared = shared;
-    this.subscriptions = subscriptions;
+    this.clusterId = subscriptions.clusterId();
+    recipients.putAll(subscriptions.recipients());
     meters = new TransportMeters(shared.meters(), peer);
     BiConsumer<Due, Duration> timer =
         shared.alarm().isPresent()
@@ -107,6 +123,8 @@ final class PeerConnection {
             : (due, delay) -> timers.startSingleTimer(due, due, delay);
     faults = new ConnectionFaults(timer, frame -> shared.transport().send(peer, frame), meters);
     batcher = new FrameBatcher(shared.settings().frameBytes());
+    express = shared.transport().express();
+    expressBatcher = new FrameBatcher(shared.settings().frameBytes());
     reassembly = new Reassembly(shared.settings().messageBytes());
   }
 
@@ -126,6 +144,8 @@ final class PeerConnection {
         .onMessage(Receive.class, this::onArrived)
         .onMessage(Flush.class, this::onFlush)
         .onMessage(Subscriptions.class, this::onWiring)
+        .onMessage(Subscribe.class, this::onSubscribe)
+        .onMessage(Unsubscribe.class, this::onUnsubscribe)
         .onMessage(Impaired.class, this::onImpaired)
         .onMessage(Due.class, this::onDue)
         .build();
@@ -146,11 +166,28 @@ final class PeerConnection {
       var tooLarge = new IllegalArgumentException(message.length + " bytes");
       return fail(send.message().channel(), "is too large", tooLarge);
     }
-    boolean flushing = !batcher.isEmpty();
-    packed++;
-    batcher.add(message).forEach(this::send);
+    if (!backlog.admits(send.message(), message.length)) {
+      meters.withheld();
+      return Behaviors.same();
+    }
+    boolean flushing = !batcher.isEmpty() || !expressBatcher.isEmpty();
+    if (expressLane.admits(send.message()) && fitsExpress(message)) {
+      packedExpress++;
+      expressBatcher.add(message).forEach(this::sendExpress);
+    } else {
+      packed++;
+      batcher.add(message).forEach(this::send);
+    }
     if (!flushing) context.getSelf().tell(Flush.INSTANCE);
     return Behaviors.same();
+  }
+
+  /** The peer puts chunks together in one order only, and injected faults keep one order, too. */
+  private boolean fitsExpress(byte[] message) {
+    return express.isPresent()
+        && peerLevel >= ExpressLane.LEVEL
+        && !faults.isImpaired()
+        && Payload.WHOLE_HEADER_BYTES + message.length <= shared.settings().frameBytes();
   }
 
   /** Lets the peer find out that it runs on an old copy of its data folder. */
@@ -164,11 +201,24 @@ final class PeerConnection {
   }
 
   private void flush() {
+    if (!expressBatcher.isEmpty()) sendExpress(expressBatcher.take());
     if (!batcher.isEmpty()) send(batcher.take());
   }
 
   private Behavior<Command> onWiring(Subscriptions next) {
-    subscriptions = next;
+    clusterId = next.clusterId();
+    recipients.clear();
+    recipients.putAll(next.recipients());
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onSubscribe(Subscribe added) {
+    recipients.put(added.channel(), added.recipient());
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onUnsubscribe(Unsubscribe removed) {
+    removed.channels().forEach(recipients::remove);
     return Behaviors.same();
   }
 
@@ -185,6 +235,7 @@ final class PeerConnection {
   }
 
   private Behavior<Command> onArrived(Receive receive) {
+    backlog.heard();
     if (!faults.letsIn()) {
       meters.dropped();
       return Behaviors.same();
@@ -238,33 +289,38 @@ final class PeerConnection {
       lives.hear(speaks.start());
     }
     String channel = message.channel();
-    ActorRef<Transport.Received> recipient = subscriptions.recipients().get(channel);
+    ActorRef<Transport.Received> recipient = recipients.get(channel);
     boolean isGreeting = channel.equals(Hello.CHANNEL) || channel.equals(Speaks.CHANNEL);
     if (!isGreeting && !(receive.isAdmitted() && !lives.isOldCopy() && isOfOurCluster(frame))) {
       context.getLog().debug("not of our cluster: {} in {}", channel, frame);
     } else if (recipient == null) {
       context.getLog().debug("nobody is registered for channel {}", channel);
     } else {
+      expressLane.heard(message);
       recipient.tell(new Transport.Received(frame.from().nodeId(), peer, message));
     }
   }
 
   private boolean isOfOurCluster(Frame frame) {
-    return !subscriptions.clusterId().isEmpty()
-        && subscriptions.clusterId().equals(frame.clusterId());
+    return !clusterId.isEmpty() && clusterId.equals(frame.clusterId());
   }
 
   private void send(byte[] payload) {
     meters.sent(packed, payload.length);
     packed = 0;
+    faults.send(frameOf(payload));
+  }
+
+  private void sendExpress(byte[] payload) {
+    meters.sent(packedExpress, payload.length);
+    packedExpress = 0;
+    express.orElseThrow().send(peer, frameOf(payload));
+  }
+
+  private Frame frameOf(byte[] payload) {
     TransportSettings settings = shared.settings();
-    faults.send(
-        new Frame(
-            settings.self(),
-            settings.address(),
-            settings.incarnation(),
-            subscriptions.clusterId(),
-            payload));
+    return new Frame(
+        settings.self(), settings.address(), settings.incarnation(), clusterId, payload);
   }
 
   private void reportGivenUp() {

@@ -28,6 +28,7 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -141,6 +142,19 @@ class RaftGroupsTest {
     groups.tell(keep("a", "b"));
     ask("a");
     replicas.expectMessage("a Client");
+  }
+
+  @Test
+  void aGroupThatWaitsForItsTurnSaysSoAndCanBeDropped() {
+    String[] first =
+        IntStream.range(0, StartQueue.AT_A_TIME).mapToObj(n -> "a" + n).toArray(String[]::new);
+    groups.tell(keep(Stream.concat(Stream.of(first), Stream.of("z")).toArray(String[]::new)));
+    assertThat(replicas.receiveSeveralMessages(first.length))
+        .allMatch(told -> told.startsWith("a"));
+    ask("z");
+    lost.expectMessage("z: This copy waits for its turn to start");
+    groups.tell(keep(first));
+    closed.expectMessage(new Engine.GroupClosed("z"));
   }
 
   /** Until then it may write to its log. */
