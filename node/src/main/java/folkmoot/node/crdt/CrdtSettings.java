@@ -57,7 +57,7 @@ public record CrdtSettings(
 
   /**
    * Returns the default budget for a heap of this size. Each side of a partition may fill the
-   * budget, and merges are never refused: the heap has room for five sides.
+   * budget, and merges are never refused: a heap of 152 MiB has room for three sides.
    */
   public static long budgetOf(long heapBytes) {
     return heapBytes / 8;
