@@ -20,7 +20,8 @@ class StartQueueTest {
   void fill() {
     for (int group = 10; group <= 40; group++)
       queue.add(new Keyspace.Group("g" + group, new TreeSet<>(List.of(ReplicaRig.SELF))));
-    for (int started = 0; started < StartQueue.AT_A_TIME; started++) queue.next().orElseThrow();
+    for (int started = 0; started < StartQueue.AT_A_TIME; started++)
+      assertThat(queue.next()).isPresent();
   }
 
   @Test
