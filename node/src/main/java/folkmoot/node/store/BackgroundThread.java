@@ -1,8 +1,8 @@
 package folkmoot.node.store;
 
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 /** Runs slow calls of RocksDB one after the other, so that they hold up no actor. */
 final class BackgroundThread implements AutoCloseable {
   private final ScheduledThreadPoolExecutor executor;
-  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private final Semaphore ended = new Semaphore(0);
 
   BackgroundThread(String name) {
     executor =
@@ -18,7 +18,7 @@ final class BackgroundThread implements AutoCloseable {
             1, task -> daemon(task, name), new ThreadPoolExecutor.DiscardPolicy()) {
           @Override
           protected void terminated() {
-            ended.complete(null);
+            ended.release();
           }
         };
     executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
@@ -48,15 +48,17 @@ final class BackgroundThread implements AutoCloseable {
     }
   }
 
-  /** Waits for the tasks that are due. */
+  /** Waits for the tasks that are due. It must not be closed meanwhile. */
   void awaitTasks() {
-    CompletableFuture.anyOf(CompletableFuture.runAsync(() -> {}, executor), ended).join();
+    Semaphore reached = new Semaphore(0);
+    run(reached::release);
+    reached.acquireUninterruptibly();
   }
 
   /** Waits for the tasks that are due, and discards the others. An interrupt does not end it. */
   @Override
   public void close() {
     executor.shutdown();
-    ended.join();
+    ended.acquireUninterruptibly();
   }
 }

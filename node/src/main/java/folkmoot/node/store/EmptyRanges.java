@@ -9,7 +9,7 @@ import java.util.TreeMap;
  * tombstones in it, as the read of a trimmed stream would. The ranges do not overlap.
  */
 final class EmptyRanges {
-  private static final int MOST = 16;
+  private static final int MOST = 32;
 
   /** The key after each range, by its first key. */
   private final TreeMap<byte[], byte[]> ends = new TreeMap<>(Arrays::compareUnsigned);

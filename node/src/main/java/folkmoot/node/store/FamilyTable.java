@@ -11,8 +11,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.Semaphore;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.Options;
@@ -36,7 +35,11 @@ final class FamilyTable {
   private final ColumnFamilyOptions options;
   private final BackgroundThread thread = new BackgroundThread("folkmoot-families");
   private final SortedMap<String, RocksFamily> families = new TreeMap<>();
-  private final SortedMap<String, CompletableFuture<RocksFamily>> toCreate = new TreeMap<>();
+
+  /** What runs when the attempt to create each family is over. */
+  private final SortedMap<String, List<Runnable>> toCreate = new TreeMap<>();
+
+  private Optional<RocksDBException> lastFailure = Optional.empty();
   private final List<RocksFamily> toDrop = new ArrayList<>();
 
   FamilyTable(RocksDB database, ColumnFamilyOptions options, List<ColumnFamilyHandle> handles)
@@ -72,25 +75,28 @@ final class FamilyTable {
 
   private void request(String name) {
     if (families.containsKey(name) || toCreate.containsKey(name)) return;
-    toCreate.put(name, new CompletableFuture<>());
+    toCreate.put(name, new ArrayList<>());
     thread.run(this::work);
   }
 
-  /** Returns the family, which is created if it does not exist. */
-  synchronized CompletableFuture<RocksFamily> create(String name) {
-    RocksFamily known = families.get(name);
-    if (known != null) return CompletableFuture.completedFuture(known);
+  /**
+   * Returns true if the family exists. Else it is created, and {@code otherwise} runs after that,
+   * even if it has failed.
+   */
+  synchronized boolean isReady(String name, Runnable otherwise) {
+    if (families.containsKey(name)) return true;
     request(name);
-    return toCreate.get(name);
+    toCreate.get(name).add(otherwise);
+    return false;
   }
 
-  /** Like {@link #create(String)}, but waits for the family. */
+  /** Returns the family, and waits for its creation if it does not exist. */
   RocksFamily await(String name) throws RocksDBException {
-    try {
-      return create(name).join();
-    } catch (CompletionException failed) {
-      if (failed.getCause() instanceof RocksDBException cause) throw cause;
-      throw failed;
+    Semaphore tried = new Semaphore(0);
+    if (!isReady(name, tried::release)) tried.acquireUninterruptibly();
+    synchronized (this) {
+      return find(name)
+          .orElseThrow(() -> lastFailure.orElseGet(() -> new RocksDBException(name + " is gone")));
     }
   }
 
@@ -98,7 +104,7 @@ final class FamilyTable {
   synchronized void drop(Collection<String> names) {
     for (String name : names) {
       Optional.ofNullable(families.remove(name)).ifPresent(toDrop::add);
-      Optional.ofNullable(toCreate.remove(name)).ifPresent(waiting -> waiting.cancel(false));
+      wake(name);
     }
     if (!names.isEmpty()) thread.run(this::work);
   }
@@ -126,26 +132,26 @@ final class FamilyTable {
       List<byte[]> encoded = names.stream().map(name -> name.getBytes(UTF_8)).toList();
       List<ColumnFamilyHandle> handles = database.createColumnFamilies(options, encoded);
       for (int i = 0; i < names.size(); i++) add(new RocksFamily(names.get(i), handles.get(i)));
-    } catch (RocksDBException | RuntimeException failed) {
+    } catch (RocksDBException failed) {
       fail(names, failed);
     }
   }
 
   private synchronized void add(RocksFamily created) {
-    CompletableFuture<RocksFamily> waiting = toCreate.remove(created.name());
-    if (waiting == null) {
-      // It was dropped meanwhile, and that has scheduled the next round.
-      toDrop.add(created);
-    } else {
-      families.put(created.name(), created);
-      waiting.complete(created);
-    }
+    // If it was dropped meanwhile, that has scheduled the next round.
+    if (toCreate.containsKey(created.name())) families.put(created.name(), created);
+    else toDrop.add(created);
+    wake(created.name());
   }
 
-  private synchronized void fail(List<String> names, Exception cause) {
-    for (String name : names)
-      Optional.ofNullable(toCreate.remove(name))
-          .ifPresent(waiting -> waiting.completeExceptionally(cause));
+  private synchronized void fail(List<String> names, RocksDBException cause) {
+    lastFailure = Optional.of(cause);
+    names.forEach(this::wake);
+  }
+
+  private void wake(String name) {
+    List<Runnable> waiting = toCreate.remove(name);
+    if (waiting != null) waiting.forEach(Runnable::run);
   }
 
   private void dropNow(List<RocksFamily> dropped) {

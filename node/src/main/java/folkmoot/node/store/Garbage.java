@@ -88,6 +88,10 @@ final class Garbage {
     return Optional.of(amount);
   }
 
+  synchronized long tombstones() {
+    return amount.tombstones();
+  }
+
   synchronized List<DeletedRange> ranges() {
     return List.copyOf(ranges.values());
   }

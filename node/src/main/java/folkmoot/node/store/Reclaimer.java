@@ -21,8 +21,8 @@ final class Reclaimer implements AutoCloseable {
   private static final Duration LOOK = Duration.ofSeconds(2);
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(2);
 
-  /** It pauses so many times as long as it has worked. */
-  private static final int PAUSE_FACTOR = 9;
+  /** It pauses for a second after so many bytes, which leaves most of the disk's time to others. */
+  private static final long BYTES_PER_SECOND = 10 << 20;
 
   private final RocksDB database;
   private final Path folder;
@@ -32,6 +32,7 @@ final class Reclaimer implements AutoCloseable {
       new CompactRangeOptions()
           .setExclusiveManualCompaction(false)
           .setBottommostLevelCompaction(BottommostLevelCompaction.kForceOptimized);
+  private long rewrittenBytes;
   private volatile boolean closed;
 
   private Reclaimer(RocksDB database, Path folder, Supplier<List<RocksFamily>> families) {
@@ -57,12 +58,12 @@ final class Reclaimer implements AutoCloseable {
   }
 
   private void lookAndPause() {
-    long begin = System.nanoTime();
+    rewrittenBytes = 0;
     try {
       look();
     } finally {
-      long pause = Math.min(PAUSE_FACTOR * (System.nanoTime() - begin), LONGEST_PAUSE.toNanos());
-      thread.runAfter(LOOK.plusNanos(pause), this::lookAndPause);
+      long pause = Math.min(rewrittenBytes / BYTES_PER_SECOND, LONGEST_PAUSE.toSeconds());
+      thread.runAfter(LOOK.plusSeconds(pause), this::lookAndPause);
     }
   }
 
@@ -91,6 +92,7 @@ final class Reclaimer implements AutoCloseable {
     long usable = folder.toFile().getUsableSpace();
     if (!due.get().fits(stored, usable)) return;
     if (due.get().isWorthRewriting(stored, usable)) {
+      rewrittenBytes += Math.max(0, stored - due.get().bytes());
       database.compactRange(family.handle(), null, null, options);
       garbage.reclaimed(due.get(), ranges);
       return;

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.FlushOptions;
@@ -62,10 +61,7 @@ final class RocksFamilies {
 
   /** See {@link StateStores#isReady}. */
   boolean isReady(String group, Runnable otherwise) throws RocksDBException {
-    CompletableFuture<RocksFamily> family = families.create(currentName(group));
-    if (family.isDone()) return true;
-    family.whenComplete((created, failed) -> otherwise.run());
-    return false;
+    return families.isReady(currentName(group), otherwise);
   }
 
   /** Where the state of a group is; made if there is none. */

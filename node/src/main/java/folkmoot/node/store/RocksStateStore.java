@@ -24,8 +24,8 @@ import org.rocksdb.WriteOptions;
  * is on the disk is the state at the end of some batch.
  */
 final class RocksStateStore extends RecordStateStore {
-  /** A seek that takes longer has probably stepped over many tombstones. */
-  private static final long SLOW_SEEK_NANOS = 100_000;
+  /** Fewer tombstones in the whole family cannot slow a scan down much. */
+  private static final int MANY_TOMBSTONES = 64;
 
   /** All keys of records are less than this one. */
   private static final byte[] AFTER_ALL = {(byte) 0xff};
@@ -203,9 +203,8 @@ final class RocksStateStore extends RecordStateStore {
   @Override
   RecordCursor from(byte[] key) {
     RocksIterator records = database.newIterator(family, scanning);
-    long begin = System.nanoTime();
     RocksCursor stored = new RocksCursor(records, empty.skip(key));
-    if (System.nanoTime() - begin > SLOW_SEEK_NANOS) rememberGap(key, records);
+    if (own.garbage().tombstones() >= MANY_TOMBSTONES) rememberGap(key, records);
     return buffer.over(stored, key);
   }
 

@@ -65,6 +65,21 @@ class ReclaimerTest {
     }
   }
 
+  @Test
+  void aKeyThatIsPutAmongTombstonesIsFoundByTheNextScan() {
+    try (RocksStores stores = RocksStores.open(folder, RocksSettings.DEFAULT, new Random(1));
+        StateStore store = stores.store("group", StateRules.paper())) {
+      for (int i = 100; i <= 200; i++) apply(store, new StoreCommand.Put("k" + i, new byte[1]));
+      for (int i = 100; i < 200; i++) apply(store, new StoreCommand.Delete("k" + i));
+      store.flush();
+      assertThat(store.firstKeys(1)).containsExactly("k200");
+      apply(store, new StoreCommand.Put("k150", new byte[1]));
+      assertThat(store.firstKeys(2)).containsExactly("k150", "k200");
+      store.flush();
+      assertThat(store.firstKeys(2)).containsExactly("k150", "k200");
+    }
+  }
+
   /** Returns rows that are in files, because an opening flushes the log. */
   private SyncedRocks filledRows() throws RocksDBException {
     try (SyncedRocks rocks = new SyncedRocks(folder)) {
