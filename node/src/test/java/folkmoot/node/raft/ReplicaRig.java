@@ -70,7 +70,18 @@ final class ReplicaRig implements AutoCloseable {
   }
 
   ReplicaRig(RaftSettings settings, WriteLoad load) {
-    replica = kit.spawn(RaftReplica.create(settings, RaftRules.paper(), surroundings(load)));
+    this(settings, load, StartSupport.NONE);
+  }
+
+  ReplicaRig(RaftSettings settings, WriteLoad load, StartSupport start) {
+    this(settings, load, start, Optional.empty());
+  }
+
+  ReplicaRig(
+      RaftSettings settings, WriteLoad load, StartSupport start, Optional<Timeouts> timeouts) {
+    replica =
+        kit.spawn(
+            RaftReplica.create(settings, RaftRules.paper(), surroundings(load, start, timeouts)));
     disk = journal.expectMessageClass(Journal.Open.class).replyTo();
   }
 
@@ -91,7 +102,8 @@ final class ReplicaRig implements AutoCloseable {
         RaftSettings.Memory.DEFAULT);
   }
 
-  private RaftReplica.Dependencies surroundings(WriteLoad load) {
+  private RaftReplica.Dependencies surroundings(
+      WriteLoad load, StartSupport start, Optional<Timeouts> timeouts) {
     return new RaftReplica.Dependencies(
         transport.ref(),
         journal.ref(),
@@ -110,7 +122,9 @@ final class ReplicaRig implements AutoCloseable {
         Optional.empty(),
         FailoverRule.inTurn(),
         MembershipSupport.standalone(),
-        load);
+        load,
+        timeouts,
+        start);
   }
 
   /** The disk is empty; the replica follows nobody. */
@@ -154,6 +168,13 @@ final class ReplicaRig implements AutoCloseable {
                   "test", 0, "default", new Operation.Describe(0), PATIENCE, steps.ref())));
       steps.receiveMessage(PATIENCE);
     }
+  }
+
+  /** Time goes on in one step, as if the process had not run. */
+  void jump(Duration span) {
+    nanos.addAndGet(span.toNanos());
+    time.timePasses(span);
+    settle();
   }
 
   void persist(Journal.Write write) {
