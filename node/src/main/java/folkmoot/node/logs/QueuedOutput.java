@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -23,11 +24,13 @@ final class QueuedOutput extends OutputStream {
   private final int mostBytes;
   private final Losses losses;
 
+  /** Opens when all lines are written. The next line closes a new one. */
+  private volatile CountDownLatch emptied = new CountDownLatch(0);
+
   // The monitor of this object guards the fields below.
 
   private final ByteArrayOutputStream line = new ByteArrayOutputStream();
   private ByteArrayOutputStream queued = new ByteArrayOutputStream();
-  private boolean isWriting;
   private long unreported;
 
   private QueuedOutput(OutputStream target, int mostBytes, Losses losses) {
@@ -60,6 +63,7 @@ final class QueuedOutput extends OutputStream {
     line.write(bytes, offset, kept);
     if (bytes[offset + length - 1] != '\n') return;
     if (queued.size() + line.size() <= mostBytes) {
+      if (emptied.getCount() == 0) emptied = new CountDownLatch(1);
       queued.writeBytes(line.toByteArray());
       notifyAll();
     } else {
@@ -69,14 +73,9 @@ final class QueuedOutput extends OutputStream {
   }
 
   /** Waits until all lines are written, but no longer than {@code patience}. */
-  synchronized void awaitEmpty(Duration patience) {
-    long deadline = System.nanoTime() + patience.toNanos();
+  void awaitEmpty(Duration patience) {
     try {
-      while (isWriting || queued.size() > 0) {
-        long left = deadline - System.nanoTime();
-        if (left <= 0) return;
-        TimeUnit.NANOSECONDS.timedWait(this, left);
-      }
+      var unused = emptied.await(patience.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
@@ -91,10 +90,8 @@ final class QueuedOutput extends OutputStream {
   }
 
   private synchronized byte[] take() throws InterruptedException {
-    isWriting = false;
-    notifyAll();
+    if (queued.size() == 0) emptied.countDown();
     while (queued.size() == 0) wait();
-    isWriting = true;
     byte[] lines = queued.toByteArray();
     queued = new ByteArrayOutputStream();
     return lines;
