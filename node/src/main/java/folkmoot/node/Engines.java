@@ -15,7 +15,6 @@ import folkmoot.node.raft.RaftEngine;
 import folkmoot.node.raft.RaftReplica;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.statemachine.StateMachineSettings;
-import folkmoot.node.store.StateStores;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.pbft.Members;
@@ -71,16 +70,12 @@ record Engines(
     return new NodeHost(parts, board, starting, engine, ConfigFactory.empty());
   }
 
-  private StateStores states() {
-    return parts.stores().with(parts.rules().state());
-  }
-
   private Engine raft(EngineHost host) {
     return new RaftEngine(
         new RaftEngine.Dependencies(
             parts.settings().raft(),
             parts.rules(),
-            states(),
+            host.states(),
             board,
             host::starting,
             notices,
@@ -102,7 +97,8 @@ record Engines(
             PbftRules.paper(),
             (group, replica, replyTo) ->
                 replica.spawn(
-                    StateMachine.create(states(), group, StateMachineSettings.DEFAULT, replyTo),
+                    StateMachine.create(
+                        host.states(), group, StateMachineSettings.DEFAULT, replyTo),
                     "state-machine",
                     host.diskThreads()),
             host::heard,

@@ -6,6 +6,7 @@ import folkmoot.node.engine.UnavailableEngine;
 import folkmoot.node.heartbeat.PeerLiveness;
 import folkmoot.node.store.RowStore;
 import folkmoot.node.store.StateStore;
+import folkmoot.node.store.StateStores;
 import folkmoot.protocol.raft.Voter;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -40,6 +41,11 @@ record NodeHost(
   @Override
   public StateStore state(String storageName) {
     return parts.stores().store(storageName, parts.rules().state());
+  }
+
+  @Override
+  public StateStores states() {
+    return parts.stores().with(parts.rules().state());
   }
 
   @Override

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import folkmoot.node.heartbeat.PeerLiveness;
 import folkmoot.node.store.RowStore;
 import folkmoot.node.store.StateStore;
+import folkmoot.node.store.StateStores;
 import folkmoot.protocol.raft.Voter;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -29,6 +30,11 @@ public interface EngineHost {
 
   /** Opens the state of a group for a state machine. The node deletes it with the group. */
   StateStore state(String storageName);
+
+  /** Returns the same states, for an engine that has many created at once. */
+  default StateStores states() {
+    return this::state;
+  }
 
   /** Returns where to spawn actors that wait for the disk. */
   Props diskThreads();
