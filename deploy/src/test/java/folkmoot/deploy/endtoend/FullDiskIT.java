@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.deploy.client.HttpAnswer;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -13,10 +15,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** A node on a disk that is really full: it says so, serves what it has, and goes on by itself. */
 @Tag("long")
 class FullDiskIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofSeconds(150);
   private static final int MEBIBYTES = 64;
   private static final int RESERVE = 8 << 20;
   private static final String LARGE = "x".repeat(100_000);
+  private static final String BIG = "/v1/keyspaces/big";
   private static final Map<String, String> ALONE =
       Map.of("PEERS", "", "WRITE_QUORUM", "", "READ_QUORUM", "");
 
@@ -38,10 +41,10 @@ class FullDiskIT {
       start(disk);
       Poll.until(node::toString, PATIENCE, node::isReady);
       assertThat(room()).isEqualTo("ample");
+      fillKeyspace();
       writeUntilRefused();
 
-      disk.leave(RESERVE / 4);
-      Poll.until(node::toString, PATIENCE, () -> room().equals("none"));
+      keepFull(disk, RESERVE / 4);
       refusesWritesAndServesReads();
 
       disk.makeRoom();
@@ -49,8 +52,8 @@ class FullDiskIT {
 
       // What is written now is flushed by RocksDB when there is nothing left at all.
       for (int i = 0; i < 40; i++) assertThat(put(written++).status()).isEqualTo(200);
-      disk.leave(0);
-      Poll.until(node::toString, PATIENCE, () -> room().equals("none"));
+      keepFull(disk, RESERVE / 16);
+      disk.leaveAtMost(0);
       refusesWritesAndServesReads();
       node.askToStop();
       assertThat(node.exitCode()).as(node.log()).isZero();
@@ -64,10 +67,10 @@ class FullDiskIT {
 
       disk.leave(RESERVE / 4);
       start(disk);
-      Poll.until(node::toString, PATIENCE, () -> room().equals("none"));
+      keepFull(disk, RESERVE / 4);
       Poll.untilAsserted(PATIENCE, this::refusesWritesAndServesReads);
 
-      disk.makeRoom();
+      takesDeletesAndDrops();
       goesOn();
       node.askToStop();
       assertThat(node.exitCode()).as(node.log()).isZero();
@@ -76,6 +79,43 @@ class FullDiskIT {
 
   private void start(SmallDisk disk) {
     node.start(disk.inside(), ALONE);
+  }
+
+  /** The node frees its old log meanwhile. */
+  private void keepFull(SmallDisk disk, long leftBytes) {
+    Poll.until(
+        node::toString,
+        PATIENCE,
+        () -> {
+          disk.leaveAtMost(leftBytes);
+          return room().equals("none");
+        });
+  }
+
+  private HttpAnswer create(String name) {
+    return Http.send(node.port(), "POST", "/v1/keyspaces", "{\"name\":\"" + name + "\"}");
+  }
+
+  /** Its values do not compress, and take more than the reserve. */
+  private void fillKeyspace() {
+    assertThat(create("big").status()).isEqualTo(201);
+    Random random = new Random(1);
+    byte[] bytes = new byte[300_000];
+    for (int i = 0; i < 20; i++) {
+      random.nextBytes(bytes);
+      String value = '"' + Base64.getEncoder().encodeToString(bytes) + '"';
+      assertThat(Http.put(node.port(), BIG + "/keys/" + i, value).status()).isEqualTo(200);
+    }
+  }
+
+  private void takesDeletesAndDrops() {
+    HttpAnswer refused = create("another");
+    assertThat(refused.status()).isEqualTo(503);
+    assertThat(refused.text()).contains("The disk is full");
+    for (String target : List.of(BIG + "/keys/0", BIG)) {
+      HttpAnswer answer = Http.send(node.port(), "DELETE", target, "");
+      assertThat(answer.status()).as(answer.text()).isEqualTo(200);
+    }
   }
 
   private String room() {

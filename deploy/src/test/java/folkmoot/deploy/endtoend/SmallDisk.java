@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 
@@ -76,8 +77,14 @@ final class SmallDisk implements AutoCloseable {
   /** Leaves room for so many bytes, about, by a file that takes the rest. */
   void leave(long bytes) {
     makeRoom();
+    leaveAtMost(bytes);
+  }
+
+  /** Takes what was freed since, without making room meanwhile. */
+  void leaveAtMost(long bytes) {
     byte[] piece = new byte[64 << 10];
-    try (OutputStream filler = Files.newOutputStream(filler())) {
+    try (OutputStream filler =
+        Files.newOutputStream(filler(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
       for (long rest = left() - bytes; rest >= piece.length; rest -= piece.length) {
         filler.write(piece);
       }
