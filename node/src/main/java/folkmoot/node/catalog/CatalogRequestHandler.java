@@ -48,6 +48,9 @@ final class CatalogRequestHandler {
 
   private record Deadline() implements Command {}
 
+  /** So many new groups are asked at a time, since they start a few at a time. */
+  private static final int PROBES = 16;
+
   /** Before a group that does not serve yet is asked once more. */
   private static final Duration PAUSE = Duration.ofMillis(100);
 
@@ -248,8 +251,17 @@ final class CatalogRequestHandler {
   }
 
   private Behavior<Command> awaitServing(Keyspace keyspace) {
-    for (Keyspace.Group group : keyspace.groups()) askWhetherServing(keyspace, group.id());
+    keyspace.groups().stream()
+        .limit(PROBES)
+        .forEach(group -> askWhetherServing(keyspace, group.id()));
     return serving(keyspace, keyspace.groups().size());
+  }
+
+  private Behavior<Command> oneServes(Keyspace keyspace, int left) {
+    int next = keyspace.groups().size() - left + PROBES;
+    if (next < keyspace.groups().size())
+      askWhetherServing(keyspace, keyspace.groups().get(next).id());
+    return serving(keyspace, left - 1);
   }
 
   private void askWhetherServing(Keyspace keyspace, String group) {
@@ -262,7 +274,7 @@ final class CatalogRequestHandler {
     return Behaviors.receive(Command.class)
         .onMessage(
             Serves.class,
-            told -> serves(told.answer()) ? serving(keyspace, left - 1) : later(told.group()))
+            told -> serves(told.answer()) ? oneServes(keyspace, left) : later(told.group()))
         .onMessage(AskAgain.class, again -> onAskAgain(keyspace, again))
         .onMessage(Deadline.class, over -> end(late()))
         .build();
