@@ -105,6 +105,7 @@ final class Follower extends NonLeaderRole {
 
   @Override
   void enter() {
+    replica.timeouts().countFollower(1);
     heardNanos = replica.clock().nanos();
     askedNanos = heardNanos;
     patience = turn.orElseGet(this::drawPatience);
@@ -164,6 +165,7 @@ final class Follower extends NonLeaderRole {
 
   @Override
   void leave() {
+    replica.timeouts().countFollower(-1);
     replica.timers().cancel(Replica.Timer.ELECTION);
     reads.refuseAll();
   }
@@ -186,7 +188,8 @@ final class Follower extends NonLeaderRole {
     if (!replica.candidacy().isVoter()) return;
     long now = replica.clock().nanos();
     boolean late = now - wakeDueNanos > replica.settings().timing().heartbeat().toNanos();
-    long left = heard() + patience.toNanos() - now;
+    long grace = rests ? replica.timeouts().idleGrace().toNanos() : 0;
+    long left = heard() + patience.toNanos() + grace - now;
     if (left > 0) {
       noteSilence(now);
       wasLate = false;
@@ -233,9 +236,13 @@ final class Follower extends NonLeaderRole {
     replica.transitions().announce();
   }
 
+  private boolean hasIdleGrace() {
+    return rests && !replica.timeouts().idleGrace().isZero();
+  }
+
   /** A leader that is only just heard in time keeps the timeouts long. */
   private void noteSilence(long now) {
-    if (leader.isPresent() && replica.timeouts().factor() > 1)
+    if (leader.isPresent() && replica.timeouts().factor() > 1 && !hasIdleGrace())
       replica.timeouts().waited(now - heard(), replica.timing().electionMin());
   }
 

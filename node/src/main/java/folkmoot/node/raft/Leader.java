@@ -407,7 +407,9 @@ final class Leader extends ReplicaRole {
             .rules()
             .pause()
             .stepsDown(
-                silentNanos - (quiescence.isOn() ? replica.sweepTimer().extraNanos() : 0),
+                silentNanos
+                    - (quiescence.isOn() ? replica.sweepTimer().extraNanos() : 0)
+                    - quiescence.grace().toNanos(),
                 replica.health().health().allowance(),
                 timing.electionMax(),
                 timing.checkQuorum());

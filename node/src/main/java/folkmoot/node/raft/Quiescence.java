@@ -26,6 +26,11 @@ final class Quiescence {
     return isOn;
   }
 
+  /** Returns how much longer the followers bear silence now. */
+  Duration grace() {
+    return isOn ? replica.timeouts().idleGrace() : Duration.ZERO;
+  }
+
   /** There is something to do; true if it rested until now. */
   boolean wakeUp() {
     stirredNanos = replica.clock().nanos();

@@ -34,7 +34,9 @@ final class QuorumContact {
   private Duration window() {
     Duration window = replica.timing().checkQuorum();
     Duration allowance = replica.health().health().allowance();
-    return window.plus(allowance.compareTo(window) < 0 ? allowance : window);
+    return window
+        .plus(allowance.compareTo(window) < 0 ? allowance : window)
+        .plus(quiescence.grace());
   }
 
   boolean answers(Voter voter) {

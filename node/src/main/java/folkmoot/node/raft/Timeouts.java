@@ -19,8 +19,12 @@ import java.util.function.UnaryOperator;
 public final class Timeouts {
 
   private static final int MANY_LEADERS = 16;
+  private static final int MANY_REPLICAS = 16;
+  private static final int IDLE_GRACE_HEARTBEATS = 30;
 
   private final AtomicInteger leaders = new AtomicInteger();
+  private final AtomicInteger followers = new AtomicInteger();
+  private final Duration idleGrace;
   private final BackOffRule rule;
   private final Duration electionMax;
   private final Clock clock;
@@ -30,6 +34,7 @@ public final class Timeouts {
   public Timeouts(BackOffRule rule, RaftSettings.Timing configured, Clock clock, Meters meters) {
     this.rule = rule;
     this.electionMax = configured.electionMax();
+    this.idleGrace = configured.heartbeat().multipliedBy(IDLE_GRACE_HEARTBEATS);
     this.clock = clock;
     this.gauge =
         MeterFamily.of(meters, "folkmoot_raft_")
@@ -49,6 +54,19 @@ public final class Timeouts {
   /** A replica of this node begins to lead (1) or ends to (-1). */
   void countLeader(int change) {
     leaders.addAndGet(change);
+  }
+
+  /** A replica of this node begins to follow (1) or ends to (-1). */
+  void countFollower(int change) {
+    followers.addAndGet(change);
+  }
+
+  /**
+   * Returns how much longer a resting group bears silence. At a node with many groups, one pause of
+   * the garbage collector would start elections in all of them, while nobody waits for them.
+   */
+  Duration idleGrace() {
+    return leaders.get() + followers.get() > MANY_REPLICAS ? idleGrace : Duration.ZERO;
   }
 
   /**

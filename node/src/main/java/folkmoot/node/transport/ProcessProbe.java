@@ -32,6 +32,12 @@ final class ProcessProbe implements AutoCloseable {
   /** A port that refuses a connection does so within this time; a later failure is a time-out. */
   private static final Duration PROMPT = Duration.ofSeconds(1);
 
+  /**
+   * A connection is given up shortly after its second SYN. If it waited longer, the network might
+   * heal meanwhile, and the new connections of remoting would be aborted.
+   */
+  private static final Duration CONNECT = Duration.ofMillis(1200);
+
   /** Most connections that are tried within {@link #PROMPT}, without a pause between them. */
   private static final int PROMPT_TRIES = 5;
 
@@ -139,7 +145,7 @@ final class ProcessProbe implements AutoCloseable {
     try (next) {
       if (closed.getCount() == 0) return End.UNREACHABLE;
       KeepAlive.enable(next, KEEP_ALIVE_SECONDS, KEEP_ALIVE_PROBES);
-      next.connect(peer, (int) (2 * PROMPT.toMillis()));
+      next.connect(peer, (int) CONNECT.toMillis());
       // On one machine, the system may give this socket the free port of the peer.
       if (next.getLocalSocketAddress().equals(next.getRemoteSocketAddress())) {
         next.setSoLinger(true, 0);

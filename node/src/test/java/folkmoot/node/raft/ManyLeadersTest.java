@@ -35,6 +35,9 @@ class ManyLeadersTest {
 
       for (int step = 0; step < 30; step++) rig.jump(Duration.ofMillis(50));
       assertThat(role(rig)).isEqualTo(Role.LEADER);
+
+      rig.jump(Duration.ofMillis(1200));
+      assertThat(role(rig)).as("after a pause of the collector").isEqualTo(Role.LEADER);
     }
   }
 
