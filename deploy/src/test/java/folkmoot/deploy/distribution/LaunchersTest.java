@@ -41,14 +41,14 @@ class LaunchersTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "''                               | MaxHeapSize = 159383552 | UseSerialGC = true",
+        "''                               | InitialHeapSize = 159383552 | MaxHeapSize = 402653184",
         "-Xmx1g                           | MaxHeapSize = 1073741824 | UseSerialGC = true",
         "-Xmx48m                          | MaxHeapSize = 50331648 | UseSerialGC = true",
         "-Xms300m -Xmx300m                | InitialHeapSize = 314572800 | UseSerialGC = true",
         "-XX:MaxHeapSize=64m              | MaxHeapSize = 67108864 | UseSerialGC = true",
         "-XX:MaxRAMPercentage=10          | MaxRAMPercentage = 10.000000 | ExitOnOutOfMemoryError = true",
         "-XX:MaxRAM=64g                   | MaxHeapSize = 17179869184 | UseG1GC = true",
-        "-XX:+UseG1GC                     | MaxHeapSize = 159383552 | UseG1GC = true",
+        "-XX:+UseG1GC                     | MaxHeapSize = 402653184 | UseG1GC = true",
         "-XX:+UseParallelGC -Xmx200m      | MaxHeapSize = 209715200 | UseParallelGC = true",
         "-XX:Tier3InvocationThreshold=200 | Tier3InvocationThreshold = 200 | UseSerialGC = true",
       })

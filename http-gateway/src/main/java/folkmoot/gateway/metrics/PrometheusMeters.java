@@ -7,6 +7,7 @@ import folkmoot.protocol.metrics.Gauge;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.metrics.Metric;
 import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -15,7 +16,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
@@ -25,12 +28,19 @@ public final class PrometheusMeters implements Meters, AutoCloseable {
   /** The text format that every Prometheus reads. */
   public static final String FORMAT_VERSION = "0.0.4";
 
+  private static final String GROUP = "group";
+
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final ConcurrentHashMap<Series, Counter> counters = new ConcurrentHashMap<>();
   private final ConcurrentHashMap<Series, Gauge> gauges = new ConcurrentHashMap<>();
   private final ConcurrentHashMap<Metric, HistogramFamily> histograms = new ConcurrentHashMap<>();
   private final ProcessMeters process;
+
+  /** The series of each group, so that dropping one does not search those of all others. */
+  private final ConcurrentHashMap<String, Queue<Registered>> byGroup = new ConcurrentHashMap<>();
+
+  private record Registered(Series series, Meter meter) {}
 
   /** Begins with the process itself: memory, garbage collection, threads, CPU. */
   public PrometheusMeters() {
@@ -83,10 +93,12 @@ public final class PrometheusMeters implements Meters, AutoCloseable {
 
   private Counter register(Series series) {
     Sum sum = new Sum();
-    FunctionCounter.builder(series.metric().name(), sum, Sum::total)
-        .description(series.metric().help())
-        .tags(series.tags())
-        .register(registry);
+    Meter meter =
+        FunctionCounter.builder(series.metric().name(), sum, Sum::total)
+            .description(series.metric().help())
+            .tags(series.tags())
+            .register(registry);
+    remember(series, meter);
     return sum;
   }
 
@@ -100,12 +112,22 @@ public final class PrometheusMeters implements Meters, AutoCloseable {
     AtomicLong cell = new AtomicLong();
     // Micrometer drops the suffix _info, unless it follows a dot.
     String name = series.metric().name().replaceFirst("_info$", ".info");
-    io.micrometer.core.instrument.Gauge.builder(name, cell, AtomicLong::doubleValue)
-        .description(series.metric().help())
-        .tags(series.tags())
-        .strongReference(true)
-        .register(registry);
+    Meter meter =
+        io.micrometer.core.instrument.Gauge.builder(name, cell, AtomicLong::doubleValue)
+            .description(series.metric().help())
+            .tags(series.tags())
+            .strongReference(true)
+            .register(registry);
+    remember(series, meter);
     return cell::setRelease;
+  }
+
+  private void remember(Series series, Meter meter) {
+    int at = series.metric().labels().indexOf(GROUP);
+    if (at < 0) return;
+    byGroup
+        .computeIfAbsent(series.values().get(at), group -> new ConcurrentLinkedQueue<>())
+        .add(new Registered(series, meter));
   }
 
   @Override
@@ -122,10 +144,25 @@ public final class PrometheusMeters implements Meters, AutoCloseable {
 
   @Override
   public void forget(String label, String value) {
+    histograms.values().forEach(family -> family.forget(label, value));
+    if (label.equals(GROUP)) forgetGroup(value);
+    else forgetBySearch(label, value);
+  }
+
+  private void forgetGroup(String group) {
+    Queue<Registered> all = byGroup.remove(group);
+    if (all == null) return;
+    for (Registered each : all) {
+      registry.remove(each.meter());
+      counters.remove(each.series());
+      gauges.remove(each.series());
+    }
+  }
+
+  private void forgetBySearch(String label, String value) {
     Predicate<Series> bears = series -> series.bears(label, value);
     counters.keySet().removeIf(bears);
     gauges.keySet().removeIf(bears);
-    histograms.values().forEach(family -> family.forget(label, value));
     registry.getMeters().stream()
         .filter(meter -> value.equals(meter.getId().getTag(label)))
         .forEach(registry::remove);

@@ -1,6 +1,7 @@
 package folkmoot.node.catalog;
 
 import folkmoot.protocol.catalog.Catalog;
+import folkmoot.protocol.catalog.CopyLimit;
 import folkmoot.protocol.catalog.InvalidSetting;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceRule;
@@ -28,7 +29,8 @@ import java.util.function.Supplier;
  * @param hasListened whether this node has run long enough to hear all nodes that are alive
  * @param seals draws a key of session tokens, for a cluster that has none
  */
-record CatalogPlanner(NodePlanner membership, boolean hasListened, Supplier<String> seals) {
+record CatalogPlanner(
+    NodePlanner membership, boolean hasListened, Supplier<String> seals, CopyLimit copies) {
 
   /** What is to be done for a request. */
   sealed interface Plan {}
@@ -107,6 +109,9 @@ record CatalogPlanner(NodePlanner membership, boolean hasListened, Supplier<Stri
       if (!unknown.isEmpty()) return new AwaitNews(keysUnknown(unknown));
     }
     Catalog next = membership.placement().rule().with(before, name, settings, placement);
+    Optional<InvalidSetting> tooMany = copies.check(next, name);
+    if (tooMany.isPresent())
+      return new Refuse(new CatalogReply.Refused(tooMany.get().field(), tooMany.get().reason()));
     return new Write(next.atLevel(type.level()).sealed(seals.get()));
   }
 

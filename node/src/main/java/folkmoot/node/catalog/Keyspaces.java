@@ -10,6 +10,7 @@ import folkmoot.node.store.StateStore.Versioned;
 import folkmoot.node.watch.Watches;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.CatalogRule;
+import folkmoot.protocol.catalog.CopyLimit;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.NodeLocation;
 import folkmoot.protocol.catalog.PlacementSettings;
@@ -333,7 +334,8 @@ public final class Keyspaces {
     return new CatalogPlanner(
         new NodePlanner(nodes, dependencies.levels(), placement, dependencies.removal()),
         listened.compareTo(dependencies.presence()) >= 0,
-        this::drawSeal);
+        this::drawSeal,
+        new CopyLimit(Runtime.getRuntime().maxMemory()));
   }
 
   /** The key of session tokens, should the cluster have none yet. */

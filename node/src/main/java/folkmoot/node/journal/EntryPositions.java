@@ -9,7 +9,7 @@ import java.util.List;
  * most two blocks.
  */
 final class EntryPositions {
-  private static final int BLOCK = 512;
+  private static final int BLOCK = 64;
 
   private final List<long[]> blocks = new ArrayList<>();
 

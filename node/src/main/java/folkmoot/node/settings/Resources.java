@@ -54,7 +54,7 @@ public record Resources(
     // On a full disk the write buffers are flushed into the reserve.
     long reserve = Setting.of(folkmoot, "journal.reserve-bytes").bytes(MIB, 1024 * MIB);
     long buffers = Math.max(least.writeBufferBytes(), Math.min(room / 8, reserve / 2));
-    long cache = Math.max(least.blockCacheBytes(), (room - 128 * MIB) / 2);
+    long cache = Math.max(least.blockCacheBytes(), (room - 384 * MIB) / 2);
     return new Resources(
         hardware,
         threads(folkmoot, "threads", Math.max(2, cores)),

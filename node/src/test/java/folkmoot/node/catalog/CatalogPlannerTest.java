@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import folkmoot.node.memory.MemoryEngine;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.CatalogRule;
+import folkmoot.protocol.catalog.CopyLimit;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.catalog.NodeKey;
 import folkmoot.protocol.client.CatalogReply;
@@ -47,7 +48,8 @@ class CatalogPlannerTest {
         new NodePlanner(
             nodes, levels, new PlacementRule(TYPES, CatalogRule.strict(), 2), RemovalRule.STRICT),
         true,
-        () -> "");
+        () -> "",
+        new CopyLimit(74 << 20));
   }
 
   private static Keyspaces.Heard heard(Voter node, String publicKey) {
@@ -93,6 +95,22 @@ class CatalogPlannerTest {
     Catalog raised = written(planner().plan(raise, Catalog.EMPTY));
     assertThat(raised.level()).isEqualTo(7);
     assertThat(withOldNode.plan(raise, raised)).isEqualTo(new CatalogPlanner.Unchanged());
+  }
+
+  @Test
+  void aNodeGetsNoMoreCopiesThanItsHeapHolds() {
+    CatalogPlanner planner = planner(heard(OLD, "aa"));
+    KeyspaceSettings one = new KeyspaceSettings("memory", 1, 1, new TreeSet<>());
+    Catalog catalog = Catalog.EMPTY;
+    for (int number = 0; number < 67; number++)
+      catalog = catalog.with("k" + number, one, List.of(new TreeSet<>(List.of(OLD))));
+    written(create(planner, catalog));
+
+    Catalog full = catalog.with("last", one, List.of(new TreeSet<>(List.of(OLD))));
+    assertThat(create(planner, full))
+        .isInstanceOf(CatalogPlanner.Refuse.class)
+        .asString()
+        .contains("would give node-3 69 copies, and a heap of 74 MiB holds 68");
   }
 
   @Test

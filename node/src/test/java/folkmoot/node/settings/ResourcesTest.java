@@ -22,14 +22,14 @@ class ResourcesTest {
   @Test
   void aServerGetsThreadsAndCachesThatFitIt() {
     assertThat(on(SERVER, ""))
-        .isEqualTo(new Resources(SERVER, 64, 32, 16, new RocksSettings(32 * MIB, 8128 * MIB, 16)));
+        .isEqualTo(new Resources(SERVER, 64, 32, 16, new RocksSettings(32 * MIB, 8000 * MIB, 16)));
     assertThat(on(SERVER, "journal.reserve-bytes = 1 GiB").store().writeBufferBytes())
         .isEqualTo(512 * MIB);
   }
 
   @Test
   void aNodeWithASmallHeapStaysSmallOnAServer() {
-    Hardware small = new Hardware(64, 64 * GIB, 152 * MIB);
+    Hardware small = new Hardware(64, 64 * GIB, 384 * MIB);
     assertThat(on(small, "")).isEqualTo(new Resources(small, 8, 4, 2, RocksSettings.DEFAULT));
   }
 

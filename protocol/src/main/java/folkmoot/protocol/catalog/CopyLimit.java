@@ -1,0 +1,49 @@
+package folkmoot.protocol.catalog;
+
+import folkmoot.protocol.raft.Voter;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Limits the copies of partitions on one node, since each takes heap even while it is idle.
+ *
+ * @param heapBytes of the node that decides; the others are taken to have as much
+ */
+public record CopyLimit(long heapBytes) {
+  private static final long MIB = 1 << 20;
+  private static final long OTHER_USES = 64 * MIB;
+
+  /** This is twice the measured size of an idle Raft replica. */
+  private static final long PER_COPY = 150 << 10;
+
+  /** Even the smallest heap may hold so many. */
+  private static final int LEAST = 64;
+
+  /** Returns why a node of the keyspace cannot hold all that the catalog places on it. */
+  public Optional<InvalidSetting> check(Catalog catalog, String keyspace) {
+    long most = Math.max(LEAST, (heapBytes - OTHER_USES) / PER_COPY);
+    Map<String, Integer> copies = new TreeMap<>();
+    for (Keyspace each : catalog.keyspaces().values())
+      for (Keyspace.Group group : each.groups())
+        for (Voter member : group.members()) copies.merge(member.nodeId(), 1, Integer::sum);
+    return catalog.find(keyspace).orElseThrow().groups().stream()
+        .flatMap(group -> group.members().stream())
+        .map(Voter::nodeId)
+        .filter(node -> copies.get(node) > most)
+        .findFirst()
+        .map(
+            node ->
+                new InvalidSetting(
+                    "partitions",
+                    String.format(
+                        Locale.ROOT,
+                        "would give %s %d copies, and a heap of %d MiB holds %d: drop a keyspace,"
+                            + " add nodes, or give the nodes a larger heap",
+                        node,
+                        copies.get(node),
+                        heapBytes / MIB,
+                        most)));
+  }
+}
