@@ -57,9 +57,10 @@ def _past(nodes: Nodes, sizes: list[int]) -> str:
     refusal = nodes.create("one-more").require_refusal(400, "invalid_keyspace")
     for number in range(len(sizes)):
         nodes.ask("PUT", f"/v1/keyspaces/part-{number}/keys/a", 1).require(200)
+    scrape = nodes.ask("GET", "/metrics").require(200)
     nodes.drop("part-0")
     _create(nodes, "one-more", 1)
-    return f"at {PARTITIONS} partitions {refusal}; room after a drop"
+    return f"at {PARTITIONS} partitions {refusal}; /metrics in {scrape.seconds:.1f} s; room after a drop"
 
 
 def _listed(seconds: list[float]) -> str:

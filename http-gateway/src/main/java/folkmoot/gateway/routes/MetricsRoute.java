@@ -7,7 +7,10 @@ import folkmoot.protocol.Release;
 import folkmoot.protocol.metrics.Metric;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.HttpCharsets;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -35,8 +38,11 @@ final class MetricsRoute {
   private final PrometheusMeters meters;
   private final NodeRoutes node;
   private final Responses responses;
+  private final Executor blocking;
+  private final AtomicReference<CompletableFuture<byte[]>> underWay = new AtomicReference<>();
 
-  MetricsRoute(PrometheusMeters meters, NodeRoutes node, Responses responses) {
+  MetricsRoute(PrometheusMeters meters, NodeRoutes node, Responses responses, Executor blocking) {
+    this.blocking = blocking;
     this.node = node;
     this.meters = meters;
     this.responses = responses;
@@ -46,9 +52,30 @@ final class MetricsRoute {
 
   /** Asks for the readiness last, so that the gauges do not count this question as waiting. */
   CompletionStage<HttpResponse> serve(RequestInfo request) {
-    byte[] scraped = meters.scrape();
-    return node.whyNotReady(request)
-        .thenApply(against -> answer(request, scraped, against.isEmpty()));
+    return scrape()
+        .thenCompose(
+            scraped ->
+                node.whyNotReady(request)
+                    .thenApply(against -> answer(request, scraped, against.isEmpty())));
+  }
+
+  /**
+   * With thousands of groups a scrape takes seconds and much heap. So it has a thread of its own,
+   * and requests that come meanwhile share its result.
+   */
+  private CompletionStage<byte[]> scrape() {
+    CompletableFuture<byte[]> next = new CompletableFuture<>();
+    CompletableFuture<byte[]> running = underWay.compareAndExchange(null, next);
+    if (running != null) return running;
+    return next.completeAsync(
+        () -> {
+          try {
+            return meters.scrape();
+          } finally {
+            underWay.set(null);
+          }
+        },
+        blocking);
   }
 
   private HttpResponse answer(RequestInfo request, byte[] scraped, boolean isReady) {

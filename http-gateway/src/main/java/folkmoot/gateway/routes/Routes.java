@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Chooses the class that answers a request, by its route. */
@@ -61,7 +62,12 @@ final class Routes {
             () -> leaving.get().or(backends.notMember()));
     this.faults = new FaultRoute(shared.system(), settings, backends.faults(), responses);
     this.contract = new OpenApiRoute(responses);
-    this.metrics = new MetricsRoute(backends.meters(), node, responses);
+    this.metrics =
+        new MetricsRoute(
+            backends.meters(),
+            node,
+            responses,
+            shared.system().dispatchers().lookup(DispatcherSelector.blocking()));
   }
 
   /** Answers a request, or refuses it. */
