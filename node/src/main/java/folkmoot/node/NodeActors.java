@@ -165,6 +165,7 @@ final class NodeActors {
     return start(
         ProcessMonitor.create(
             context.messageAdapter(ProcessMonitor.PeerDown.class, Node.Disconnected::new),
+            transport,
             parts.settings().membership().helloInterval(),
             parts.clock(),
             parts.meters()),

@@ -33,6 +33,14 @@ final class Backlog {
     return true;
   }
 
+  /**
+   * The network loses the packets to the peer. More messages would only wait in Artery, and keep
+   * the peer busy with the past when the network has healed.
+   */
+  void cut() {
+    if (beats >= SILENT_BEATS) bytes = MOST_BYTES;
+  }
+
   /** A frame has come from the peer. */
   void heard() {
     beats = 0;

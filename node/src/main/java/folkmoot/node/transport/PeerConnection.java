@@ -39,6 +39,9 @@ final class PeerConnection {
   /** A frame of the peer. It is not admitted if its node belongs on another disk or address. */
   record Receive(Frame frame, boolean isAdmitted) implements Command {}
 
+  /** The network loses the packets to the peer. */
+  record Cut() implements Command {}
+
   /** One more channel has a recipient. Each group adds some, so the others are not told again. */
   record Subscribe(String channel, ActorRef<Transport.Received> recipient) implements Command {}
 
@@ -146,6 +149,7 @@ final class PeerConnection {
         .onMessage(Subscriptions.class, this::onWiring)
         .onMessage(Subscribe.class, this::onSubscribe)
         .onMessage(Unsubscribe.class, this::onUnsubscribe)
+        .onMessage(Cut.class, cut -> onCut())
         .onMessage(Impaired.class, this::onImpaired)
         .onMessage(Due.class, this::onDue)
         .build();
@@ -209,6 +213,11 @@ final class PeerConnection {
     clusterId = next.clusterId();
     recipients.clear();
     recipients.putAll(next.recipients());
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onCut() {
+    backlog.cut();
     return Behaviors.same();
   }
 

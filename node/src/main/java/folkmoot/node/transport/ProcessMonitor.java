@@ -52,6 +52,7 @@ public final class ProcessMonitor {
   private final TcpConnections tcp;
   private final Counter aborted;
   private final ActorRef<PeerDown> listener;
+  private final ActorRef<Transport.Command> transport;
   private final Duration retry;
   private final Clock clock;
   private final SortedMap<String, Watched> peers = new TreeMap<>();
@@ -59,6 +60,7 @@ public final class ProcessMonitor {
   private ProcessMonitor(
       ActorContext<Command> context,
       ActorRef<PeerDown> listener,
+      ActorRef<Transport.Command> transport,
       Duration retry,
       Clock clock,
       Meters meters) {
@@ -66,6 +68,7 @@ public final class ProcessMonitor {
     this.tcp = new TcpConnections(context.getSystem());
     this.aborted = meters.counter(ABORTED);
     this.listener = listener;
+    this.transport = transport;
     this.retry = retry;
     this.clock = clock;
   }
@@ -74,10 +77,15 @@ public final class ProcessMonitor {
    * @param retry pause before a peer that is down is tried again
    */
   public static Behavior<Command> create(
-      ActorRef<PeerDown> listener, Duration retry, Clock clock, Meters meters) {
+      ActorRef<PeerDown> listener,
+      ActorRef<Transport.Command> transport,
+      Duration retry,
+      Clock clock,
+      Meters meters) {
     return Behaviors.setup(
         context -> {
-          ProcessMonitor connections = new ProcessMonitor(context, listener, retry, clock, meters);
+          ProcessMonitor connections =
+              new ProcessMonitor(context, listener, transport, retry, clock, meters);
           return Behaviors.receive(Command.class)
               .onMessage(Watch.class, connections::onWatch)
               .onMessage(Forget.class, connections::onForget)
@@ -111,6 +119,8 @@ public final class ProcessMonitor {
   }
 
   private Behavior<Command> onCut(Cut cut) {
+    Watched watched = peers.get(cut.nodeId());
+    if (watched != null) transport.tell(new Transport.Cut(watched.address()));
     int count = tcp.abandon(cut.address());
     aborted.add(count);
     if (count > 0)

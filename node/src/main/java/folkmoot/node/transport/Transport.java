@@ -35,6 +35,7 @@ public final class Transport {
           SendTo,
           Bind,
           Close,
+          Cut,
           Admit,
           Join,
           Register,
@@ -56,6 +57,9 @@ public final class Transport {
 
   /** No node is at this address any more. A later message opens a new link. */
   public record Close(String address) implements Command {}
+
+  /** The network loses the packets to this address. */
+  record Cut(String address) implements Command {}
 
   /** From now on other disks of these nodes may send only {@code hello} and {@code speaks}. */
   public record Admit(DiskAssignments disks) implements Command {}
@@ -180,6 +184,7 @@ public final class Transport {
         .onMessage(SendTo.class, this::onSendTo)
         .onMessage(Bind.class, this::onBind)
         .onMessage(Close.class, this::onClose)
+        .onMessage(Cut.class, this::onCut)
         .onMessage(Admit.class, this::onAdmit)
         .onMessage(Join.class, this::onJoin)
         .onMessage(Register.class, this::onRegister)
@@ -206,6 +211,12 @@ public final class Transport {
     boolean isAdmitted =
         bound.equals(frame.fromAddress()) && disks.objectionTo(frame.from()).isEmpty();
     return tell(frame.fromAddress(), new PeerConnection.Receive(frame, isAdmitted));
+  }
+
+  private Behavior<Command> onCut(Cut cut) {
+    ActorRef<PeerConnection.Command> link = links.get(cut.address());
+    if (link != null) link.tell(new PeerConnection.Cut());
+    return Behaviors.same();
   }
 
   private Behavior<Command> onAdmit(Admit admit) {

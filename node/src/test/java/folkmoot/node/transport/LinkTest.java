@@ -188,6 +188,18 @@ class LinkTest {
   }
 
   @Test
+  void aPeerBehindACutGetsNoBacklogAtAll() {
+    WireMessage data = WireSamples.appendOf(100);
+    node1.run(new PeerConnection.Cut());
+    beat(Backlog.SILENT_BEATS);
+    assertThat(say(node1, data)).as("the peer was heard, so the alarm was false").isNotEmpty();
+    node1.run(new PeerConnection.Cut());
+    assertThat(say(node1, data)).isEmpty();
+    tellNode1(BEAT);
+    assertThat(say(node1, data)).isNotEmpty();
+  }
+
+  @Test
   void aMessageOfALaterLevelWaitsUntilThePeerHasSaidThatLevel() {
     WireMessage later = new JoinBlocked(7, new TreeSet<>());
     assertThat(say(node2, later)).isEmpty();

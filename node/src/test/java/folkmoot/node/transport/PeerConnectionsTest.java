@@ -30,7 +30,11 @@ class PeerConnectionsTest {
   private final ActorRef<ProcessMonitor.Command> connections =
       kit.spawn(
           ProcessMonitor.create(
-              reports.getRef(), Duration.ofMillis(50), Clock.system(), Meters.NONE));
+              reports.getRef(),
+              kit.system().ignoreRef(),
+              Duration.ofMillis(50),
+              Clock.system(),
+              Meters.NONE));
 
   @AfterEach
   void stop() {
