@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -80,6 +81,7 @@ class NewcomerIT {
   /** One after the other on this cluster; {@code down} has tests of its own below. */
   @Test
   @Order(3)
+  @Tag("long")
   void theCommandsOfTheDocumentationWork() throws IOException {
     Path file = ground.file("readme.jsonl");
     Files.writeString(file, "{\"key\":\"from-readme\",\"value\":1}\n");
@@ -273,6 +275,7 @@ class NewcomerIT {
 
   @Test
   @Order(13)
+  @Tag("long")
   void simulatingNeedsNoNodesAndSaysLittleBesides() throws IOException {
     LocalClusterExtension.Said said =
         ground.moot("simulate", "--seeds", "1..2", "--seconds", "20", "--json");
