@@ -170,6 +170,7 @@ class NewcomerIT {
 
   @Test
   @Order(7)
+  @Tag("long")
   void aLoadGoesOnWhereItWasInterrupted() throws IOException {
     Path file = ground.file("lines.jsonl");
     Files.writeString(
@@ -244,6 +245,7 @@ class NewcomerIT {
 
   @Test
   @Order(11)
+  @Tag("long")
   void downKeepsTheDataAndUpFindsIt() {
     LocalClusterExtension.Said down = ground.moot("down", "--json");
     assertThat(down.code()).as(down.toString()).isZero();

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -114,6 +115,7 @@ class PackageIT {
   }
 
   @Test
+  @Tag("long")
   void aNodeRunsByItsEnvironment() throws IOException, InterruptedException {
     Path data = ground.home().resolve("data");
     Path log = ground.file("node.log");

@@ -24,6 +24,8 @@ public record RestartTurn(SortedSet<String> before) {
   }
 
   /**
+   * Returns the turn of this node.
+   *
    * @param alike the other nodes that may have to restart for the same cause
    */
   public static RestartTurn of(String self, Collection<String> alike) {
@@ -31,6 +33,8 @@ public record RestartTurn(SortedSet<String> before) {
   }
 
   /**
+   * Returns true if this node may restart now.
+   *
    * @param timeouts the presence timeouts that this node has waited
    * @param heard the nodes that say Hello now
    */
