@@ -140,7 +140,7 @@ final class Batch {
     return writes;
   }
 
-  /** What came of one of its writes; empty if it is to go to another bucket. */
+  /** Returns the result of one of its writes; empty if the write goes to another bucket. */
   Optional<UpdateResult> answered(int index) {
     return updateResult.get(index);
   }

@@ -36,7 +36,7 @@ final class FamilyTable {
   private final BackgroundThread thread = new BackgroundThread("folkmoot-families");
   private final SortedMap<String, RocksFamily> families = new TreeMap<>();
 
-  /** What runs when the attempt to create each family is over. */
+  /** These run when the attempt to create each family is over. */
   private final SortedMap<String, List<Runnable>> toCreate = new TreeMap<>();
 
   private Optional<RocksDBException> lastFailure = Optional.empty();

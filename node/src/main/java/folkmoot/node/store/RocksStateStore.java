@@ -49,7 +49,7 @@ final class RocksStateStore extends RecordStateStore {
   private final WriteBuffer buffer = new WriteBuffer();
   private final EmptyRanges empty = new EmptyRanges();
 
-  /** What the batches in the buffer have deleted. */
+  /** The batches in the buffer have deleted this. */
   private Garbage.Amount unwritten = Garbage.Amount.NONE;
 
   private RocksFamily own;
