@@ -7,7 +7,6 @@ import folkmoot.protocol.membership.FormationRule;
 import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.membership.JoinBlocked;
 import folkmoot.protocol.membership.NodeRoster;
-import folkmoot.protocol.membership.RestartTurn;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.store.StoreCommand.ClusterMember;
 import java.util.List;
@@ -20,9 +19,9 @@ import java.util.function.Predicate;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.eventstream.EventStream;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
@@ -88,8 +87,6 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
 
   private record Quarantined(Address by) implements Command {}
 
-  private record PendingRestart(String reason, RestartTurn turn) {}
-
   /** What it decides by. */
   public record Rules(FormationRule formation, DowningRule downing) {}
 
@@ -124,6 +121,7 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
   private final TimerScheduler<Command> timers;
   private final TreeMap<String, Hello> heard = new TreeMap<>();
   private final ClusterMembers members = new ClusterMembers();
+  private final RestartWait restart;
   private Optional<StoreCommand.FormCluster> applied = Optional.empty();
   private FormationRule.Decision latest = new FormationRule.Nothing();
   private DowningRule.Decision latestDowning = new DowningRule.Nothing();
@@ -136,11 +134,6 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
   private String toldReason = NOT_JOINED;
   private boolean listenedLong;
   private boolean leads;
-  private Optional<PendingRestart> restart = Optional.empty();
-  private int restartWaitedFor;
-
-  /** The looks since this node has last heard less than half of the cluster. */
-  private long looksAmongHalf;
 
   private Membership(
       ActorContext<Command> context,
@@ -160,6 +153,7 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
     this.bootstrap = bootstrap;
     this.transport = transport;
     this.parent = parent;
+    this.restart = new RestartWait(settings.self().nodeId());
   }
 
   /**
@@ -203,10 +197,12 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
             .messageAdapter(
                 ThisActorSystemQuarantinedEvent.class,
                 event -> new Quarantined(event.remoteAddress().address()));
+    // The typed event stream subscribes later, and would miss what is published meanwhile.
     getContext()
         .getSystem()
+        .classicSystem()
         .eventStream()
-        .tell(new EventStream.Subscribe<>(ThisActorSystemQuarantinedEvent.class, quarantines));
+        .subscribe(Adapter.toClassic(quarantines), ThisActorSystemQuarantinedEvent.class);
     return this;
   }
 
@@ -258,7 +254,7 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
 
   private Behavior<Command> forget(String nodeId) {
     heard.remove(nodeId);
-    if (!hearsHalf()) looksAmongHalf = 0;
+    if (!hearsHalf()) restart.cutOff();
     return decide();
   }
 
@@ -279,8 +275,7 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
 
   private Behavior<Command> lookWhetherKnown(LookWhetherKnown message) {
     unknownFor = seemsUnknown() ? unknownFor + 1 : 0;
-    if (hearsHalf()) looksAmongHalf++;
-    if (restart.isPresent()) restartWaitedFor++;
+    restart.tick(hearsHalf());
     restartIfDue();
     return decide();
   }
@@ -297,29 +292,22 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
   }
 
   /**
-   * Asks for a new actor system. A node that has been part of a majority for a while first waits
-   * for its turn. A node that was cut off serves nobody, and restarts at once.
+   * Asks for a new actor system when it is this node's turn.
    *
    * @param isAlike whether another node may have to restart for the same cause
    */
   private void restartInTurn(String reason, Predicate<Hello> isAlike) {
-    if (restart.isPresent()) return;
+    if (restart.isPending()) return;
     List<String> alike =
-        heard.values().stream()
-            .filter(hello -> looksAmongHalf >= 2 && isAlike.test(hello))
-            .map(hello -> hello.self().nodeId())
-            .toList();
-    RestartTurn turn = RestartTurn.of(settings.self().nodeId(), alike);
-    restart = Optional.of(new PendingRestart(reason, turn));
-    if (!turn.before().isEmpty())
-      getContext().getLog().warn("{}; this node restarts after {}", reason, turn.before());
+        heard.values().stream().filter(isAlike).map(hello -> hello.self().nodeId()).toList();
+    SortedSet<String> before = restart.begin(reason, alike);
+    if (!before.isEmpty())
+      getContext().getLog().warn("{}; this node restarts after {}", reason, before);
     restartIfDue();
   }
 
   private void restartIfDue() {
-    restart
-        .filter(pending -> pending.turn().isDue(restartWaitedFor, heard.keySet()))
-        .ifPresent(pending -> parent.tell(new RestartSystem(pending.reason())));
+    restart.due(heard.keySet()).ifPresent(reason -> parent.tell(new RestartSystem(reason)));
   }
 
   /**

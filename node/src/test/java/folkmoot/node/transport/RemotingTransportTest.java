@@ -24,7 +24,7 @@ import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.eventstream.EventStream;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -198,7 +198,10 @@ class RemotingTransportTest {
     ActorTestKit two = ActorTestKit.create("folkmoot", config(port));
     try {
       TestProbe<DeadLetter> early = TestProbe.create(DeadLetter.class, two.system());
-      two.system().eventStream().tell(new EventStream.Subscribe<>(DeadLetter.class, early.ref()));
+      two.system()
+          .classicSystem()
+          .eventStream()
+          .subscribe(Adapter.toClassic(early.ref()), DeadLetter.class);
       Transport.SendTo message =
           new Transport.SendTo("127.0.0.1:" + port, WireSamples.timeoutNow(1));
       one.system.tell(message);
