@@ -23,9 +23,8 @@ final class HistogramFamily implements Collector {
         labels -> new Histogram(metric.unit(), metric.labels().contains("group")));
   }
 
-  /** Those that bear this label are shown no more. */
-  void forget(String label, String value) {
-    series.keySet().removeIf(labels -> value.equals(labels.get(label)));
+  void remove(List<String> labelValues) {
+    series.remove(Labels.of(metric.labels(), labelValues));
   }
 
   @Override

@@ -16,12 +16,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The meters of one node, and what they show. */
 public final class PrometheusMeters implements Meters, AutoCloseable {
@@ -37,10 +38,13 @@ public final class PrometheusMeters implements Meters, AutoCloseable {
   private final ConcurrentHashMap<Metric, HistogramFamily> histograms = new ConcurrentHashMap<>();
   private final ProcessMeters process;
 
-  /** The series of each group, so that dropping one does not search those of all others. */
-  private final ConcurrentHashMap<String, Queue<Registered>> byGroup = new ConcurrentHashMap<>();
+  private final ConcurrentHashMap<Series, Distribution> distributions = new ConcurrentHashMap<>();
 
-  private record Registered(Series series, Meter meter) {}
+  /** The counters and gauges as Micrometer has them. */
+  private final ConcurrentHashMap<Series, Meter> registered = new ConcurrentHashMap<>();
+
+  /** The series of each group, so that dropping one does not search those of all others. */
+  private final ConcurrentHashMap<String, Queue<Series>> byGroup = new ConcurrentHashMap<>();
 
   /** Begins with the process itself: memory, garbage collection, threads, CPU. */
   public PrometheusMeters() {
@@ -123,17 +127,27 @@ public final class PrometheusMeters implements Meters, AutoCloseable {
   }
 
   private void remember(Series series, Meter meter) {
+    registered.put(series, meter);
+    index(series);
+  }
+
+  private void index(Series series) {
     int at = series.metric().labels().indexOf(GROUP);
     if (at < 0) return;
     byGroup
         .computeIfAbsent(series.values().get(at), group -> new ConcurrentLinkedQueue<>())
-        .add(new Registered(series, meter));
+        .add(series);
   }
 
   @Override
   public Distribution distribution(Metric metric, String... labelValues) {
-    Series series = Series.of(metric, Metric.Kind.HISTOGRAM, labelValues);
-    return histograms.computeIfAbsent(metric, this::registerFamily).with(series.values());
+    return distributions.computeIfAbsent(
+        Series.of(metric, Metric.Kind.HISTOGRAM, labelValues), this::registerHistogram);
+  }
+
+  private Distribution registerHistogram(Series series) {
+    index(series);
+    return histograms.computeIfAbsent(series.metric(), this::registerFamily).with(series.values());
   }
 
   private HistogramFamily registerFamily(Metric metric) {
@@ -144,28 +158,22 @@ public final class PrometheusMeters implements Meters, AutoCloseable {
 
   @Override
   public void forget(String label, String value) {
-    histograms.values().forEach(family -> family.forget(label, value));
-    if (label.equals(GROUP)) forgetGroup(value);
-    else forgetBySearch(label, value);
-  }
-
-  private void forgetGroup(String group) {
-    Queue<Registered> all = byGroup.remove(group);
-    if (all == null) return;
-    for (Registered each : all) {
-      registry.remove(each.meter());
-      counters.remove(each.series());
-      gauges.remove(each.series());
+    if (label.equals(GROUP)) {
+      Optional.ofNullable(byGroup.remove(value)).ifPresent(all -> all.forEach(this::remove));
+      return;
     }
+    Stream.concat(registered.keySet().stream(), distributions.keySet().stream())
+        .filter(series -> series.bears(label, value))
+        .forEach(this::remove);
   }
 
-  private void forgetBySearch(String label, String value) {
-    Predicate<Series> bears = series -> series.bears(label, value);
-    counters.keySet().removeIf(bears);
-    gauges.keySet().removeIf(bears);
-    registry.getMeters().stream()
-        .filter(meter -> value.equals(meter.getId().getTag(label)))
-        .forEach(registry::remove);
+  private void remove(Series series) {
+    Optional.ofNullable(registered.remove(series)).ifPresent(registry::remove);
+    Optional.ofNullable(histograms.get(series.metric()))
+        .ifPresent(family -> family.remove(series.values()));
+    counters.remove(series);
+    gauges.remove(series);
+    distributions.remove(series);
   }
 
   /** Everything as it is now, as Prometheus text in UTF-8. */

@@ -51,6 +51,8 @@ public final class Watches {
 
   private record Heard(Transport.Received received) implements Command {}
 
+  private record StateMachineEnded(String group) implements Command {}
+
   /** This is the state machine of a group from now on; when it ends, so do those who watch it. */
   public record Serves(String group, ActorRef<StateMachine.Command> stateMachine)
       implements Command {}
@@ -138,6 +140,7 @@ public final class Watches {
         .onMessage(GroupMoved.class, this::onMoved)
         .onMessage(GroupIsGone.class, this::onGone)
         .onMessage(Heard.class, heard -> onHeard(heard.received()))
+        .onMessage(StateMachineEnded.class, this::onStateMachineEnded)
         .onSignal(ChildFailed.class, Watches::onFailed)
         .onSignal(Terminated.class, this::onEnded)
         .build();
@@ -239,7 +242,7 @@ public final class Watches {
 
   private Behavior<Command> onServes(Serves serves) {
     end(serves.group());
-    context.watch(serves.stateMachine());
+    context.watchWith(serves.stateMachine(), new StateMachineEnded(serves.group()));
     ActorRef<ChangeFeed.Command> feed =
         context.spawn(
             ChangeFeed.create(
@@ -262,6 +265,11 @@ public final class Watches {
     others.remove(dependencies.nodeId());
     if (others.isEmpty()) close(moved.group());
     else remote.tell(new RemoteFeed.Moved(others));
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onStateMachineEnded(StateMachineEnded ended) {
+    end(ended.group());
     return Behaviors.same();
   }
 
@@ -292,9 +300,6 @@ public final class Watches {
       watches.remove(Long.parseLong(name.substring(WATCH.length())));
       meters.open(watches.size());
       remotes.entrySet().removeIf(this::isUnused);
-    }
-    for (String group : List.copyOf(sources.keySet())) {
-      if (sources.get(group).stateMachine().equals(ended.getRef())) end(group);
     }
     return Behaviors.same();
   }
