@@ -13,6 +13,9 @@ abstract class AbstractCandidate extends NonLeaderRole {
   private final long attempt;
   private ActorRef<Election.Command> election;
 
+  /** False once it has left its place among the elections of the node to another group. */
+  private boolean isCounted = true;
+
   AbstractCandidate(Replica replica, long attempt) {
     super(replica);
     this.attempt = attempt;
@@ -36,17 +39,14 @@ abstract class AbstractCandidate extends NonLeaderRole {
   /** Asks once the term and the own vote are durable (Raft Figure 2), and gives it one timeout. */
   @Override
   final void enter() {
+    replica.timeouts().countFollower(1);
+    replica.timeouts().countElection(1);
     replica.log().whenDurable(Revealed.CANDIDACY, this::ask);
   }
 
   private void ask() {
     if (replica.role() != this) return;
-    replica
-        .timers()
-        .startSingleTimer(
-            Replica.Timer.ELECTION,
-            new RaftReplica.ElectionTimeout(),
-            replica.candidacy().randomElectionTimeout());
+    startTimer();
     replica.observer().asked(replica.self(), question());
     election =
         replica
@@ -76,21 +76,47 @@ abstract class AbstractCandidate extends NonLeaderRole {
                     attempt));
   }
 
+  private void startTimer() {
+    replica
+        .timers()
+        .startSingleTimer(
+            Replica.Timer.ELECTION,
+            new RaftReplica.ElectionTimeout(),
+            replica.candidacy().randomElectionTimeout());
+  }
+
   @Override
   final void leave() {
     replica.timers().cancel(Replica.Timer.ELECTION);
+    replica.timeouts().countFollower(-1);
+    stopAsking();
+  }
+
+  private void stopAsking() {
+    if (isCounted) replica.timeouts().countElection(-1);
+    isCounted = false;
     if (election != null) replica.context().stop(election);
+    election = null;
   }
 
   final void count(Voter voter, long replyTerm, boolean granted) {
     if (election != null) election.tell(new Election.Answer(voter, replyTerm, granted));
   }
 
-  /** Nobody won in time: look again whether it would be worth standing (thesis §9.6). */
+  /**
+   * Nobody has won in time, so it asks for pre-votes again (thesis §9.6). If the node has no room
+   * for more elections, it pauses: else groups without a majority would keep all others waiting.
+   */
   @Override
   final void onElectionTimeout() {
-    if (mayStand()) replica.transitions().preCandidate();
-    else replica.transitions().follower(Optional.empty());
+    if (!mayStand()) {
+      replica.transitions().follower(Optional.empty());
+    } else if (replica.candidacy().hasTurn()) {
+      replica.transitions().preCandidate();
+    } else {
+      stopAsking();
+      startTimer();
+    }
   }
 
   final boolean mayStand() {

@@ -1,6 +1,7 @@
 package folkmoot.node.raft;
 
 import folkmoot.node.journal.FreeSpace;
+import folkmoot.protocol.catalog.Keyspace;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
@@ -11,6 +12,9 @@ import java.util.random.RandomGenerator;
 final class Candidacy {
   private final Replica replica;
   private final RandomGenerator random;
+
+  /** A client has used this replica since its group last rested. */
+  private boolean isInDemand;
 
   Candidacy(Replica replica, RandomGenerator random) {
     this.replica = replica;
@@ -58,6 +62,22 @@ final class Candidacy {
     return isVoter()
         && isFitToLead()
         && replica.rules().slowDisk().mayStand(replica.health().diskIsSlow());
+  }
+
+  /** Notes a read or write of a client (true), or that the group rests (false). */
+  void demand(boolean isInDemand) {
+    this.isInDemand = isInDemand;
+  }
+
+  /** Returns true if the node has room for an election of this group. */
+  boolean hasTurn() {
+    return replica.settings().group().equals(Keyspace.SYSTEM)
+        || replica.timeouts().admitsElection(isInDemand);
+  }
+
+  /** Returns true if this is one of many replicas, and no client waits for it. */
+  boolean isIdleAmongMany() {
+    return !isInDemand && replica.timeouts().hasMany();
   }
 
   /**

@@ -87,7 +87,7 @@ final class Follower extends NonLeaderRole {
 
   @Override
   boolean rests() {
-    return rests && waitingReads() == 0;
+    return (rests || (leader.isEmpty() && super.rests())) && waitingReads() == 0;
   }
 
   /** When the leader was heard, or, while it rests, its node. */
@@ -197,7 +197,8 @@ final class Follower extends NonLeaderRole {
     } else if (late && !wasLate) {
       wasLate = true;
       wakeAfter(replica.timing().electionMin());
-    } else if (replica.rules().slowDisk().mayStand(replica.health().diskIsSlow())) {
+    } else if (replica.rules().slowDisk().mayStand(replica.health().diskIsSlow())
+        && replica.candidacy().hasTurn()) {
       replica.transitions().preCandidate(waitsForTurn());
     } else {
       wakeAfter(replica.candidacy().randomElectionTimeout());
@@ -208,6 +209,7 @@ final class Follower extends NonLeaderRole {
   void onAppendEntries(RaftMessage.AppendEntries message) {
     hear(message.from());
     rests = message.rests();
+    if (rests) replica.candidacy().demand(false);
     leadersLife = replica.facts().heartbeats().life(message.from().disk());
     replica.startCatchUp().heard(message.commitIndex());
     AppendRule.Decision decision = replica.rules().append().decide(replica.log().terms(), message);

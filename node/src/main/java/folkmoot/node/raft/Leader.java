@@ -135,8 +135,10 @@ final class Leader extends ReplicaRole {
     onAppendProposals();
     boolean allIsSaid = allIsSaid();
     if (!allIsSaid) wakeUp();
-    else if (!quiescence.isOn() && quiescence.begins())
+    else if (!quiescence.isOn() && quiescence.begins()) {
+      replica.candidacy().demand(false);
       beatEvery(replica.settings().timing().rest());
+    }
     rounds.heartbeat();
     if (transfer.isUnderWay()) transfer.goOn();
     else reconfigure();

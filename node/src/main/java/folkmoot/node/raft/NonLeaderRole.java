@@ -22,6 +22,11 @@ abstract class NonLeaderRole extends ReplicaRole {
     return Optional.empty();
   }
 
+  @Override
+  boolean rests() {
+    return replica.candidacy().isIdleAmongMany();
+  }
+
   /** Somebody leads this term: follow, then take the message as a follower does. */
   @Override
   void onAppendEntries(RaftMessage.AppendEntries message) {

@@ -50,21 +50,26 @@ public record RaftSettings(
       if (factor == 1) return this;
       return new Timing(
           heartbeat,
-          electionMin.multipliedBy(factor),
-          electionMax.multipliedBy(factor),
-          checkQuorum.multipliedBy(factor),
-          diskPatience.multipliedBy(factor),
+          times(electionMin, factor),
+          times(electionMax, factor),
+          times(checkQuorum, factor),
+          times(diskPatience, factor),
           batchDelay);
     }
 
     /** A leader with nothing to do rests after this, and speaks as seldom while it rests. */
     Duration rest() {
-      return heartbeat.multipliedBy(20);
+      return times(heartbeat, 20);
     }
 
     /** So long after a replica has spoken its node's pulse speaks for it. */
     Duration pulseSpeaks() {
-      return heartbeat.multipliedBy(50);
+      return times(heartbeat, 50);
+    }
+
+    /** Duration.multipliedBy computes with BigDecimal, and each heartbeat needs these. */
+    private static Duration times(Duration time, int factor) {
+      return Duration.ofNanos(time.toNanos() * factor);
     }
   }
 

@@ -29,8 +29,10 @@ final class RequestHandler {
   void take(ClientRequest request) {
     replica.sweepTimer().speedUp();
     if (request.operation() instanceof Operation.Query query) {
+      replica.candidacy().demand(true);
       takeRead(request, query);
     } else if (request.operation() instanceof Operation.Write write) {
+      replica.candidacy().demand(true);
       replica.role().onWrite(request, write);
     } else if (request.operation() instanceof Operation.Describe describe) {
       replica.stats().describe(request, describe.keys());

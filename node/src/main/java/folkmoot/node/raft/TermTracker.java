@@ -15,6 +15,7 @@ final class TermTracker {
 
   private OptionalLong ledNanos = OptionalLong.empty();
   private boolean hasGivenWay;
+  private boolean seesElection;
 
   /**
    * @param term the term on the disk, of which nothing else is known
@@ -29,7 +30,9 @@ final class TermTracker {
   void observe(ReplicaView view) {
     if (view.term() != term) {
       term = view.term();
-      beganNanos = OptionalLong.of(clock.nanos());
+      // A term that it only hears of may have failed long ago.
+      beganNanos = seesElection ? OptionalLong.of(clock.nanos()) : OptionalLong.empty();
+      seesElection = false;
       ledNanos = OptionalLong.empty();
       hasGivenWay = false;
     }
@@ -53,8 +56,13 @@ final class TermTracker {
     return true;
   }
 
-  /** An election begins that no leader has asked for. */
-  void electionBegins() {
-    beganNanos.ifPresent(began -> timeouts.termEnds(began, ledNanos));
+  /**
+   * The election of a later term begins.
+   *
+   * @param isTransfer the leader has asked for it, so its term has not failed
+   */
+  void electionBegins(boolean isTransfer) {
+    if (!isTransfer) beganNanos.ifPresent(began -> timeouts.termEnds(began, ledNanos));
+    seesElection = true;
   }
 }

@@ -22,8 +22,15 @@ public final class Timeouts {
   private static final int MANY_REPLICAS = 16;
   private static final int IDLE_GRACE_HEARTBEATS = 30;
 
+  /** An idle group waits while so many replicas of its node ask for votes. */
+  static final int ELECTIONS_OF_IDLE_GROUPS = 16;
+
+  /** A group that clients wait for has this limit, so it passes the idle ones. */
+  static final int ELECTIONS = 64;
+
   private final AtomicInteger leaders = new AtomicInteger();
   private final AtomicInteger followers = new AtomicInteger();
+  private final AtomicInteger elections = new AtomicInteger();
   private final Duration idleGrace;
   private final BackOffRule rule;
   private final Duration electionMax;
@@ -56,9 +63,27 @@ public final class Timeouts {
     leaders.addAndGet(change);
   }
 
-  /** A replica of this node begins to follow (1) or ends to (-1). */
+  /** A replica of this node takes a role other than leader (1), or leaves it (-1). */
   void countFollower(int change) {
     followers.addAndGet(change);
+  }
+
+  /** A replica of this node begins to ask for votes or pre-votes (1), or ends to (-1). */
+  void countElection(int change) {
+    elections.addAndGet(change);
+  }
+
+  /**
+   * Returns true if one more replica may ask for votes. Hundreds of elections at once delay each
+   * other beyond every timeout, and then never end.
+   */
+  boolean admitsElection(boolean isInDemand) {
+    return elections.get() < (isInDemand ? ELECTIONS : ELECTIONS_OF_IDLE_GROUPS);
+  }
+
+  /** Returns true if the timers of its replicas could keep this node busy. */
+  boolean hasMany() {
+    return leaders.get() + followers.get() > MANY_REPLICAS;
   }
 
   /**
@@ -66,7 +91,7 @@ public final class Timeouts {
    * the garbage collector would start elections in all of them, while nobody waits for them.
    */
   Duration idleGrace() {
-    return leaders.get() + followers.get() > MANY_REPLICAS ? idleGrace : Duration.ZERO;
+    return hasMany() ? idleGrace : Duration.ZERO;
   }
 
   /**

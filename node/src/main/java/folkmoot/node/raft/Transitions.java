@@ -44,12 +44,12 @@ final class Transitions {
 
   /**
    * Takes the first role. In a new group the planned leader stands at once, and the others leave it
-   * the time for that.
+   * the time for that. The same holds among many groups, which start a few at a time.
    */
   void firstFollower(Optional<String> plannedLeader) {
     Optional<Duration> turn =
         plannedLeader
-            .filter(planned -> replica.term() == 0)
+            .filter(planned -> replica.term() == 0 || replica.timeouts().hasMany())
             .map(
                 planned ->
                     planned.equals(replica.self().nodeId())
@@ -95,7 +95,7 @@ final class Transitions {
    */
   void candidate(boolean transfer) {
     replica.meters().electionsStarted.add(1);
-    if (!transfer) replica.termTracker().electionBegins();
+    replica.termTracker().electionBegins(transfer);
     replica.log().persist(new HardState(replica.term() + 1, Optional.of(replica.self())));
     become(new Candidate(replica, ++attempts, transfer));
   }

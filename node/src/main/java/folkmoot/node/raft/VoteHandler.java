@@ -57,7 +57,7 @@ final class VoteHandler {
       return;
     }
     if (replica.rules().stickiness().ignores(role.hearsLeader(), request)) return;
-    if (standing == Standing.LATER && !request.transfer()) replica.termTracker().electionBegins();
+    if (standing == Standing.LATER) replica.termTracker().electionBegins(request.transfer());
     HardState own =
         standing == Standing.LATER
             ? new HardState(request.term(), Optional.empty())
