@@ -111,7 +111,9 @@ final class LocalNodes implements AutoCloseable {
                 "folkmoot.remote-port", remote(node),
                 "folkmoot.peers", String.join(",", peers),
                 "folkmoot.data-dir", folder.resolve(id(node)).toString(),
-                "folkmoot.faults.enabled", true));
+                "folkmoot.faults.enabled", true,
+                // Writes wait for the batch before them, so a test can see them in the metrics.
+                "folkmoot.raft.batch-delay", "50ms"));
     Config config = settings.withFallback(ConfigFactory.load());
     return RunningNode.start(config, rules, Plugins.of(config, engines, Assertions::fail));
   }
