@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -246,6 +247,11 @@ public final class CrdtStore {
                     .withDispatcher(DISK_THREAD)),
             CRDT_REPLICATOR);
     context.watch(Adapter.toTyped(replicator));
+    RandomGenerator random = new SplittableRandom(dependencies.random().nextLong());
+    Adapter.actorOf(
+        context,
+        GossipPacer.props(replicator, settings.gossip(), dependencies.clock(), random),
+        GossipPacer.NAME);
     return replicator;
   }
 

@@ -30,6 +30,6 @@ final class Replication {
             .withPruning(NEVER, DurationConverters.toScala(Duration.ofMinutes(5)))
             // An entry as large as a bucket is no news.
             .withLogDataSizeExceeding(160 << 10);
-    return Replicator.props(own);
+    return Replicator.props(own).withMailbox(ReplicatorMailbox.ID);
   }
 }

@@ -1,0 +1,141 @@
+package folkmoot.node.crdt;
+
+import folkmoot.node.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+import org.apache.pekko.actor.AbstractActor;
+import org.apache.pekko.actor.ActorIdentity;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.Identify;
+import org.apache.pekko.actor.Props;
+import org.apache.pekko.cluster.ddata.Replicator$Internal$Gossip;
+import org.apache.pekko.cluster.ddata.Replicator$Internal$Status;
+import scala.Option;
+
+/**
+ * Sends gossip no faster than the other node takes it. In each round the replicator answers with
+ * all entries that differ, also with those that are still on their way. With megabytes of
+ * differences, a node would compress the same entries again and again, and serve nothing else.
+ *
+ * <p>The {@link ReplicatorMailbox} passes digests and gossip of other nodes to this actor, so the
+ * replicator's answers come here. Each gossip message is followed by {@link Identify}, which any
+ * release answers once it has merged the gossip. Gossip that waits longer than a round is dropped:
+ * the next round finds what still differs.
+ */
+final class GossipPacer extends AbstractActor {
+  static final String NAME = "gossip-pacer";
+
+  /** So many gossip messages to one node may be unanswered. */
+  static final int WINDOW = 2;
+
+  /** An answer that takes longer counts as lost. */
+  static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
+
+  private static final Duration FORGET_AFTER = Duration.ofMinutes(1);
+
+  private record Waiting(Replicator$Internal$Gossip gossip, long sinceNanos) {}
+
+  /** The replicator of one actor system. */
+  private static final class Peer {
+    final ActorRef replicator;
+    final List<Waiting> waiting = new ArrayList<>();
+    int unanswered;
+    long sentNanos;
+    long heardNanos;
+
+    Peer(ActorRef replicator) {
+      this.replicator = replicator;
+    }
+  }
+
+  private final ActorRef replicator;
+  private final Duration round;
+  private final Clock clock;
+  private final RandomGenerator random;
+
+  /** The key is the id of the peer's actor system. */
+  private final Map<Object, Peer> peers = new HashMap<>();
+
+  private GossipPacer(ActorRef replicator, Duration round, Clock clock, RandomGenerator random) {
+    this.replicator = replicator;
+    this.round = round;
+    this.clock = clock;
+    this.random = random;
+  }
+
+  static Props props(ActorRef replicator, Duration round, Clock clock, RandomGenerator random) {
+    return Props.create(GossipPacer.class, () -> new GossipPacer(replicator, round, clock, random));
+  }
+
+  /** Returns true for the messages that the replicator may answer with gossip. */
+  static boolean paces(Object message) {
+    return message instanceof Replicator$Internal$Status
+        || message instanceof Replicator$Internal$Gossip;
+  }
+
+  @Override
+  public Receive createReceive() {
+    return receiveBuilder()
+        .match(Replicator$Internal$Status.class, this::onStatus)
+        .match(Replicator$Internal$Gossip.class, this::onGossip)
+        .match(ActorIdentity.class, this::onAnswer)
+        .build();
+  }
+
+  private void onStatus(Replicator$Internal$Status status) {
+    if (!getSender().equals(replicator)) {
+      receive(status, status.fromSystemUid());
+      return;
+    }
+    Peer peer = peer(status.toSystemUid());
+    if (peer != null) peer.replicator.tell(status, replicator);
+  }
+
+  private void onGossip(Replicator$Internal$Gossip gossip) {
+    if (!getSender().equals(replicator)) {
+      receive(gossip, gossip.fromSystemUid());
+      return;
+    }
+    Peer peer = peer(gossip.toSystemUid());
+    if (peer == null) return;
+    peer.waiting.add(new Waiting(gossip, clock.nanos()));
+    send(gossip.toSystemUid().get(), peer);
+  }
+
+  private Peer peer(Option<Object> system) {
+    return system.isDefined() ? peers.get(system.get()) : null;
+  }
+
+  private void receive(Object message, Option<Object> system) {
+    long now = clock.nanos();
+    peers.values().removeIf(peer -> now - peer.heardNanos > FORGET_AFTER.toNanos());
+    if (system.isDefined())
+      peers.computeIfAbsent(system.get(), first -> new Peer(getSender())).heardNanos = now;
+    replicator.tell(message, getSelf());
+  }
+
+  private void onAnswer(ActorIdentity answer) {
+    Peer peer = peers.get(answer.correlationId());
+    if (peer == null) return;
+    peer.unanswered = Math.max(0, peer.unanswered - 1);
+    send(answer.correlationId(), peer);
+  }
+
+  /** It draws what it sends, because entries that differ in every round must not starve others. */
+  private void send(Object system, Peer peer) {
+    long now = clock.nanos();
+    peer.waiting.removeIf(each -> now - each.sinceNanos() > round.toNanos());
+    if (now - peer.sentNanos > ANSWER_TIMEOUT.toNanos()) peer.unanswered = 0;
+    while (peer.unanswered < WINDOW && !peer.waiting.isEmpty()) {
+      Waiting next = peer.waiting.remove(random.nextInt(peer.waiting.size()));
+      peer.replicator.tell(next.gossip(), replicator);
+      peer.replicator.tell(new Identify(system), getSelf());
+      peer.unanswered++;
+      peer.sentNanos = now;
+    }
+  }
+}
