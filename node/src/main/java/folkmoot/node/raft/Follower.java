@@ -229,6 +229,7 @@ final class Follower extends NonLeaderRole {
     replica.observer().heard(replica.self(), replica.term());
     long now = replica.clock().nanos();
     noteSilence(now);
+    if (leader.isPresent() && !rests) replica.timeouts().silenceEnds(now - heardNanos);
     heardNanos = now;
     patience = drawPatience();
     if (leader.filter(speaker::equals).isPresent()) return;

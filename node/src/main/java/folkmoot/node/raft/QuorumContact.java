@@ -2,12 +2,18 @@ package folkmoot.node.raft;
 
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
+import java.util.OptionalLong;
 
 /** Who of the voters is there, as far as a leader has heard of them (thesis §6.2). */
 final class QuorumContact {
   private final Replica replica;
 
   private final Quiescence quiescence;
+
+  /** When a majority was last heard, as the last sweep saw it. */
+  private OptionalLong heardNanos = OptionalLong.empty();
+
+  private long sweptNanos;
 
   QuorumContact(Replica replica, Quiescence quiescence) {
     this.replica = replica;
@@ -23,11 +29,19 @@ final class QuorumContact {
         .holds(replica.configuration(), voter -> quiescence.heard(voter, now), now, window());
   }
 
-  /** A majority that answers only just in time keeps the timeouts long. */
+  /**
+   * A majority that answers late lengthens the timeouts, and one that is just in time keeps them.
+   */
   void noteSilence(long now) {
-    if (replica.timeouts().factor() == 1) return;
+    boolean isBackedOff = replica.timeouts().factor() > 1;
+    if (quiescence.isOn()) heardNanos = OptionalLong.empty();
+    if (quiescence.isOn() && !isBackedOff) return;
     long heard = replica.configuration().reachedByQuorum(voter -> quiescence.heard(voter, now));
-    replica.timeouts().waited(now - heard, replica.timing().checkQuorum());
+    if (isBackedOff) replica.timeouts().waited(now - heard, replica.timing().checkQuorum());
+    if (heardNanos.isPresent() && heard != heardNanos.getAsLong())
+      replica.timeouts().silenceEnds(sweptNanos - heardNanos.getAsLong());
+    heardNanos = OptionalLong.of(heard);
+    sweptNanos = now;
   }
 
   /** For how long a voter may be silent; longer if this replica itself is late, at most twice. */

@@ -45,8 +45,7 @@ public final class Timeouts {
     this.clock = clock;
     this.gauge =
         MeterFamily.of(meters, "folkmoot_raft_")
-            .gauge(
-                "timeout_factor", "Factor of all Raft timeouts; above 1 after failed elections.");
+            .gauge("timeout_factor", "Factor of all Raft timeouts; above 1 while nodes are slow.");
     gauge.set(1);
   }
 
@@ -105,6 +104,12 @@ public final class Timeouts {
   /** See {@link BackOffRule#afterTerm}. */
   void termEnds(long beganNanos, OptionalLong ledNanos) {
     change(before -> rule.afterTerm(before, beganNanos, ledNanos, clock.nanos(), electionMax));
+  }
+
+  /** See {@link BackOffRule#afterSilence}. */
+  void silenceEnds(long nanos) {
+    if (nanos > electionMax.toNanos())
+      change(before -> rule.afterSilence(before, nanos, clock.nanos(), electionMax));
   }
 
   /** See {@link BackOffRule#afterWait}. */

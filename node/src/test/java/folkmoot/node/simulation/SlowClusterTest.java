@@ -50,6 +50,14 @@ class SlowClusterTest {
         }
       };
 
+  private static final BackOffRule WAITS_FOR_FAILED_TERMS =
+      new BackOffRule() {
+        @Override
+        public BackOff afterSilence(BackOff before, long silentNanos, long now, Duration max) {
+          return before;
+        }
+      };
+
   private static LongStream seeds() {
     return LongStream.rangeClosed(1, SEEDS);
   }
@@ -67,6 +75,17 @@ class SlowClusterTest {
   @Test
   void timeoutsThatShrinkWhileTheyAreNeededAreFound() {
     assertThat(seeds().anyMatch(seed -> !keepALeader(seed, FORGETS_WHAT_IS_NEEDED))).isTrue();
+  }
+
+  @Test
+  void nodesThatSlowDownKeepTheirLeader() {
+    assertThat(seeds()).allMatch(seed -> slowDownWithOneLeader(seed, BackOffRule.DOUBLING));
+  }
+
+  @Test
+  void timeoutsThatGrowOnlyAfterElectionsAreFound() {
+    assertThat(seeds().anyMatch(seed -> !slowDownWithOneLeader(seed, WAITS_FOR_FAILED_TERMS)))
+        .isTrue();
   }
 
   @Test
@@ -101,6 +120,18 @@ class SlowClusterTest {
       Optional<TestNode> leader = cluster.leader();
       return leader.isPresent()
           && !cluster.runUntil(() -> !cluster.leader().equals(leader), Duration.ofSeconds(20));
+    }
+  }
+
+  private static boolean slowDownWithOneLeader(long seed, BackOffRule rule) {
+    try (TestCluster cluster = Moot.of(3).seed(seed).rule(rule).start()) {
+      Optional<TestNode> leader = Optional.of(cluster.awaitLeader());
+      for (int millis = 50; millis <= 500; millis += 50) {
+        cluster.delay(Duration.ofMillis(millis));
+        if (cluster.runUntil(() -> !cluster.leader().equals(leader), Duration.ofSeconds(2)))
+          return false;
+      }
+      return true;
     }
   }
 

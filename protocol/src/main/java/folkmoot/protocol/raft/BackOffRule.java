@@ -8,9 +8,10 @@ import java.util.OptionalLong;
  * round trip (§5.6), and on a slow machine no fixed range is. So they double while terms fail, as
  * those of PBFT do (Castro and Liskov 1999, §4.5.2).
  *
- * <p>Only terms count, and a term begins only after a majority has granted a pre-vote. So a node
- * that is cut off, or whose peers are down, does not back off. The rule changes how long a replica
- * waits, and never what it decides. Each {@code electionMax} is the configured one.
+ * <p>Only terms and late messages count, and a term begins only after a majority has granted a
+ * pre-vote. So a node that is cut off, or whose peers are down, does not back off. The rule changes
+ * how long a replica waits, and never what it decides. Each {@code electionMax} is the configured
+ * one.
  */
 public interface BackOffRule {
 
@@ -33,10 +34,25 @@ public interface BackOffRule {
       BackOff before, long beganNanos, OptionalLong ledNanos, long now, Duration electionMax) {
     long brief = Duration.ofSeconds(2).toNanos() + twoTimeouts(before, electionMax);
     boolean hasLasted = ledNanos.isPresent() && now - ledNanos.getAsLong() > brief;
+    return hasLasted ? before : raised(before, beganNanos, now);
+  }
+
+  /**
+   * A silence of the leader, or of a majority, has ended. It adds a step if it has lasted longer
+   * than the timeout, so that nodes back off before they lose their leader. A far longer silence
+   * was a partition or a pause, which says nothing about the next round trip.
+   */
+  default BackOff afterSilence(BackOff before, long silentNanos, long now, Duration electionMax) {
+    long timeout = factor(before) * electionMax.toNanos();
+    boolean isNearMiss = silentNanos > timeout && silentNanos <= 4 * timeout;
+    return isNearMiss ? raised(before, now - silentNanos, now) : before;
+  }
+
+  /** Adds a step, unless one was added since the cause began. */
+  private BackOff raised(BackOff before, long beganNanos, long now) {
     boolean isCounted = before.steps() > 0 && beganNanos - before.raisedNanos() < 0;
-    if (hasLasted || isCounted) return before;
     int mostSteps = 6;
-    return new BackOff(Math.min(mostSteps, before.steps() + 1), now, now);
+    return isCounted ? before : new BackOff(Math.min(mostSteps, before.steps() + 1), now, now);
   }
 
   /**

@@ -46,6 +46,21 @@ class BackOffRuleTest {
   }
 
   @Test
+  void aSilenceAddsAStepOnlyIfItWasSomewhatLongerThanTheTimeout() {
+    List<Integer> factors = new ArrayList<>();
+    for (long millis : List.of(600L, 601L, 2400L, 2401L))
+      factors.add(RULE.factor(RULE.afterSilence(failed(2), millis * 1_000_000, 5 * SECOND, MAX)));
+    assertThat(factors).containsExactly(2, 4, 4, 2);
+  }
+
+  @Test
+  void oneSilenceInManyGroupsCountsOnce() {
+    BackOff first = RULE.afterSilence(BackOff.NONE, SECOND, 5 * SECOND, MAX);
+    assertThat(first.steps()).isOne();
+    assertThat(RULE.afterSilence(first, SECOND, 5 * SECOND + 1, MAX)).isEqualTo(first);
+  }
+
+  @Test
   void stepsAreForgottenOneByOne() {
     assertThat(RULE.factor(RULE.faded(failed(3), 10 * SECOND, MAX))).isEqualTo(4);
     assertThat(RULE.factor(RULE.faded(failed(3), 11 * SECOND, MAX))).isEqualTo(2);
