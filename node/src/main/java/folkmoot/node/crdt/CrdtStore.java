@@ -250,7 +250,8 @@ public final class CrdtStore {
     RandomGenerator random = new SplittableRandom(dependencies.random().nextLong());
     Adapter.actorOf(
         context,
-        GossipPacer.props(replicator, settings.gossip(), dependencies.clock(), random),
+        Replication.pacerProps(
+            context.getSystem(), settings, replicator, dependencies.clock(), random),
         GossipPacer.NAME);
     return replicator;
   }

@@ -1,8 +1,11 @@
 package folkmoot.node.crdt;
 
 import com.typesafe.config.Config;
+import folkmoot.node.time.Clock;
 import java.time.Duration;
 import java.util.Set;
+import java.util.random.RandomGenerator;
+import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.ddata.Replicator;
@@ -18,9 +21,8 @@ final class Replication {
   private Replication() {}
 
   static Props props(ActorSystem<?> system, CrdtSettings settings, Props durableStore) {
-    Config config = system.settings().config().getConfig("pekko.cluster.distributed-data");
     ReplicatorSettings own =
-        ReplicatorSettings.apply(config)
+        ReplicatorSettings.apply(config(system))
             .withDurableStoreProps(durableStore)
             .withDurableKeys(Set.of("*"))
             .withGossipInterval(DurationConverters.toScala(settings.gossip()))
@@ -31,5 +33,20 @@ final class Replication {
             // An entry as large as a bucket is no news.
             .withLogDataSizeExceeding(160 << 10);
     return Replicator.props(own).withMailbox(ReplicatorMailbox.ID);
+  }
+
+  /** The pacer runs on the dispatcher of the replicator, so injected faults reach it, too. */
+  static Props pacerProps(
+      ActorSystem<?> system,
+      CrdtSettings settings,
+      ActorRef replicator,
+      Clock clock,
+      RandomGenerator random) {
+    return GossipPacer.props(replicator, settings.gossip(), clock, random)
+        .withDispatcher(ReplicatorSettings.apply(config(system)).dispatcher());
+  }
+
+  private static Config config(ActorSystem<?> system) {
+    return system.settings().config().getConfig("pekko.cluster.distributed-data");
   }
 }

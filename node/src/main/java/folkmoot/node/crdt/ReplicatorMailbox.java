@@ -1,56 +1,64 @@
 package folkmoot.node.crdt;
 
 import com.typesafe.config.Config;
-import folkmoot.node.faults.BlockedPeers;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSelection;
 import org.apache.pekko.actor.ActorSystem;
-import org.apache.pekko.actor.Address;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.dispatch.Envelope;
 import org.apache.pekko.dispatch.MailboxType;
 import org.apache.pekko.dispatch.MessageQueue;
-import org.apache.pekko.dispatch.ProducesMessageQueue;
-import org.apache.pekko.dispatch.UnboundedMailbox;
 import scala.Option;
 
 /**
  * The mailbox of the replicator. It passes the digests and gossip of other nodes to the {@link
- * GossipPacer} beside the replicator, and drops what comes from {@link BlockedPeers}.
+ * GossipPacer} beside the replicator. All else goes into the mailbox that its setting {@code queue}
+ * names, which fault injection replaces.
  */
-public final class ReplicatorMailbox
-    implements MailboxType, ProducesMessageQueue<UnboundedMailbox.MessageQueue> {
+public final class ReplicatorMailbox implements MailboxType {
   /** Its name in reference.conf. */
   static final String ID = "pekko.actor.mailbox.folkmoot-replicator";
 
+  private final String queue;
+
   /** Pekko calls this. */
-  public ReplicatorMailbox(ActorSystem.Settings settings, Config config) {}
+  public ReplicatorMailbox(ActorSystem.Settings settings, Config config) {
+    this.queue = config.getString("queue");
+  }
 
   @Override
   public MessageQueue create(Option<ActorRef> owner, Option<ActorSystem> system) {
     return new Diverting(
-        BlockedPeers.of(Adapter.toTyped(system.get())),
+        system.get().mailboxes().lookup(queue).create(owner, system),
         system.get().actorSelection(owner.get().path().parent().child(GossipPacer.NAME)));
   }
 
-  private static final class Diverting extends UnboundedMailbox.MessageQueue {
-    private static final long serialVersionUID = 1;
-
-    private final transient BlockedPeers blockedPeers;
-    private final transient ActorSelection pacer;
-
-    Diverting(BlockedPeers blockedPeers, ActorSelection pacer) {
-      this.blockedPeers = blockedPeers;
-      this.pacer = pacer;
+  private record Diverting(MessageQueue queue, ActorSelection pacer) implements MessageQueue {
+    @Override
+    public void enqueue(ActorRef receiver, Envelope envelope) {
+      if (GossipPacer.paces(envelope.message())
+          && envelope.sender().path().address().hasGlobalScope())
+        pacer.tell(envelope.message(), envelope.sender());
+      else queue.enqueue(receiver, envelope);
     }
 
     @Override
-    public void enqueue(ActorRef receiver, Envelope envelope) {
-      Address from = envelope.sender().path().address();
-      if (blockedPeers.isTo(from)) return;
-      if (from.hasGlobalScope() && GossipPacer.paces(envelope.message()))
-        pacer.tell(envelope.message(), envelope.sender());
-      else super.enqueue(receiver, envelope);
+    public Envelope dequeue() {
+      return queue.dequeue();
+    }
+
+    @Override
+    public int numberOfMessages() {
+      return queue.numberOfMessages();
+    }
+
+    @Override
+    public boolean hasMessages() {
+      return queue.hasMessages();
+    }
+
+    @Override
+    public void cleanUp(ActorRef owner, MessageQueue deadLetters) {
+      queue.cleanUp(owner, deadLetters);
     }
   }
 }

@@ -35,8 +35,7 @@ public final class BlockedPeers implements Extension {
     deafTo = new TreeSet<>(addresses);
   }
 
-  /** Returns true if nothing from this address is heard. */
-  public boolean isTo(Address speaker) {
+  boolean isTo(Address speaker) {
     TreeSet<String> now = deafTo;
     if (now.isEmpty() || speaker.host().isEmpty() || speaker.port().isEmpty()) return false;
     return now.contains(speaker.host().get() + ":" + speaker.port().get());
