@@ -77,6 +77,7 @@ final class Deduplicator {
   /** Writes what the batch has changed. */
   void save(StateBatch into) {
     sessions.save(into);
+    keys.trim();
     if (!timeUnsaved) return;
     byte[] time = ByteBuffer.allocate(Long.BYTES).putLong(logTime).array();
     into.set(RecordLayout.TIME, RecordLayout.value(timeIndex, time));

@@ -14,12 +14,17 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The first answers to requests with idempotency keys, a record each. In memory is only in which
- * order they came and until when they are kept; entries with keys alone make any of them go.
+ * Keeps the first answer to each request with an idempotency key, in a record of its own. Only
+ * entries with such a key remove older ones.
+ *
+ * <p>The heap holds the order and the expiry of the keys, as far as the share of this group goes.
+ * Beyond it, it holds only the oldest keys, and reads all records again when those are gone. The
+ * share changes no result.
  */
 final class IdempotencyKeys {
   /** A key, and the entry that came with it first. */
@@ -28,31 +33,77 @@ final class IdempotencyKeys {
   /** A request and its answer; {@code outcome} has the index of the entry as its version. */
   private record Answered(Digest request, long untilMillis, Outcome outcome, Outcome.First first) {}
 
+  /** At least one key in so many stays in the heap. That bounds the records read per write. */
+  private static final int READS_PER_KEY = 16;
+
   private final IdempotencyRule rule;
-  private final Deque<Kept> oldestFirst = new ArrayDeque<>();
+  private final RecordStateStore store;
+  private Deque<Kept> oldestFirst;
+
+  /** The number of keys that are newer than all of {@link #oldestFirst}. */
+  private int onDiskOnly;
 
   IdempotencyKeys(IdempotencyRule rule, RecordStateStore store) {
     this.rule = rule;
+    this.store = store;
+    load(Map.of());
+    trim();
+  }
+
+  /**
+   * Reads all keys into the heap.
+   *
+   * @param changed the records of the present batch, which the store does not show yet
+   */
+  private void load(Map<ByteBuffer, Optional<byte[]>> changed) {
     List<Kept> found = new ArrayList<>();
     store.each(
         RecordLayout.IDEMPOTENCY_KEYS,
-        (key, stored) ->
-            found.add(
-                new Kept(
-                    stored.version(),
-                    decode(stored).untilMillis(),
-                    RecordLayout.idempotencyKeyName(key))));
+        (key, stored) -> {
+          if (!changed.containsKey(ByteBuffer.wrap(key))) found.add(kept(key, stored));
+        });
+    changed.forEach(
+        (key, value) -> {
+          if (value.isPresent()
+              && RecordLayout.startsWith(key.array(), RecordLayout.IDEMPOTENCY_KEYS))
+            found.add(kept(key.array(), RecordLayout.versioned(value.get())));
+        });
     found.sort(Comparator.comparingLong(Kept::index));
-    oldestFirst.addAll(found);
+    oldestFirst = new ArrayDeque<>(found);
+    onDiskOnly = 0;
+  }
+
+  private static Kept kept(byte[] key, Versioned stored) {
+    return new Kept(
+        stored.version(), decode(stored).untilMillis(), RecordLayout.idempotencyKeyName(key));
+  }
+
+  /** Leaves the keys beyond the share of this group to the disk. */
+  void trim() {
+    int most = Math.max(store.idempotencyKeysInHeap(), size() / READS_PER_KEY);
+    if (oldestFirst.size() <= most) return;
+    onDiskOnly += oldestFirst.size() - most;
+    oldestFirst = new ArrayDeque<>(oldestFirst.stream().limit(most).toList());
+  }
+
+  private int size() {
+    return oldestFirst.size() + onDiskOnly;
+  }
+
+  int inHeap() {
+    return oldestFirst.size();
+  }
+
+  private Kept oldest(StateBatch records) {
+    if (oldestFirst.isEmpty()) load(records.changed());
+    return oldestFirst.element();
   }
 
   /** Applies a change if its key is new, and says what it or the first one came to. */
   Outcome apply(
       Keyed keyed, long index, long logTime, StateBatch records, Supplier<Outcome> change) {
-    while (!oldestFirst.isEmpty()
-        && !rule.isRemembered(oldestFirst.peek().untilMillis(), logTime)) {
-      forget(oldestFirst.poll(), records);
-    }
+    while (size() > 0 && !rule.isRemembered(oldest(records).untilMillis(), logTime))
+      forgetOldest(records);
     byte[] key = RecordLayout.idempotencyKey(keyed.name());
     Optional<Answered> known =
         records.value(key).map(RecordLayout::versioned).map(IdempotencyKeys::decode);
@@ -61,18 +112,23 @@ final class IdempotencyKeys {
       return rule.repeated(first.outcome(), first.first(), first.request(), keyed.request(), index);
     }
     // Not at the head although it is over: keys before it were to be kept longer.
-    if (known.isPresent()) oldestFirst.removeIf(kept -> kept.name().equals(keyed.name()));
-    while (oldestFirst.size() >= keyed.keeping().most()) forget(oldestFirst.poll(), records);
+    if (known.isPresent()) {
+      if (onDiskOnly > 0) load(records.changed());
+      oldestFirst.removeIf(kept -> kept.name().equals(keyed.name()));
+    }
+    while (size() >= keyed.keeping().most()) forgetOldest(records);
     Outcome outcome = change.get();
     long until = logTime + keyed.keeping().millis();
     Outcome.First first = new Outcome.First(keyed.copies(), keyed.leader());
-    oldestFirst.add(new Kept(index, until, keyed.name()));
+    if (onDiskOnly > 0) onDiskOnly++;
+    else oldestFirst.add(new Kept(index, until, keyed.name()));
     records.set(key, encode(new Answered(keyed.request(), until, outcome, first)));
     return outcome;
   }
 
-  private static void forget(Kept kept, StateBatch records) {
-    records.remove(RecordLayout.idempotencyKey(kept.name()));
+  private void forgetOldest(StateBatch records) {
+    records.remove(RecordLayout.idempotencyKey(oldest(records).name()));
+    oldestFirst.remove();
   }
 
   private static byte[] encode(Answered answered) {

@@ -49,6 +49,9 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
   /** The content from a key on. */
   abstract RecordCursor from(byte[] key);
 
+  /** Returns the share of this group in the {@link IdempotencyKeys} that the heap may hold. */
+  abstract int idempotencyKeysInHeap();
+
   /** Lets go of what the store holds; called once. */
   abstract void release();
 

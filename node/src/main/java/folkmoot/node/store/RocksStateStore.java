@@ -258,6 +258,11 @@ final class RocksStateStore extends RecordStateStore {
   }
 
   @Override
+  int idempotencyKeysInHeap() {
+    return stores.idempotencyKeyShare();
+  }
+
+  @Override
   public long contentHash() {
     checkOpen();
     long sum = 0;

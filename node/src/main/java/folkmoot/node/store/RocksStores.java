@@ -54,6 +54,9 @@ public final class RocksStores implements AutoCloseable {
   /** The heap in which the {@link WriteBuffer}s of all groups keep small batches. */
   private static final int BUFFERED_BYTES = 8 << 20;
 
+  /** So many {@link IdempotencyKeys} of all groups are in the heap. They take about 35 MiB. */
+  private static final int IDEMPOTENCY_KEYS_IN_HEAP = 1 << 19;
+
   private static final String CURRENT = "CURRENT";
   private static final byte[] DEFAULT_FAMILY = RocksDB.DEFAULT_COLUMN_FAMILY;
 
@@ -73,7 +76,7 @@ public final class RocksStores implements AutoCloseable {
   /** The groups that there were when the stores were opened; empty until that is known. */
   private Optional<SortedSet<String>> settled = Optional.empty();
 
-  private volatile int bufferShare = BUFFERED_BYTES;
+  private volatile int openStores;
   private int uses;
   private boolean closed;
 
@@ -165,7 +168,7 @@ public final class RocksStores implements AutoCloseable {
   private synchronized void handOut(String group) {
     Invariants.check(!closed, "the stores are open when the one of %s is asked for", group);
     Invariants.check(handedOut.add(group), "the store of %s is handed out once", group);
-    bufferShare = BUFFERED_BYTES / handedOut.size();
+    openStores = handedOut.size();
     use();
   }
 
@@ -200,7 +203,12 @@ public final class RocksStores implements AutoCloseable {
 
   /** Returns how many bytes the {@link WriteBuffer} of one group may keep. */
   int bufferShare() {
-    return bufferShare;
+    return BUFFERED_BYTES / Math.max(1, openStores);
+  }
+
+  /** Returns how many idempotency keys of one group may stay in the heap. */
+  int idempotencyKeyShare() {
+    return IDEMPOTENCY_KEYS_IN_HEAP / Math.max(1, openStores);
   }
 
   /** Hands out no more stores; does not flush. */
@@ -221,7 +229,7 @@ public final class RocksStores implements AutoCloseable {
   /** The store of a group is closed. */
   synchronized void giveBack(String group) {
     handedOut.remove(group);
-    bufferShare = BUFFERED_BYTES / Math.max(1, handedOut.size());
+    openStores = handedOut.size();
     leave();
   }
 

@@ -37,6 +37,9 @@ public final class SortedMapStateStore extends RecordStateStore {
 
   /** What survives a crash: the flushed state, and perhaps more. */
   public static final class Medium {
+    /** A test may lower it. */
+    int idempotencyKeysInHeap = Integer.MAX_VALUE;
+
     private State flushed = State.EMPTY;
     private final List<State> applied = new ArrayList<>();
     private Optional<State> staged = Optional.empty();
@@ -351,6 +354,11 @@ public final class SortedMapStateStore extends RecordStateStore {
         medium.staged = Optional.of(new State(records, all));
       }
     }
+  }
+
+  @Override
+  int idempotencyKeysInHeap() {
+    return medium.idempotencyKeysInHeap;
   }
 
   @Override
