@@ -81,7 +81,12 @@ public final class ClusterClient {
    * @throws Failure if no node could be reached, or if the write may have left without an answer
    */
   public Reply write(String method, String path, byte[] body) {
-    return first(method, path, body, true, ANSWER);
+    return write(method, path, body, ANSWER);
+  }
+
+  /** Writes, and waits so long for the answer. */
+  public Reply write(String method, String path, byte[] body, Duration timeout) {
+    return first(method, path, body, true, timeout);
   }
 
   private Reply first(String method, String path, byte[] body, boolean write, Duration timeout) {

@@ -2,10 +2,12 @@ package folkmoot.deploy.command;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import folkmoot.deploy.client.ClusterClient.Reply;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,6 +20,9 @@ import picocli.CommandLine.Parameters;
     description = "Creates a keyspace, and returns when it serves.",
     footer = {"", "Ends with 4 if there is one of this name."})
 final class KsCreateCommand extends KeyspaceCommand {
+  private static final int FEW_PARTITIONS = 8;
+  private static final Duration LONG_DEADLINE = Duration.ofSeconds(30);
+
   @Parameters(paramLabel = "NAME", description = "Lower-case letters, digits, \"_\" and \"-\".")
   String name;
 
@@ -101,10 +106,17 @@ final class KsCreateCommand extends KeyspaceCommand {
           order.put(option, value);
         });
     byte[] body = order.toString().getBytes(StandardCharsets.UTF_8);
-    return tell(
-        client().write("POST", PATH, body),
-        true,
-        made -> terminal.say("created " + summary(made)),
-        terminal);
+    return tell(create(body), true, made -> terminal.say("created " + summary(made)), terminal);
+  }
+
+  /** Partitions start a few at a time, so many of them need more than the default deadline. */
+  private Reply create(byte[] body) {
+    if (partitions != null && partitions > FEW_PARTITIONS) {
+      String path = PATH + "?timeout=" + LONG_DEADLINE.toMillis();
+      Reply reply = client().write("POST", path, body, LONG_DEADLINE.plusSeconds(3));
+      // The nodes may allow only shorter deadlines.
+      if (!reply.answer().json().path("code").asText().equals("invalid_timeout")) return reply;
+    }
+    return client().write("POST", PATH, body);
   }
 }

@@ -41,6 +41,19 @@ class KeyspaceCommandsTest extends TwoStubs {
   }
 
   @Test
+  void manyPartitionsGetALongDeadlineIfTheNodeAllowsIt() {
+    first.play(
+        asked ->
+            asked.path().contains("timeout")
+                ? new Answer(400, "{\"error\":\"too long\",\"code\":\"invalid_timeout\"}")
+                : new Answer(201, "{" + ORDERS + "}"));
+    assertThat(shell.run("ks", "create", "orders", "--partitions", "256")).as(shell.err()).isZero();
+    assertThat(first.asked())
+        .extracting(Asked::path)
+        .containsExactly("/v1/keyspaces?timeout=30000", "/v1/keyspaces");
+  }
+
+  @Test
   void listAndDescribeAreTables() {
     first.play(asked -> new Answer(200, "{\"keyspaces\":[{" + ORDERS + "}]}"));
     assertThat(shell.run("keyspace", "list")).isZero();
