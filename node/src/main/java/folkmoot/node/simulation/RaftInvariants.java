@@ -366,7 +366,7 @@ final class RaftInvariants implements ReplicaObserver {
   @Override
   public void round(Voter self, long term, long round) {
     readRoundInvariant.opened(term, round);
-    changes.ifPresent(each -> each.round(self, term));
+    changes.ifPresent(each -> each.round(self, term, factors.of(self)));
     pausedLeaderInvariant.leads(self, term, "a round is opened");
   }
 

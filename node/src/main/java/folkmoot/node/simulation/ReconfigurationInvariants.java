@@ -191,10 +191,15 @@ final class ReconfigurationInvariants {
     else moving.remove(self);
   }
 
-  void round(Voter self, long term) {
+  /**
+   * @param factor of its timeouts: a leader that has backed off outlasts a longer pause
+   */
+  void round(Voter self, long term, int factor) {
     Round last = moving.replace(self, new Round(term, findings.nowNanos()));
     findings.check(
-        last == null || last.term() != term || findings.nowNanos() - last.nanos() < RESTED_NANOS,
+        last == null
+            || last.term() != term
+            || findings.nowNanos() - last.nanos() < factor * RESTED_NANOS,
         "rest: %s sends no heartbeats while its group moves",
         self);
   }
