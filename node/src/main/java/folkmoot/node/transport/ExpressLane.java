@@ -3,7 +3,9 @@ package folkmoot.node.transport;
 import folkmoot.protocol.membership.NodeHeartbeat;
 import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.wire.WireMessage;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -20,13 +22,20 @@ final class ExpressLane {
   /** A group is idle after one or two times so many heartbeats of the node; it rests after 20. */
   static final int QUIET_BEATS = 40;
 
+  /** Reads are confirmed by heartbeats. With more for one of the node, a group is busy. */
+  static final int MOST_PER_BEAT = 8;
+
   private Set<String> busy = new HashSet<>();
   private Set<String> busyBefore = new HashSet<>();
   private int beats;
 
+  /** The heartbeats of each group since the last one of the node. */
+  private final Map<String, Integer> recent = new HashMap<>();
+
   /** Notes a message to the peer, and tells whether it may pass others. */
   boolean admits(WireMessage message) {
     if (message instanceof NodeHeartbeat) {
+      recent.clear();
       if (++beats == QUIET_BEATS) {
         beats = 0;
         busyBefore = busy;
@@ -36,7 +45,7 @@ final class ExpressLane {
     }
     if (!(message instanceof RaftMessage raft)) return false;
     if (isVote(raft)) return true;
-    if (isHeartbeat(raft))
+    if (isHeartbeat(raft) && recent.merge(raft.group(), 1, Integer::sum) <= MOST_PER_BEAT)
       return !busy.contains(raft.group()) && !busyBefore.contains(raft.group());
     busy.add(raft.group());
     return false;

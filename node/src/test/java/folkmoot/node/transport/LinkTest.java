@@ -160,6 +160,19 @@ class LinkTest {
   }
 
   @Test
+  void aGroupThatConfirmsManyReadsIsNotIdle() {
+    node2Speaks(ExpressLane.LEVEL);
+    for (int round = 0; round < 3; round++) {
+      beat(1);
+      for (int sent = 0; sent < ExpressLane.MOST_PER_BEAT; sent++)
+        assertThat(goesExpress(HEARTBEAT)).isTrue();
+    }
+    assertThat(goesExpress(HEARTBEAT)).isFalse();
+    beat(1);
+    assertThat(goesExpress(HEARTBEAT)).isFalse();
+  }
+
+  @Test
   void aPeerOfAnOlderReleaseHasOneLane() {
     node2Speaks(ExpressLane.LEVEL - 1);
     assertThat(say(node1, VOTE, BEAT, HEARTBEAT)).hasSize(1);
