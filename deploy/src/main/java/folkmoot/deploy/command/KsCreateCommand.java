@@ -21,6 +21,8 @@ import picocli.CommandLine.Parameters;
     footer = {"", "Ends with 4 if there is one of this name."})
 final class KsCreateCommand extends KeyspaceCommand {
   private static final int FEW_PARTITIONS = 8;
+
+  /** By default nodes allow no longer one. The partitions go on starting after it. */
   private static final Duration LONG_DEADLINE = Duration.ofSeconds(30);
 
   @Parameters(paramLabel = "NAME", description = "Lower-case letters, digits, \"_\" and \"-\".")

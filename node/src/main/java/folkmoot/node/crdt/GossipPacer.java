@@ -32,9 +32,10 @@ final class GossipPacer extends AbstractActor {
   /** So many gossip messages to one node may be unanswered. */
   static final int WINDOW = 2;
 
-  /** An answer that takes longer counts as lost. */
+  /** A later answer counts as lost. So a very slow peer still gets one window in this time. */
   static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
 
+  /** A peer that is silent for so long is forgotten, until its next message. */
   private static final Duration FORGET_AFTER = Duration.ofMinutes(1);
 
   private record Waiting(Replicator$Internal$Gossip gossip, long sinceNanos) {}

@@ -39,7 +39,7 @@ abstract class AbstractCandidate extends NonLeaderRole {
   /** Asks once the term and the own vote are durable (Raft Figure 2), and gives it one timeout. */
   @Override
   final void enter() {
-    replica.timeouts().countFollower(1);
+    replica.timeouts().countNonLeader(1);
     replica.timeouts().countElection(1);
     replica.log().whenDurable(Revealed.CANDIDACY, this::ask);
   }
@@ -88,7 +88,7 @@ abstract class AbstractCandidate extends NonLeaderRole {
   @Override
   final void leave() {
     replica.timers().cancel(Replica.Timer.ELECTION);
-    replica.timeouts().countFollower(-1);
+    replica.timeouts().countNonLeader(-1);
     stopAsking();
   }
 

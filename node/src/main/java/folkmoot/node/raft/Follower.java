@@ -105,7 +105,7 @@ final class Follower extends NonLeaderRole {
 
   @Override
   void enter() {
-    replica.timeouts().countFollower(1);
+    replica.timeouts().countNonLeader(1);
     heardNanos = replica.clock().nanos();
     askedNanos = heardNanos;
     patience = turn.orElseGet(this::drawPatience);
@@ -165,7 +165,7 @@ final class Follower extends NonLeaderRole {
 
   @Override
   void leave() {
-    replica.timeouts().countFollower(-1);
+    replica.timeouts().countNonLeader(-1);
     replica.timers().cancel(Replica.Timer.ELECTION);
     reads.refuseAll();
   }

@@ -29,7 +29,7 @@ public final class Timeouts {
   static final int ELECTIONS = 64;
 
   private final AtomicInteger leaders = new AtomicInteger();
-  private final AtomicInteger followers = new AtomicInteger();
+  private final AtomicInteger nonLeaders = new AtomicInteger();
   private final AtomicInteger elections = new AtomicInteger();
   private final Duration idleGrace;
   private final BackOffRule rule;
@@ -63,8 +63,8 @@ public final class Timeouts {
   }
 
   /** A replica of this node takes a role other than leader (1), or leaves it (-1). */
-  void countFollower(int change) {
-    followers.addAndGet(change);
+  void countNonLeader(int change) {
+    nonLeaders.addAndGet(change);
   }
 
   /** A replica of this node begins to ask for votes or pre-votes (1), or ends to (-1). */
@@ -82,7 +82,7 @@ public final class Timeouts {
 
   /** Returns true if the timers of its replicas could keep this node busy. */
   boolean hasMany() {
-    return leaders.get() + followers.get() > MANY_REPLICAS;
+    return leaders.get() + nonLeaders.get() > MANY_REPLICAS;
   }
 
   /**
