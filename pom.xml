@@ -58,6 +58,7 @@
     <archunit.version>1.5.0</archunit.version>
     <kubernetes-model.version>7.7.0</kubernetes-model.version>
     <google-java-format.version>1.28.0</google-java-format.version>
+    <jazzer.version>0.30.0</jazzer.version>
     <!-- The last version that runs on Java 17, and the analysis that it needs. -->
     <error-prone.version>2.42.0</error-prone.version>
     <dataflow.version>3.41.0-eisop1</dataflow.version>
@@ -487,6 +488,52 @@
                       <groupId>io.github.eisop</groupId>
                       <artifactId>dataflow-errorprone</artifactId>
                       <version>${dataflow.version}</version>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- -Pfuzz leaves what deploy/fuzz needs: the class paths, and Jazzer, which fuzzes the parsers. -->
+    <profile>
+      <id>fuzz</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>fuzz-class-path</id>
+                <phase>test-compile</phase>
+                <goals>
+                  <goal>build-classpath</goal>
+                </goals>
+                <configuration>
+                  <outputFile>${project.build.directory}/fuzz.classpath</outputFile>
+                </configuration>
+              </execution>
+              <execution>
+                <id>jazzer</id>
+                <inherited>false</inherited>
+                <phase>test-compile</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/jazzer</outputDirectory>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>com.code-intelligence</groupId>
+                      <artifactId>jazzer</artifactId>
+                      <version>${jazzer.version}</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>com.code-intelligence</groupId>
+                      <artifactId>jazzer-api</artifactId>
+                      <version>${jazzer.version}</version>
                     </artifactItem>
                   </artifactItems>
                 </configuration>

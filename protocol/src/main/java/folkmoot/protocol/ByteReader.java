@@ -29,6 +29,9 @@ public final class ByteReader {
       if (!from.bytes.hasRemaining()) return read;
     } catch (BufferUnderflowException cut) {
       throw new IllegalArgumentException("the bytes are cut short", cut);
+    } catch (Invariants.InvariantBroken impossible) {
+      // The constructor of a value has refused it. That is a fault of the bytes, not of this node.
+      throw new IllegalArgumentException(impossible.getMessage(), impossible);
     }
     throw new IllegalArgumentException(
         String.format(Locale.ROOT, "%d bytes are too many", from.bytes.remaining()));
@@ -36,6 +39,14 @@ public final class ByteReader {
 
   public int code() {
     return bytes.get();
+  }
+
+  /** Reads the code of one of these constants, which is its position. */
+  public <E> E oneOf(E[] constants) {
+    int code = code();
+    if (code < 0 || code >= constants.length)
+      throw new IllegalArgumentException("an unknown code: " + code);
+    return constants[code];
   }
 
   public boolean flag() {

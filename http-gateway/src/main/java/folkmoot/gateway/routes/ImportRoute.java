@@ -79,10 +79,7 @@ record ImportRoute(PartitionRequest request) {
         records.add(record);
         bytes += record.key().getBytes(UTF_8).length + record.value().length;
       }
-    } catch (InvalidJson
-        | IllegalArgumentException
-        | IndexOutOfBoundsException
-        | ClassCastException malformed) {
+    } catch (InvalidJson | IllegalArgumentException malformed) {
       throw invalid(malformed.getMessage());
     }
     if (bytes > MAX_ENTRY_BYTES) throw BadRequest.tooLarge("Keys and values", MAX_ENTRY_BYTES);

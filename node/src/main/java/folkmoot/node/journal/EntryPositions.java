@@ -9,6 +9,9 @@ import java.util.List;
  * most two blocks.
  */
 final class EntryPositions {
+  /** The place of an entry whose segment is gone. */
+  static final long GONE = 0;
+
   private static final int BLOCK = 64;
 
   private final List<long[]> blocks = new ArrayList<>();
@@ -18,6 +21,11 @@ final class EntryPositions {
 
   private long begin;
   private long end;
+
+  /**
+   * The entries up to this index take no memory: they are forgotten, or their segments are gone.
+   */
+  private long gone;
 
   /** Index after which the places begin. */
   long begin() {
@@ -39,18 +47,20 @@ final class EntryPositions {
 
   /** The place of an entry after {@link #begin()}, up to {@link #end()}. */
   long get(long index) {
+    if (index <= gone) return GONE;
     long slot = slot(index);
     return blocks.get((int) (slot / BLOCK))[(int) (slot % BLOCK)];
   }
 
   private long slot(long index) {
-    return index - begin - 1 + forgotten;
+    return index - gone - 1 + forgotten;
   }
 
   /** Forgets all places after that of {@code last}. */
   void cutAfter(long last) {
     if (last >= end) return;
     end = Math.max(last, begin);
+    gone = Math.min(gone, end);
     int needed = (int) ((slot(end + 1) + BLOCK - 1) / BLOCK);
     blocks.subList(needed, blocks.size()).clear();
   }
@@ -61,13 +71,21 @@ final class EntryPositions {
       blocks.clear();
       forgotten = 0;
       begin = index;
-      end = index;
+      goneThrough(index);
       return;
     }
+    begin = index;
+    if (index <= gone) return;
     long slot = slot(index + 1);
     blocks.subList(0, (int) (slot / BLOCK)).clear();
     forgotten = (int) (slot % BLOCK);
-    begin = index;
+    gone = index;
+  }
+
+  /** Adds the entries up to this index as {@link #GONE}. No entry may have a place yet. */
+  void goneThrough(long index) {
+    gone = index;
+    end = index;
   }
 
   /** A place as one number: the segment in the upper half, the position in it in the lower. */

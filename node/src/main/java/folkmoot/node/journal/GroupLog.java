@@ -18,9 +18,6 @@ import java.util.List;
  * positions.end()} are in a file, those after it up to the last are in {@code unwritten}.
  */
 final class GroupLog {
-  /** In place of a place: the segment is gone, and with it the entry. */
-  private static final long GONE = 0;
-
   private GroupLogMetadata shape = GroupLogMetadata.EMPTY;
   private EntryPositions positions = new EntryPositions();
   private final ArrayDeque<LogEntry> unwritten = new ArrayDeque<>();
@@ -43,7 +40,7 @@ final class GroupLog {
   GroupLog(GroupLogMetadata shape) {
     this.shape = shape;
     positions.beginAfter(shape.log().base().index());
-    for (long left = shape.log().size(); left > 0; left--) positions.add(GONE);
+    positions.goneThrough(shape.log().lastIndex());
   }
 
   GroupLogMetadata shape() {
@@ -180,7 +177,8 @@ final class GroupLog {
 
   /** True if an entry of this log was in a segment that is gone. */
   boolean lacksEntries() {
-    return positions.begin() < positions.end() && placeOf(positions.begin() + 1) == GONE;
+    return positions.begin() < positions.end()
+        && placeOf(positions.begin() + 1) == EntryPositions.GONE;
   }
 
   boolean isWritten(long index) {

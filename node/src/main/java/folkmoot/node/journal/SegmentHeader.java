@@ -1,5 +1,6 @@
 package folkmoot.node.journal;
 
+import folkmoot.protocol.Invariants;
 import folkmoot.protocol.Invariants.InvariantBroken;
 import folkmoot.protocol.raft.LogPosition;
 import folkmoot.protocol.raft.LogTerms;
@@ -112,6 +113,10 @@ record SegmentHeader(
             WriteCodec.getString(from),
             new GroupLogMetadata(WriteCodec.getHardState(from), getTerms(from)));
       }
+      Invariants.check(
+          capacity >= from.limit() && capacity <= Integer.MAX_VALUE,
+          "a segment of %s bytes has room for its header, and is below 2 GiB",
+          capacity);
       return new SegmentHeader(number, firstBatch, previousEnd, capacity, groups);
     } catch (BufferUnderflowException | InvariantBroken wrong) {
       throw new CorruptJournalException(name, 0, "the header makes no sense", wrong);

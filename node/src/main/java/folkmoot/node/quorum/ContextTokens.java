@@ -36,17 +36,20 @@ final class ContextTokens {
     return seal().open(token, about(key)).flatMap(ContextTokens::read);
   }
 
-  private static Optional<ReadContext> read(byte[] content) {
-    return content.length == 0 || content[0] != VERSION
-        ? Optional.empty()
-        : Optional.of(
-            ByteReader.readAll(
-                content,
-                from -> {
-                  from.code();
-                  long timeMicros = from.number();
-                  return new ReadContext(KeyStateCodec.readVector(from), timeMicros);
-                }));
+  static Optional<ReadContext> read(byte[] content) {
+    if (content.length == 0 || content[0] != VERSION) return Optional.empty();
+    try {
+      return Optional.of(
+          ByteReader.readAll(
+              content,
+              from -> {
+                from.code();
+                long timeMicros = from.number();
+                return new ReadContext(KeyStateCodec.readVector(from), timeMicros);
+              }));
+    } catch (IllegalArgumentException malformed) {
+      return Optional.empty();
+    }
   }
 
   /** A keyspace of this strategy is only created in a catalog with a key. */

@@ -39,7 +39,7 @@ public record ExportPage(Status status, long index, String next, List<BackupReco
         item.value(),
         from ->
             new ExportPage(
-                Status.values()[from.code()],
+                from.oneOf(Status.values()),
                 from.number(),
                 from.text(),
                 from.list(() -> record(from))));

@@ -47,7 +47,7 @@ public final class SagaCodec {
             from.number());
     return new Saga(
         header,
-        Saga.State.values()[from.code()],
+        from.oneOf(Saga.State.values()),
         from.smallNumber(),
         from.smallNumber(),
         from.text(),
@@ -96,11 +96,11 @@ public final class SagaCodec {
   }
 
   private static SagaStep.Task task(ByteReader from) {
-    return from.flag()
-        ? new SagaStep.Txn(
-            from.text(),
-            ((StoreCommand.Transact) StoreCommandCodec.decode(from.block())).transaction())
-        : new SagaStep.Call(from.text(), from.text(), from.text(), from.block());
+    if (!from.flag()) return new SagaStep.Call(from.text(), from.text(), from.text(), from.block());
+    String group = from.text();
+    if (StoreCommandCodec.decode(from.block()) instanceof StoreCommand.Transact command)
+      return new SagaStep.Txn(group, command.transaction());
+    throw new IllegalArgumentException("a step has a command that is no transaction");
   }
 
   private static ByteReader checked(ByteReader from) {

@@ -68,6 +68,7 @@ public record WatchId(SortedMap<String, Position> groups) {
       String name = part.substring(0, index);
       String group = name.contains(".") ? name : prefix + name;
       if (groups.isEmpty()) prefix = prefix(group);
+      if (prefix.isEmpty() && group.contains(".")) return Optional.empty();
       Optional<Position> position =
           position(part.substring(index + 1, count), part.substring(count + 1));
       boolean isNew = position.isPresent() && groups.put(group, position.get()) == null;
