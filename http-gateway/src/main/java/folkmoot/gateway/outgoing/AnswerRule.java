@@ -2,7 +2,15 @@ package folkmoot.gateway.outgoing;
 
 import folkmoot.protocol.call.CallResult;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * Interprets the answer of a participant. Every client can read the result, so it has no secret.
@@ -14,23 +22,35 @@ final class AnswerRule {
   /** An answer may repeat a secret shortened or escaped, so the rule looks for pieces of it. */
   private static final int PIECE_LENGTH = 6;
 
+  /** The three forms of RFC 9110 §5.6.7. */
+  private static final List<DateTimeFormatter> DATE_FORMS =
+      List.of(
+          DateTimeFormatter.RFC_1123_DATE_TIME,
+          DateTimeFormatter.ofPattern("EEEE, dd-MMM-yy HH:mm:ss 'GMT'", Locale.US),
+          DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss yyyy", Locale.US));
+
   private AnswerRule() {}
 
-  /**
-   * @param retryAfter the value of that header; empty text for none
-   */
-  static CallResult result(int status, String retryAfter, String body, Collection<String> secrets) {
+  static CallResult result(AnswerReader.Answer answer, Collection<String> secrets, Instant now) {
+    int status = answer.status();
     if (status / 100 == 2) return new CallResult.Succeeded();
-    String excerpt = excerpt(body);
+    String excerpt = excerpt(answer.body());
     boolean isShown =
         !excerpt.isEmpty()
             && status != 401
             && status != 403
             && secrets.stream().noneMatch(secret -> reveals(excerpt, secret));
     String detail = "status " + status + (isShown ? ": " + excerpt : "");
-    return status == 408 || status == 429 || status >= 500
-        ? new CallResult.Failed(detail, delay(retryAfter))
-        : new CallResult.Rejected(detail);
+    if (status != 408 && status != 429 && status < 500)
+      return new CallResult.Rejected(detail, status == 409);
+    CallResult.Cause cause =
+        switch (status) {
+          case 408, 429, 503 -> CallResult.Cause.UNAVAILABLE;
+          // A proxy has got no answer.
+          case 502, 504 -> CallResult.Cause.UNANSWERED;
+          default -> CallResult.Cause.ERROR;
+        };
+    return new CallResult.Failed(cause, detail, delay(answer.headers(), now));
   }
 
   private static String excerpt(String body) {
@@ -48,9 +68,28 @@ final class AnswerRule {
     return false;
   }
 
-  private static Duration delay(String retryAfter) {
-    if (!retryAfter.matches("\\d+")) return Duration.ZERO;
-    return Duration.ofSeconds(
-        (long) Math.min(Double.parseDouble(retryAfter), MAX_RETRY_AFTER_SECONDS));
+  /** A date counts from the clock of the participant, if the answer shows it. */
+  private static Duration delay(Map<String, String> headers, Instant now) {
+    String retryAfter = headers.getOrDefault("retry-after", "");
+    Instant sent = date(headers.getOrDefault("date", "")).orElse(now);
+    double seconds =
+        retryAfter.matches("\\d+(\\.\\d+)?")
+            ? Double.parseDouble(retryAfter)
+            : date(retryAfter)
+                .map(until -> until.getEpochSecond() - sent.getEpochSecond())
+                .orElse(0L);
+    return Duration.ofMillis(
+        (long) (1000 * Math.max(0, Math.min(seconds, MAX_RETRY_AFTER_SECONDS))));
+  }
+
+  private static Optional<Instant> date(String text) {
+    for (DateTimeFormatter form : DATE_FORMS) {
+      try {
+        return Optional.of(form.withZone(ZoneOffset.UTC).parse(text, Instant::from));
+      } catch (DateTimeParseException otherForm) {
+        // The next form may fit.
+      }
+    }
+    return Optional.empty();
   }
 }

@@ -1,233 +1,235 @@
 package folkmoot.gateway.outgoing;
 
-import com.typesafe.config.ConfigFactory;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import folkmoot.gateway.ParticipantSettings;
 import folkmoot.protocol.call.CallRequest;
 import folkmoot.protocol.call.CallResult;
+import folkmoot.protocol.call.Participants;
 import java.io.IOException;
-import java.net.ConnectException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Cancellable;
-import org.apache.pekko.event.NoLogging;
-import org.apache.pekko.http.javadsl.ClientTransport;
-import org.apache.pekko.http.javadsl.Http;
-import org.apache.pekko.http.javadsl.OutgoingConnection;
-import org.apache.pekko.http.javadsl.OutgoingConnectionBuilder;
-import org.apache.pekko.http.javadsl.model.ContentTypes;
-import org.apache.pekko.http.javadsl.model.HttpHeader;
-import org.apache.pekko.http.javadsl.model.HttpMethods;
-import org.apache.pekko.http.javadsl.model.HttpRequest;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.headers.Connection;
-import org.apache.pekko.http.javadsl.model.headers.RawHeader;
-import org.apache.pekko.http.javadsl.model.headers.RawRequestURI;
-import org.apache.pekko.http.javadsl.settings.ClientConnectionSettings;
-import org.apache.pekko.stream.Attributes;
-import org.apache.pekko.stream.KillSwitches;
-import org.apache.pekko.stream.SharedKillSwitch;
-import org.apache.pekko.stream.javadsl.Flow;
-import org.apache.pekko.stream.javadsl.Keep;
-import org.apache.pekko.stream.javadsl.Sink;
-import org.apache.pekko.stream.javadsl.Source;
-import org.apache.pekko.util.ByteString;
 
 /**
- * Sends each call to a participant once, on a connection of its own. The connection pool of Pekko
- * HTTP cannot withdraw a request: it would send or hold it after its timeout.
+ * Sends each call to a participant once, on a connection and a thread of its own. A pool could not
+ * withdraw a request: it would send or hold it after its timeout. {@link ParticipantCaller} limits
+ * the number of calls.
  */
-final class HttpCalls {
-  private static final int MAX_ANSWER_BYTES = 64 << 10;
-  private static final String TUNING =
-      """
-      pekko.http.client {
-        user-agent-header = folkmoot
-        idle-timeout = infinite
-        parsing { modeled-header-parsing = off, max-response-reason-length = 256 }
-      }""";
+final class HttpCalls implements Participants {
+  /** Looks up the addresses of a host. */
+  interface Resolver {
+    InetAddress[] resolve(String host) throws UnknownHostException;
+  }
 
   private final ActorSystem system;
   private final ParticipantSettings participant;
-  private final ClientConnectionSettings tuning;
-  private final Executor blocking;
+  private final Resolver resolver;
+  private final ExecutorService threads;
   private final boolean isSecure;
   private final int port;
 
-  HttpCalls(ActorSystem system, ParticipantSettings participant) {
+  HttpCalls(ActorSystem system, ParticipantSettings participant, Resolver resolver) {
     this.system = system;
     this.participant = participant;
-    this.tuning =
-        ClientConnectionSettings.create(
-            ConfigFactory.parseString(TUNING).withFallback(system.settings().config()));
-    this.blocking = system.dispatchers().lookup("pekko.actor.default-blocking-io-dispatcher");
+    this.resolver = resolver;
+    this.threads = Executors.newCachedThreadPool(this::newThread);
+    system.registerOnTermination((Runnable) threads::shutdown);
     URI url = participant.url();
     this.isSecure = url.getScheme().equals("https");
     this.port = url.getPort() > 0 ? url.getPort() : isSecure ? 443 : 80;
   }
 
-  /** Completes normally, at the timeout of the call at the latest. */
-  CompletionStage<CallResult> send(CallRequest call) {
-    return PathRule.join(participant.url(), call.path())
-        .map(url -> new Exchange(call, url).start())
-        .orElseGet(
-            () ->
-                CompletableFuture.completedFuture(
-                    new CallResult.Rejected("the path is not allowed")));
+  private Thread newThread(Runnable task) {
+    Thread thread = new Thread(task, "participant-" + participant.name());
+    thread.setDaemon(true);
+    return thread;
   }
 
-  /** Holds the state of one call. */
+  @Override
+  public void call(CallRequest call, Consumer<CallResult> result) {
+    PathRule.join(participant.url(), call.path())
+        .ifPresentOrElse(
+            url -> new Exchange(call, url, result).start(),
+            () -> result.accept(new CallResult.Rejected("the path is not allowed")));
+  }
+
+  /** Holds the state of one call. Its thread and its timer both end it; the first one counts. */
   private final class Exchange {
     private final CallRequest call;
     private final URI url;
-    private final CompletableFuture<CallResult> result = new CompletableFuture<>();
-    private final SharedKillSwitch socket = KillSwitches.shared("call");
+    private final Consumer<CallResult> result;
+    private final long deadlineNanos;
+    private final AnswerReader reader = new AnswerReader();
+    private Socket socket = new Socket(Proxy.NO_PROXY);
+    private boolean hasEnded;
+    private volatile boolean isSent;
 
-    /** The status decides, even if the body never ends. */
-    private volatile Optional<CallResult> byStatus = Optional.empty();
-
-    Exchange(CallRequest call, URI url) {
+    Exchange(CallRequest call, URI url, Consumer<CallResult> result) {
       this.call = call;
       this.url = url;
+      this.result = result;
+      this.deadlineNanos = System.nanoTime() + call.timeout().toNanos();
     }
 
-    CompletionStage<CallResult> start() {
+    void start() {
       Cancellable timer =
           system
               .scheduler()
-              .scheduleOnce(
-                  call.timeout(),
-                  () -> fail("no answer within " + call.timeout().toMillis() + " ms"),
-                  system.dispatcher());
-      blocking.execute(this::resolve);
-      return result.whenComplete(
-          (told, never) -> {
+              .scheduleOnce(call.timeout(), () -> end(timedOut()), system.dispatcher());
+      threads.execute(
+          () -> {
+            end(run());
             timer.cancel();
-            // An orderly close could wait forever for the participant.
-            socket.abort(new IOException("the call has ended"));
           });
     }
 
-    private void resolve() {
-      if (result.isDone()) return;
+    private String timedOut() {
+      return "no answer within " + call.timeout().toMillis() + " ms";
+    }
+
+    /** Returns why there is no answer, in case there is none. */
+    private String run() {
       try {
-        // The second call turns an IPv4-mapped address into an IPv4 address.
-        InetAddress address =
-            InetAddress.getByAddress(InetAddress.getByName(url.getHost()).getAddress());
-        AddressRule.objection(address).ifPresent(this::fail);
-        if (!result.isDone()) connect(new InetSocketAddress(address, port));
-      } catch (UnknownHostException | RuntimeException failure) {
-        fail(describe(failure));
+        List<InetAddress> allowed = new ArrayList<>();
+        String objection = "";
+        for (InetAddress found : resolver.resolve(url.getHost())) {
+          // This turns an IPv4-mapped address into an IPv4 address.
+          InetAddress address = InetAddress.getByAddress(found.getAddress());
+          objection = AddressRule.objection(address).orElse("");
+          if (objection.isEmpty()) allowed.add(address);
+        }
+        if (!allowed.isEmpty()) exchange(connectToAny(allowed));
+        return objection;
+      } catch (IOException | GeneralSecurityException | RuntimeException failure) {
+        return describe(failure);
       }
     }
 
-    private void connect(InetSocketAddress address) {
-      // Pekko HTTP would log parts of a malformed answer, which may repeat a secret.
-      OutgoingConnectionBuilder connection =
-          Http.get(system)
-              .connectionTo(url.getHost())
-              .toPort(port)
-              .withClientConnectionSettings(
-                  tuning
-                      .withConnectingTimeout(call.timeout())
-                      .withTransport(new PinnedTransport(address, socket)))
-              .logTo(NoLogging.getInstance());
-      Source.single(request())
-          .via(isSecure ? connection.https() : connection.http())
-          .flatMapConcat(this::read)
-          .addAttributes(
-              Attributes.createLogLevels(
-                  Attributes.logLevelOff(), Attributes.logLevelOff(), Attributes.logLevelOff()))
-          .runWith(Sink.head(), system)
-          .whenComplete(
-              (told, failure) -> {
-                if (failure == null) result.complete(told);
-                else fail(describe(failure));
-              });
+    /** Each address gets an equal share of the time that is left. */
+    private Socket connectToAny(List<InetAddress> addresses)
+        throws IOException, GeneralSecurityException {
+      for (int next = 0; ; next++) {
+        int left = addresses.size() - next;
+        try {
+          return connect(
+              addresses.get(next),
+              (int) Math.max(1, (deadlineNanos - System.nanoTime()) / 1_000_000 / left));
+        } catch (IOException failed) {
+          if (left == 1) throw failed;
+        }
+      }
     }
 
-    private HttpRequest request() {
-      List<HttpHeader> headers = new ArrayList<>();
-      headers.add(RawRequestURI.create(url.getRawPath()));
-      headers.add(Connection.create("close"));
-      headers.add(RawHeader.create("Idempotency-Key", call.idempotencyKey()));
-      headers.add(RawHeader.create("Saga-Step", call.step()));
-      participant.headers().forEach((name, value) -> headers.add(RawHeader.create(name, value)));
-      HttpRequest request =
-          HttpRequest.create()
-              .withMethod(HttpMethods.lookup(call.method()).orElseThrow())
-              .withHeaders(headers);
-      return call.body().length == 0
-          ? request
-          : request.withEntity(ContentTypes.APPLICATION_JSON, call.body());
+    private Socket connect(InetAddress address, int millis)
+        throws IOException, GeneralSecurityException {
+      Socket plain = newSocket();
+      plain.connect(new InetSocketAddress(address, port), millis);
+      if (!isSecure) return plain;
+      SSLSocket secure =
+          (SSLSocket)
+              SSLContext.getDefault()
+                  .getSocketFactory()
+                  .createSocket(plain, url.getHost(), port, true);
+      SSLParameters parameters = secure.getSSLParameters();
+      parameters.setEndpointIdentificationAlgorithm("HTTPS");
+      secure.setSSLParameters(parameters);
+      plain.setSoTimeout(millis);
+      secure.startHandshake();
+      plain.setSoTimeout(0);
+      return secure;
     }
 
-    private Source<CallResult, Object> read(HttpResponse answer) {
-      byStatus = Optional.of(interpret(answer, ""));
-      return answer
-          .entity()
-          .getDataBytes()
-          .scan(ByteString.emptyByteString(), ByteString::concat)
-          .takeWhile(body -> body.size() < MAX_ANSWER_BYTES, true)
-          .reduce((shorter, longer) -> longer)
-          .map(body -> interpret(answer, body.utf8String()));
+    private synchronized Socket newSocket() throws IOException {
+      if (hasEnded) throw new SocketTimeoutException();
+      socket.close();
+      socket = new Socket(Proxy.NO_PROXY);
+      return socket;
     }
 
-    private CallResult interpret(HttpResponse answer, String body) {
-      return AnswerRule.result(
-          answer.status().intValue(),
-          answer.getHeader("Retry-After").map(HttpHeader::value).orElse(""),
-          body,
-          participant.headers().values());
+    private void exchange(Socket connection) throws IOException {
+      InputStream answer = connection.getInputStream();
+      isSent = true;
+      try {
+        connection.getOutputStream().write(request());
+      } finally {
+        // A server may answer and close before it has read the whole request.
+        reader.read(answer);
+      }
     }
 
-    private void fail(String why) {
-      result.complete(byStatus.orElse(new CallResult.Failed(why, Duration.ZERO)));
-    }
-  }
-
-  /** The message of a failure may have addresses and parts of the answer, so it is not used. */
-  private static String describe(Throwable failure) {
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof UnknownHostException) return "its host name has no address";
-      if (cause instanceof ConnectException) return "it accepts no connection";
-      if (cause instanceof SSLException) return "TLS has failed: check its certificate";
-    }
-    return "the connection ended without a valid answer";
-  }
-
-  /**
-   * Connects to the address that was checked, and lets the call close the socket below HTTP and
-   * TLS.
-   */
-  private static final class PinnedTransport extends ClientTransport {
-    private final InetSocketAddress address;
-    private final SharedKillSwitch socket;
-
-    PinnedTransport(InetSocketAddress address, SharedKillSwitch socket) {
-      this.address = address;
-      this.socket = socket;
+    private byte[] request() {
+      Map<String, Object> headers = new LinkedHashMap<>();
+      headers.put("Host", url.getRawAuthority());
+      headers.put("User-Agent", "folkmoot");
+      headers.put("Connection", "close");
+      headers.put("Idempotency-Key", call.idempotencyKey());
+      headers.put("Saga-Step", call.step());
+      headers.putAll(participant.headers());
+      if (call.body().length > 0) headers.put("Content-Type", "application/json");
+      headers.put("Content-Length", call.body().length);
+      StringBuilder text =
+          new StringBuilder(call.method() + " " + url.getRawPath() + " HTTP/1.1\r\n");
+      headers.forEach(
+          (name, value) ->
+              text.append((name + ": " + value).replaceAll("[\r\n]", " ")).append("\r\n"));
+      byte[] head = text.append("\r\n").toString().getBytes(UTF_8);
+      return ByteBuffer.allocate(head.length + call.body().length)
+          .put(head)
+          .put(call.body())
+          .array();
     }
 
-    @Override
-    public Flow<ByteString, ByteString, CompletionStage<OutgoingConnection>> connectTo(
-        String host, int port, ClientConnectionSettings settings, ActorSystem system) {
-      ClientTransport tcp =
-          ClientTransport.withCustomResolver(
-              (name, number) -> CompletableFuture.completedFuture(address));
-      return Flow.fromGraph(socket.<ByteString>flow())
-          .viaMat(tcp.connectTo(host, port, settings, system), Keep.right())
-          .via(socket.flow());
+    /** The status decides, even if the rest of the answer is broken or never ends. */
+    private synchronized void end(String whyUnanswered) {
+      if (hasEnded) return;
+      hasEnded = true;
+      try {
+        // This is the socket below TLS, whose orderly close could wait for the participant.
+        socket.close();
+      } catch (IOException ignored) {
+        // The result does not depend on it.
+      }
+      CallResult.Cause cause = isSent ? CallResult.Cause.UNANSWERED : CallResult.Cause.UNAVAILABLE;
+      result.accept(
+          reader
+              .answer()
+              .map(
+                  answer ->
+                      AnswerRule.result(answer, participant.headers().values(), Instant.now()))
+              .orElse(new CallResult.Failed(cause, whyUnanswered, Duration.ZERO)));
+    }
+
+    /** The message of a failure may have addresses and parts of the answer, so it is not used. */
+    private String describe(Exception failure) {
+      if (isSent) return "the connection ended without a valid answer";
+      if (failure instanceof UnknownHostException) return "its host name has no address";
+      if (failure instanceof SocketTimeoutException) return timedOut();
+      return failure instanceof SSLException || failure instanceof GeneralSecurityException
+          ? "TLS has failed: check its certificate"
+          : "it accepts no connection";
     }
   }
 }

@@ -4,21 +4,25 @@ import folkmoot.gateway.ParticipantSettings;
 import folkmoot.protocol.call.CallRequest;
 import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.call.CircuitBreaker;
+import folkmoot.protocol.call.Participants;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
+import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
-/** Admits the calls to one participant. It owns their queue and the circuit breaker. */
+/**
+ * Admits the calls to one participant. Repetitions of failed calls wait for the circuit breaker and
+ * get half of the connections, so that they cannot keep first attempts out.
+ */
 final class ParticipantCaller {
   sealed interface Command {}
 
@@ -36,21 +40,17 @@ final class ParticipantCaller {
   private static final String OPEN = "its circuit breaker is open";
   private static final String BUSY = "it has max-in-flight open calls";
 
-  /**
-   * @param send never throws, and its result completes normally
-   */
-  record Dependencies(
-      Function<CallRequest, CompletionStage<CallResult>> send,
-      LongSupplier nanos,
-      ParticipantMeters meters) {}
+  record Dependencies(Participants network, LongSupplier nanos, ParticipantMeters meters) {}
 
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
   private final ParticipantSettings participant;
   private final Dependencies dependencies;
-  private final Deque<Queued> queue = new ArrayDeque<>();
+  private final Deque<Queued> firstAttempts = new ArrayDeque<>();
+  private final Deque<Queued> repetitions = new ArrayDeque<>();
   private CircuitBreaker breaker = CircuitBreaker.CLOSED;
   private int inFlight;
+  private int repetitionsInFlight;
 
   private ParticipantCaller(
       ActorContext<Command> context,
@@ -75,68 +75,89 @@ final class ParticipantCaller {
     return Behaviors.receive(Command.class)
         .onMessage(Call.class, this::onCall)
         .onMessage(Ended.class, this::onEnded)
-        .onMessage(Expire.class, expire -> serveQueue())
+        .onMessage(Expire.class, expire -> serveQueues())
         .build();
   }
 
   private Behavior<Command> onCall(Call call) {
+    Deque<Queued> queue = call.request().isRepetition() ? repetitions : firstAttempts;
     if (queue.size() < MAX_QUEUED) queue.add(new Queued(call, millis() + QUEUE_MILLIS));
     else postpone(call, BUSY);
-    return serveQueue();
+    return serveQueues();
   }
 
-  private Behavior<Command> serveQueue() {
+  private Behavior<Command> serveQueues() {
     long now = millis();
-    while (!queue.isEmpty()) {
-      if (!breaker.allows(now)) postpone(queue.remove().call(), OPEN);
-      else if (inFlight < participant.maxInFlight()) send(queue.remove().call());
-      else if (queue.element().untilMillis() <= now) postpone(queue.remove().call(), BUSY);
-      else {
-        if (!timers.isTimerActive(new Expire()))
-          timers.startSingleTimer(
-              new Expire(), Duration.ofMillis(queue.element().untilMillis() - now));
-        break;
-      }
+    int limit = participant.maxInFlight();
+    while (!repetitions.isEmpty()) {
+      if (!breaker.allows(now)) postpone(repetitions.remove().call(), OPEN);
+      else if (inFlight < limit && repetitionsInFlight < Math.max(1, limit / 2))
+        send(repetitions.remove().call());
+      else break;
     }
+    while (!firstAttempts.isEmpty() && inFlight < limit) send(firstAttempts.remove().call());
+    long nextExpiry = Math.min(expire(repetitions, now), expire(firstAttempts, now));
+    if (nextExpiry < Long.MAX_VALUE && !timers.isTimerActive(new Expire()))
+      timers.startSingleTimer(new Expire(), Duration.ofMillis(nextExpiry - now));
     return Behaviors.same();
+  }
+
+  /** Postpones the calls that have queued long enough, and returns when the next one has. */
+  private long expire(Deque<Queued> queue, long now) {
+    while (!queue.isEmpty() && queue.element().untilMillis() <= now)
+      postpone(queue.remove().call(), BUSY);
+    return queue.isEmpty() ? Long.MAX_VALUE : queue.element().untilMillis();
   }
 
   private void postpone(Call call, String why) {
     dependencies.meters().waits.add(1);
-    call.replyTo().accept(new CallResult.Waits(participant.name(), why, breaker.pause(millis())));
+    Duration pause = call.request().isRepetition() ? breaker.pause(millis()) : Duration.ZERO;
+    call.replyTo().accept(new CallResult.Waits(participant.name(), why, pause));
   }
 
   private void send(Call call) {
     CircuitBreaker atBegin = breaker;
     long begun = dependencies.nanos().getAsLong();
-    breaker = breaker.begin();
+    if (call.request().isRepetition()) {
+      breaker = breaker.begin();
+      repetitionsInFlight++;
+    }
     dependencies.meters().inFlight.set(++inFlight);
-    context.pipeToSelf(
-        dependencies.send().apply(call.request()),
-        (result, never) -> new Ended(call, atBegin, begun, result));
+    ActorRef<Command> self = context.getSelf();
+    dependencies
+        .network()
+        .call(call.request(), result -> self.tell(new Ended(call, atBegin, begun, result)));
   }
 
   private Behavior<Command> onEnded(Ended ended) {
     boolean wasClosed = breaker.isClosed();
     CallResult result = ended.result();
-    breaker = breaker.end(ended.atBegin().epoch(), result, millis());
+    boolean isRepetition = ended.call().request().isRepetition();
+    if (isRepetition) repetitionsInFlight--;
+    breaker =
+        isRepetition || ended.atBegin().isClosed()
+            ? breaker.end(ended.atBegin().epoch(), result, millis())
+            : breaker.endBesideProbes(result, millis());
     if (wasClosed && !breaker.isClosed())
-      context.getLog().warn("the circuit breaker of {} has opened: its sagas wait", participant);
+      context.getLog().warn("the circuit breaker of {} has opened: repetitions wait", participant);
     if (!wasClosed && breaker.isClosed())
       context.getLog().info("the circuit breaker of {} has closed", participant);
     ParticipantMeters meters = dependencies.meters();
     meters.inFlight.set(--inFlight);
     meters.breakerOpen.set(breaker.isClosed() ? 0 : 1);
     meters.ended(result, dependencies.nanos().getAsLong() - ended.begunNanos());
-    // A saga does not lose a retry because its call was chosen as the probe.
-    if (!ended.atBegin().isClosed() && result instanceof CallResult.Failed failed)
+    // A saga loses no retry while its participant is known to be down.
+    if (!ended.atBegin().isClosed()
+        && result instanceof CallResult.Failed failed
+        && failed.cause() != CallResult.Cause.ERROR)
       result =
           new CallResult.Waits(
               participant.name(),
               OPEN,
-              Collections.max(List.of(failed.retryAfter(), breaker.pause(millis()))));
+              Collections.max(List.of(failed.retryAfter(), breaker.pause(millis()))),
+              Optional.of(failed));
     ended.call().replyTo().accept(result);
-    return serveQueue();
+    return serveQueues();
   }
 
   private long millis() {

@@ -5,11 +5,14 @@ import folkmoot.protocol.call.CallRequest;
 import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.call.Participants;
 import folkmoot.protocol.metrics.Meters;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -27,18 +30,35 @@ public final class ParticipantClient implements Participants {
 
   private final Map<String, ActorRef<ParticipantCaller.Command>> callers = new TreeMap<>();
 
-  /** Starts one actor for each participant. */
+  /** Starts one actor for each participant, which calls it over HTTP. */
   public ParticipantClient(
       Collection<ParticipantSettings> participants,
       ActorSystem<?> system,
       Spawner spawner,
       Meters meters) {
+    this(
+        participants,
+        each -> new HttpCalls(system.classicSystem(), each, InetAddress::getAllByName),
+        System::nanoTime,
+        spawner,
+        meters);
+  }
+
+  /**
+   * Starts the same actors over another network.
+   *
+   * @param network sends the admitted calls to a participant
+   */
+  public ParticipantClient(
+      Collection<ParticipantSettings> participants,
+      Function<ParticipantSettings, Participants> network,
+      LongSupplier nanos,
+      Spawner spawner,
+      Meters meters) {
     for (ParticipantSettings each : participants) {
       ParticipantCaller.Dependencies dependencies =
           new ParticipantCaller.Dependencies(
-              new HttpCalls(system.classicSystem(), each)::send,
-              System::nanoTime,
-              new ParticipantMeters(meters, each.name()));
+              network.apply(each), nanos, new ParticipantMeters(meters, each.name()));
       callers.put(
           each.name(),
           spawner.spawn(

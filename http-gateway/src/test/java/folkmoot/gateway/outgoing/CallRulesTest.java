@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the rules on literals. Nothing here resolves a name or opens a connection. */
 class CallRulesTest {
+  private static final Instant NOW = Instant.parse("2026-12-06T08:00:00Z");
   private static final URI BASE = URI.create("https://pay.example/api");
 
   @ParameterizedTest
@@ -81,17 +84,30 @@ class CallRulesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "408, '', 0",
-    "429, 7, 7",
-    "500, -1, 0",
-    "503, 301, 300",
-    "503, 99999999999999999999, 300",
-    "599, soon, 0"
-  })
-  void aFailureHasABoundedDelay(int status, String retryAfter, int seconds) {
-    assertThat(AnswerRule.result(status, retryAfter, "", List.of()))
-        .isEqualTo(new CallResult.Failed("status " + status, Duration.ofSeconds(seconds)));
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          408 | ''                               | 0   | UNAVAILABLE
+          429 | 7                                | 7   | UNAVAILABLE
+          500 | -1                               | 0   | ERROR
+          502 | 2.0                              | 2   | UNANSWERED
+          503 | 301                              | 300 | UNAVAILABLE
+          504 | 99999999999999999999             | 300 | UNANSWERED
+          599 | soon                             | 0   | ERROR
+          503 | Sun, 06 Dec 2026 08:00:09 GMT    | 9   | UNAVAILABLE
+          503 | Sunday, 06-Dec-26 08:00:09 GMT   | 9   | UNAVAILABLE
+          503 | Sun Dec  6 08:00:09 2026         | 9   | UNAVAILABLE
+          503 | Sat, 05 Dec 2026 08:00:09 GMT    | 0   | UNAVAILABLE
+          """)
+  void aFailureHasABoundedDelay(
+      int status, String retryAfter, int seconds, CallResult.Cause cause) {
+    assertThat(
+            AnswerRule.result(
+                new AnswerReader.Answer(status, Map.of("retry-after", retryAfter), ""),
+                List.of(),
+                NOW))
+        .isEqualTo(new CallResult.Failed(cause, "status " + status, Duration.ofSeconds(seconds)));
   }
 
   @ParameterizedTest
@@ -104,7 +120,11 @@ class CallRulesTest {
     "400, got xyz, status 400"
   })
   void aRejectionHasNoSecretAndNoControlCharacter(int status, String body, String detail) {
-    assertThat(AnswerRule.result(status, "", body, List.of("Bearer abcdefg/hijk", "xyz")))
-        .isEqualTo(new CallResult.Rejected(detail));
+    assertThat(
+            AnswerRule.result(
+                new AnswerReader.Answer(status, Map.of(), body),
+                List.of("Bearer abcdefg/hijk", "xyz"),
+                NOW))
+        .isEqualTo(new CallResult.Rejected(detail, status == 409));
   }
 }

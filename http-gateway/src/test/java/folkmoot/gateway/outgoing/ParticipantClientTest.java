@@ -1,5 +1,6 @@
 package folkmoot.gateway.outgoing;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -20,12 +21,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Scanner;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -42,6 +45,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The only participant is a socket on the loopback, which the test itself serves. */
@@ -86,9 +90,25 @@ class ParticipantClientTest {
   }
 
   private CompletableFuture<CallResult> call(String name, Duration timeout) {
+    return call(name, timeout, false);
+  }
+
+  private CompletableFuture<CallResult> repeat() {
+    return call("pay", PATIENCE, true);
+  }
+
+  private CompletableFuture<CallResult> call(String name, Duration timeout, boolean isRepetition) {
     CompletableFuture<CallResult> result = new CompletableFuture<>();
     client.call(
-        new CallRequest(name, "PUT", "/a%20b", "{}".getBytes(UTF_8), "s.0.action", "s.0", timeout),
+        new CallRequest(
+            name,
+            "PUT",
+            "/a%20b",
+            "{}".getBytes(UTF_8),
+            "s.0.action",
+            "s.0",
+            timeout,
+            isRepetition),
         result::complete);
     return result.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
@@ -102,7 +122,7 @@ class ParticipantClientTest {
     socket.setSoTimeout((int) PATIENCE.toMillis());
     String request =
         new Scanner(socket.getInputStream(), UTF_8).findWithinHorizon("(?s).*?\\{}", 0);
-    socket.getOutputStream().write(answer.replace("|", "\r\n").getBytes(UTF_8));
+    socket.getOutputStream().write(answer.replace("|", "\r\n").getBytes(ISO_8859_1));
     return request;
   }
 
@@ -163,7 +183,9 @@ class ParticipantClientTest {
     assertThat(resultOf("HTTP/1.1 307 Moved|Location: /other|Content-Length: 0||"))
         .isEqualTo(new CallResult.Rejected("status 307"));
     assertThat(resultOf("HTTP/1.1 529 Busy|Retry-After: 3||later"))
-        .isEqualTo(new CallResult.Failed("status 529: later", Duration.ofSeconds(3)));
+        .isEqualTo(
+            new CallResult.Failed(
+                CallResult.Cause.ERROR, "status 529: later", Duration.ofSeconds(3)));
     assertThat(resultOf("HTTP/1.1 400 Bad||hidden is wrong"))
         .isEqualTo(new CallResult.Rejected("status 400"));
     assertThat(resultOf("HTTP/1.1 103 Hints||HTTP/1.1 200 OK|Content-Length: 0||"))
@@ -180,7 +202,10 @@ class ParticipantClientTest {
     for (String broken : List.of("", "hidden is no HTTP||"))
       assertThat(resultOf(broken))
           .isEqualTo(
-              new CallResult.Failed("the connection ended without a valid answer", Duration.ZERO));
+              new CallResult.Failed(
+                  CallResult.Cause.UNANSWERED,
+                  "the connection ended without a valid answer",
+                  Duration.ZERO));
     errors.ref().tell("no error before this");
     errors.expectMessage("no error before this");
   }
@@ -204,7 +229,9 @@ class ParticipantClientTest {
     CompletableFuture<CallResult> result = call("pay", Duration.ofSeconds(1));
     try (Socket socket = mock.accept()) {
       assertThat(result.join())
-          .isEqualTo(new CallResult.Failed("no answer within 1000 ms", Duration.ZERO));
+          .isEqualTo(
+              new CallResult.Failed(
+                  CallResult.Cause.UNANSWERED, "no answer within 1000 ms", Duration.ZERO));
       assertClosed(socket);
     }
   }
@@ -223,7 +250,7 @@ class ParticipantClientTest {
             ParticipantCaller.create(
                 settings,
                 new ParticipantCaller.Dependencies(
-                    request -> answers.get(),
+                    (request, result) -> answers.get().thenAccept(result),
                     () -> TimeUnit.SECONDS.toNanos(seconds.get()),
                     new ParticipantMeters(meters, "fake"))));
     client = (request, result) -> caller.tell(new ParticipantCaller.Call(request, result));
@@ -251,7 +278,8 @@ class ParticipantClientTest {
   void anOpenBreakerAndAFailedProbeUseUpNoRetry() {
     AtomicLong seconds = new AtomicLong();
     AtomicLong sent = new AtomicLong();
-    CallResult failed = new CallResult.Failed("down", Duration.ZERO);
+    CallResult.Failed failed =
+        new CallResult.Failed(CallResult.Cause.UNAVAILABLE, "down", Duration.ZERO);
     fake(
         seconds,
         () ->
@@ -259,15 +287,100 @@ class ParticipantClientTest {
                 sent.incrementAndGet() <= 11 ? failed : new CallResult.Succeeded()));
     for (int i = 0; i < 10; i++) assertThat(call().join()).isEqualTo(failed);
     for (int pause : new int[] {5, 10}) {
-      assertThat(call().join())
+      assertThat(repeat().join())
           .isEqualTo(
               new CallResult.Waits(
-                  "pay", "its circuit breaker is open", Duration.ofSeconds(pause)));
+                  "pay",
+                  "its circuit breaker is open",
+                  Duration.ofSeconds(pause),
+                  Optional.of(failed).filter(probe -> pause == 10)));
       seconds.addAndGet(pause);
     }
     assertThat(sent).hasValue(11);
     assertThat(new String(meters.scrape(), UTF_8)).contains("breaker_open{participant=\"fake\"} 1");
-    for (int i = 0; i < 2; i++) assertThat(call().join()).isEqualTo(new CallResult.Succeeded());
+    for (int i = 0; i < 2; i++) assertThat(repeat().join()).isEqualTo(new CallResult.Succeeded());
     assertThat(new String(meters.scrape(), UTF_8)).contains("breaker_open{participant=\"fake\"} 0");
+  }
+
+  static Stream<String> successes() {
+    return Stream.of(
+        "HTTP/1.1 200 OK|X-Name: Jürgen|Content-Length: 0||",
+        "HTTP/1.1 200 OK|Set-Cookie: " + "x".repeat(90_000) + "|Content-Length: 0||",
+        "HTTP/1.1 200 OK|" + "X: y|".repeat(500) + "|",
+        "HTTP/1.1 201 Créé " + "x".repeat(2000) + "||",
+        "HTTP/1.0 200 OK||until the end",
+        "HTTP/1.1 299||",
+        "HTTP/1.1 200 OK\nContent-Length: 0\n\n",
+        "|HTTP/1.1 200 OK|Folded: a| b|no colon|Bad Name : 1||",
+        "HTTP/1.1 200 OK|Content-Type: ;;|Content-Length: 1|Content-Length: x||",
+        "HTTP/1.1 200 OK|Transfer-Encoding: gzip, chunked|Content-Length: 3||zz|",
+        "HTTP/1.1 200 OK|Content-Length: 100||cut short",
+        "HTTP/1.1 204 No Content|Content-Length: 5||",
+        "HTTP/1.1 100 Continue||HTTP/1.1 102 Processing||HTTP/1.1 202 Accepted|cut sho");
+  }
+
+  @ParameterizedTest(name = "{index}")
+  @MethodSource("successes")
+  void theStatusDecides(String answer) throws IOException {
+    assertThat(resultOf(answer)).isEqualTo(new CallResult.Succeeded());
+  }
+
+  @Test
+  void anErrorShowsItsChunksAndCountsItsDateFromTheClockOfTheParticipant() throws IOException {
+    assertThat(
+            resultOf(
+                "HTTP/1.1 503 Busy|date: Sun, 06 Nov 1994 08:49:37 GMT|X: ü|retry-after: Sun, 06 Nov 1994 08:49:44 GMT|"
+                    + "Transfer-Encoding: chunked||3;x=y|try|6| later|0||"))
+        .isEqualTo(
+            new CallResult.Failed(
+                CallResult.Cause.UNAVAILABLE, "status 503: try later", Duration.ofSeconds(7)));
+  }
+
+  @Test
+  void everyAddressIsTried() throws IOException {
+    // The mock listens on the second address only.
+    InetAddress[] addresses = {InetAddress.getByName("127.0.0.2"), mock.getInetAddress()};
+    client = new HttpCalls(KIT.system().classicSystem(), settings, host -> addresses);
+    assertThat(resultOf("HTTP/1.1 200 OK||")).isEqualTo(new CallResult.Succeeded());
+
+    mock.close();
+    assertThat(call().join())
+        .isEqualTo(
+            new CallResult.Failed(
+                CallResult.Cause.UNAVAILABLE, "it accepts no connection", Duration.ZERO));
+  }
+
+  @Test
+  void callsThatAlwaysFailUseUpTheirRetriesAndKeepNoFirstAttemptOut() {
+    AtomicLong seconds = new AtomicLong();
+    CallResult error = new CallResult.Failed(CallResult.Cause.ERROR, "status 500", Duration.ZERO);
+    AtomicReference<CallResult> answer = new AtomicReference<>(error);
+    fake(seconds, () -> CompletableFuture.completedFuture(answer.get()));
+    for (int i = 0; i < 10; i++) assertThat(repeat().join()).isEqualTo(error);
+    for (int probe = 0; probe < 3; probe++) {
+      assertThat(repeat().join()).isInstanceOf(CallResult.Waits.class);
+      seconds.addAndGet(5);
+      assertThat(repeat().join()).isEqualTo(error);
+    }
+
+    answer.set(new CallResult.Succeeded());
+    assertThat(call().join()).isEqualTo(answer.get());
+  }
+
+  @Test
+  void repetitionsThatHangLeaveHalfOfTheConnections() {
+    settings = new ParticipantSettings("pay", settings.url(), 4, settings.headers());
+    AtomicLong sent = new AtomicLong();
+    fake(
+        new AtomicLong(),
+        () ->
+            sent.incrementAndGet() <= 2
+                ? new CompletableFuture<>()
+                : CompletableFuture.completedFuture(new CallResult.Succeeded()));
+    List<CompletableFuture<CallResult>> hanging =
+        Stream.generate(this::repeat).limit(ParticipantCaller.MAX_QUEUED).toList();
+
+    assertThat(call().join()).isEqualTo(new CallResult.Succeeded());
+    assertThat(hanging).noneMatch(CompletableFuture::isDone);
   }
 }

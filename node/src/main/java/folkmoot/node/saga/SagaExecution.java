@@ -7,6 +7,7 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.lock.LockRule;
+import folkmoot.protocol.saga.Attempts;
 import folkmoot.protocol.saga.Saga;
 import folkmoot.protocol.saga.SagaCodec;
 import folkmoot.protocol.saga.SagaStep;
@@ -32,42 +33,51 @@ final class SagaExecution {
 
   private record Attempted(CallResult result) implements Command {}
 
+  /**
+   * What earlier executions have left.
+   *
+   * @param idleRuns how many of them in a row have got no further
+   * @param saga as the last of them has seen it
+   * @param attempts at the step of that saga
+   */
+  record Past(int idleRuns, Saga saga, Attempts attempts) {}
+
   /** While a participant or a keyspace cannot be asked. */
   private static final Backoff WAITING = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
 
   private final ActorContext<Command> context;
   private final String id;
-  private final int idleRuns;
+  private final Past past;
   private final SagaCoordinator.Dependencies dependencies;
   private final ActorRef<SagaScheduler.Command> scheduler;
   private List<SagaStep> steps;
   private Saga saga;
   private long version;
   private long readIndex;
+  private Attempts attempts;
 
   private SagaExecution(
       ActorContext<Command> context,
       String id,
-      int idleRuns,
+      Past past,
       SagaCoordinator.Dependencies dependencies,
       ActorRef<SagaScheduler.Command> scheduler) {
     this.context = context;
     this.id = id;
-    this.idleRuns = idleRuns;
+    this.past = past;
+    this.saga = past.saga();
+    this.attempts = past.attempts();
     this.dependencies = dependencies;
     this.scheduler = scheduler;
   }
 
-  /**
-   * @param idleRuns how many executions before this one have got no further
-   */
   static Behavior<Command> create(
       String id,
-      int idleRuns,
+      Past past,
       SagaCoordinator.Dependencies dependencies,
       ActorRef<SagaScheduler.Command> scheduler) {
     return Behaviors.setup(
-        context -> new SagaExecution(context, id, idleRuns, dependencies, scheduler).readRecord());
+        context -> new SagaExecution(context, id, past, dependencies, scheduler).readRecord());
   }
 
   private Behavior<Command> readRecord() {
@@ -77,7 +87,10 @@ final class SagaExecution {
   private Behavior<Command> onRecord(ClientReply reply) {
     if (reply instanceof ClientReply.Absent) return pause(Optional.empty());
     if (!(reply instanceof ClientReply.Found found)) return tryLater();
-    saga = SagaCodec.saga(found.value());
+    Saga stored = SagaCodec.saga(found.value());
+    attempts =
+        stored.step() == saga.step() ? attempts.across(saga, stored) : Attempts.inherited(stored);
+    saga = stored;
     version = found.version();
     readIndex = found.given().at().index();
     return ask(
@@ -104,10 +117,12 @@ final class SagaExecution {
     if (!saga.state().isActive()) return pause(Optional.empty());
     if (millisLeft() <= 0)
       return write(
-          dependencies.rules().states().abort(saga, "the deadline has passed"), this::attempt);
+          dependencies.rules().states().abort(saga, attempts.explain("the deadline has passed")),
+          this::attempt);
     ActorRef<Command> self = context.getSelf();
-    new StepAttempt(saga, steps.get(saga.step()), dependencies)
-        .run(result -> self.tell(new Attempted(result)));
+    StepAttempt attempt = new StepAttempt(saga, steps.get(saga.step()), attempts, dependencies);
+    if (attempt.isCall()) scheduler.tell(new SagaScheduler.Calling(id, true));
+    attempt.run(result -> self.tell(new Attempted(result)));
     return Behaviors.receive(Command.class)
         .onMessage(Attempted.class, told -> onResult(told.result()))
         .build();
@@ -120,8 +135,12 @@ final class SagaExecution {
         : Long.MAX_VALUE;
   }
 
-  private Behavior<Command> onResult(CallResult result) {
-    Saga next = dependencies.rules().states().after(saga, steps.get(saga.step()), result);
+  private Behavior<Command> onResult(CallResult told) {
+    scheduler.tell(new SagaScheduler.Calling(id, false));
+    SagaStep step = steps.get(saga.step());
+    CallResult result = dependencies.rules().states().interpret(saga, step, attempts, told);
+    attempts = attempts.after(told);
+    Saga next = dependencies.rules().states().after(saga, step, result);
     if (next.state() != saga.state() || next.step() != saga.step())
       return write(next, this::attempt);
     return next.equals(saga) ? waitAfter(result) : write(next, () -> waitAfter(result));
@@ -136,7 +155,7 @@ final class SagaExecution {
                 failed.retryAfter().toMillis(), backoff.after(saga.failures(), jitter).toMillis())
             : ((CallResult.Waits) result)
                 .retryAfter()
-                .plus(WAITING.after(idleRuns + 1, jitter))
+                .plus(WAITING.after(past.idleRuns() + 1, jitter))
                 .toMillis();
     return pause(Optional.of(Duration.ofMillis(Math.max(1, Math.min(millis, millisLeft())))));
   }
@@ -147,6 +166,7 @@ final class SagaExecution {
         reply -> {
           if (!(reply instanceof ClientReply.Ran ran)) return tryLater();
           if (!ran.succeeded()) return readRecord();
+          attempts = attempts.across(saga, next);
           saga = next;
           version = ran.version();
           dependencies.meters().entered(next.state());
@@ -168,11 +188,12 @@ final class SagaExecution {
   }
 
   private Behavior<Command> tryLater() {
-    return pause(Optional.of(WAITING.after(idleRuns + 1, dependencies.random().nextDouble())));
+    return pause(
+        Optional.of(WAITING.after(past.idleRuns() + 1, dependencies.random().nextDouble())));
   }
 
   private Behavior<Command> pause(Optional<Duration> delay) {
-    scheduler.tell(new SagaScheduler.Paused(id, version, delay));
+    scheduler.tell(new SagaScheduler.Paused(id, version, saga, attempts, delay));
     return Behaviors.stopped();
   }
 }

@@ -6,13 +6,14 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.WatchReply;
+import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.saga.Attempts;
 import folkmoot.protocol.saga.Saga;
 import folkmoot.protocol.saga.SagaCodec;
 import folkmoot.protocol.saga.SagaStore;
 import folkmoot.protocol.watch.ChangeEvent;
 import folkmoot.protocol.watch.Position;
 import java.time.Duration;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -43,7 +44,11 @@ final class SagaScheduler {
    * @param version of the record as it has seen it last
    * @param delay until the next attempt; empty if the saga is not active
    */
-  record Paused(String id, long version, Optional<Duration> delay) implements Command {}
+  record Paused(String id, long version, Saga saga, Attempts attempts, Optional<Duration> delay)
+      implements Command {}
+
+  /** An execution begins or ceases to wait for a participant, whose own limits hold meanwhile. */
+  record Calling(String id, boolean isCalling) implements Command {}
 
   private record Scan() implements Command {}
 
@@ -53,7 +58,9 @@ final class SagaScheduler {
 
   private record Due(String id) implements Command {}
 
+  /** Not counting those that wait for a participant. Sagas that had to wait get half of them. */
   private static final int MAX_EXECUTIONS = 128;
+
   private static final Duration PAUSE = Duration.ofMillis(200);
 
   /** What is known of an active saga. */
@@ -62,6 +69,14 @@ final class SagaScheduler {
 
     /** How many executions in a row have not changed its record. */
     int idleRuns;
+
+    Saga saga;
+    Attempts attempts;
+
+    Active(Saga saga, Attempts attempts) {
+      this.saga = saga;
+      this.attempts = attempts;
+    }
   }
 
   private final ActorContext<Command> context;
@@ -70,6 +85,9 @@ final class SagaScheduler {
   private final SortedMap<String, Active> active = new TreeMap<>();
   private final SortedSet<String> stuck = new TreeSet<>();
   private final Set<String> due = new LinkedHashSet<>();
+  private final Set<String> dueAgain = new LinkedHashSet<>();
+  private final Set<String> runningAgain = new TreeSet<>();
+  private final Set<String> calling = new TreeSet<>();
   private final SortedMap<String, ActorRef<SagaExecution.Command>> running = new TreeMap<>();
 
   /** The index of the first page of the scan. The watch shows all changes after it. */
@@ -110,8 +128,11 @@ final class SagaScheduler {
     if (command instanceof Scanned scanned) onScanned(scanned.reply());
     if (command instanceof Changed changed) onChanged(changed.changes());
     if (command instanceof Paused paused) onPaused(paused);
-    if (command instanceof Due saga) due.add(saga.id());
-    startDue();
+    if (command instanceof Calling call) onCalling(call);
+    if (command instanceof Due saga) dueAgain.add(saga.id());
+    while (!dueAgain.isEmpty() && hasRoom() && runningAgain.size() < MAX_EXECUTIONS / 2)
+      runningAgain.add(startFirst(dueAgain));
+    while (!due.isEmpty() && hasRoom()) startFirst(due);
     dependencies.meters().set(active.size(), stuck.size());
     return Behaviors.same();
   }
@@ -150,7 +171,10 @@ final class SagaScheduler {
       scanIndex = page.index();
       stuck.clear();
     }
-    page.items().forEach(item -> learn(SagaCodec.saga(item.value()), item.version()));
+    for (ScanRange.Item item : page.items()) {
+      Saga saga = SagaCodec.saga(item.value());
+      learn(saga, item.version(), Attempts.inherited(saga));
+    }
     if (page.more()) scan(Optional.of(page.items().get(page.items().size() - 1).key()));
     else watch(Position.behind(scanIndex));
   }
@@ -169,45 +193,59 @@ final class SagaScheduler {
   private void onChanged(ChangeSignal.Changes changes) {
     for (ChangeEvent event : changes.events()) {
       if (event.kind() == ChangeEvent.Kind.PUT)
-        learn(SagaCodec.saga(event.value()), event.position().index());
+        learn(SagaCodec.saga(event.value()), event.position().index(), Attempts.NONE);
       else stuck.remove(event.key().substring(SagaStore.UNFINISHED.length()));
     }
     changes.through().ifPresentOrElse(this::watch, this::scanAll);
   }
 
   /** A change that no execution here has made, such as a cancellation, ends the wait of a saga. */
-  private void learn(Saga saga, long version) {
+  private void learn(Saga saga, long version, Attempts attempts) {
     String id = saga.id();
     if (saga.state() == Saga.State.STUCK) {
       stuck.add(id);
       return;
     }
     stuck.remove(id);
-    Active known = active.computeIfAbsent(id, first -> new Active());
+    Active known = active.computeIfAbsent(id, first -> new Active(saga, attempts));
     if (version <= known.version) return;
     known.version = version;
     known.idleRuns = 0;
     if (!running.containsKey(id)) due.add(id);
   }
 
-  private void startDue() {
-    for (Iterator<String> ids = due.iterator();
-        ids.hasNext() && running.size() < MAX_EXECUTIONS; ) {
-      String id = ids.next();
-      ids.remove();
-      timers.cancel(new Due(id));
-      ActorRef<SagaExecution.Command> execution =
-          context.spawnAnonymous(
-              SagaExecution.create(id, active.get(id).idleRuns++, dependencies, context.getSelf()));
-      context.watch(execution);
-      running.put(id, execution);
-    }
+  private boolean hasRoom() {
+    return running.size() - calling.size() < MAX_EXECUTIONS;
+  }
+
+  private String startFirst(Set<String> queue) {
+    String id = queue.iterator().next();
+    due.remove(id);
+    dueAgain.remove(id);
+    timers.cancel(new Due(id));
+    Active known = active.get(id);
+    SagaExecution.Past past = new SagaExecution.Past(known.idleRuns++, known.saga, known.attempts);
+    ActorRef<SagaExecution.Command> execution =
+        context.spawnAnonymous(SagaExecution.create(id, past, dependencies, context.getSelf()));
+    context.watch(execution);
+    running.put(id, execution);
+    return id;
+  }
+
+  private void onCalling(Calling call) {
+    if (call.isCalling()) {
+      calling.add(call.id());
+      runningAgain.remove(call.id());
+    } else calling.remove(call.id());
   }
 
   private void onPaused(Paused paused) {
     String id = paused.id();
     running.remove(id);
+    runningAgain.remove(id);
     Active known = active.get(id);
+    known.saga = paused.saga();
+    known.attempts = paused.attempts();
     if (paused.version() > 0 && paused.version() < known.version) due.add(id);
     else if (paused.delay().isPresent()) timers.startSingleTimer(new Due(id), paused.delay().get());
     else active.remove(id);

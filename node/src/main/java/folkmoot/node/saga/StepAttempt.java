@@ -7,6 +7,7 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.saga.Attempts;
 import folkmoot.protocol.saga.Saga;
 import folkmoot.protocol.saga.SagaStep;
 import java.time.Duration;
@@ -16,13 +17,21 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Makes one attempt at the action or the compensation that a saga names. */
-record StepAttempt(Saga saga, SagaStep step, SagaCoordinator.Dependencies dependencies) {
+record StepAttempt(
+    Saga saga, SagaStep step, Attempts before, SagaCoordinator.Dependencies dependencies) {
   private static final Transaction NOTHING = new Transaction(List.of(), List.of(), List.of(), 0);
+
+  private Optional<SagaStep.Task> task() {
+    return saga.state() == Saga.State.RUNNING ? Optional.of(step.action()) : step.compensation();
+  }
+
+  boolean isCall() {
+    return task().filter(SagaStep.Call.class::isInstance).isPresent();
+  }
 
   /** Tells the result exactly once, on any thread. */
   void run(Consumer<CallResult> result) {
-    Optional<SagaStep.Task> task =
-        saga.state() == Saga.State.RUNNING ? Optional.of(step.action()) : step.compensation();
+    Optional<SagaStep.Task> task = task();
     if (task.isPresent() && task.get() instanceof SagaStep.Call call) {
       dependencies
           .participants()
@@ -34,7 +43,8 @@ record StepAttempt(Saga saga, SagaStep step, SagaCoordinator.Dependencies depend
                   call.body(),
                   dependencies.rules().states().idempotencyKey(saga),
                   saga.stepKey(),
-                  step.timeout()),
+                  step.timeout(),
+                  dependencies.rules().states().isRepetition(before)),
               result);
     } else if (task.isPresent()) {
       transact((SagaStep.Txn) task.get(), result);

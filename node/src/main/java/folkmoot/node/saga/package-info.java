@@ -11,6 +11,7 @@
  * <tr><td>Gateway.Submit, CallRequest</td><td>SagaExecution</td><td>Gateway, participants</td>
  *     <td>read and change the record; execute a step</td></tr>
  * <tr><td>Paused</td><td>SagaExecution</td><td>SagaScheduler</td><td>it has to wait</td></tr>
+ * <tr><td>Calling</td><td>SagaExecution</td><td>SagaScheduler</td><td>it takes no turn during a call</td></tr>
  * </table>
  */
 package folkmoot.node.saga;

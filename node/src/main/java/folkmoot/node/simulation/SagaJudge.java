@@ -178,6 +178,7 @@ final class SagaJudge {
     List<Saga> sagas =
         world.content(Keyspace.SERVICES, SagaStore.SAGAS).stream()
             .map(item -> SagaCodec.saga(item.value()))
+            .filter(saga -> effects.containsKey(saga.id()))
             .toList();
     world
         .log()

@@ -1,6 +1,7 @@
 package folkmoot.node.simulation;
 
 import folkmoot.gateway.KeyspaceCache;
+import folkmoot.gateway.outgoing.ParticipantClient;
 import folkmoot.node.catalog.Keyspaces;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineContext;
@@ -38,6 +39,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** In one life of a node, the groups that its catalog names: put together as a node does it. */
@@ -211,7 +213,14 @@ final class SimulatedGroups {
             "catalog");
   }
 
-  private ActorRef<SagaCoordinator.Leads> startSagas(Participants participants) {
+  private ActorRef<SagaCoordinator.Leads> startSagas(Participants network) {
+    Participants participants =
+        new ParticipantClient(
+            SimulatedServices.PARTICIPANTS,
+            participant -> network,
+            parts.clock()::nanos,
+            this::startParticipant,
+            Meters.NONE);
     return actors.start(
         SagaCoordinator.create(
             new SagaCoordinator.Dependencies(
@@ -222,6 +231,10 @@ final class SimulatedGroups {
                 new Random(parts.randomSeed() + 3),
                 new SagaMeters(Meters.NONE))),
         "sagas");
+  }
+
+  private <T> ActorRef<T> startParticipant(Behavior<T> behavior, String name, Props unused) {
+    return actors.start(behavior, name);
   }
 
   private Behavior<RaftReplica.Command> replica(

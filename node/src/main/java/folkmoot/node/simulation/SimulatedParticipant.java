@@ -35,7 +35,8 @@ final class SimulatedParticipant implements Participants {
 
   @Override
   public void call(CallRequest request, Consumer<CallResult> result) {
-    CallResult timeout = new CallResult.Failed("no answer", Duration.ZERO);
+    CallResult timeout =
+        new CallResult.Failed(CallResult.Cause.UNANSWERED, "no answer", Duration.ZERO);
     switch (world.isHealed() ? -1 : world.chance().nextInt(12)) {
       case 0 -> world.after(request.timeout(), () -> result.accept(timeout));
       case 1, 2 -> {
@@ -44,8 +45,7 @@ final class SimulatedParticipant implements Participants {
       }
       case 3 ->
           result.accept(
-              new CallResult.Waits(
-                  request.participant(), "its breaker is open", Duration.ofMillis(100)));
+              new CallResult.Failed(CallResult.Cause.UNAVAILABLE, "503", Duration.ofMillis(100)));
       case 4 -> result.accept(new CallResult.Rejected("403"));
       default -> {
         world.within(200, () -> result.accept(arrive(request)));
@@ -64,7 +64,7 @@ final class SimulatedParticipant implements Participants {
       compensated.add(request.step());
       if (charged.remove(request.step())) effects.accept(order, -1);
     } else {
-      if (compensated.contains(request.step())) return new CallResult.Rejected("409");
+      if (compensated.contains(request.step())) return new CallResult.Rejected("422");
       charged.add(request.step());
       effects.accept(order, 1);
     }

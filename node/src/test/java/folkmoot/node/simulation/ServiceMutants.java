@@ -1,13 +1,16 @@
 package folkmoot.node.simulation;
 
+import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.data.Counters;
 import folkmoot.protocol.data.ExpiryRule;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.lock.LockRule;
+import folkmoot.protocol.saga.Attempts;
 import folkmoot.protocol.saga.Saga;
 import folkmoot.protocol.saga.SagaRule;
+import folkmoot.protocol.saga.SagaStep;
 import folkmoot.protocol.saga.SagaStore;
 import folkmoot.protocol.saga.StepMarkerRule;
 import folkmoot.protocol.stream.StreamKeys;
@@ -60,6 +63,23 @@ final class ServiceMutants {
           @Override
           public String idempotencyKey(Saga saga) {
             return STANDARD.idempotencyKey(saga) + saga.failures();
+          }
+        });
+    all.put(
+        "a first attempt waits for the circuit breaker",
+        new SagaRule() {
+          @Override
+          public boolean isRepetition(Attempts before) {
+            return true;
+          }
+        });
+    all.put(
+        "a conflict after an unanswered attempt is a rejection",
+        new SagaRule() {
+          @Override
+          public CallResult interpret(
+              Saga saga, SagaStep step, Attempts before, CallResult result) {
+            return result;
           }
         });
     all.put(

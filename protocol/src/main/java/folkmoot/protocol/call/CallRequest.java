@@ -9,6 +9,7 @@ import java.time.Duration;
  * @param body JSON in UTF-8; no bytes for none
  * @param idempotencyKey the same for all attempts of this action, or of this compensation
  * @param step the same for an action and its compensation
+ * @param isRepetition true if it must yield to other calls, because earlier attempts have failed
  */
 public record CallRequest(
     String participant,
@@ -17,4 +18,5 @@ public record CallRequest(
     byte[] body,
     String idempotencyKey,
     String step,
-    Duration timeout) {}
+    Duration timeout,
+    boolean isRepetition) {}

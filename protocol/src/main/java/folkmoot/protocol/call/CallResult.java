@@ -1,26 +1,51 @@
 package folkmoot.protocol.call;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /** What became of one attempt of an action or a compensation. */
 public sealed interface CallResult {
   record Succeeded() implements CallResult {}
 
-  /** It will never succeed. */
-  record Rejected(String detail) implements CallResult {}
+  /**
+   * It will never succeed.
+   *
+   * @param isConflict true for status 409, which may also say that an earlier attempt still runs
+   */
+  record Rejected(String detail, boolean isConflict) implements CallResult {
+    public Rejected(String detail) {
+      this(detail, false);
+    }
+  }
+
+  /** Why an attempt has failed. */
+  enum Cause {
+    /** The participant runs, and has answered this call with an error. */
+    ERROR,
+    /** The participant has not taken the call. */
+    UNAVAILABLE,
+    /** The participant may have the call, and may still work on it. */
+    UNANSWERED
+  }
 
   /**
    * It may have had its effect, and may succeed later.
    *
    * @param retryAfter the shortest wait that the participant has asked for; zero for none
    */
-  record Failed(String detail, Duration retryAfter) implements CallResult {}
+  record Failed(Cause cause, String detail, Duration retryAfter) implements CallResult {}
 
   /**
    * Its target cannot be asked now. This uses up no retry.
    *
    * @param target the name of the participant or keyspace
    * @param detail why; the same text for as long as the cause is the same
+   * @param attempt how the call has failed, if it was sent
    */
-  record Waits(String target, String detail, Duration retryAfter) implements CallResult {}
+  record Waits(String target, String detail, Duration retryAfter, Optional<Failed> attempt)
+      implements CallResult {
+    public Waits(String target, String detail, Duration retryAfter) {
+      this(target, detail, retryAfter, Optional.empty());
+    }
+  }
 }

@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decides whether a participant may be called (Nygard: <i>Release It!</i>, 2007, §5.2). Times are
+ * Decides whether a failed call may be repeated (Nygard: <i>Release It!</i>, 2007, §5.2). First
+ * attempts do not ask it, or the failures of some sagas would stop all others. Times are
  * milliseconds of a monotonic clock.
  *
- * @param epoch rises when the breaker opens, so that the late result of an older call does not
- *     count
+ * @param epoch rises when the results of the calls that are under way must no longer count
  */
 public record CircuitBreaker(long epoch, State state) {
   public static final CircuitBreaker CLOSED = new CircuitBreaker(0, new Closed(List.of()));
@@ -58,7 +58,23 @@ public record CircuitBreaker(long epoch, State state) {
     boolean hasFailed = result instanceof CallResult.Failed;
     if (state instanceof Closed closed) return count(closed.window(), hasFailed, now);
     Open before = ((Probing) state).before();
-    if (hasFailed) return open(before.openings() + 1, now);
+    if (!(result instanceof CallResult.Failed failed)) return afterSuccess(before, now);
+    // A participant that answers is probed often, so that calls which always fail use up their
+    // retries.
+    return open(failed.cause() == CallResult.Cause.ERROR ? 1 : before.openings() + 1, now);
+  }
+
+  /**
+   * Returns the breaker after the end of a first attempt that began while it was not closed. Only a
+   * success counts: it shows that the participant works.
+   */
+  public CircuitBreaker endBesideProbes(CallResult result, long now) {
+    if (result instanceof CallResult.Failed || isClosed()) return this;
+    Open before = state instanceof Probing probing ? probing.before() : (Open) state;
+    return new CircuitBreaker(epoch + 1, afterSuccess(before, now).state);
+  }
+
+  private CircuitBreaker afterSuccess(Open before, long now) {
     int successes = before.successes() + 1;
     return with(
         successes < SUCCESSES_TO_CLOSE

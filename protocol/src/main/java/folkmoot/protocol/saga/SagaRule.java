@@ -2,6 +2,7 @@ package folkmoot.protocol.saga;
 
 import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.saga.Saga.State;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,6 +26,38 @@ public interface SagaRule {
    */
   default String idempotencyKey(Saga saga) {
     return saga.stepKey() + (saga.state() == State.RUNNING ? ".action" : ".compensation");
+  }
+
+  /**
+   * Returns what a result means in the light of the attempts before it. A conflict after a call
+   * without an answer says that the participant still works on that call (IETF draft <i>The
+   * Idempotency-Key HTTP Header Field</i>). An action waits for it until the deadline. A
+   * compensation has no deadline, so it uses up a retry.
+   */
+  default CallResult interpret(Saga saga, SagaStep step, Attempts before, CallResult result) {
+    if (result instanceof CallResult.Rejected rejected
+        && rejected.isConflict()
+        && before.mayStillRun())
+      return saga.state() == State.RUNNING && step.action() instanceof SagaStep.Call call
+          ? new CallResult.Waits(
+              call.participant(),
+              "an earlier attempt may still run: " + rejected.detail(),
+              Duration.ZERO)
+          : new CallResult.Failed(CallResult.Cause.ERROR, rejected.detail(), Duration.ZERO);
+    if (!(result instanceof CallResult.Waits waits)) return result;
+    return new CallResult.Waits(
+        waits.target(),
+        before.after(waits).explain(waits.detail()),
+        waits.retryAfter(),
+        waits.attempt());
+  }
+
+  /**
+   * Tells whether the next call yields to the calls of other sagas. The first attempt does not, and
+   * neither does the one that asks for the outcome of an unanswered first attempt.
+   */
+  default boolean isRepetition(Attempts before) {
+    return before.failures() > (before.mayStillRun() ? 1 : 0);
   }
 
   /** Returns an active saga after an attempt at its present step. */

@@ -8,7 +8,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class CircuitBreakerTest {
-  private static final CallResult FAILED = new CallResult.Failed("", Duration.ZERO);
+  private static final CallResult FAILED =
+      new CallResult.Failed(CallResult.Cause.UNAVAILABLE, "", Duration.ZERO);
   private static final CallResult SUCCEEDED = new CallResult.Succeeded();
   private CircuitBreaker breaker = CircuitBreaker.CLOSED;
   private long now = -3000;
@@ -68,5 +69,20 @@ class CircuitBreakerTest {
     assertThat(probing.allows(now + 100_000)).isFalse();
     assertThat(probing.end(before, SUCCEEDED, now)).isEqualTo(probing);
     assertThat(probing.end(before, FAILED, now)).isEqualTo(probing);
+  }
+
+  @Test
+  void aParticipantThatAnswersWithErrorsIsProbedEveryFiveSeconds() {
+    play("ffffffffff 5 f 10");
+    call(new CallResult.Failed(CallResult.Cause.ERROR, "", Duration.ZERO));
+    assertThat(breaker.pause(now)).hasSeconds(5);
+  }
+
+  @Test
+  void firstAttemptsCloseItAndDoNotProlongItsPause() {
+    play("ffffffffff 1");
+    assertThat(breaker.endBesideProbes(FAILED, now)).isEqualTo(breaker);
+    assertThat(breaker.endBesideProbes(SUCCEEDED, now).endBesideProbes(SUCCEEDED, now).isClosed())
+        .isTrue();
   }
 }

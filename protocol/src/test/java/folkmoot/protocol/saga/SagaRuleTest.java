@@ -47,7 +47,11 @@ class SagaRuleTest {
           switch (letter) {
             case 's' -> RULE.after(saga, STEP, new CallResult.Succeeded());
             case 'r' -> RULE.after(saga, STEP, new CallResult.Rejected("402"));
-            case 'f' -> RULE.after(saga, STEP, new CallResult.Failed("500", Duration.ZERO));
+            case 'f' ->
+                RULE.after(
+                    saga,
+                    STEP,
+                    new CallResult.Failed(CallResult.Cause.ERROR, "500", Duration.ZERO));
             case 'w' ->
                 RULE.after(saga, STEP, new CallResult.Waits("payments", "open", Duration.ZERO));
             default -> RULE.resolve(saga, letter == 'd', "by hand", 7);
@@ -68,5 +72,47 @@ class SagaRuleTest {
     assertThat(RULE.afterRecovery(NEW))
         .extracting(Saga::state, Saga::step)
         .containsExactly(State.COMPENSATING, 1);
+  }
+
+  /** The letters are the attempts before the 409: error, unanswered, and a new coordinator. */
+  @ParameterizedTest
+  @CsvSource({
+    "'', Rejected, Rejected",
+    "e, Rejected, Rejected",
+    "u, Waits, Failed",
+    "ue, Waits, Failed",
+    "n, Waits, Failed"
+  })
+  void aConflictIsRepeatedOnlyAfterAnUnansweredAttempt(
+      String before, String action, String compensation) {
+    Attempts attempts = before.equals("n") ? Attempts.inherited(NEW) : Attempts.NONE;
+    for (char letter : before.toCharArray())
+      attempts =
+          attempts.after(
+              new CallResult.Failed(
+                  letter == 'u' ? CallResult.Cause.UNANSWERED : CallResult.Cause.ERROR,
+                  "",
+                  Duration.ZERO));
+    CallResult conflict = new CallResult.Rejected("status 409", true);
+    Saga aborted = RULE.abort(NEW, "cancelled");
+
+    assertThat(RULE.interpret(NEW, STEP, attempts, conflict).getClass().getSimpleName())
+        .isEqualTo(action);
+    assertThat(
+            RULE.interpret(aborted, STEP, attempts.across(NEW, aborted), conflict)
+                .getClass()
+                .getSimpleName())
+        .isEqualTo(compensation);
+  }
+
+  @Test
+  void aSagaThatWaitsStillShowsItsLastFailure() {
+    Attempts failed =
+        Attempts.NONE.after(
+            new CallResult.Failed(CallResult.Cause.ERROR, "status 500", Duration.ZERO));
+    CallResult waits =
+        RULE.interpret(NEW, STEP, failed, new CallResult.Waits("payments", "open", Duration.ZERO));
+    assertThat(RULE.after(NEW, STEP, waits).lastError())
+        .isEqualTo("open; last failure: status 500");
   }
 }
