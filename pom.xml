@@ -47,6 +47,7 @@
     <slf4j.version>2.0.19</slf4j.version>
     <logback.version>1.6.6</logback.version>
     <picocli.version>4.7.7</picocli.version>
+    <jna.version>5.19.1</jna.version>
     <micrometer.version>1.17.2</micrometer.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <lit-html.version>3.3.2</lit-html.version>
@@ -132,6 +133,12 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <!-- posix_spawn for `moot lock`: the JDK closes the descriptors that a command must inherit. -->
+      <dependency>
+        <groupId>net.java.dev.jna</groupId>
+        <artifactId>jna</artifactId>
+        <version>${jna.version}</version>
       </dependency>
       <!-- GET /metrics: the registry that writes Prometheus text, and the metrics of the JVM. -->
       <dependency>

@@ -201,7 +201,7 @@ paths:
       - name: limit
         in: query
         description: Most keys of the page; at most 1000, unless set otherwise.
-        schema: { type: integer, minimum: 1, default: 100 }
+        schema: { type: integer, format: int32, minimum: 1, default: 100 }
       - name: cursor
         in: query
         description: What the page before told, to go on behind it with the same prefix.
@@ -247,10 +247,10 @@ paths:
                       anyOf:
                         - type: object
                           required: [key, value, version]
-                          properties: { key: { type: string }, value: {}, version: { type: integer } }
+                          properties: { key: { type: string }, value: {}, version: { type: integer, format: int64 } }
                         - { $ref: "#/components/schemas/MergedKey" }
                   cursor: { type: [string, "null"], description: Null if there are no keys behind. }
-                  index: { type: [integer, "null"], description: "Null of several partitions, each of which has a log of its own, and of what has none." }
+                  index: { type: [integer, "null"], format: int64, description: "Null of several partitions, each of which has a log of its own, and of what has none." }
                   consistency: { type: string }
                   servedBy: { type: string, description: "Of several partitions, all nodes that served, with commas between." }
         "400": { $ref: "#/components/responses/Refused" }
@@ -298,7 +298,7 @@ paths:
                             reachable: { type: boolean, description: It has told in time. }
                             found: { type: boolean, description: It has such a key. }
                             value: { description: Null if there is none. }
-                            version: { type: [integer, "null"], description: 0 if there is none. }
+                            version: { type: [integer, "null"], format: int64, description: 0 if there is none. }
                             hash: { type: [string, "null"], description: Of version and value. }
                         - { $ref: "#/components/schemas/MergedReplica" }
         "400": { $ref: "#/components/responses/Refused" }
@@ -327,7 +327,7 @@ paths:
             schema:
               type: object
               additionalProperties: false
-              properties: { by: { type: integer, default: 1, description: "64 bits, signed." } }
+              properties: { by: { type: integer, format: int64, default: 1, description: "64 bits, signed." } }
       responses:
         "200":
           description: The sum.
@@ -338,7 +338,7 @@ paths:
               schema:
                 type: object
                 required: [key, value, version]
-                properties: { key: { type: string }, value: { type: integer }, version: { type: integer } }
+                properties: { key: { type: string }, value: { type: integer, format: int64 }, version: { type: integer, format: int64 } }
         "400": { $ref: "#/components/responses/Refused" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }
@@ -384,13 +384,13 @@ paths:
               properties:
                 type: { $ref: "#/components/schemas/MergingType" }
                 op: { enum: [increment, decrement, grant, add, remove, enable, set, put, insert, delete] }
-                by: { type: integer, minimum: 0, default: 1, description: "64 bits; needed by grant." }
+                by: { type: integer, format: int64, minimum: 0, default: 1, description: "64 bits; needed by grant." }
                 to: { type: string, description: "Of grant - the id of the node that gets rights to count down." }
                 value: { description: Any JSON value. }
                 field: { type: string, minLength: 1, description: Of an or_map; at most 512 bytes. }
-                position: { type: integer, minimum: 0 }
+                position: { type: integer, format: int32, minimum: 0 }
                 text: { type: string }
-                length: { type: integer, minimum: 0 }
+                length: { type: integer, format: int32, minimum: 0 }
       responses:
         "200": { $ref: "#/components/responses/Merged" }
         "400": { $ref: "#/components/responses/Refused" }
@@ -438,7 +438,7 @@ paths:
                     properties:
                       key: { type: string }
                       op: { enum: [eq, ne, lt, le, gt, ge, exists, absent], default: eq }
-                      version: { type: integer, minimum: 0 }
+                      version: { type: integer, format: int64, minimum: 0 }
                       value: { description: "With lt, le, gt and ge a number or a string." }
                 then: &steps
                   type: array
@@ -451,7 +451,7 @@ paths:
                       put:
                         type: object
                         required: [key, value]
-                        properties: { key: { type: string }, value: {}, ttl: &ttlMillis { type: integer, minimum: 1, maximum: 315360000000 } }
+                        properties: { key: { type: string }, value: {}, ttl: &ttlMillis { type: integer, format: int64, minimum: 1, maximum: 315360000000 } }
                       extend:
                         type: object
                         description: The key lives for ttl milliseconds from now. Its value and version stay, and watchers see nothing.
@@ -474,7 +474,7 @@ paths:
                 required: [succeeded, results, version]
                 properties:
                   succeeded: { type: boolean, description: All comparisons held. }
-                  version: { type: integer, description: Index of its entry; of what it put, the version. }
+                  version: { type: integer, format: int64, description: Index of its entry; of what it put, the version. }
                   results:
                     type: array
                     description: Of each step of the list that was done, in their order.
@@ -484,7 +484,7 @@ paths:
                         put:
                           type: object
                           required: [key, version]
-                          properties: { key: { type: string }, version: { type: integer } }
+                          properties: { key: { type: string }, version: { type: integer, format: int64 } }
                         extend:
                           type: object
                           required: [key, found]
@@ -492,7 +492,7 @@ paths:
                         increment:
                           type: object
                           required: [key, value, version]
-                          properties: { key: { type: string }, value: { type: integer }, version: { type: integer } }
+                          properties: { key: { type: string }, value: { type: integer, format: int64 }, version: { type: integer, format: int64 } }
                         delete:
                           type: object
                           required: [key, found]
@@ -504,7 +504,7 @@ paths:
                             key: { type: string }
                             found: { type: boolean }
                             value: {}
-                            version: { type: integer }
+                            version: { type: integer, format: int64 }
         "400": { $ref: "#/components/responses/Refused" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }
@@ -629,7 +629,7 @@ paths:
               schema:
                 type: object
                 required: [success, count, version]
-                properties: { success: { const: true }, count: { type: integer }, version: { type: integer } }
+                properties: { success: { const: true }, count: { type: integer, format: int32 }, version: { type: integer, format: int64 } }
         "400": { $ref: "#/components/responses/Refused" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }
@@ -645,7 +645,7 @@ paths:
     parameters:
       - $ref: "#/components/parameters/keyspace"
       - $ref: "#/components/parameters/timeout"
-      - { name: partition, in: query, schema: { type: integer, minimum: 0, default: 0 } }
+      - { name: partition, in: query, schema: { type: integer, format: int32, minimum: 0, default: 0 } }
       - { name: cursor, in: query, description: From the page before., schema: { type: string } }
       - { name: purpose, in: query, description: Only a backup counts in the metrics., schema: { enum: [backup, comparison], default: backup } }
     get:
@@ -668,7 +668,7 @@ paths:
     parameters:
       - $ref: "#/components/parameters/keyspace"
       - $ref: "#/components/parameters/timeout"
-      - { name: partition, in: query, schema: { type: integer, minimum: 0, default: 0 } }
+      - { name: partition, in: query, schema: { type: integer, format: int32, minimum: 0, default: 0 } }
       - $ref: "#/components/parameters/idempotencyKey"
     post:
       summary: Write at most 1000 records of an export to a Raft or PBFT partition, all or none.
@@ -681,7 +681,7 @@ paths:
           description: All records that have not expired are written.
           content:
             application/json:
-              schema: { type: object, required: [count], properties: { count: { type: integer } } }
+              schema: { type: object, required: [count], properties: { count: { type: integer, format: int32 } } }
         "400": { $ref: "#/components/responses/Refused" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }
@@ -739,6 +739,7 @@ paths:
                     copies must answer.
                 replicas:
                   type: integer
+                  format: int32
                   minimum: 1
                   description: Copies of each partition, at most as many as there are nodes. Not given, 3, or all of fewer nodes; 1 for `single`; 4 for `pbft`.
                 partitions: { type: integer, minimum: 1, maximum: 256, default: 1 }
@@ -748,12 +749,14 @@ paths:
                   description: The nodes that may keep it; all, if it is not given.
                 w:
                   type: [string, integer]
+                  format: int32
                   description: >-
                     What a write awaits that does not say, as the parameter `w` is written. Not given, 1 for `primary_replica`,
                     else what the node that takes the write was told (`WRITE_QUORUM`, else a majority). In a keyspace of the
                     strategy pbft every write awaits a quorum of 2f + 1 of 3f + 1 members.
                 r:
                   type: [string, integer]
+                  format: int32
                   description: >-
                     Only of `quorum` and `multi_master`: how many copies answer a read that does not say. By default `quorum`, and
                     `one` for `multi_master`.
@@ -855,8 +858,8 @@ paths:
                       required: [keyspace, writes, conflicts, rateOneMinute, rateFiveMinutes, warningAt, alertAt, state, operations, worstKeys, advice]
                       properties:
                         keyspace: { type: string }
-                        writes: { type: integer }
-                        conflicts: { type: integer, description: Writes that did not know of each other. }
+                        writes: { type: integer, format: int64 }
+                        conflicts: { type: integer, format: int64, description: Writes that did not know of each other. }
                         rateOneMinute: { type: number, minimum: 0, maximum: 1 }
                         rateFiveMinutes: { type: number, minimum: 0, maximum: 1 }
                         warningAt: { type: number }
@@ -870,13 +873,13 @@ paths:
                             required: [operation, writes, conflicts, rate]
                             properties:
                               operation: { enum: [put, delete, merge] }
-                              writes: { type: integer }
-                              conflicts: { type: integer }
+                              writes: { type: integer, format: int64 }
+                              conflicts: { type: integer, format: int64 }
                               rate: { type: number, minimum: 0, maximum: 1 }
                         worstKeys:
                           type: array
                           maxItems: 5
-                          items: { type: object, required: [key, conflicts], properties: { key: { type: string }, conflicts: { type: integer } } }
+                          items: { type: object, required: [key, conflicts], properties: { key: { type: string }, conflicts: { type: integer, format: int64 } } }
                         advice: { type: string }
                   lastMinute: { type: array, items: { $ref: "#/components/schemas/ConflictReport" }, description: "Also failed conditions, at all nodes that report. Absent if the monitor is turned off." }
         "401": { $ref: "#/components/responses/Unauthorized" }
@@ -1313,7 +1316,7 @@ paths:
       operationId: releaseLock
       tags: [services]
       parameters:
-        - { name: fencingToken, in: query, required: true, schema: { type: integer, minimum: 1 }, description: "The token of the holder." }
+        - { name: fencingToken, in: query, required: true, schema: { type: integer, format: int64, minimum: 1 }, description: "The token of the holder." }
         - { $ref: "#/components/parameters/idempotencyKey" }
       responses:
         "200":
@@ -1382,7 +1385,7 @@ paths:
       operationId: trimEvents
       tags: [services]
       parameters:
-        - { name: before, in: query, required: true, schema: { type: integer, minimum: 1 }, description: "The first version that stays." }
+        - { name: before, in: query, required: true, schema: { type: integer, format: int64, minimum: 1 }, description: "The first version that stays." }
       responses:
         "200":
           description: "Repeat the request while more is true."
@@ -1568,10 +1571,10 @@ components:
         A node with ACCESS_FILE needs it, and other nodes ignore it. `moot token` makes one. A token has the role read, write or admin
         in some keyspaces. A stream whose token loses its right ends with the event `end` and `{"reason":"access_changed"}`.
   parameters:
-    firstEvent: { name: from, in: query, schema: { type: integer, minimum: 0, default: 1 }, description: "The number of the first event." }
+    firstEvent: { name: from, in: query, schema: { type: integer, format: int64, minimum: 0, default: 1 }, description: "The number of the first event." }
     consumer: { name: consumer, in: query, schema: { $ref: "#/components/schemas/Name" }, description: "Begins after its position; not with from." }
     eventTypes: { name: types, in: query, schema: { type: string }, description: "Only events of these types, with commas between." }
-    lastEvent: { name: Last-Event-ID, in: header, schema: { type: integer }, description: "Begins after this number, in spite of from and consumer." }
+    lastEvent: { name: Last-Event-ID, in: header, schema: { type: integer, format: int64 }, description: "Begins after this number, in spite of from and consumer." }
     keyspace:
       name: keyspace
       in: path
@@ -1644,7 +1647,7 @@ components:
       description: >-
         Of a PUT - for how many milliseconds the key is there, by the time of the log: the leaders' clocks, made never to go back. From
         then on it is absent for every read of a state of that time. A PUT without one is for ever; an increment leaves it as it is.
-      schema: { type: integer, minimum: 1, maximum: 315360000000 }
+      schema: { type: integer, format: int64, minimum: 1, maximum: 315360000000 }
     forward:
       name: X-Forward
       in: header
@@ -1682,7 +1685,7 @@ components:
       schema: { type: string }
     X-Staleness-Ms:
       description: The state misses nothing that was committed so long before; left out if the node does not know.
-      schema: { type: integer, minimum: 0 }
+      schema: { type: integer, format: int64, minimum: 0 }
     X-Served-Region:
       description: Where a region was named - that of the node that served; of a page of several partitions, of each.
       schema: { type: string }
@@ -1757,8 +1760,8 @@ components:
               value: {}
               leaderId: { type: [string, "null"] }
               achievedQuorum: { const: true }
-              writeQuorum: { type: integer }
-              version: { type: integer }
+              writeQuorum: { type: integer, format: int32 }
+              version: { type: integer, format: int64 }
     WrittenOrCopied:
       description: As a write of `/key/{key}`; or, in a quorum keyspace, on the disk of as many copies as were asked for.
       headers:
@@ -1781,7 +1784,7 @@ components:
               success: { const: true }
               key: { type: string }
               leaderId: { type: [string, "null"] }
-              version: { type: integer, description: Index of the entry that removed it. }
+              version: { type: integer, format: int64, description: Index of the entry that removed it. }
     DeletedOrCopied:
       description: >-
         There was one, and it is gone; or, in a quorum keyspace, the deletion is on the disk of as many copies as were asked for.
@@ -1841,7 +1844,7 @@ components:
             type: object
             required: [revision, nodes, moves]
             properties:
-              revision: { type: integer, description: Rises with each change of the members. }
+              revision: { type: integer, format: int64, description: Rises with each change of the members. }
               nodes:
                 type: array
                 items:
@@ -1882,7 +1885,7 @@ components:
                   properties:
                     group: { type: string }
                     survivor: { type: [string, "null"], description: The node whose copy goes on. Null if the group cannot be recovered. }
-                    lastIndex: { type: integer, description: The last entry of that copy. }
+                    lastIndex: { type: integer, format: int64, description: The last entry of that copy. }
     NodeRefused:
       description: The node cannot be added or removed; `error` says what to do. Only `node_not_heard` is a 404.
       content:
@@ -1925,7 +1928,7 @@ components:
               error: { const: Precondition failed }
               code: { const: precondition_failed }
               key: { type: string }
-              version: { type: integer, description: 0 if there is no such key. }
+              version: { type: integer, format: int64, description: 0 if there is no such key. }
               outcome: { const: not_applied, description: On writes. }
     NotAdded:
       description: >-
@@ -2033,8 +2036,8 @@ components:
           schema:
             anyOf:
               - { $ref: "#/components/schemas/ServiceError" }
-              - { $ref: "#/components/responses/Unserved/content/application~1json/schema" }
-              - { $ref: "#/components/responses/Unknown/content/application~1json/schema" }
+              - { $ref: "#/components/schemas/UnservedError" }
+              - { $ref: "#/components/schemas/UnknownOutcome" }
     KeyReused:
       description: >-
         The Idempotency-Key stands for another request, or what this session has seen was lost; nothing was applied.
@@ -2065,43 +2068,41 @@ components:
       description: >-
         Past a limit, whose name is the `code` (requests_in_flight, held_bytes, client_rate, uncommitted_bytes, apply_lag,
         waiting_reads, forwarded_operations, watches); nothing was applied; try again after Retry-After seconds.
-      headers: { Retry-After: { schema: { type: integer } } }
+      headers: { Retry-After: { schema: { type: integer, format: int32 } } }
       content: { application/json: { schema: { $ref: "#/components/schemas/Error" } } }
     Unserved:
       description: No leader, not the leader, or not able to serve (or to read a session token yet). Nothing was applied.
-      content:
-        application/json:
-          schema:
-            type: object
-            required: [error, code, outcome]
-            properties:
-              error: { type: string }
-              code: { enum: [no_leader, not_leader, unavailable, disk_full, shutting_down, too_many_connections] }
-              currentRole: { $ref: "#/components/schemas/Role" }
-              leaderId: { type: [string, "null"] }
-              outcome: { const: not_applied }
+      content: { application/json: { schema: { $ref: "#/components/schemas/UnservedError" } } }
     Silence:
       description: No answer before the deadline.
       content: { application/json: { schema: { $ref: "#/components/schemas/Error" } } }
     Unknown:
       description: The write may be applied, now or later.
-      content:
-        application/json:
-          schema:
-            type: object
-            required: [error, code, success, achievedQuorum, outcome, reason]
-            properties:
-              error: { const: Write quorum not reached }
-              code: { const: write_quorum_not_reached }
-              success: { const: false }
-              achievedQuorum: { const: false }
-              outcome: { const: unknown }
-              reason: { type: string }
-              copies:
-                type: array
-                items: { type: string }
-                description: If fewer copies came in time than were awaited - the nodes that have it on their disks.
+      content: { application/json: { schema: { $ref: "#/components/schemas/UnknownOutcome" } } }
   schemas:
+    UnknownOutcome:
+      type: object
+      required: [error, code, success, achievedQuorum, outcome, reason]
+      properties:
+        error: { const: Write quorum not reached }
+        code: { const: write_quorum_not_reached }
+        success: { const: false }
+        achievedQuorum: { const: false }
+        outcome: { const: unknown }
+        reason: { type: string }
+        copies:
+          type: array
+          items: { type: string }
+          description: If fewer copies came in time than were awaited - the nodes that have it on their disks.
+    UnservedError:
+      type: object
+      required: [error, code, outcome]
+      properties:
+        error: { type: string }
+        code: { enum: [no_leader, not_leader, unavailable, disk_full, shutting_down, too_many_connections] }
+        currentRole: { $ref: "#/components/schemas/Role" }
+        leaderId: { type: [string, "null"] }
+        outcome: { const: not_applied }
     Role:
       enum: [leader, follower, candidate, learner, recovering, peer]
       description: Peer - what merges needs no leader, and any node answers for a PBFT group.
@@ -2113,7 +2114,7 @@ components:
         value: {}
         nodeRole: { $ref: "#/components/schemas/Role" }
         consistency: { type: string }
-        version: { type: integer }
+        version: { type: integer, format: int64 }
         servedBy: { type: string }
     MergingType: { enum: [bounded_counter, flag, g_counter, g_set, lww_register, mv_register, or_map, or_set, pn_counter, text] }
     Merged:
@@ -2127,7 +2128,7 @@ components:
             A number of any size (counters), a boolean (flag), a list (sets, mv_register), an object (or_map), a string (text), or any
             value, null if there is none (lww_register).
         durable: { type: boolean, description: "Whether it is on the disk of the node that served, all of it." }
-        nodes: { type: integer, description: "How many nodes have it for certain, or were asked; the one that served counted." }
+        nodes: { type: integer, format: int32, description: "How many nodes have it for certain, or were asked; the one that served counted." }
         others:
           type: array
           description: >-
@@ -2164,21 +2165,23 @@ components:
       properties:
         name: { type: string }
         strategy: { type: string, examples: [raft, primary_replica, single, crdt, pbft, quorum, multi_master] }
-        replicas: { type: integer, description: Copies of each partition. }
-        partitions: { type: integer }
+        replicas: { type: integer, format: int32, description: Copies of each partition. }
+        partitions: { type: integer, format: int32 }
         members: { type: array, items: { type: string }, description: The nodes that may keep it; empty for all. }
         w: { type: string, description: "What a write awaits that does not say; of a keyspace that has none, what the node answering was told." }
         r: { type: string, description: "Only of a quorum keyspace: how many copies answer a read that does not say." }
         conflicts: { enum: [siblings, lww], description: "Only of a quorum keyspace." }
         promises: { type: string, description: "What it promises, and what it does not, in a sentence." }
-        canLoseNodes: { type: integer, description: How many of the nodes of a partition may be lost while it serves. }
+        canLoseNodes: { type: integer, format: int32, description: How many of the nodes of a partition may be lost while it serves. }
         writesSurviveNodes:
           type: integer
+          format: int32
           description: >-
             How many of the nodes of a partition may be lost for ever and every write that was answered (with this w) is still
             there; 0 also where a failover alone may lose one.
         maxFaultyNodes:
           type: integer
+          format: int32
           description: How many members of a group may behave in any way while the keyspace stays correct; 0 if it trusts all nodes.
         features: { type: array, items: { type: string }, description: "The kinds of request that the strategy offers, such as read, put and scan." }
         readLevels:
@@ -2197,11 +2200,11 @@ components:
               id: { type: string, description: "Never that of another group, also after drop and re-create." }
               members: { type: array, items: { type: string } }
               leader: { type: [string, "null"], description: Null if no member says so at once. }
-              term: { type: integer, description: Of a pbft group the view. }
+              term: { type: integer, format: int64, description: Of a pbft group the view. }
               primary: { type: [string, "null"], description: "Only of a pbft group: the leader." }
-              view: { type: integer, description: "Only of a pbft group: the number of the view, which grows with each change of the primary." }
-              commitIndex: { type: integer }
-              totalKeys: { type: integer }
+              view: { type: integer, format: int64, description: "Only of a pbft group: the number of the view, which grows with each change of the primary." }
+              commitIndex: { type: integer, format: int64 }
+              totalKeys: { type: integer, format: int64 }
               copies:
                 type: object
                 description: Only of a quorum keyspace.
@@ -2209,10 +2212,10 @@ components:
                 properties:
                   behind:
                     type: object
-                    additionalProperties: { type: [integer, "null"] }
+                    additionalProperties: { type: [integer, "null"], format: int64 }
                     description: How many writes each copy lacks that another one has; null if it has not told.
-                  keys: { type: integer }
-                  deletedKeys: { type: integer, description: Deletions that are kept because a copy may not know of them. }
+                  keys: { type: integer, format: int64 }
+                  deletedKeys: { type: integer, format: int64, description: Deletions that are kept because a copy may not know of them. }
                   isComplete: { type: boolean, description: False while the copy that reports is being filled after a lost disk. }
                   reportedBy: { type: string }
     Version:
@@ -2222,7 +2225,7 @@ components:
       properties:
         key: { type: string }
         value: {}
-        version: { type: integer, description: "Microseconds: later than everything that the write has replaced." }
+        version: { type: integer, format: int64, description: "Microseconds: later than everything that the write has replaced." }
         siblings: { type: array, minItems: 2 }
         versions:
           type: array
@@ -2230,7 +2233,7 @@ components:
           items:
             type: object
             required: [node, time]
-            properties: { node: { type: string }, time: { type: integer } }
+            properties: { node: { type: string }, time: { type: integer, format: int64 } }
         conflict: { type: boolean }
         consistency: { type: string }
         servedBy: { type: string }
@@ -2241,7 +2244,7 @@ components:
       properties:
         success: { const: true }
         key: { type: string }
-        version: { type: integer, description: Microseconds. }
+        version: { type: integer, format: int64, description: Microseconds. }
         conflict: { type: boolean, description: True if other values are left beside this one. }
         copies: { type: array, items: { type: string }, description: The nodes that are known to have it. }
     FaultOrder:
@@ -2273,6 +2276,7 @@ components:
         delayMs: { type: integer, minimum: 1, maximum: 10000, description: Of delay; needed there. }
         jitterMs:
           type: integer
+          format: int32
           minimum: 0
           maximum: 10000
           default: 0
@@ -2293,8 +2297,8 @@ components:
         durationSeconds: { type: number }
         remainingSeconds: { type: number, description: After so long this node ends it by itself. }
         probability: { type: number }
-        delayMs: { type: integer }
-        jitterMs: { type: integer }
+        delayMs: { type: integer, format: int32 }
+        jitterMs: { type: integer, format: int32 }
         mode: *mode
     Name: { type: string, minLength: 1, maxLength: 200, description: "At most 200 bytes, without control characters." }
     Success:
@@ -2314,8 +2318,8 @@ components:
         nodes: { type: array, items: { type: string } }
         owner: { $ref: "#/components/schemas/Name" }
         data: {}
-        expectedVersion: { type: integer }
-        currentVersion: { type: integer }
+        expectedVersion: { type: integer, format: int64 }
+        currentVersion: { type: integer, format: int64 }
         state: { $ref: "#/components/schemas/SagaState" }
     LockRequest:
       type: object
@@ -2340,7 +2344,7 @@ components:
       required: [fencingToken, ttlMs]
       properties:
         fencingToken: { type: integer, format: int64 }
-        ttlMs: { type: integer }
+        ttlMs: { type: integer, format: int64 }
     Lock:
       type: object
       required: [name, owner, data]
@@ -2353,7 +2357,7 @@ components:
       required: [events]
       additionalProperties: false
       properties:
-        expectedVersion: { anyOf: [{ type: integer, minimum: 0 }, { enum: [any, no_stream] }], default: any }
+        expectedVersion: { anyOf: [{ type: integer, format: int64, minimum: 0 }, { enum: [any, no_stream] }], default: any }
         events: { type: array, minItems: 1, maxItems: 1000, items: { $ref: "#/components/schemas/NewEvent" } }
     NewEvent:
       type: object
@@ -2366,45 +2370,45 @@ components:
       type: object
       required: [version, first, position]
       properties:
-        version: { type: integer, description: "Of the last event." }
-        first: { type: integer, description: "The version of the first event." }
-        position: { type: integer, description: "Of the last event." }
+        version: { type: integer, format: int64, description: "Of the last event." }
+        first: { type: integer, format: int64, description: "The version of the first event." }
+        position: { type: integer, format: int64, description: "Of the last event." }
     StreamEvent:
       type: object
       required: [stream, version, position, type, data, at]
       properties:
         stream: { $ref: "#/components/schemas/Name" }
-        version: { type: integer, description: "Its number in its stream, from 1." }
-        position: { type: integer, description: "Its number among all events, from 1." }
+        version: { type: integer, format: int64, description: "Its number in its stream, from 1." }
+        position: { type: integer, format: int64, description: "Its number among all events, from 1." }
         type: { $ref: "#/components/schemas/Name" }
         data: {}
-        at: { type: integer, description: "Milliseconds since 1970." }
+        at: { type: integer, format: int64, description: "Milliseconds since 1970." }
     EventPage:
       type: object
       required: [version, events, next]
       properties:
-        version: { type: integer, description: "Of the stream." }
+        version: { type: integer, format: int64, description: "Of the stream." }
         events: { type: array, items: { $ref: "#/components/schemas/StreamEvent" } }
-        next: { type: [integer, "null"], description: "The from of the next page." }
+        next: { type: [integer, "null"], format: int64, description: "The from of the next page." }
     Trimmed:
       type: object
       required: [deleted, more]
       properties:
-        deleted: { type: integer }
+        deleted: { type: integer, format: int32 }
         more: { type: boolean }
     ConsumerPosition:
       type: object
       required: [position]
       additionalProperties: false
       properties:
-        position: { type: integer, minimum: 0 }
+        position: { type: integer, format: int64, minimum: 0 }
         reset: { type: boolean, default: false, description: "Lets the position go back." }
     Consumer:
       type: object
       required: [name, position]
       properties:
         name: { $ref: "#/components/schemas/Name" }
-        position: { type: integer }
+        position: { type: integer, format: int64 }
     SagaDefinition:
       type: object
       required: [name, steps]
@@ -2470,24 +2474,24 @@ components:
         id: { type: string }
         name: { $ref: "#/components/schemas/Name" }
         state: { $ref: "#/components/schemas/SagaState" }
-        step: { type: integer, description: "The index of the present step, from 0." }
+        step: { type: integer, format: int32, description: "The index of the present step, from 0." }
         stepName: { type: string, description: "Not in lists." }
         steps: { type: array, items: { type: string }, description: "Not in lists." }
-        failures: { type: integer, description: "Of the attempts at this step." }
+        failures: { type: integer, format: int32, description: "Of the attempts at this step." }
         waitsFor: { type: [string, "null"], description: "The participant or keyspace that cannot be asked now." }
         lastError: { type: [string, "null"] }
         cause: { type: [string, "null"], description: "Why it is compensated." }
-        createdAt: { type: integer, description: "Milliseconds since 1970." }
-        deadlineAt: { type: integer, description: "Milliseconds since 1970." }
+        createdAt: { type: integer, format: int64, description: "Milliseconds since 1970." }
+        deadlineAt: { type: integer, format: int64, description: "Milliseconds since 1970." }
         notes: { type: array, items: { $ref: "#/components/schemas/SagaNote" } }
     SagaNote:
       type: object
       required: [step, as, note, at]
       properties:
-        step: { type: integer }
+        step: { type: integer, format: int32 }
         as: { enum: [retry, done] }
         note: { type: string }
-        at: { type: integer, description: "Milliseconds since 1970." }
+        at: { type: integer, format: int64, description: "Milliseconds since 1970." }
     SagaPage:
       type: object
       required: [sagas, cursor]
@@ -2531,22 +2535,22 @@ components:
       properties:
         nodeId: { type: string }
         role: { $ref: "#/components/schemas/Role" }
-        term: { type: integer }
+        term: { type: integer, format: int64 }
         leaderId: { type: [string, "null"] }
-        totalKeys: { type: integer }
+        totalKeys: { type: integer, format: int64 }
         keys: { type: array, maxItems: 100, items: { type: string } }
         config:
           type: object
           required: [writeQuorum, readQuorum, totalNodes]
           properties:
-            writeQuorum: { type: integer }
-            readQuorum: { type: integer }
-            totalNodes: { type: integer }
+            writeQuorum: { type: integer, format: int32 }
+            readQuorum: { type: integer, format: int32 }
+            totalNodes: { type: integer, format: int32 }
         region: { type: string }
         datacenter: { type: string }
-        commitIndex: { type: integer }
-        appliedIndex: { type: integer }
-        logLength: { type: integer }
+        commitIndex: { type: integer, format: int64 }
+        appliedIndex: { type: integer, format: int64 }
+        logLength: { type: integer, format: int64 }
         disk:
           type: [string, "null"]
           enum: [ample, low, none, null]
@@ -2560,6 +2564,7 @@ components:
         release: { type: string, description: The release that the node runs. }
         level:
           type: integer
+          format: int32
           description: >-
             The highest level of messages and formats that this release understands. A feature of a later level can be used once all
             nodes have reached it.
@@ -2567,9 +2572,9 @@ components:
           type: object
           required: [operationsCommitted, leadershipChanges, networkErrors, consensusTimeMs, replicationLagMs]
           properties:
-            operationsCommitted: { type: integer }
-            leadershipChanges: { type: integer }
-            networkErrors: { type: integer }
+            operationsCommitted: { type: integer, format: int64 }
+            leadershipChanges: { type: integer, format: int64 }
+            networkErrors: { type: integer, format: int64 }
             consensusTimeMs:
               type: object
               required: [p50, p95, p99]
@@ -2578,15 +2583,15 @@ components:
               type: object
               required: [p50, p99]
               properties: { p50: { type: number }, p99: { type: number } }
-        canLoseMoreNodes: { type: integer }
+        canLoseMoreNodes: { type: integer, format: int32 }
     ClusterView:
       type: object
       required: [clusterId, revision, observer, timeMs, faultsEnabled, summary, nodes, moves, keyspaces, conflicts, alerts]
       properties:
         clusterId: { type: string, description: "Empty while the node belongs to no cluster." }
-        revision: { type: integer, description: "Rises with each change of the members." }
+        revision: { type: integer, format: int64, description: "Rises with each change of the members." }
         observer: { type: string, description: "The node whose view this is." }
-        timeMs: { type: integer, description: "By its wall clock." }
+        timeMs: { type: integer, format: int64, description: "By its wall clock." }
         faultsEnabled: { type: boolean }
         summary: { $ref: "#/components/schemas/Headline" }
         nodes: { type: array, items: { $ref: "#/components/schemas/NodeView" } }
@@ -2602,14 +2607,14 @@ components:
         add: { type: array, items: { type: string } }
         remove: { type: array, items: { type: string } }
         phase: { type: string, description: "`waiting`, `lost`, the word of the engine, or `moving` if no copy has reported one." }
-        lag: { type: [integer, "null"], description: "The entries or writes that the new copy lacks." }
+        lag: { type: [integer, "null"], format: int64, description: "The entries or writes that the new copy lacks." }
     MoveReport:
       type: object
       required: [group, phase, lag]
       properties:
         group: { type: string }
         phase: { type: string }
-        lag: { type: integer }
+        lag: { type: integer, format: int64 }
     Headline:
       type: object
       required: [state, text]
@@ -2626,18 +2631,18 @@ components:
         region: { type: string }
         datacenter: { type: string }
         state: { enum: [joining, member, leaving, lost], description: "A joining node waits to be added." }
-        copies: { type: integer, description: "The groups that it keeps; `system` counts if it votes there." }
-        leads: { type: integer, description: "The groups that it leads; 0 if it cannot be reached." }
+        copies: { type: integer, format: int32, description: "The groups that it keeps; `system` counts if it votes there." }
+        leads: { type: integer, format: int32, description: "The groups that it leads; 0 if it cannot be reached." }
         reachable: { type: boolean, description: "Heartbeats go both ways." }
-        silentMs: { type: [integer, "null"], description: "The age of its last heartbeat." }
-        reportAgeMs: { type: [integer, "null"] }
+        silentMs: { type: [integer, "null"], format: int64, description: "The age of its last heartbeat." }
+        reportAgeMs: { type: [integer, "null"], format: int64 }
         report: { anyOf: [{ $ref: "#/components/schemas/NodeReport" }, { type: "null" }] }
     NodeReport:
       type: object
       required: [sequence, nextInMs, watched, host, links, groups, traffic, conflicts, checks, acknowledged]
       properties:
-        sequence: { type: integer, description: "Grows with each report on one disk." }
-        nextInMs: { type: integer }
+        sequence: { type: integer, format: int64, description: "Grows with each report on one disk." }
+        nextInMs: { type: integer, format: int64 }
         watched: { type: boolean }
         host: { $ref: "#/components/schemas/HostReport" }
         links: { $ref: "#/components/schemas/LinksReport" }
@@ -2645,17 +2650,17 @@ components:
         traffic: { $ref: "#/components/schemas/Traffic" }
         conflicts: { type: array, items: { $ref: "#/components/schemas/ConflictReport" } }
         checks: { $ref: "#/components/schemas/Checks" }
-        acknowledged: { type: object, additionalProperties: { type: integer }, description: "By group, the highest index that a client was told." }
+        acknowledged: { type: object, additionalProperties: { type: integer, format: int64 }, description: "By group, the highest index that a client was told." }
     HostReport:
       type: object
       required: [uptimeMs, disk, fsync, consensus]
       properties:
-        uptimeMs: { type: integer }
+        uptimeMs: { type: integer, format: int64 }
         disk: { anyOf: [{ enum: [ample, low, none] }, { type: "null" }] }
         fsync: { $ref: "#/components/schemas/Latencies" }
         consensus: { $ref: "#/components/schemas/Latencies", description: "From proposal to commit." }
-        stuckSagas: { type: [integer, "null"], description: "0 unless this node coordinates the sagas." }
-        crdtPercent: { type: [integer, "null"], description: "How much of their memory budget the CRDT values take." }
+        stuckSagas: { type: [integer, "null"], format: int32, description: "0 unless this node coordinates the sagas." }
+        crdtPercent: { type: [integer, "null"], format: int32, description: "How much of their memory budget the CRDT values take." }
     LinksReport:
       type: object
       required: [hears, reaches, faults]
@@ -2669,15 +2674,15 @@ components:
       properties:
         id: { type: string }
         text: { type: string }
-        remainingMs: { type: integer }
+        remainingMs: { type: integer, format: int64 }
     GroupsReport:
       type: object
       required: [replicas, omitted, omittedServe]
       properties:
         replicas: { type: object, additionalProperties: { $ref: "#/components/schemas/ReplicaReport" }, description: "At most 64, those in trouble first." }
-        omitted: { type: integer }
+        omitted: { type: integer, format: int32 }
         omittedServe: { type: boolean }
-        leads: { type: [integer, "null"], description: "Null from a release below level 5, as is `moving`." }
+        leads: { type: [integer, "null"], format: int32, description: "Null from a release below level 5, as is `moving`." }
         moving: { anyOf: [{ type: array, items: { $ref: "#/components/schemas/MoveReport" } }, { type: "null" }] }
     ReplicaReport:
       type: object
@@ -2686,7 +2691,7 @@ components:
         refusesWrites: { type: boolean, description: Its disk is full or its clock is far ahead. }
         group: { type: string }
         role: { enum: [leader, follower, candidate, peer, learner, recovering] }
-        term: { type: integer, description: "The view in a PBFT group." }
+        term: { type: integer, format: int64, description: "The view in a PBFT group." }
         leader: { type: [string, "null"] }
         stages: { type: array, items: { $ref: "#/components/schemas/LogStage" } }
         terms: { type: array, items: { $ref: "#/components/schemas/LogTerm" }, description: "The last five." }
@@ -2696,29 +2701,29 @@ components:
       required: [name, index]
       properties:
         name: { type: string }
-        index: { type: integer }
+        index: { type: integer, format: int64 }
     LogTerm:
       type: object
       required: [term, firstIndex]
       properties:
-        term: { type: integer }
-        firstIndex: { type: integer }
+        term: { type: integer, format: int64 }
+        firstIndex: { type: integer, format: int64 }
     ReplicaLag:
       type: object
       required: [node, behind, lagMs, snapshot]
       properties:
         node: { type: string }
-        behind: { type: integer, description: "The entries that it lacks." }
-        lagMs: { type: integer, description: "The oldest of them is at least so old." }
+        behind: { type: integer, format: int64, description: "The entries that it lacks." }
+        lagMs: { type: integer, format: int64, description: "The oldest of them is at least so old." }
         snapshot: { type: boolean }
     Traffic:
       type: object
       required: [intervalMs, operations, hotKeys, largestValueBytes]
       properties:
-        intervalMs: { type: integer, description: "The time since the report before." }
+        intervalMs: { type: integer, format: int64, description: "The time since the report before." }
         operations: { type: array, items: { $ref: "#/components/schemas/TrafficSeries" } }
         hotKeys: { type: array, items: { $ref: "#/components/schemas/HotKey" } }
-        largestValueBytes: { type: integer }
+        largestValueBytes: { type: integer, format: int64 }
     TrafficSeries:
       type: object
       required: [keyspace, write, level, latencies, rejected, unknown, compared, stale]
@@ -2727,31 +2732,31 @@ components:
         write: { type: boolean }
         level: { type: string }
         latencies: { $ref: "#/components/schemas/Latencies" }
-        rejected: { type: integer }
-        unknown: { type: integer }
-        compared: { type: integer, description: "Weak reads with a known position." }
-        stale: { type: integer }
+        rejected: { type: integer, format: int64 }
+        unknown: { type: integer, format: int64 }
+        compared: { type: integer, format: int64, description: "Weak reads with a known position." }
+        stale: { type: integer, format: int64 }
     HotKey:
       type: object
       required: [keyspace, key, writes]
       properties:
         keyspace: { type: string }
         key: { type: string }
-        writes: { type: integer }
+        writes: { type: integer, format: int64 }
     Latencies:
       type: object
       required: [micros, counts]
       properties:
-        micros: { type: array, items: { type: integer }, description: "Upper bounds of the buckets of a histogram." }
-        counts: { type: array, items: { type: integer } }
+        micros: { type: array, items: { type: integer, format: int64 }, description: "Upper bounds of the buckets of a histogram." }
+        counts: { type: array, items: { type: integer, format: int64 } }
     ConflictReport:
       type: object
       required: [keyspace, operation, writes, conflicts, worstKeys, advice]
       properties:
         keyspace: { type: string }
         operation: { enum: [conditional, transaction, concurrent] }
-        writes: { type: integer, description: "In the last minute." }
-        conflicts: { type: integer }
+        writes: { type: integer, format: int64, description: "In the last minute." }
+        conflicts: { type: integer, format: int64 }
         worstKeys: { type: array, items: { $ref: "#/components/schemas/ConflictKey" } }
         advice: { type: string }
     ConflictKey:
@@ -2759,15 +2764,15 @@ components:
       required: [key, conflicts]
       properties:
         key: { type: string, description: "A key, or its first part with a star." }
-        conflicts: { type: integer }
+        conflicts: { type: integer, format: int64 }
     Checks:
       type: object
       required: [strongAnswers, violations, firstViolation, provisionalWrites, lostWrite]
       properties:
-        strongAnswers: { type: integer, description: "Since the node started." }
-        violations: { type: integer }
+        strongAnswers: { type: integer, format: int64, description: "Since the node started." }
+        violations: { type: integer, format: int64 }
         firstViolation: { type: [string, "null"] }
-        provisionalWrites: { type: integer }
+        provisionalWrites: { type: integer, format: int64 }
         lostWrite: { type: [string, "null"] }
     Availability:
       type: object
@@ -2775,12 +2780,12 @@ components:
       properties:
         keyspace: { type: string }
         strategy: { type: string }
-        replicas: { type: integer }
-        partitions: { type: integer }
+        replicas: { type: integer, format: int32 }
+        partitions: { type: integer, format: int32 }
         writes: { enum: [available, diverging, unknown, degraded, rejecting] }
         reads: { enum: [available, diverging, unknown, degraded, rejecting], description: "At the default level of the keyspace." }
         eventualReads: { enum: [available, diverging, unknown, degraded, rejecting] }
-        canLose: { type: integer }
+        canLose: { type: integer, format: int32 }
         problems: { type: array, items: { enum: [no_engine, no_quorum, no_leader, disk_full, replica_refuses, no_redundancy] } }
     Alert:
       type: object
@@ -2789,11 +2794,11 @@ components:
         name: { type: string }
         state: { enum: [ok, unknown, pending, firing, resolving] }
         critical: { type: boolean }
-        stateAgeMs: { type: integer }
+        stateAgeMs: { type: integer, format: int64 }
         value: { type: number }
         threshold: { type: number }
         unit: { type: string }
-        forSeconds: { type: integer }
+        forSeconds: { type: integer, format: int64 }
         text: { type: string }
         runbook: { type: string }
     AlertList:
@@ -2814,7 +2819,7 @@ components:
       required: [node, reportAgeMs, checks]
       properties:
         node: { type: string }
-        reportAgeMs: { type: [integer, "null"] }
+        reportAgeMs: { type: [integer, "null"], format: int64 }
         checks: { anyOf: [{ $ref: "#/components/schemas/Checks" }, { type: "null" }] }
     Forecast:
       type: object
@@ -2892,7 +2897,7 @@ components:
       type: object
       required: [operations, p50Ms, p99Ms]
       properties:
-        operations: { type: integer, description: "With this strategy and level, in the last 10 s." }
+        operations: { type: integer, format: int64, description: "With this strategy and level, in the last 10 s." }
         p50Ms: { type: number }
         p99Ms: { type: number }
     Needs:

@@ -79,6 +79,23 @@ has_collector() {
   return 1
 }
 
+# Exports what `moot lock` must pass on: the environment with which this process began, which every shell changes,
+# and the numbers of its descriptors. A variable holds at most 128 KiB, so the environment goes in parts.
+keep_caller() {
+  [ -z "${MOOT_CALLER_FDS:-}" ] && [ -r /proc/$$/environ ] && command -v base64 >/dev/null || return 0
+  MOOT_CALLER_FDS=
+  # ls has neither the descriptor of this script, nor has this shell that of the listing.
+  # shellcheck disable=SC2045
+  for part in $(ls /proc/self/fd); do
+    [ -e "/proc/$$/fd/$part" ] && MOOT_CALLER_FDS="$MOOT_CALLER_FDS $part"
+  done
+  number=0
+  for part in $(base64 </proc/$$/environ | tr -d '\n' | fold -w 65536); do
+    export "MOOT_CALLER_$((number += 1))=$part"
+  done
+  export MOOT_CALLER_FDS
+}
+
 # Exports PLUGINS_DIR as an absolute path, since `moot up` starts each node in a folder of its own.
 set_plugins_dir() {
   PLUGINS_DIR=${PLUGINS_DIR:-$home/lib/plugins}

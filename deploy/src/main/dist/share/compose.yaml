@@ -3,15 +3,16 @@
 # compose-secure.yaml adds TLS and tokens.
 x-node: &node
   image: folkmoot
-  build:
-    context: ..
-    dockerfile: share/Dockerfile
+  pull_policy: never # node1 builds it for all.
   restart: unless-stopped
   stop_grace_period: 30s
 
 services:
   node1:
     <<: *node
+    build:
+      context: ..
+      dockerfile: share/Dockerfile
     hostname: node1 # The others use this name. Docker's default is the id of the container.
     ports:
       - "127.0.0.1:4001:4000"

@@ -43,7 +43,7 @@ spec:
     metadata:
       labels: { app: folkmoot }
     spec:
-      terminationGracePeriodSeconds: 30
+      terminationGracePeriodSeconds: 35
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001
@@ -76,6 +76,10 @@ spec:
           resources:
             requests: { cpu: 500m, memory: 512Mi }
             limits: { memory: 1Gi }
+          # The Service sends requests to a pod for a moment after it is told to stop.
+          lifecycle:
+            preStop:
+              exec: { command: [sleep, "5"] }
           # Only these two restart a node. A node that recovers its data or has no leader is live, but not ready.
           startupProbe:
             httpGet: { path: /health/live, port: http }
@@ -107,7 +111,7 @@ metadata:
   name: folkmoot
   labels: { app: folkmoot }
 spec:
-  minAvailable: 2
+  maxUnavailable: 1
   selector:
     matchLabels: { app: folkmoot }
 ---

@@ -48,7 +48,7 @@ export function receive(view, events = []) {
   // A frame keeps each report once, and not once more for each node that has relayed it.
   observer.view = {
     ...view,
-    nodes: view.nodes.map(({ id, reachable, state, copies, leads }) => ({ id, reachable, state, copies, leads })),
+    nodes: view.nodes.map(({ id, reachable, state, copies }) => ({ id, reachable, state, copies })),
     // A node of an older release names no moves.
     moves: view.moves?.slice(0, MAX_MOVES) ?? [],
     moveCount: view.moves?.length ?? 0,

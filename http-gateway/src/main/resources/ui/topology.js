@@ -125,7 +125,10 @@ function row(node, { nodes, target, view }, canChoose) {
   };
   const unheard = nodes.map(({ id }) => id).filter((id) => id !== node.id && !node.report?.links.hears.includes(id));
   const hears = unheard.length ? list(node.report?.links.hears ?? []) || 'no other' : 'all';
-  const { state: membership, copies, leads } = memberOf(node, view);
+  const { state: membership, copies } = memberOf(node, view);
+  // The role comes from this report, too. The observer may have an older one, or none.
+  const groups = node.fresh ? node.report.groups : undefined;
+  const leads = groups?.leads ?? Object.values(groups?.replicas ?? {}).filter(({ role }) => role === 'leader').length;
   const mark = ['leaving', 'lost'].includes(membership) ? badge('warning', membership) : nothing;
   const name = html`<span
     >${node.id} <small>${node.region === 'default' ? '' : shortened(node.region, 16)} ${mark}</small></span
@@ -133,7 +136,7 @@ function row(node, { nodes, target, view }, canChoose) {
   return [
     canChoose ? checkbox(name, chosenNodes().includes(node.id), tick) : html`<label>${name}</label>`,
     node.fresh || !node.report ? roleOf(node, view) : `was ${roleOf(node, view)}`,
-    html`<small>${copies ? `${leads}\u00a0of\u00a0${copies}` : '–'}</small>`,
+    html`<small>${copies && groups ? `${leads}\u00a0of\u00a0${copies}` : '–'}</small>`,
     html`<small>${node.fresh ? hears : 'unknown'}</small>`,
     html`<small>${provenance(node)}</small>`,
   ];

@@ -4,10 +4,12 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -19,17 +21,19 @@ import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
@@ -57,6 +61,8 @@ public final class Folkmoot {
 
   /** A node sends each watch an event every 10 s. */
   private static final int SILENCE_MILLIS = 30_000;
+
+  private static final Pattern NOT_IN_URLS = Pattern.compile("[^\\w.~!$&'()*+,;=:@/?%-]+");
 
   private final List<Node> nodes;
   private String keyspace = "/v1/keyspaces/default";
@@ -155,7 +161,9 @@ public final class Folkmoot {
     return call("POST", path(key) + "/increment", "{\"by\":" + by + "}", Map.of(), Map.of());
   }
 
-  /** Sends any request about data. The body is JSON text, or empty. */
+  /**
+   * Sends any request about data. The body is JSON text, or empty. A null parameter is left out.
+   */
   public Answer call(
       String method,
       String path,
@@ -163,19 +171,21 @@ public final class Folkmoot {
       Map<String, String> query,
       Map<String, String> headers) {
     long deadline = now() + timeoutMillis;
-    boolean writes = !method.equals("GET") && !method.equals("HEAD");
+    boolean writes = !method.equalsIgnoreCase("GET") && !method.equalsIgnoreCase("HEAD");
+    String target = target(path, query);
     Map<String, String> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     all.putAll(authorization);
-    all.putAll(headers);
+    headers.forEach((name, value) -> all.put(name, header(name, value)));
     if (writes && idempotencyKeys) all.putIfAbsent("Idempotency-Key", UUID.randomUUID().toString());
-    if (!session.isEmpty()) all.put("X-Session-Token", session);
-    var request = HttpRequest.newBuilder().method(method, BodyPublishers.ofString(body));
+    if (!session.isEmpty()) all.putIfAbsent("X-Session-Token", session);
+    var request =
+        HttpRequest.newBuilder()
+            .method(method.toUpperCase(Locale.ROOT), BodyPublishers.ofString(whole(body)));
     all.forEach(request::header);
     boolean uncertain = false;
     for (int failures = 0; ; failures++) {
       Node node = current;
-      Answer answer =
-          attempt(node, request, path, query, Math.min(deadline, now() + attemptMillis()));
+      Answer answer = attempt(node, request, target, Math.min(deadline, now() + attemptMillis()));
       answer.header("X-Session-Token").ifPresent(this::session);
       if (answer.status() / 100 == 2 || answer.status() == 304) {
         if (writes) answer.header("X-Leader-Id").ifPresent(this::follow);
@@ -206,8 +216,9 @@ public final class Folkmoot {
    * @param after the id of an event; empty text for the next change
    */
   public void watch(String prefix, String after, Predicate<Event> listener) {
-    Map<String, String> query = new TreeMap<>(Map.of("prefix", prefix));
-    if (!after.isEmpty()) query.put("from", after);
+    Map<String, String> query = new TreeMap<>();
+    query.put("prefix", prefix);
+    if (after != null && !after.isEmpty()) query.put("from", after);
     long deadline = now() + timeoutMillis;
     int failures = 0;
     for (Node node = current; ; node = after(node)) {
@@ -216,7 +227,7 @@ public final class Folkmoot {
       try {
         // A silent node would keep the stream waiting for much longer.
         identify(node, Math.min(deadline, now() + attemptMillis()));
-        connection = openStream(node.uri(keyspace + "/watch", query));
+        connection = openStream(node.uri(target(keyspace + "/watch", query)));
         if (connection.getResponseCode() == 200) {
           var lines = new BufferedReader(new InputStreamReader(connection.getInputStream(), UTF_8));
           for (Event event; (event = nextEvent(lines)) != null; ) {
@@ -242,18 +253,20 @@ public final class Folkmoot {
     }
   }
 
-  private Answer attempt(
-      Node node, HttpRequest.Builder request, String path, Map<String, String> query, long end) {
-    String outcome = "not_applied";
+  private Answer attempt(Node node, HttpRequest.Builder request, String target, long end) {
+    boolean mayBeSent = false;
     try {
       if (node.id.isEmpty()) identify(node, end);
-      Map<String, String> all = new TreeMap<>(query);
       // The node gives up a little earlier, so that its reason arrives.
-      all.putIfAbsent("timeout", "" + Math.min(30_000, Math.max(1, (end - now()) * 9 / 10)));
-      outcome = "unknown";
-      return exchange(request.uri(node.uri(path, all)), end);
+      long timeout = Math.min(30_000, Math.max(1, (end - now()) * 9 / 10));
+      boolean hasTimeout = target.matches(".*\\?(.*&)?timeout([=&].*)?");
+      request.uri(node.uri(hasTimeout ? target : target(target, Map.of("timeout", "" + timeout))));
+      mayBeSent = true;
+      return exchange(request, end);
+    } catch (ConnectException | HttpConnectTimeoutException | SSLHandshakeException notConnected) {
+      return node.noAnswer(notConnected, "not_applied");
     } catch (IOException cause) {
-      return node.noAnswer(cause, outcome);
+      return node.noAnswer(cause, mayBeSent ? "unknown" : "not_applied");
     }
   }
 
@@ -262,16 +275,21 @@ public final class Folkmoot {
     node.id = Optional.of(live.header("X-Served-By").orElse(""));
   }
 
-  /** The timeout of an HttpRequest does not cover the body of its answer. That of a future does. */
+  /**
+   * The timeout of an HttpRequest tells whether it was connected, but does not cover the body of
+   * its answer. That of the future does, a little later.
+   */
   private Answer exchange(HttpRequest.Builder request, long end) throws IOException {
-    var pending =
-        http.sendAsync(
-            request.version(HttpClient.Version.HTTP_1_1).build(), BodyHandlers.ofString());
+    long millis = Math.max(1, end - now());
+    request.version(HttpClient.Version.HTTP_1_1).timeout(Duration.ofMillis(millis));
+    var pending = http.sendAsync(request.build(), BodyHandlers.ofString());
     try {
-      var response = pending.get(end - now(), TimeUnit.MILLISECONDS);
+      var response = pending.get(millis + SHORTEST_ATTEMPT_MILLIS, TimeUnit.MILLISECONDS);
       return new Answer(response.statusCode(), response.headers().map(), new Json(response.body()));
     } catch (ExecutionException failed) {
-      throw new IOException(failed.getCause());
+      throw failed.getCause() instanceof IOException cause
+          ? cause
+          : new IOException(failed.getCause());
     } catch (TimeoutException | InterruptedException ended) {
       pending.cancel(true);
       if (ended instanceof InterruptedException) Thread.currentThread().interrupt();
@@ -352,8 +370,36 @@ public final class Folkmoot {
     return keyspace + "/keys/" + encode(key);
   }
 
+  /** Keeps the escapes and the query that the path has, and adds the parameters that are set. */
+  private static String target(String path, Map<String, String> query) {
+    if (!path.startsWith("/")) throw new IllegalArgumentException("A path must begin with /");
+    var target =
+        new StringBuilder(NOT_IN_URLS.matcher(path).replaceAll(text -> encode(text.group())));
+    query.forEach(
+        (name, value) -> {
+          if (value != null)
+            target
+                .append(target.indexOf("?") < 0 ? '?' : '&')
+                .append(encode(name) + "=" + encode(value));
+        });
+    return target.toString();
+  }
+
   private static String encode(String text) {
-    return URLEncoder.encode(text, UTF_8).replace("+", "%20");
+    return URLEncoder.encode(whole(text), UTF_8).replace("+", "%20");
+  }
+
+  /** Java would send a question mark instead. */
+  private static String whole(String text) {
+    if (UTF_8.newEncoder().canEncode(text)) return text;
+    throw new IllegalArgumentException("A text must not have half a surrogate pair");
+  }
+
+  /** A missing value is refused: without its If-Match, a write would have no condition. */
+  private static String header(String name, String value) {
+    if (value != null && value.matches("[\t -~]*")) return value;
+    throw new IllegalArgumentException(
+        "The header " + name + " must be one line of ASCII characters");
   }
 
   private static long now() {
@@ -447,11 +493,8 @@ public final class Folkmoot {
       this.url = URI.create(url.replaceFirst("/$", ""));
     }
 
-    URI uri(String path, Map<String, String> query) {
-      if (!path.startsWith("/")) throw new IllegalArgumentException("A path must begin with /");
-      StringJoiner all = new StringJoiner("&", url + path + "?", "");
-      query.forEach((name, value) -> all.add(encode(name) + "=" + encode(value)));
-      return URI.create(all.toString());
+    URI uri(String target) {
+      return URI.create(url + target);
     }
 
     Answer noAnswer(Object cause, String outcome) {

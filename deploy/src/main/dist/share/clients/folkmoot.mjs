@@ -11,12 +11,13 @@ import { readFileSync } from 'node:fs';
 import http from 'node:http';
 import https from 'node:https';
 import { text as readText } from 'node:stream/consumers';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 
 const ATTEMPT_SHARE = 0.4; // of the timeout, so that a silent node leaves time for the others
 const SHORTEST_ATTEMPT_MS = 100;
 const AVOID_MS = 10_000; // The client does not follow a leader that has failed it within this time.
 const SILENCE_MS = 30_000; // A node sends each watch an event every 10 s.
+const HALF_PAIR = /\p{Surrogate}/u; // UTF-8 has no bytes for it.
 
 /** A call has failed. If `outcome` is 'unknown', its write may be applied, now or later. */
 export class FolkmootError extends Error {
@@ -42,43 +43,46 @@ export class Folkmoot {
     if (token && !/^[!-~]+$/.test(token.trim())) throw new TypeError('A token must have only visible ASCII characters');
     this.#nodes = urls.map((url) => new Node(url, ca ? readFileSync(ca) : undefined));
     this.#node = this.#nodes[0];
-    this.#keyspace = `/v1/keyspaces/${encodeURIComponent(keyspace)}`;
+    this.#keyspace = `/v1/keyspaces/${encode(keyspace)}`;
     this.#authorization = token ? { authorization: `Bearer ${token.trim()}` } : {};
     this.#timeoutMs = timeoutMs;
     this.#idempotencyKeys = idempotencyKeys;
   }
 
   /** Returns null if the key does not exist. */
-  get(key, query) {
+  async get(key, query) {
     return this.call('GET', this.#path(key), undefined, query).catch(nullIfMissing);
   }
 
-  put(key, value, query, headers) {
-    return this.call('PUT', this.#path(key), JSON.stringify(value), query, headers);
+  async put(key, value, query, headers) {
+    return this.call('PUT', this.#path(key), toJson(value), query, headers);
   }
 
   /** Returns null if the key did not exist. */
-  delete(key, query, headers) {
+  async delete(key, query, headers) {
     return this.call('DELETE', this.#path(key), undefined, query, headers).catch(nullIfMissing);
   }
 
-  increment(key, by = 1) {
-    return this.call('POST', `${this.#path(key)}/increment`, JSON.stringify({ by }));
+  async increment(key, by = 1) {
+    return this.call('POST', `${this.#path(key)}/increment`, toJson({ by }));
   }
 
-  /** Sends any request about data. The body is JSON text. */
-  async call(method, path, body, query = {}, moreHeaders = {}) {
+  /** Sends any request about data. The body is JSON text. A parameter that is undefined or null is left out. */
+  async call(method, path, body, query, moreHeaders) {
     const deadline = performance.now() + this.#timeoutMs;
-    const writes = method !== 'GET' && method !== 'HEAD';
-    const headers = { ...this.#authorization, ...Object.fromEntries(new Headers(moreHeaders)) };
+    const writes = !['GET', 'HEAD'].includes(method.toUpperCase());
+    const target = toTarget(path, query);
+    const headers = { ...this.#authorization, ...Object.fromEntries(entries(moreHeaders).map(toHeader)) };
+    if (body != null && !(body instanceof Uint8Array) && (typeof body !== 'string' || HALF_PAIR.test(body)))
+      throw new TypeError('A body must be JSON text without half a surrogate pair');
     if (writes && this.#idempotencyKeys) headers['idempotency-key'] ??= randomUUID();
-    if (this.session) headers['x-session-token'] = this.session;
+    if (this.session) headers['x-session-token'] ??= this.session;
     let uncertain = false;
     let answer;
     for (let failures = 0; ; failures++) {
       const node = this.#node;
       const end = Math.min(deadline, performance.now() + this.#timeoutMs * ATTEMPT_SHARE);
-      answer = await node.attempt(method, path, body, query, headers, end);
+      answer = await node.attempt(method, target, body, headers, end);
       this.session = answer.headers['x-session-token'] ?? this.session;
       if (answer.json.code === 'invalid_session_token') this.session = undefined;
       if ((answer.status >= 200 && answer.status < 300) || answer.status === 304) {
@@ -106,7 +110,7 @@ export class Folkmoot {
   async *watch(prefix = '', after = undefined, signal = undefined) {
     let deadline = performance.now() + this.#timeoutMs;
     for (let node = this.#node, failures = 0; ; node = this.#after(node), failures++) {
-      const path = `${this.#keyspace}/watch?${new URLSearchParams(after == null ? { prefix } : { prefix, from: after })}`;
+      const path = toTarget(`${this.#keyspace}/watch`, { prefix, from: after });
       const timeout = this.#timeoutMs * ATTEMPT_SHARE;
       let answer = node.noAnswer('the stream has ended');
       try {
@@ -122,7 +126,7 @@ export class Folkmoot {
         }
       } catch (cause) {
         if (cause instanceof FolkmootError) throw cause;
-        answer = node.noAnswer(cause.message);
+        answer = node.noAnswer(cause.message || cause.code);
       }
       if (signal?.aborted) return;
       if (!isTemporary(answer) || !(await pause(answer, failures, deadline))) throw new FolkmootError(answer);
@@ -130,7 +134,7 @@ export class Folkmoot {
   }
 
   #path(key) {
-    return `${this.#keyspace}/keys/${encodeURIComponent(key)}`;
+    return `${this.#keyspace}/keys/${encode(key)}`;
   }
 
   #after(node) {
@@ -155,21 +159,23 @@ class Node {
       throw new TypeError(`A URL must be http://host:port or https://host:port, not '${url}'`);
     this.url = new URL(url);
     this.protocol = this.url.protocol === 'https:' ? https : http;
-    this.agent = new this.protocol.Agent({ keepAlive: true, ca });
+    this.agent = new this.protocol.Agent({ keepAlive: true, autoSelectFamily: true, ca });
   }
 
-  async attempt(method, path, body, query, headers, end) {
+  async attempt(method, target, body, headers, end) {
     let outcome = 'not_applied';
     try {
+      // A program that was busy has not yet noticed which idle connections are closed. That takes a whole turn.
+      await nextTurn();
+      await nextTurn();
       this.id ??= (await this.#exchange({ path: '/health/live' }, undefined, end)).headers['x-served-by'] ?? '';
       // The node gives up a little earlier, so that its reason arrives.
       const timeout = Math.min(30_000, Math.max(1, Math.floor(0.9 * (end - performance.now()))));
-      const target = `${path}?${new URLSearchParams({ timeout, ...query })}`;
-      outcome = 'unknown';
-      return await this.#exchange({ method, path: target, headers }, body, end);
+      const path = /\?(.*&)?timeout(=|&|$)/.test(target) ? target : toTarget(target, { timeout });
+      return await this.#exchange({ method, path, headers }, body, end, () => (outcome = 'unknown'));
     } catch (cause) {
       if (cause instanceof TypeError) throw cause;
-      return this.noAnswer(cause.message, outcome);
+      return this.noAnswer(cause.message || cause.code, outcome);
     }
   }
 
@@ -178,30 +184,72 @@ class Node {
     return { status: 0, headers: {}, text: '', json };
   }
 
-  send(options, body) {
+  send(options, body, onConnected = () => {}) {
     return new Promise((resolve, reject) => {
       const request = this.protocol.request(this.url, { ...options, agent: this.agent }, resolve);
       if (body) request.setHeader('content-length', Buffer.byteLength(body));
       request.on('error', reject).on('timeout', () => request.destroy(new Error('it is silent')));
+      request.on('socket', (socket) => {
+        if (request.reusedSocket) onConnected();
+        else socket.once(socket.encrypted ? 'secureConnect' : 'connect', onConnected);
+      });
       request.end(body);
     });
   }
 
-  async #exchange(options, body, end) {
+  async #exchange(options, body, end, onConnected) {
     const late = new AbortController();
     const timer = setTimeout(() => late.abort(), Math.max(1, end - performance.now()));
     try {
-      return await read(await this.send({ ...options, signal: late.signal }, body));
+      return await read(await this.send({ ...options, signal: late.signal }, body, onConnected));
     } finally {
       clearTimeout(timer);
     }
   }
 }
 
+/** Refuses what JSON.stringify would turn into null or {} without a word. */
+function toJson(value) {
+  const text = JSON.stringify(value, (_, part) => {
+    if ((typeof part === 'number' && !Number.isFinite(part)) || part instanceof Map || part instanceof Set)
+      throw new TypeError(`JSON has no form for ${part}`);
+    return part;
+  });
+  if (text === undefined) throw new TypeError('A value must have a form in JSON');
+  return text;
+}
+
+function encode(text) {
+  if (text == null || String(text) === '[object Object]' || HALF_PAIR.test(text))
+    throw new TypeError('A key or a parameter must be a number, or text without half a surrogate pair');
+  return encodeURIComponent(text);
+}
+
+function entries(pairs) {
+  return pairs?.[Symbol.iterator] ? [...pairs] : Object.entries(pairs ?? {});
+}
+
+/** Keeps the escapes and the query that the path has, and adds the parameters that are set. */
+function toTarget(path, query) {
+  if (!path.startsWith('/') || typeof query === 'string')
+    throw new TypeError('A path must begin with /, and a query must be an object');
+  let target = path.replace(/[^\w.~!$&'()*+,;=:@/?%-]+/g, (text) => encode(text));
+  for (const [name, value] of entries(query))
+    if (value != null) target += `${target.includes('?') ? '&' : '?'}${encode(name)}=${encode(value)}`;
+  return target;
+}
+
+/** A missing value is refused: without its If-Match, a write would have no condition. */
+function toHeader([name, value]) {
+  if (value == null || !/^[\t -~]*$/.test(value))
+    throw new TypeError(`The header ${name} must be one line of ASCII characters`);
+  return [name.toLowerCase(), String(value)];
+}
+
 async function read(response) {
   const answer = { status: response.statusCode, headers: response.headers, text: await readText(response) };
   try {
-    return { ...answer, json: JSON.parse(answer.text) };
+    return { ...answer, json: JSON.parse(answer.text) ?? {} };
   } catch {
     return { ...answer, json: {} }; // The answer has no body, or comes from a proxy.
   }

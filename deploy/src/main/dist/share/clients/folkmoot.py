@@ -4,13 +4,15 @@
         store.put("name", "Alice")
         print(store.get("name").json["value"])
 
-One client is one session in one keyspace. Give each thread a client of its own.
+One client is one session in one keyspace. Threads and forked processes may share it, but the session may forget one
+of two calls that overlap.
 """
 
 import contextlib
 import http.client
 import itertools
 import json
+import os
 import random
 import re
 import selectors
@@ -20,7 +22,7 @@ import threading
 import time
 import uuid
 from collections import namedtuple
-from urllib.parse import quote, urlencode, urlsplit
+from urllib.parse import parse_qs, quote, urlsplit
 
 _ATTEMPT_SHARE = 0.4  # of the timeout, so that a silent node leaves time for the others
 _SHORTEST_ATTEMPT = 0.1
@@ -67,31 +69,35 @@ class Folkmoot:
         return self._unless_missing("GET", key, query, None)
 
     def put(self, key, value, query=None, headers=None):
-        return self.call("PUT", self._path(key), json.dumps(value), query, headers)
+        return self.call("PUT", self._path(key), _json(value), query, headers)
 
     def delete(self, key, query=None, headers=None):
         """Returns None if the key did not exist."""
         return self._unless_missing("DELETE", key, query, headers)
 
     def increment(self, key, by=1):
-        return self.call("POST", self._path(key) + "/increment", json.dumps({"by": by}))
+        return self.call("POST", self._path(key) + "/increment", _json({"by": by}))
 
     def call(self, method, path, body=None, query=None, headers=None):
-        """Sends any request about data. The body is JSON text."""
+        """Sends any request about data. The body is JSON text. A parameter that is None is left out."""
         deadline = time.monotonic() + self._timeout
+        method, target, body = method.upper(), _target(path, query), body.encode() if isinstance(body, str) else body
+        if not isinstance(body, (bytes, type(None))):
+            raise TypeError("A body must be JSON text")
         writes = method not in ("GET", "HEAD")
-        headers = {**self._authorization, **{name.title(): value for name, value in (headers or {}).items()}}
+        headers = {**self._authorization, **dict(_header(*each) for each in (headers or {}).items())}
         if writes and self._idempotency_keys:
             headers.setdefault("Idempotency-Key", str(uuid.uuid4()))
         if self.session:
-            headers["X-Session-Token"] = self.session
+            headers.setdefault("X-Session-Token", self.session)
         uncertain = False
         for failures in itertools.count():
             node = self._node
             end = min(deadline, time.monotonic() + self._timeout * _ATTEMPT_SHARE)
-            answer = node.attempt(method, path, body, query or {}, headers, end)
+            answer = node.attempt(method, target, body, headers, end)
             code = answer.json.get("code")
-            self.session = answer.headers.get("X-Session-Token", self.session)
+            if "X-Session-Token" in answer.headers:
+                self.session = answer.headers["X-Session-Token"]
             if code == "invalid_session_token":
                 self.session = None
             if 200 <= answer.status < 300 or answer.status == 304:
@@ -116,11 +122,11 @@ class Folkmoot:
         """
         node, failures, deadline = self._node, 0, time.monotonic() + self._timeout
         while True:
-            query = {"prefix": prefix} if after is None else {"prefix": prefix, "from": after}
+            target, process = _target(f"{self._keyspace}/watch", {"prefix": prefix, "from": after}), os.getpid()
             try:
                 with contextlib.closing(node.connect(self._timeout * _ATTEMPT_SHARE)) as connection:
                     sock = connection.sock
-                    connection.request("GET", f"{self._keyspace}/watch?{urlencode(query)}", None, self._authorization)
+                    connection.request("GET", target, None, self._authorization)
                     with connection.getresponse() as response:
                         if response.status == 200:
                             sock.settimeout(_SILENCE_SECONDS)
@@ -130,6 +136,8 @@ class Folkmoot:
                                     raise FolkmootError(Answer(410, {}, event.json))
                                 if event.type != "end":
                                     yield event
+                                if process != os.getpid():  # The connection belongs to the parent.
+                                    break
                             answer = node.no_answer("the stream has ended")
                         else:
                             answer = _read(response)
@@ -171,23 +179,26 @@ class Folkmoot:
 
 
 class _Node:
-    """Keeps the connection to one URL, and the id of the node that answers there."""
+    """Keeps the idle connections to one URL, and the id of the node that answers there."""
 
     def __init__(self, url, tls):
         if not re.fullmatch(r"https?://[^/?#@\s]+/?", url):
             raise ValueError(f"A URL must be http://host:port or https://host:port, not {url!r}")
-        self._url, self._tls, self._connection = urlsplit(url), tls, None
+        self._url, self._tls, self._idle = urlsplit(url), tls, []
         self.id, self.avoid_until = None, time.monotonic()
 
-    def attempt(self, method, path, body, query, headers, end):
+    def attempt(self, method, target, body, headers, end):
         outcome = "not_applied"
         try:
             if self.id is None:
-                self.id = self._exchange("GET", "/health/live", None, {}, end).headers.get("X-Served-By", "")
-            # The node gives up a little earlier, so that its reason arrives.
-            query = {"timeout": min(30_000, max(1, int(900 * (end - time.monotonic())))), **query}
+                live = self._exchange(self._take(end), ("GET", "/health/live"), end)
+                self.id = live.headers.get("X-Served-By", "")
+            connection = self._take(end)
+            if "timeout" not in parse_qs(target.partition("?")[2], keep_blank_values=True):
+                # The node gives up a little earlier, so that its reason arrives.
+                target = _target(target, {"timeout": min(30_000, max(1, int(900 * (end - time.monotonic()))))})
             outcome = "unknown"
-            return self._exchange(method, f"{path}?{urlencode(query)}", body and body.encode(), headers, end)
+            return self._exchange(connection, (method, target, body, headers), end)
         except _NETWORK_ERRORS as cause:
             return self.no_answer(cause, outcome)
 
@@ -204,33 +215,83 @@ class _Node:
         return connection
 
     def close(self):
-        if self._connection:
-            self._connection.close()
+        with contextlib.suppress(IndexError):
+            while True:
+                self._idle.pop()[1].close()
 
-    def _exchange(self, method, target, body, headers, end):
-        if not self._is_connected():
-            self.close()
-            self._connection = self.connect(max(0.001, end - time.monotonic()))
-            self._connection.sock.settimeout(None)
+    def _take(self, end):
+        """Returns a connection that no other thread and no other process uses."""
+        with contextlib.suppress(IndexError):
+            while True:
+                process, connection = self._idle.pop()
+                if process == os.getpid() and _is_open(connection):
+                    return connection
+                connection.close()
+        connection = self.connect(max(0.001, end - time.monotonic()))
+        connection.sock.settimeout(None)
+        return connection
+
+    def _exchange(self, connection, request, end):
         # The timeout of a socket starts again with each byte, so a timer ends the exchange.
-        timer = threading.Timer(end - time.monotonic(), _shut_down, [self._connection.sock])
+        timer = threading.Timer(end - time.monotonic(), _shut_down, [connection.sock])
         timer.start()
         try:
-            self._connection.request(method, target, body, headers)
-            return _read(self._connection.getresponse())
+            # A node refuses a body that is too large before it has read it.
+            with contextlib.suppress(BrokenPipeError, ConnectionResetError, ssl.SSLEOFError):
+                connection.request(*request)
+            answer = _read(connection.getresponse())
         except BaseException:
-            self.close()
+            connection.close()
             raise
         finally:
             timer.cancel()
+            timer.join()
+        self._idle.append((os.getpid(), connection))
+        return answer
 
-    def _is_connected(self):
-        """An idle connection is readable only if the node has closed it."""
-        if not self._connection or not self._connection.sock:
-            return False
-        with selectors.DefaultSelector() as selector:
-            selector.register(self._connection.sock, selectors.EVENT_READ)
-            return not selector.select(0)
+
+def _is_open(connection):
+    """An idle connection is readable only if the node has closed it."""
+    if not connection.sock:
+        return False
+    with selectors.DefaultSelector() as selector:
+        selector.register(connection.sock, selectors.EVENT_READ)
+        return not selector.select(0)
+
+
+def _json(value):
+    """Only half a surrogate pair needs an escape, since UTF-8 has no bytes for it."""
+    text = json.dumps(value, ensure_ascii=False, allow_nan=False, separators=(",", ":"))
+    return text.encode(errors="backslashreplace")
+
+
+def _target(path, query):
+    """Keeps the escapes and the query that the path has, and adds the parameters that are set."""
+    if not path.startswith("/"):
+        raise ValueError("A path must begin with /")
+    target = quote(path, safe="!$&'()*+,;=:@/?%")
+    for name, value in (query or {}).items():
+        if value is not None:
+            target += ("&" if "?" in target else "?") + f"{quote(name, safe='')}={_parameter(value)}"
+    return target
+
+
+def _parameter(value):
+    if isinstance(value, (list, tuple)):
+        return ",".join(_parameter(each) for each in value)
+    if isinstance(value, bool):
+        return str(value).lower()
+    if value is None or isinstance(value, (dict, set)):
+        raise TypeError(f"A parameter must be text, a number or a list of them, not {value!r}")
+    return quote(value if isinstance(value, (str, bytes)) else str(value), safe="")
+
+
+def _header(name, value):
+    """A missing value is refused: without its If-Match, a write would have no condition."""
+    text = value.decode("latin-1") if isinstance(value, bytes) else str(value)
+    if value is None or not re.fullmatch(r"[\t -~]*", text):
+        raise ValueError(f"The header {name} must be one line of ASCII characters")
+    return name.title(), text
 
 
 def _shut_down(sock):
@@ -239,11 +300,12 @@ def _shut_down(sock):
 
 
 def _read(response):
+    body = response.read()
     try:
-        fields = json.loads(response.read())
-    except ValueError:  # The answer has no body, or comes from a proxy.
+        fields = json.loads(body)
+    except (json.JSONDecodeError, UnicodeDecodeError):  # The answer has no body, or comes from a proxy.
         fields = {}
-    return Answer(response.status, response.headers, fields)
+    return Answer(response.status, response.headers, fields if isinstance(fields, dict) else {})
 
 
 def _events(response):

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import folkmoot.node.logs.LogSetup;
 import folkmoot.node.logs.StandardStreams;
 import folkmoot.node.settings.NodeSettings;
+import folkmoot.node.settings.TlsSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.Security;
@@ -54,8 +55,11 @@ public final class Main {
           (LoggerContext) LoggerFactory.getILoggerFactory(),
           settings.where().nodeId(),
           settings.logFormat());
+      HangUpSignal hangUp = new HangUpSignal();
+      if (TlsSettings.read(config).isPresent()
+          || !config.getString("folkmoot.gateway.access.file").isBlank()) hangUp.listen();
       while (true) {
-        ExitReason how = runOnce(config, signal);
+        ExitReason how = runOnce(config, signal, hangUp);
         if (how instanceof ExitReason.RestartEmpty empty)
           startEmpty(settings.dataDir(), empty.reason());
         else if (how instanceof ExitReason.StateDamaged)
@@ -74,9 +78,11 @@ public final class Main {
   }
 
   /** One start, up to its end, after which nothing of it is left. */
-  private static ExitReason runOnce(Config config, Signal signal) throws IOException {
+  private static ExitReason runOnce(Config config, Signal signal, HangUpSignal hangUp)
+      throws IOException {
     try {
       RunningNode node = RunningNode.start(config);
+      hangUp.tell(node);
       ExitReason how = (ExitReason) CompletableFuture.anyOf(signal.came(), node.ending()).join();
       close(node, how);
       return how;

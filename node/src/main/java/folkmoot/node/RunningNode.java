@@ -3,6 +3,7 @@ package folkmoot.node;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import folkmoot.gateway.Exposure;
+import folkmoot.gateway.FileReloader;
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.access.AccessFile;
 import folkmoot.gateway.metrics.PrometheusMeters;
@@ -36,7 +37,7 @@ import java.util.concurrent.TimeoutException;
 import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.eventstream.EventStream;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
 import org.slf4j.Logger;
@@ -177,7 +178,8 @@ public final class RunningNode {
       system =
           ActorSystem.create(
               Node.create(dependencies, handles), SYSTEM, setup(complete, tls).withSetup(loop));
-      if (tls.isPresent()) keepReloading(tls.get(), system);
+      if (tls.isPresent())
+        FileReloader.start(system, tls.get().reloadInterval(), tls.get()::reload);
       endWith(system, handles.ending());
       progress.step("starts its actors");
       Backends backends = await(handles.gateway(), handles.ending());
@@ -247,16 +249,6 @@ public final class RunningNode {
         : plain.withSetup(SSLEngineProviderSetup.create(system -> tls.get()));
   }
 
-  private static void keepReloading(NodeTls tls, ActorSystem<?> system) {
-    system
-        .scheduler()
-        .scheduleWithFixedDelay(
-            tls.reloadInterval(),
-            tls.reloadInterval(),
-            tls::reload,
-            system.dispatchers().lookup(DispatcherSelector.blocking()));
-  }
-
   /**
    * Refuses a port that is taken before anything starts: a node that cannot serve must not vote.
    */
@@ -273,6 +265,11 @@ public final class RunningNode {
   /** Completed when the node has come to its end by itself. */
   CompletableFuture<ExitReason> ending() {
     return ending;
+  }
+
+  /** Reads the TLS files and the access file again, in the background. */
+  void reloadFiles() {
+    system.eventStream().tell(new EventStream.Publish<>(new FileReloader.Now()));
   }
 
   /** Returns the actor system, for tests. */

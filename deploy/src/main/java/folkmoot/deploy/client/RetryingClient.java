@@ -83,6 +83,14 @@ public final class RetryingClient implements Closeable {
     boolean isFinal() {
       return code != ExitCode.UNAVAILABLE && code != ExitCode.UNKNOWN_OUTCOME;
     }
+
+    /** Tokens and keyspaces may have changed since an earlier attempt got through. */
+    boolean speaksForAll() {
+      HttpAnswer told = answer.orElseThrow().answer();
+      return told.status() != 401
+          && told.status() != 403
+          && !told.json().path("code").asText().equals("keyspace_not_found");
+    }
   }
 
   /** Sends until there is a final answer, or until patience ends. */
@@ -103,6 +111,9 @@ public final class RetryingClient implements Closeable {
         attempt = attempt(method, path, body, headers(key, more));
       }
       boolean isRisky = !isRead && !takesKeys && attempt.code() == ExitCode.UNKNOWN_OUTCOME;
+      if (perhapsApplied && !isRead && attempt.isFinal() && !attempt.speaksForAll())
+        return new Delivery(
+            attempt.answer(), ExitCode.UNKNOWN_OUTCOME, Optional.of(attempt.reason()));
       if (attempt.isFinal() || isRisky && attempt.answer().isPresent())
         return new Delivery(attempt.answer(), attempt.code(), Optional.empty());
       boolean unknown = attempt.code() == ExitCode.UNKNOWN_OUTCOME;

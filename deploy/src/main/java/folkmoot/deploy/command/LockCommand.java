@@ -68,7 +68,7 @@ final class LockCommand extends AskingCommand {
     Duration longest = Duration.ofMillis(FaultCommand.millis("--wait", wait));
     Lease lease =
         new LockClient(candidates(), name, Duration.ofMillis(ttlMillis)).acquire(owner, longest);
-    codeOfCommand = new LockedRun(lease).run(command);
+    codeOfCommand = new LockedRun(lease, surroundings.environment(), terminal).run(command);
     terminal.result(object().put("fencingToken", lease.token()).put("exitCode", codeOfCommand));
     return ExitCode.OK;
   }

@@ -2,6 +2,7 @@ package folkmoot.deploy.command;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.deploy.client.ClusterClient.Reply;
+import folkmoot.deploy.client.Verdict;
 import folkmoot.deploy.cluster.Cluster;
 import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.cluster.NodeChanges.Stage;
@@ -94,11 +95,17 @@ final class NodeAddCommand extends MovingCommand {
   /** Repeats the request until the members have heard the new node. */
   private Reply admit(String id, Terminal terminal) {
     long deadline = System.nanoTime() + START.toNanos();
+    boolean mayBeApplied = false;
     while (true) {
       Reply reply = request(id);
+      mayBeApplied |= Verdict.of(reply.answer(), true) == ExitCode.UNKNOWN_OUTCOME;
       boolean mayPass =
           reply.answer().status() >= 503 || codeOf(reply.answer()).equals("node_not_heard");
-      if (!mayPass || System.nanoTime() - deadline > 0) return reply;
+      if (!mayPass || System.nanoTime() - deadline > 0) {
+        if (reply.answer().ok() || !mayBeApplied) return reply;
+        throw Failure.of(ExitCode.UNKNOWN_OUTCOME, Terminal.plain(reply.answer().error()))
+            .because(List.of("an earlier request may have added " + id + ": repeat the command"));
+      }
       terminal.progress(id + " joining", "");
       NodeProcess.rest(POLL);
     }

@@ -14,7 +14,10 @@ import folkmoot.deploy.terminal.Terminal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -27,6 +30,8 @@ import picocli.CommandLine.Option;
       "Acknowledged writes that only the lost disks had are gone. Never start those disks again."
     })
 final class RecoverCommand extends MovingCommand {
+  private static final String PATH = "/v1/cluster/recovery";
+  private static final Duration ANSWER = Duration.ofSeconds(7);
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   @Option(
@@ -47,33 +52,47 @@ final class RecoverCommand extends MovingCommand {
   @Override
   ExitCode change(Terminal terminal) {
     List<String> lost = names.stream().map(this::idOf).distinct().toList();
+    // The answer to a repeated request lacks the groups that an earlier one has recovered.
+    Reply planned = request(lost, true, terminal);
+    if (!planned.answer().ok()) return refused(planned, false, terminal);
     Reply reply =
-        preview
-            ? request(lost, terminal)
-            : local().attempt(lost, Stage.LOST, () -> request(lost, terminal));
-    if (!reply.answer().ok()) return refused(reply, !preview, terminal);
-    show(reply.answer().json().path("groups"), terminal);
+        preview ? planned : local().attempt(lost, Stage.LOST, () -> request(lost, false, terminal));
+    if (!reply.answer().ok()) return refused(reply, true, terminal);
+    Map<String, JsonNode> groups = new LinkedHashMap<>();
+    for (Reply each : List.of(planned, reply))
+      each.answer()
+          .json()
+          .path("groups")
+          .forEach(group -> groups.put(group.path("group").asText(), group));
+    show(groups.values(), terminal);
     if (preview) terminal.say("this is a preview: nothing was changed");
     else if (awaitMoves(lost, terminal).isPresent()) terminal.say("all groups have their copies");
-    return tell(reply, !preview, body -> {}, terminal);
+    return tell(
+        reply,
+        !preview,
+        body -> ((ObjectNode) body).putArray("groups").addAll(groups.values()),
+        terminal);
   }
 
   /** Repeats the request while the groups elect leaders. An unknown outcome stays unknown. */
-  private Reply request(List<String> lost, Terminal terminal) {
-    ObjectNode order = object().put("preview", preview);
+  private Reply request(List<String> lost, boolean isPreview, Terminal terminal) {
+    ObjectNode order = object().put("preview", isPreview);
     lost.forEach(order.putArray("lost")::add);
     byte[] body = order.toString().getBytes(StandardCharsets.UTF_8);
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     boolean mayBeApplied = false;
     try {
       for (; ; NodeProcess.rest(POLL)) {
-        Reply reply = client().write("POST", "/v1/cluster/recovery", body);
+        Reply reply =
+            isPreview
+                ? client().query("POST", PATH, body, ANSWER)
+                : client().write("POST", PATH, body, ANSWER);
         HttpAnswer answer = reply.answer();
         if (answer.status() < 503 || System.nanoTime() - deadline > 0) {
           if (mayBeApplied && !answer.ok()) throw Failure.unavailable(answer.error());
           return reply;
         }
-        mayBeApplied |= !preview && Verdict.of(answer, true) == ExitCode.UNKNOWN_OUTCOME;
+        mayBeApplied |= !isPreview && Verdict.of(answer, true) == ExitCode.UNKNOWN_OUTCOME;
         terminal.progress(answer.error(), "");
       }
     } catch (Failure failure) {
@@ -83,7 +102,7 @@ final class RecoverCommand extends MovingCommand {
     }
   }
 
-  private static void show(JsonNode groups, Terminal terminal) {
+  private static void show(Collection<JsonNode> groups, Terminal terminal) {
     if (groups.isEmpty()) {
       terminal.say("no group needs a recovery");
       return;

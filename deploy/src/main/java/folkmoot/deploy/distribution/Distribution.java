@@ -29,6 +29,7 @@ public final class Distribution {
           "folkmoot-protocol",
           "folkmoot-http-gateway",
           "picocli",
+          "jna",
           "jackson-databind",
           "jackson-core",
           "jackson-annotations");

@@ -8,6 +8,8 @@ import folkmoot.deploy.terminal.Terminal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** Runs a command for no longer than its lock is held. */
 public final class LockedRun {
@@ -19,11 +21,17 @@ public final class LockedRun {
   private static final Duration POLL = Duration.ofMillis(100);
   private static final Duration STOP_POLL = Duration.ofMillis(20);
 
+  private static final String FENCE = "MOOT_FENCE";
+
   private final Lease lease;
+  private final Optional<Caller> caller;
+  private final Terminal terminal;
   private volatile boolean isInterrupted;
 
-  public LockedRun(Lease lease) {
+  public LockedRun(Lease lease, Map<String, String> environment, Terminal terminal) {
     this.lease = lease;
+    this.caller = Caller.of(environment);
+    this.terminal = terminal;
   }
 
   /**
@@ -34,38 +42,41 @@ public final class LockedRun {
   public int run(List<String> command) {
     Interruption interruption =
         new Interruption(() -> isInterrupted = true, LONGEST_GRACE.multipliedBy(2));
-    try {
+    try (Watchdog watchdog = new Watchdog()) {
       lease.keep();
-      Process process = start(command);
-      boolean isCutShort = supervise(process);
-      int code = process.onExit().join().exitValue();
+      Child child = start(command);
+      boolean isCutShort = supervise(child, new ProcessTree(child.process(), watchdog));
+      int code = child.exitCode().join();
       if (lease.release() && !isCutShort) return code;
       throw Failure.of(
           ExitCode.UNKNOWN_OUTCOME,
           isCutShort
               ? "the lock could not be renewed, so the command was stopped"
               : "the lock was lost; the command has ended with " + code);
+    } catch (IOException refused) {
+      lease.release();
+      throw Failure.usage(Terminal.plain(refused.getMessage()));
     } finally {
       interruption.end();
     }
   }
 
-  private Process start(List<String> command) {
-    ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
-    builder.environment().put("MOOT_FENCE", Long.toString(lease.token()));
+  private Child start(List<String> command) throws IOException {
+    String token = Long.toString(lease.token());
     try {
-      return builder.start();
-    } catch (IOException refused) {
-      lease.release();
-      throw Failure.usage(Terminal.plain(refused.getMessage()));
+      if (caller.isPresent()) return Child.spawn(command, caller.get().with(FENCE, token));
+    } catch (UnsatisfiedLinkError noLibrary) {
+      terminal.complain(
+          "the command gets the environment of moot and no descriptor above 2: "
+              + Terminal.plain(String.valueOf(noLibrary.getMessage())));
     }
+    return Child.start(command, FENCE, token);
   }
 
   /** Waits for the command, stops what is left of it, and tells whether the lock was the reason. */
-  private boolean supervise(Process process) {
-    ProcessTree tree = new ProcessTree(process);
+  private boolean supervise(Child child, ProcessTree tree) {
     try {
-      while (process.isAlive() && !isInterrupted) {
+      while (!child.exitCode().isDone() && !isInterrupted) {
         if (lease.used() >= TERM_AT) return true;
         tree.scan();
         NodeProcess.rest(POLL);

@@ -3,6 +3,7 @@ package folkmoot.deploy.lock;
 import folkmoot.deploy.cluster.ProcessIdentity;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Remembers a process and its descendants, also those whose parent has ended since. */
@@ -10,8 +11,12 @@ final class ProcessTree {
   /** Parents come first, so that they cannot replace a child that was stopped. */
   private final Set<ProcessHandle> known = new LinkedHashSet<>();
 
-  ProcessTree(Process root) {
-    known.add(root.toHandle());
+  private final Watchdog watchdog;
+
+  ProcessTree(Optional<ProcessHandle> root, Watchdog watchdog) {
+    this.watchdog = watchdog;
+    root.ifPresent(known::add);
+    watchdog.guard(List.copyOf(known));
   }
 
   /** Looks for new descendants, and returns all processes that live. */
@@ -21,6 +26,7 @@ final class ProcessTree {
       if (process.parent().filter(known::contains).isEmpty())
         process.descendants().forEach(known::add);
     }
+    watchdog.guard(List.copyOf(known));
     return List.copyOf(known);
   }
 

@@ -127,13 +127,24 @@ class MembershipCommandsTest extends TwoStubs {
     assertThat(shell.out()).containsPattern("system +node-2 +7").containsPattern("cache.2.0 +none");
     assertThat(cluster().changes()).isEqualTo(NodeChanges.NONE);
 
-    play(answer(504, "{'outcome':'unknown'}"), answer(409, "{'code':'recovery_refused'}"));
+    play(
+        RECOVERED,
+        answer(504, "{'outcome':'unknown'}"),
+        answer(409, "{'code':'recovery_refused'}"));
     assertThat(shell.run("recover", "--lost", "n3")).isEqualTo(6);
     assertThat(shell.run("restart", "n3")).isEqualTo(4);
 
-    play(RECOVERED, GONE);
+    play(RECOVERED, RECOVERED, GONE);
     assertThat(shell.run("recover", "--lost", "n3")).isZero();
     assertThat(cluster().nodes()).hasSize(2);
+  }
+
+  @Test
+  void aRecoveryWhoseFirstAnswerIsLostShowsWhatItHasDone() {
+    play(RECOVERED, answer(504, "{'outcome':'unknown'}"), answer(202, "{'groups':[]}"), GONE);
+
+    assertThat(shell.run("recover", "--lost", "n3")).as(shell.err()).isZero();
+    assertThat(shell.out()).containsPattern("system +node-2 +7").doesNotContain("no group");
   }
 
   private Cluster cluster() {

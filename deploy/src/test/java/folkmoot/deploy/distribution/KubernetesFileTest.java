@@ -116,8 +116,19 @@ class KubernetesFileTest {
 
   @Test
   void aMajorityStaysDuringMaintenance() throws IOException {
-    int least = only(PodDisruptionBudget.class).getSpec().getMinAvailable().getIntVal();
-    assertThat(least).isEqualTo(only(StatefulSet.class).getSpec().getReplicas() / 2 + 1);
+    assertThat(only(PodDisruptionBudget.class).getSpec().getMaxUnavailable().getIntVal()).isOne();
+    assertThat(
+            only(StatefulSet.class)
+                .getSpec()
+                .getTemplate()
+                .getSpec()
+                .getContainers()
+                .get(0)
+                .getLifecycle()
+                .getPreStop()
+                .getExec()
+                .getCommand())
+        .startsWith("sleep");
   }
 
   @Test

@@ -74,6 +74,9 @@ class ServerFilesTest {
     assertThat(services).hasSize(3);
     for (int number = 1; number <= 3; number++) {
       Map<?, ?> service = (Map<?, ?>) services.get("node" + number);
+      assertThat(service.containsKey("build"))
+          .as("only one builds the image")
+          .isEqualTo(number == 1);
       assertThat(service.get("hostname")).isEqualTo("node" + number);
       assertThat(service.get("ports")).isEqualTo(List.of("127.0.0.1:400" + number + ":4000"));
       assertThat((List<?>) service.get("environment"))

@@ -16,7 +16,8 @@ import javax.tools.ToolProvider;
 
 /**
  * Runs one of the single-file clients in a process. Its driver in {@code src/test/clients} reads a
- * command from each line and prints the result. A watch prints each put, and ends at a deletion.
+ * command from each line and prints the result. A watch prints each put, and ends at a deletion. In
+ * a word, {@code <000a>} is that character, and {@code <unset>} is null.
  */
 final class ClientProcess implements AutoCloseable {
   enum Language {

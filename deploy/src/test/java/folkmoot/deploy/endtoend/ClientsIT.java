@@ -1,6 +1,7 @@
 package folkmoot.deploy.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.cluster.NodeProcess;
@@ -13,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -107,6 +110,98 @@ class ClientsIT {
     client.connect(urls(), "default", 700, true, token, "");
     client.send("put", "a", "1").expect("0 no_answer not_applied");
     client.send("watch", "a", "").expect("0 no_answer not_applied");
+  }
+
+  /** Each row has a command with | between its words, and the result. @ stands for the language. */
+  private static final String TEXTS =
+      """
+      put|@/user1|1                                        => 200
+      put|@/user2|2                                        => 200
+      put|@/e<0301> #+&=%|3                                => 200
+      call|GET|KEYS?prefix=@/user|                         => 200 2
+      call|get|KEYS?prefix=@/user||limit|1                 => 200 1
+      call|GET|KEYS?prefix=@/&timeout=9000||cursor|<unset> => 200 3
+      call|GET|KEYS?prefix=@/e<0301> #|                    => 200 1
+      call|GET|KEYS||prefix|@/e<0301> #+&=%                => 200 1
+      call|GET|KEYS?prefix=@/user||prefix|@/e              => 400 duplicate_parameter not_applied
+      call|GET|KEYS||prefix|@/<d800>                       => invalid
+      call|GET|keys|                                       => invalid
+      call|PUT|KEYS/@-lines|[1,<000d><000a>2]              => 200 0
+      call|PUT|KEYS/@-half|"<d800>"                        => invalid
+      put|@-half|"\\ud800"                                 => 200
+      put|@-<dc00>|1                                       => invalid
+      get|@-?                                              => missing
+      put|..|4                                             => 200
+      get|..                                               => 4
+      get|.                                                => missing
+      put|@-<0000><0009><000a><2028>|"<2028><0085>"        => 200
+      get|@-<0000><0009><000a><2028>                       => "<2028><0085>"
+      put|@-header|1|Idempotency-Key|größe                 => invalid
+      put|@-header|1|Idempotency-Key|a<000d><000a>X: y     => invalid
+      put|@-header|1|If-Match|<unset>                      => invalid
+      get|@-header                                         => missing
+      put|@-letters|"CYRILLIC"                             => 200
+      get|@-letters                                        => "CYRILLIC"
+      put|@-large|"CYRILLICCYRILLICCYRILLIC"               => 413 too_large not_applied
+      share|@-worker                                       => 8
+      """;
+
+  @ParameterizedTest
+  @EnumSource
+  void aCallDoesWhatItWasAskedOrIsRefused(Language language) {
+    ClientProcess client = client(language);
+    for (String row : TEXTS.lines().toList()) {
+      String[] sides =
+          row.replace("@", language.name())
+              .replace("KEYS", "/v1/keyspaces/default/keys")
+              .replace("CYRILLIC", "ж".repeat(200_000))
+              .split(" +=> ");
+      assertThatCode(
+              () ->
+                  client
+                      .send(sides[0].split("\\|", -1))
+                      .expect(sides[1].replace("<2028><0085>", "\u2028\u0085")))
+          .as(row)
+          .doesNotThrowAnyException();
+    }
+  }
+
+  /** An increment has an idempotency key. A write to a quorum keyspace has none. */
+  @Test
+  void aBrokenConnectionLeadsToTheNextNodeUnlessAWriteCouldBeAppliedTwice() {
+    String others = urls();
+    Stream.of(Language.values())
+        .collect(Collectors.toMap(language -> language + "-broken", this::client))
+        .entrySet()
+        .stream()
+        .map(
+            each ->
+                CompletableFuture.runAsync(
+                    () -> breakConnections(each.getValue(), each.getKey(), others),
+                    task -> new Thread(task).start()))
+        .toList()
+        .forEach(CompletableFuture::join);
+  }
+
+  private static void breakConnections(ClientProcess client, String key, String others) {
+    int count = 0;
+    for (FaultyProxy.Failure failure : FaultyProxy.Failure.values()) {
+      for (boolean isRaft : List.of(true, false)) {
+        try (FaultyProxy proxy = new FaultyProxy(ground.port(1))) {
+          String urls = "https://127.0.0.1:" + proxy.port() + "," + others;
+          client.connect(urls, isRaft ? "default" : "carts", 8000, isRaft, token, ca);
+          client.send("call", "GET", "/health/live", "").expect("200 0");
+          proxy.fail(failure);
+          if (isRaft) client.send("increment", key).expect("" + ++count);
+          else
+            client
+                .send("put", key + failure, "1")
+                .expect(failure.takesTheRequest ? "0 no_answer unknown" : "200");
+        } catch (IOException | InterruptedException | AssertionError failed) {
+          throw new AssertionError(failure + (isRaft ? " with" : " without") + " a key", failed);
+        }
+      }
+    }
   }
 
   private ClientProcess client(Language language) {

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -161,6 +162,8 @@ class DashboardIT {
       Poll.until(path, PATIENCE, () -> status(4, "PUT", path, "4") == 200);
     assertThat(Http.put(cluster.port(1), CART, "\"" + MARKUP + "\"").status()).isEqualTo(200);
     expect(page, "#events").containsText("The alert minority fires");
+    expect(page, "#nodes tr:has(td:text-is('leader'))")
+        .containsText(Pattern.compile("[1-9]\\d*\\sof"));
     Chromium.inspect(page, "minority");
     click(page, "Logs");
     expect(page, "#replicas tr:has(th:text-is('node-1'))").containsText("behind");

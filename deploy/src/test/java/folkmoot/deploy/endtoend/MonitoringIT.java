@@ -130,6 +130,35 @@ class MonitoringIT {
     promtool("test", Files.writeString(ground.file("panels.json"), file.toPrettyString()));
   }
 
+  /** Prometheus fails to scrape b, and no longer knows c. */
+  @Test
+  void aDeadNodeIsShownAsNotReady() throws IOException, InterruptedException {
+    String query =
+        JSON.readTree(DASHBOARD.toFile())
+            .at("/panels/0/targets/0/expr")
+            .asText()
+            .replace("$job", "f")
+            .replace("$instance", ".*");
+    String test =
+        """
+        tests:
+          - interval: 1m
+            input_series:
+              - { series: 'folkmoot_ready{job="f",instance="a"}', values: 1x30 }
+              - { series: 'up{job="f",instance="a"}', values: 1x30 }
+              - { series: 'up{job="f",instance="b"}', values: 0x30 }
+              - { series: 'folkmoot_ready{job="f",instance="c"}', values: 1x20 stale }
+            promql_expr_test:
+              - expr: 'sum by (instance) (%s)'
+                eval_time: 30m
+                exp_samples:
+                  - { labels: '{instance="a"}', value: 1 }
+                  - { labels: '{instance="b"}', value: 0 }
+                  - { labels: '{instance="c"}', value: 0 }
+        """;
+    promtool("test", Files.writeString(ground.file("ready.yaml"), test.formatted(query)));
+  }
+
   private static double value(String name) {
     return SCRAPED.get(
         SCRAPED.keySet().stream()

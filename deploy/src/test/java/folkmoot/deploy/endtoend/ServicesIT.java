@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,6 +16,7 @@ import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import folkmoot.deploy.lifecycle.Shutdown;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +31,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Uses sagas, locks and streams while nodes and clients are killed or paused. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -280,6 +284,50 @@ class ServicesIT {
     ClusterNode coordinator = leaderOf("_services");
     kill(coordinator);
     moot("restart " + coordinator.id());
+  }
+
+  @Test
+  void aLockedCommandGetsTheEnvironmentAndTheDescriptorsOfItsCaller() throws IOException {
+    String script =
+        """
+        export archive=/srv/b.tar home=h root=r java=j LC_ALL=C bytes="$(printf 'a\\377\\nb')"
+        shown='tr "\\0" "\\n" </proc/$$/environ | grep -av ^MOOT_FENCE= | sort; ls /proc/$$/fd; ulimit -n; cat <&5'
+        ulimit -Sn 512
+        echo piped | env a.b=1 sh -c "$shown" 5<&0 >"$0.direct"
+        echo piped | env a.b=1 "$1" lock same -- sh -c "$shown" 5<&0 >"$0.locked"
+        exec diff -a "$0.direct" "$0.locked"
+        """;
+    Path shell = Files.writeString(ground.file("caller"), "#!/bin/sh\nexec sh -c \"$@\"\n");
+    assertThat(shell.toFile().setExecutable(true)).isTrue();
+
+    Said said =
+        ground.mootOfVersion(
+            shell, script, ground.file("seen").toString(), System.getProperty("moot.launcher"));
+
+    assertThat(said.code()).as(said.toString()).isZero();
+    assertThat(Files.readString(ground.file("seen.locked"), ISO_8859_1))
+        .contains("archive=/srv/b.tar", "a.b=1", "piped");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"USR1", "KILL"})
+  void aLockedCommandDoesNotOutliveMoot(String signal) throws Exception {
+    Command holder = hold("until-" + signal, "60s");
+    tokenOf(holder);
+    List<ProcessIdentity> children =
+        holder
+            .process()
+            .descendants()
+            .flatMap(child -> ProcessIdentity.of(child.pid()).stream())
+            .toList();
+
+    assertThat(ProcessIdentity.of(holder.process().pid()).orElseThrow().signal(signal)).isTrue();
+
+    assertThat(children).isNotEmpty();
+    Poll.until(
+        "the command has ended",
+        PATIENCE,
+        () -> children.stream().noneMatch(ProcessIdentity::lives));
   }
 
   private static Command hold(String lock, String ttl) {

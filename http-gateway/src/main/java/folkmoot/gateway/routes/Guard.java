@@ -1,5 +1,6 @@
 package folkmoot.gateway.routes;
 
+import folkmoot.gateway.FileReloader;
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.access.AccessFile;
 import folkmoot.gateway.json.JsonWriter;
@@ -9,8 +10,6 @@ import folkmoot.protocol.access.AccessTokens;
 import folkmoot.protocol.access.Bearer;
 import java.time.Instant;
 import java.util.Optional;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
@@ -43,14 +42,7 @@ final class Guard {
 
   private static AccessFile follow(GatewaySettings.Access access, RouteDependencies shared) {
     AccessFile file = new AccessFile(access.file(), shared.behind().meters());
-    ActorSystem<?> system = shared.system();
-    system
-        .scheduler()
-        .scheduleWithFixedDelay(
-            access.reload(),
-            access.reload(),
-            file::reload,
-            system.dispatchers().lookup(DispatcherSelector.blocking()));
+    FileReloader.start(shared.system(), access.reload(), file::reload);
     return file;
   }
 

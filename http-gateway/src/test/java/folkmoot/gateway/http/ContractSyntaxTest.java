@@ -2,6 +2,8 @@ package folkmoot.gateway.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
@@ -10,6 +12,7 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -84,5 +87,19 @@ class ContractSyntaxTest {
     if (text.matches("[-+]?(0|[1-9][0-9]*)|0x[0-9a-fA-F]+")) return Tag.INT;
     boolean isFloat = text.matches("[-+]?(\\.[0-9]+|[0-9]+(\\.[0-9]*)?)([eE][-+]?[0-9]+)?");
     return isFloat && !text.matches("[-+]?[0-9]+") ? Tag.FLOAT : Tag.STR;
+  }
+
+  /** Generators take 32 bits for an integer that does not say more. */
+  @Test
+  void eachIntegerSaysItsSize() throws IOException {
+    JsonNode contract = new ObjectMapper().valueToTree(new Yaml().load(contract()));
+    assertThat(contract.findParents("type"))
+        .filteredOn(schema -> schema.get("type").toString().matches("(\\[.*)?\"integer\".*"))
+        .hasSizeGreaterThan(100)
+        .allMatch(schema -> schema.has("format") || schema.path("maximum").isInt());
+    assertThat(
+            Stream.of("version", "index", "term", "fencingToken")
+                .flatMap(name -> contract.findValues(name).stream()))
+        .noneMatch(schema -> schema.path("format").asText().equals("int32"));
   }
 }

@@ -7,10 +7,8 @@ import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -20,7 +18,7 @@ import javax.net.ssl.TrustManager;
  * Holds what a node makes of files that it has checked. Each port has a context of its own, so that
  * they share no sessions.
  *
- * @param end when the first of the node's certificate, its chain and its CA expires
+ * @param end see {@link CertificatePaths#end}
  */
 record TlsContexts(
     TlsFiles files, SSLContext http, SSLContext peers, PeerTrust trust, Instant end) {
@@ -40,12 +38,12 @@ record TlsContexts(
     PrivateKey key = files.key().key();
     List<X509Certificate> authorities = files.authorities().certificates();
     Instant start = chain[0].getNotBefore().toInstant();
-    Instant end = end(chain, authorities);
+    Instant end = new CertificatePaths(List.of(chain), authorities, now).end();
     if (now.isBefore(start)) throw new IOException(files.chain() + " is not valid before " + start);
     if (now.isAfter(end))
       throw new IOException(
           files.chain()
-              + (end.equals(end(chain[0])) ? "" : " has a CA that")
+              + (end.equals(chain[0].getNotAfter().toInstant()) ? "" : " has a CA that")
               + " expired at "
               + end);
     String shared =
@@ -66,33 +64,6 @@ record TlsContexts(
     } catch (GeneralSecurityException refused) {
       throw new IOException(
           files.chain() + " cannot be that of a node: " + refused.getMessage(), refused);
-    }
-  }
-
-  /** Java does not look at the dates of a trusted CA, but other clients do. */
-  private static Instant end(X509Certificate[] chain, List<X509Certificate> authorities) {
-    Optional<Instant> ofAuthority =
-        authorities.stream()
-            .filter(authority -> hasSigned(authority, chain[chain.length - 1]))
-            .map(TlsContexts::end)
-            .max(Instant::compareTo);
-    return Stream.concat(Arrays.stream(chain).map(TlsContexts::end), ofAuthority.stream())
-        .min(Instant::compareTo)
-        .orElseThrow();
-  }
-
-  private static Instant end(X509Certificate certificate) {
-    return certificate.getNotAfter().toInstant();
-  }
-
-  private static boolean hasSigned(X509Certificate authority, X509Certificate certificate) {
-    if (!authority.getSubjectX500Principal().equals(certificate.getIssuerX500Principal()))
-      return false;
-    try {
-      certificate.verify(authority.getPublicKey());
-      return true;
-    } catch (GeneralSecurityException otherKey) {
-      return false;
     }
   }
 

@@ -165,6 +165,32 @@ class NodeTlsTest {
     assertThat(Math.round(gauge("expires_seconds") / 86_400)).isEqualTo(2);
   }
 
+  /** The root {@code short} signs {@code middle}, and has cross-signed the root {@code ca}. */
+  @ParameterizedTest
+  @CsvSource({
+    "middle, '', middle.crt short.crt, 2",
+    "middle, middle.crt, short.crt, 2",
+    "middle, '', middle.crt, 30",
+    "middle, middle.crt short.crt, middle.crt, 30",
+    "middle, '', middle.crt short.crt renewed.crt, 30",
+    "ca, cross.crt, ca.crt, 30",
+    "ca, cross.crt, short.crt, 1",
+    "ca, '', cross.crt short.crt ca.crt, 30"
+  })
+  void theEndIsThatOfThePathThatValidates(String issuer, String chain, String trusted, int days)
+      throws Exception {
+    authority("short", 2);
+    issue("middle", "short", EC, "/CN=middle", "basicConstraints=critical,CA:true");
+    shell("openssl req -x509 -key short.key -subj /CN=short -days 100 >renewed.crt");
+    shell("openssl req -key ca.key -subj /CN=ca -CA short.crt -CAkey short.key -days 1 >cross.crt");
+    issue("tls", issuer, EC, "/CN=nodes", BOTH);
+    shell("cat /dev/null %s >>tls.crt; cat %s >all; mv all ca.crt".formatted(chain, trusted));
+
+    node();
+
+    assertThat(Math.round(gauge("expires_seconds") / 86_400)).isEqualTo(days);
+  }
+
   /** Returns the subject that the server sees after a handshake in memory. */
   private static String connect(NodeTls from, NodeTls to) throws SSLException {
     SSLEngine client = from.createClientSSLEngine("", 0);
