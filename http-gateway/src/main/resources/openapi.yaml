@@ -669,12 +669,16 @@ paths:
       - $ref: "#/components/parameters/keyspace"
       - $ref: "#/components/parameters/timeout"
       - { name: partition, in: query, schema: { type: integer, format: int32, minimum: 0, default: 0 } }
+      - name: versions
+        in: query
+        description: With an empty body, gives all keys of the partition versions that no cluster has given before. Not for _services.
+        schema: { type: string, enum: [new] }
       - $ref: "#/components/parameters/idempotencyKey"
     post:
       summary: Write at most 1000 records of an export to a Raft or PBFT partition, all or none.
       operationId: importRecords
       requestBody:
-        required: true
+        required: false
         content: { application/x-ndjson: { schema: { type: string } } }
       responses:
         "200":
@@ -2026,6 +2030,8 @@ components:
       description: >-
         Server-Sent Events. `event` has a StreamEvent, and its number as id. `progress` comes first, after events of other types, and after
         2 s of silence. `end` has the reason `stopping` or `busy`; connect again with the last id. `refused` is as for a watch.
+        If `from` is beyond the next event, the first `progress` has `ahead` and the `last` number. A Last-Event-ID or a consumer beyond
+        the last event gets 409 ahead_of_stream.
       content: { text/event-stream: { schema: { type: string } } }
     ServiceFailure:
       description: >-

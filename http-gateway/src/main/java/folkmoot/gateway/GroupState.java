@@ -3,6 +3,7 @@ package folkmoot.gateway;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.token.Point;
 import folkmoot.protocol.token.SessionToken;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +59,11 @@ final class GroupState {
 
   /** This was passed on. What may yet be lost is waited for by nobody but who wrote it. */
   void told(ClientReply reply) {
-    if (!reply.seen().provisional()) highWater = Math.max(highWater, reply.writtenAt());
+    Point seen = reply.seen();
+    if (seen.provisional()) return;
+    // A version with a base is above every index.
+    long index = seen.isSome() ? Math.min(reply.writtenAt(), seen.index()) : reply.writtenAt();
+    highWater = Math.max(highWater, index);
   }
 
   /**

@@ -5,6 +5,7 @@ import folkmoot.node.membership.Bootstrap;
 import folkmoot.node.membership.Membership;
 import folkmoot.node.membership.MembershipSettings;
 import folkmoot.node.membership.PekkoCluster;
+import folkmoot.node.time.Clock;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.CatalogRule;
 import folkmoot.protocol.catalog.NodeLocation;
@@ -79,6 +80,7 @@ final class ClusterActors {
                         dependencies.settings().placement(),
                         dependencies.settings().membership().presenceTimeout(),
                         dependencies.random(),
+                        Clock.system(),
                         this::onCatalog)),
                 "catalog",
                 Props.empty()));

@@ -95,10 +95,13 @@ record Engines(
     return new PbftEngine(
         new PbftEngine.Dependencies(
             PbftRules.paper(),
-            (group, replica, replyTo) ->
+            (group, versionBase, replica, replyTo) ->
                 replica.spawn(
                     StateMachine.create(
-                        host.states(), group, StateMachineSettings.DEFAULT, replyTo),
+                        host.states(),
+                        group,
+                        StateMachineSettings.DEFAULT.startingAt(versionBase),
+                        replyTo),
                     "state-machine",
                     host.diskThreads()),
             host::heard,

@@ -6,6 +6,7 @@ import folkmoot.node.journal.CorruptJournalException;
 import folkmoot.node.journal.VoteLostException;
 import folkmoot.node.store.StoreFailedException;
 import java.util.Optional;
+import java.util.SortedSet;
 import org.apache.pekko.actor.typed.ChildFailed;
 
 /** Why a node has ended, and with it what its process has to do next. */
@@ -19,6 +20,9 @@ sealed interface ExitReason {
 
   /** The node must start again with an empty disk, because this one has lost a vote or data. */
   record RestartEmpty(String reason) implements ExitReason {}
+
+  /** The node must start again with an empty disk, and join the cluster at these addresses. */
+  record RestartJoining(SortedSet<String> addresses) implements ExitReason {}
 
   /** The node must start again without its state, which is damaged. */
   record StateDamaged(String reason) implements ExitReason {}

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.Security;
 import java.util.Locale;
+import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
@@ -62,6 +63,8 @@ public final class Main {
         ExitReason how = runOnce(config, signal, hangUp);
         if (how instanceof ExitReason.RestartEmpty empty)
           startEmpty(settings.dataDir(), empty.reason());
+        else if (how instanceof ExitReason.RestartJoining joining)
+          startJoining(settings, joining.addresses());
         else if (how instanceof ExitReason.StateDamaged)
           DataDirectory.putStateAside(settings.dataDir());
         else if (!(how instanceof ExitReason.Restart)) return code(how);
@@ -95,6 +98,18 @@ public final class Main {
   private static void startEmpty(Path folder, String reason) throws IOException {
     Path aside = DataDirectory.putAside(folder);
     LOG.error("{}; the node comes back as an observer, its former data is in {}", reason, aside);
+  }
+
+  private static void startJoining(NodeSettings settings, SortedSet<String> addresses)
+      throws IOException {
+    JoinFile.write(settings.dataDir(), addresses);
+    startEmpty(
+        settings.dataDir(),
+        "this node has founded a cluster on an empty data folder, but it is a member of the cluster at "
+            + String.join(", ", addresses)
+            + ": give it JOIN, and run `moot node replace "
+            + settings.where().nodeId()
+            + "`");
   }
 
   private static void close(RunningNode node, ExitReason how) {

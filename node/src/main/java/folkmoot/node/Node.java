@@ -184,6 +184,8 @@ final class Node {
       peers.onPeerGone(gone.nodeId());
     } else if (outcome instanceof Bootstrap.MembersChanged changed) {
       peers.onMembers(changed.roster());
+    } else if (outcome instanceof Bootstrap.BelongsElsewhere elsewhere) {
+      return shutdown.end(new ExitReason.RestartJoining(elsewhere.addresses()));
     } else if (outcome instanceof Bootstrap.NotTheDisk not) {
       return shutdown.end(new ExitReason.WrongDisk(not.reason()));
     }

@@ -190,11 +190,14 @@ final class NodeActors {
   }
 
   private ActorRef<Bootstrap.Command> startBootstrap() {
+    SortedSet<String> addresses = JoinFile.read(parts.settings().dataDir());
+    boolean joins = parts.settings().where().joins() || !addresses.isEmpty();
+    addresses.addAll(parts.settings().where().addresses());
     return start(
         Bootstrap.create(
             new BootstrapSettings(
                 parts.settings().where().address(),
-                parts.settings().where().addresses(),
+                addresses,
                 parts.settings().where().expectedIds(),
                 parts.settings().membership().helloInterval(),
                 parts.settings().membership().helloIntervalSettled(),
@@ -204,7 +207,7 @@ final class NodeActors {
                 parts.crdt().disks(),
                 Optional.of(parts.publicKey()),
                 Optional.of(parts.settings().where().httpPort()),
-                parts.settings().where().joins(),
+                joins,
                 pluginStrategies),
             parts.identity(),
             transport,

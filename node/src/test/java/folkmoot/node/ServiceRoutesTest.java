@@ -161,6 +161,21 @@ class ServiceRoutesTest {
   }
 
   @Test
+  void aSubscriptionSaysThatItIsAheadOfItsStream() throws IOException {
+    append("short", "added");
+    send(200, "PUT /v1/consumers/far", "{'position':5000}");
+    refused(409, "ahead_of_stream", "GET /v1/streams/short/subscribe?consumer=far", "");
+    refused(409, "ahead_of_stream", "GET /v1/streams/subscribe?consumer=far", "");
+    try (BufferedReader waiting = subscribe("short/subscribe?from=3", "")) {
+      assertThat(waiting.lines().filter(line -> line.startsWith("data:")).findFirst())
+          .contains("data: {\"ahead\":true,\"last\":1}");
+      append("short", "paid");
+      append("short", "sent");
+      assertThat(next(waiting)).isEqualTo("3 sent");
+    }
+  }
+
+  @Test
   void aConsumerGoesBackOnlyByAReset() {
     send(200, "PUT /v1/consumers/c", "{'position':10}");
     assertThat(send(200, "PUT /v1/consumers/c", "{'position':9}").get("position").asInt())

@@ -22,14 +22,17 @@ final class MissingWrites {
   static Optional<List<BackupRecord>> of(ExportKind kind, RecordPair key) {
     if (key.wanted().isEmpty()) return Optional.empty();
     if (kind == ExportKind.CRDT) return CrdtUpdates.missing(key.wanted().get(0), key.present());
-    List<BackupRecord> missing = new ArrayList<>(key.wanted());
-    for (BackupRecord present : key.present()) {
-      Optional<BackupRecord> same =
-          missing.stream().filter(wanted -> isSame(wanted, present)).findFirst();
-      if (same.isEmpty()) return Optional.empty();
-      missing.remove(same.get());
-    }
+    if (!key.present().stream().allMatch(present -> has(key.wanted(), present)))
+      return Optional.empty();
+    // Equal siblings are one value.
+    List<BackupRecord> missing = new ArrayList<>();
+    for (BackupRecord wanted : key.wanted())
+      if (!has(key.present(), wanted) && !has(missing, wanted)) missing.add(wanted);
     return Optional.of(missing);
+  }
+
+  private static boolean has(List<BackupRecord> records, BackupRecord record) {
+    return records.stream().anyMatch(each -> isSame(each, record));
   }
 
   /** A time of expiry moves a little, since it travels through the log as a TTL. */

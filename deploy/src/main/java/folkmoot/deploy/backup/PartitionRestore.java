@@ -1,5 +1,7 @@
 package folkmoot.deploy.backup;
 
+import folkmoot.deploy.client.HttpAnswer;
+import folkmoot.deploy.client.RetryingClient;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
@@ -62,6 +64,22 @@ record PartitionRestore(
                       && !tooLarge.contains(key.key())) throw changed(key);
                 }));
     return tooLarge;
+  }
+
+  /**
+   * Gives the partition versions that the cluster of the backup cannot have given. Returns false if
+   * a node is too old for that.
+   */
+  boolean renewVersions() {
+    if (kind != ExportKind.SNAPSHOT) return true;
+    String path = ClusterAccess.path(keyspace) + "/import?versions=new&partition=" + partition;
+    try (RetryingClient client = cluster.newClient()) {
+      HttpAnswer answer =
+          ClusterAccess.repeating(
+              () -> ClusterAccess.written(keyspace, client.deliver("POST", path, new byte[0])));
+      if (answer.status() == 400 || ClusterAccess.isError(answer, "not_all_updated")) return false;
+      return ClusterAccess.requireOk(keyspace, answer).ok();
+    }
   }
 
   private Set<String> write(Terminal terminal) {

@@ -140,8 +140,15 @@ public final class Restore {
   private void load(List<String> tooLarge) {
     for (String name : keyspaces.keySet()) {
       if (toCreate.containsKey(name)) cluster.create(name, toCreate.remove(name));
-      for (PartitionRestore partition : partitions(name))
+      boolean hasNewVersions = true;
+      for (PartitionRestore partition : partitions(name)) {
+        hasNewVersions &= partition.renewVersions();
         partition.load(terminal).forEach(key -> tooLarge.add(name + ": " + Terminal.plain(key)));
+      }
+      if (!hasNewVersions)
+        warnings.add(
+            name
+                + ": some nodes have an older release, so versions begin again; clients must forget their ETags");
     }
     services.ifPresent(all -> all.idleRecords(groups()).load(terminal));
   }

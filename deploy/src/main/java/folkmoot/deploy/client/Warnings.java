@@ -8,6 +8,8 @@ import folkmoot.deploy.client.ClusterSnapshot.Finding;
 import folkmoot.deploy.cluster.ClusterNode;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -17,13 +19,17 @@ import java.util.TreeMap;
  * @param notReady why a node is not ready, by its id
  * @param faults those of the lab that are in force, by their ids: as a node shows them, and {@code
  *     on}, the nodes that do
+ * @param clusters the ids of the nodes by the id of their cluster
  */
-public record Warnings(SortedMap<String, String> notReady, SortedMap<String, ObjectNode> faults) {
+public record Warnings(
+    SortedMap<String, String> notReady,
+    SortedMap<String, ObjectNode> faults,
+    SortedMap<String, List<String>> clusters) {
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
   /** Asks every node that answered. */
   public static Warnings of(ClusterSnapshot clusterSnapshot) {
-    Warnings found = new Warnings(new TreeMap<>(), new TreeMap<>());
+    Warnings found = new Warnings(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
     clusterSnapshot.findings().stream()
         .filter(Finding::answers)
         .forEach(each -> found.ask(each.node()));
@@ -37,6 +43,9 @@ public record Warnings(SortedMap<String, String> notReady, SortedMap<String, Obj
       if (!ready.ok()) notReady.put(node.id(), ready.json().path("reason").asText("no reason"));
       HttpAnswer lab = ClusterClient.ask(node, "/v1/faults", PATIENCE);
       if (lab.ok()) lab.json().path("faults").forEach(fault -> add(node, fault));
+      HttpAnswer cluster = ClusterClient.ask(node, "/v1/cluster", PATIENCE);
+      String id = cluster.ok() ? cluster.json().path("clusterId").asText() : "";
+      if (!id.isEmpty()) clusters.computeIfAbsent(id, first -> new ArrayList<>()).add(node.id());
     } catch (IOException gone) {
       notReady.put(node.id(), "it has stopped answering: " + gone.getMessage());
     }

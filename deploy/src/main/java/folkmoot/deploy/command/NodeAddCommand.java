@@ -145,6 +145,10 @@ final class NodeAddCommand extends MovingCommand {
         id
             + " is a member"
             + (noWait ? "; `moot node list` shows the moves" : " and has its copies"));
+    if (!isLocal())
+      terminal.say(
+          "If a member was started without PEERS and JOIN, give it JOIN before its next start:"
+              + " on an empty data folder it would found another cluster.");
     return tell(last, true, body -> ((ObjectNode) body).put("nodeId", id), terminal);
   }
 

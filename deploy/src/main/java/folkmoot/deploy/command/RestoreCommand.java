@@ -95,8 +95,10 @@ final class RestoreCommand extends BackupFileCommand {
       try (ClusterAccess cluster = connect()) {
         Restore restore = new Restore(cluster, backup, chosen, terminal);
         warn(restore.warnings(), terminal);
-        warnings.addAll(restore.warnings());
+        int shown = restore.warnings().size();
         if (!isDryRun) restore.run(aboveToken);
+        warn(restore.warnings().stream().skip(shown).toList(), terminal);
+        warnings.addAll(restore.warnings());
       }
     }
     terminal.result(

@@ -16,7 +16,10 @@ import picocli.CommandLine.Option;
     description =
         "Shows every node: role, term, indices, how many may still fail, who is not ready and why,"
             + " and the faults in force.",
-    footer = {"", "Ends with 0 if at least one node answers, else with 5."})
+    footer = {
+      "",
+      "Ends with 0 if at least one node answers, else with 5; with 7 if the nodes are of several clusters."
+    })
 final class StatusCommand extends MootCommand {
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
@@ -59,6 +62,7 @@ final class StatusCommand extends MootCommand {
     if (isLocal)
       new LocalMembers(Optional.of(surroundings.home())).unfinished().forEach(terminal::say);
     terminal.result(StatusReport.json(clusterSnapshot, warnings));
+    if (warnings.clusters().size() > 1) return ExitCode.VIOLATION;
     boolean anyone = clusterSnapshot.findings().stream().anyMatch(ClusterSnapshot.Finding::answers);
     return anyone ? ExitCode.OK : ExitCode.UNAVAILABLE;
   }

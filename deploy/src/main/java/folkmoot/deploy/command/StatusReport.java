@@ -7,6 +7,7 @@ import folkmoot.deploy.client.ClusterSnapshot;
 import folkmoot.deploy.client.ClusterSnapshot.Finding;
 import folkmoot.deploy.client.Warnings;
 import folkmoot.deploy.terminal.Table;
+import folkmoot.deploy.terminal.Terminal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -78,6 +79,14 @@ final class StatusReport {
     List<String> lines = new ArrayList<>();
     warnings.notReady().forEach((id, reason) -> lines.add(id + " is not ready: " + reason));
     warnings.faults().values().forEach(fault -> lines.add(line(fault)));
+    if (warnings.clusters().size() > 1) {
+      lines.add("these nodes are not one cluster:");
+      warnings
+          .clusters()
+          .forEach(
+              (id, nodes) ->
+                  lines.add(Terminal.plain("  " + String.join(", ", nodes) + " in cluster " + id)));
+    }
     return lines;
   }
 
@@ -108,6 +117,7 @@ final class StatusReport {
       String reason = warnings.notReady().get(node.get("id").asText());
       if (reason != null) ((ObjectNode) node).put("notReady", reason);
     }
+    warnings.clusters().keySet().forEach(root.putArray("clusterIds")::add);
     root.putArray("faults").addAll(warnings.faults().values());
     return root;
   }

@@ -24,6 +24,7 @@ class StatusCommandTest {
   private StubNode first;
   private StubNode second;
   private Shell shell;
+  private volatile boolean isSplit;
 
   @BeforeEach
   void open() throws IOException {
@@ -39,10 +40,12 @@ class StatusCommandTest {
     second.close();
   }
 
-  private static Answer answer(Asked asked, String role, int ready, String left) {
+  private Answer answer(Asked asked, String role, int ready, String left) {
     return switch (asked.path()) {
       case "/status" -> new Answer(200, "{\"role\":\"%s\"}".formatted(role));
       case "/health/ready" -> new Answer(ready, "{\"reason\":\"the log is being read\"}");
+      case "/v1/cluster" ->
+          new Answer(200, "{\"clusterId\":\"%s\"}".formatted(isSplit ? role : "one"));
       default -> new Answer(200, "{\"faults\":[" + FAULT.formatted(left) + "]}");
     };
   }
@@ -79,5 +82,12 @@ class StatusCommandTest {
     second.play(asked -> new Answer(0, ""));
     assertThat(shell.run("status")).isZero();
     assertThat(shell.out()).doesNotContain("fault").contains("offline");
+  }
+
+  @Test
+  void twoClustersAreAFailure() {
+    isSplit = true;
+    assertThat(shell.run("status")).isEqualTo(7);
+    assertThat(shell.out()).contains("not one cluster", "node-2 in cluster recovering");
   }
 }

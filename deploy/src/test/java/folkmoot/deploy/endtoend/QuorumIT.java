@@ -1,15 +1,18 @@
 package folkmoot.deploy.endtoend;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.HttpAnswer;
+import folkmoot.deploy.client.HttpConnection;
 import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.cluster.Folders;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -110,5 +113,24 @@ class QuorumIT {
           assertThat(copies.get("isComplete").asBoolean()).as("%s", copies).isTrue();
           assertThat(copies.get("behind")).allMatch(behind -> behind.asLong(-1) == 0);
         });
+  }
+
+  @Test
+  @Order(0)
+  void repetitionsOfAWriteAreOneValue() throws IOException {
+    moot("keyspace", "create", "carts", "--strategy", "multi_master");
+    String path = "/v1/keyspaces/carts/keys/a";
+    for (int attempt = 0; attempt < 20; attempt++) {
+      try (HttpConnection connection =
+          HttpConnection.open(nodes.get(attempt % 3).endpoint(), PATIENCE)) {
+        HttpAnswer answer =
+            connection.exchange(
+                "PUT", path, "\"new\"".getBytes(UTF_8), PATIENCE, Map.of("X-Causal-Context", ""));
+        assertThat(answer.json().path("conflict").asBoolean(true)).as(answer.text()).isFalse();
+      }
+    }
+    assertThat(Http.get(nodes.get(0), path + "?r=all").json().path("value").asText())
+        .isEqualTo("new");
+    moot("keyspace", "drop", "carts");
   }
 }

@@ -2,6 +2,7 @@ package folkmoot.gateway.routes;
 
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.Keyspace;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -59,18 +60,34 @@ final class BackupRoutes {
   CompletionStage<HttpResponse> load(RequestInfo request, Body body) throws BadRequest {
     if (!request.method().equals("POST")) throw BadRequest.method(Route.IMPORT.methods());
     ServiceQuery query = new ServiceQuery(request.target().parameters());
-    query.allow("partition");
+    query.allow("partition", "versions");
     request.conditions().requireNone();
     byte[] lines = body.bytes(ImportRoute.MAX_BODY_BYTES, "Import");
+    Duration timeout = query.timeout(shared.settings().waits());
+    if (query.text("versions").isPresent()) return renewVersions(request, query, lines);
     return gate.pass(
         request,
         name(request).equals(Keyspace.SERVICES),
-        query.timeout(shared.settings().waits()),
+        timeout,
         catalog ->
             withKeyspace(
                 request,
                 keyspace ->
                     new ImportRoute(PartitionRequest.of(shared, request, keyspace)).serve(lines)));
+  }
+
+  private CompletionStage<HttpResponse> renewVersions(
+      RequestInfo request, ServiceQuery query, byte[] lines) throws BadRequest {
+    if (!query.text("versions").orElseThrow().equals("new")
+        || lines.length > 0
+        || name(request).equals(Keyspace.SERVICES))
+      throw BadRequest.bad(
+          "The parameter versions must be new, and needs an empty body and a keyspace of users",
+          "invalid_parameter");
+    return withKeyspace(
+        request,
+        keyspace ->
+            new ImportRoute(PartitionRequest.of(shared, request, keyspace)).renewVersions(gate));
   }
 
   private CompletionStage<HttpResponse> withKeyspace(

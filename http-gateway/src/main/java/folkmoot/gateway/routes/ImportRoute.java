@@ -18,8 +18,10 @@ import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.saga.SagaCodec;
 import folkmoot.protocol.saga.SagaStore;
 import folkmoot.protocol.saga.StepMarkerRule;
+import folkmoot.protocol.store.VersionRule;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -39,9 +41,7 @@ record ImportRoute(PartitionRequest request) {
   private static final WriteConcern MAJORITY = new WriteConcern.Majority();
 
   CompletionStage<HttpResponse> serve(byte[] body) throws BadRequest {
-    if (request.kind() != ExportKind.SNAPSHOT)
-      throw BadRequest.notOfferedBy(
-          "An import", request.keyspace().settings().strategy(), List.of());
+    requireLog();
     List<BackupRecord> records = records(body);
     long now = System.currentTimeMillis();
     records.removeIf(record -> record.isExpiredAt(now));
@@ -59,6 +59,30 @@ record ImportRoute(PartitionRequest request) {
               ? written(records.size())
               : request.failure(answer);
         });
+  }
+
+  /** Gives all keys of the partition versions that no earlier cluster has given. */
+  CompletionStage<HttpResponse> renewVersions(StepGate gate) throws BadRequest {
+    requireLog();
+    Operation rebase =
+        new Operation.Rebase(VersionRule.baseAt(System.currentTimeMillis()), MAJORITY);
+    return gate.passAt(
+        VersionRule.LEVEL,
+        request.info(),
+        request.timeout(),
+        catalog ->
+            request.after(
+                request.submit(rebase, Optional.empty(), request.timeout()),
+                answer ->
+                    PartitionRequest.reply(answer) instanceof ClientReply.Written
+                        ? written(0)
+                        : request.failure(answer)));
+  }
+
+  private void requireLog() throws BadRequest {
+    if (request.kind() != ExportKind.SNAPSHOT)
+      throw BadRequest.notOfferedBy(
+          "An import", request.keyspace().settings().strategy(), List.of());
   }
 
   private CompletionStage<HttpResponse> written(int count) {

@@ -38,6 +38,18 @@ record StepGate(KeyspaceCache keyspaces, CatalogAsker catalog, Responses respons
                     : CompletableFuture.completedFuture(refusal(request, reply)));
   }
 
+  /** Goes on when the catalog has this level, and raises it if all nodes have it. */
+  CompletionStage<HttpResponse> passAt(
+      int level, RequestInfo request, Duration timeout, Continuation<CatalogReply> then) {
+    return catalog
+        .consult(timeout, to -> new CatalogRequest.RaiseLevel(level, timeout, to))
+        .thenCompose(
+            reply ->
+                reply instanceof CatalogReply.Shown
+                    ? then.respond(reply, request, responses)
+                    : CompletableFuture.completedFuture(refusal(request, reply)));
+  }
+
   private HttpResponse refusal(RequestInfo request, CatalogReply reply) {
     if (reply instanceof CatalogReply.NotAllUpdated behind) {
       String error =

@@ -113,8 +113,9 @@ final class StreamRoute {
         counter -> {
           if (counter.isEmpty()) return request.answer(200, page(0, List.of(), false));
           long version = Counters.decode(counter.get().value());
+          long index = Math.min(counter.get().version(), counter.get().seen().index());
           return request.read(
-              new Operation.Scan(range, query.level(), counter.get().version(), query.bound()),
+              new Operation.Scan(range, query.level(), index, query.bound()),
               ClientReply.Page.class,
               found ->
                   request.answer(200, page(version, events(found), found.orElseThrow().more())));

@@ -3,6 +3,7 @@ package folkmoot.gateway.routes;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.services.ServiceClient;
 import folkmoot.gateway.services.StreamSubscription;
+import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.data.Counters;
 import folkmoot.protocol.stream.StreamEvent;
@@ -71,15 +72,52 @@ final class SubscriptionRoute {
     return request.withServices(
         services ->
             consumer.isEmpty() || lastId.isPresent()
-                ? respond(request, selection, after)
+                ? begin(request, selection, after, lastId.isPresent())
                 : request.read(
                     StreamKeys.consumer(consumer.get()),
                     ReadLevel.STRONG,
-                    found ->
-                        respond(
-                            request,
-                            selection,
-                            found.map(stored -> Counters.decode(stored.value())).orElse(0L))));
+                    found -> begin(request, selection, number(found), true)));
+  }
+
+  private static long number(Optional<ClientReply.Found> counter) {
+    return counter.map(stored -> Counters.decode(stored.value())).orElse(0L);
+  }
+
+  /**
+   * Compares the start with the end of the stream. Only a start beyond this node's copy needs the
+   * leader.
+   *
+   * @param wasSeen the client claims to have seen that event, and does not merely wait for it
+   */
+  private CompletionStage<HttpResponse> begin(
+      ServiceRequest request, Selection selection, long after, boolean wasSeen) throws BadRequest {
+    if (after == 0) return respond(request, selection, after, new JsonWriter(2));
+    String counter = selection.stream().map(StreamKeys::version).orElse(StreamKeys.LAST_POSITION);
+    return request.read(
+        counter,
+        ReadLevel.EVENTUAL,
+        local ->
+            after <= number(local)
+                ? respond(request, selection, after, new JsonWriter(2))
+                : request.read(
+                    counter,
+                    ReadLevel.STRONG,
+                    latest -> beginNearEnd(request, selection, after, wasSeen, number(latest))));
+  }
+
+  private CompletionStage<HttpResponse> beginNearEnd(
+      ServiceRequest request, Selection selection, long after, boolean wasSeen, long last) {
+    if (after <= last) return respond(request, selection, after, new JsonWriter(2));
+    if (!wasSeen)
+      return respond(
+          request, selection, after, new JsonWriter(40).field("ahead", true).field("last", last));
+    String error =
+        "The subscription is ahead of the stream: it begins after "
+            + after
+            + ", and the last event is "
+            + last
+            + ". Reset the consumer, or begin with from";
+    return request.answer(409, Responses.error(error, "ahead_of_stream").field("last", last));
   }
 
   private static SortedSet<String> types(ServiceQuery query) throws BadRequest {
@@ -100,10 +138,12 @@ final class SubscriptionRoute {
   }
 
   private CompletionStage<HttpResponse> respond(
-      ServiceRequest request, Selection selection, long after) {
+      ServiceRequest request, Selection selection, long after, JsonWriter first) {
     // A plain concat would start the subscription also for a body that is only discarded.
     Source<ByteString, ?> events =
-        Source.single(EventStream.RETRY.concat(progress(Long.toString(after))))
+        Source.single(
+                EventStream.RETRY.concat(
+                    EventStream.written(Long.toString(after), "progress", first)))
             .concatLazy(Source.lazySource(() -> subscribe(selection, after)));
     Responses responses = shared.responses();
     return CompletableFuture.completedFuture(

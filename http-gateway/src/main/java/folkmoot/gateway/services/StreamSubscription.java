@@ -143,7 +143,7 @@ public final class StreamSubscription {
   private void onScanned(Scanned scanned) {
     if (scanned.reply().orElse(null) instanceof ClientReply.Page page) {
       isBusy = false;
-      index = page.index();
+      index = page.seen().index();
       if (subscriber.isPresent()) scanned.then().accept(page);
     } else {
       timers.startSingleTimer(
@@ -158,7 +158,7 @@ public final class StreamSubscription {
           ChangeSignal.create(
               client,
               prefix,
-              rule.watchAfter(index),
+              rule.watchAfter(page.index()),
               context.messageAdapter(ChangeSignal.Changes.class, Woken::new)));
     } else if (stream.isEmpty()) {
       positions.addAll(page.items());

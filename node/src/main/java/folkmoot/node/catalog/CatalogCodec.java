@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.catalog.Catalog;
+import folkmoot.protocol.catalog.FormerNames;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.catalog.NodeKey;
@@ -29,6 +30,8 @@ import java.util.TreeSet;
  * Encodes the catalog as a JSON object with {@code format}, {@code created}, {@code seal}, {@code
  * disks}, {@code level}, {@code keys} and {@code keyspaces}. A keyspace has its settings and, in
  * {@code placement}, the members of each partition as {@code [node id, disk id]}.
+ *
+ * <p>{@code formerNames} and a keyspace's {@code versionBase} are absent while they say nothing.
  *
  * <p>Later releases may add fields and strategies to this format. A node keeps fields that it does
  * not know: it writes a catalog on top of the one that it has read. Every release gives each
@@ -71,6 +74,8 @@ public final class CatalogCodec {
       write(catalog.disks(), root.withObject("/disks"));
       if (catalog.level() > Release.FIRST_LEVEL) root.put("level", catalog.level());
       if (!catalog.keys().isEmpty()) write(catalog.keys(), root.withObject("/keys"));
+      SortedSet<String> former = catalog.formerNames().names();
+      if (!former.isEmpty()) former.forEach(root.putArray("formerNames")::add);
       ArrayNode keyspaces = root.putArray("keyspaces");
       for (Keyspace keyspace : catalog.keyspaces().values()) {
         JsonNode entry = known.get(keyspace.number());
@@ -102,6 +107,8 @@ public final class CatalogCodec {
     ObjectNode json = JSON.createObjectNode();
     json.put("name", keyspace.name());
     json.put("number", keyspace.number());
+    long versionBase = keyspace.groups().get(0).versionBase();
+    if (versionBase > 0) json.put("versionBase", versionBase);
     json.put("strategy", settings.strategy().toUpperCase(Locale.ROOT));
     json.put("replicas", settings.replicas());
     settings.concern().ifPresent(concern -> json.put("w", concern));
@@ -149,7 +156,8 @@ public final class CatalogCodec {
           level,
           keys(root.path("keys")),
           keyspaces,
-          Optional.ofNullable(root.get("topology")).map(TopologyCodec::topology));
+          Optional.ofNullable(root.get("topology")).map(TopologyCodec::topology),
+          new FormerNames(names(root.path("formerNames"))));
     } catch (IOException impossible) {
       throw new UncheckedIOException("the catalog is no JSON", impossible);
     }
@@ -178,9 +186,14 @@ public final class CatalogCodec {
     return texts;
   }
 
+  private static SortedSet<String> names(JsonNode from) {
+    SortedSet<String> names = new TreeSet<>();
+    from.forEach(name -> names.add(name.asText()));
+    return names;
+  }
+
   private static Keyspace keyspace(JsonNode from) {
-    SortedSet<String> members = new TreeSet<>();
-    for (JsonNode member : from.required("members")) members.add(member.asText());
+    SortedSet<String> members = names(from.required("members"));
     List<SortedSet<Voter>> placement = new ArrayList<>();
     for (JsonNode partition : from.required("placement"))
       placement.add(TopologyCodec.voters(partition));
@@ -194,7 +207,11 @@ public final class CatalogCodec {
             texts(from.path("options")));
     Keyspace created =
         Keyspace.of(
-            from.required("name").asText(), from.required("number").asLong(), settings, placement);
+                from.required("name").asText(),
+                from.required("number").asLong(),
+                settings,
+                placement)
+            .startingAt(from.path("versionBase").asLong());
     return new Keyspace(
         created.name(),
         created.number(),

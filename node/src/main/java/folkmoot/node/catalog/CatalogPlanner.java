@@ -1,5 +1,6 @@
 package folkmoot.node.catalog;
 
+import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.CopyLimit;
 import folkmoot.protocol.catalog.InvalidSetting;
@@ -13,7 +14,10 @@ import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.engine.raft.RaftStrategy;
+import folkmoot.protocol.lock.LockRule;
+import folkmoot.protocol.raft.SurvivorRule;
 import folkmoot.protocol.raft.Voter;
+import folkmoot.protocol.store.VersionRule;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -28,9 +32,17 @@ import java.util.function.Supplier;
  * @param membership decides about nodes, and knows which were heard
  * @param hasListened whether this node has run long enough to hear all nodes that are alive
  * @param seals draws a key of session tokens, for a cluster that has none
+ * @param clockBase the base of versions that the clock gives now
  */
 record CatalogPlanner(
-    NodePlanner membership, boolean hasListened, Supplier<String> seals, CopyLimit copies) {
+    NodePlanner membership,
+    boolean hasListened,
+    Supplier<String> seals,
+    CopyLimit copies,
+    long clockBase) {
+
+  /** The bases of the services fill at most half of the versions that a fencing token holds. */
+  private static final long MAX_RECOVERIES = 1L << (LockRule.VERSION_BITS - 1 - Integer.SIZE);
 
   /** What is to be done for a request. */
   sealed interface Plan {}
@@ -112,7 +124,18 @@ record CatalogPlanner(
     Optional<InvalidSetting> tooMany = copies.check(next, name);
     if (tooMany.isPresent())
       return new Refuse(new CatalogReply.Refused(tooMany.get().field(), tooMany.get().reason()));
+    boolean hasVersions = type.exportKind().equals(Optional.of(ExportKind.SNAPSHOT));
+    if (hasVersions && membership.placement().rule().wasUsed(catalog, name))
+      next = withBase(next, name, clockBase);
     return new Write(next.atLevel(type.level()).sealed(seals.get()));
+  }
+
+  /** While a node lacks the level, the versions begin at 1, as in its release. */
+  private Catalog withBase(Catalog catalog, String name, long base) {
+    if (base == 0 || !below(VersionRule.LEVEL, catalog).isEmpty()) return catalog;
+    return catalog
+        .with(catalog.find(name).orElseThrow().startingAt(base))
+        .atLevel(VersionRule.LEVEL);
   }
 
   private Plan enableSteps(boolean withServices, Catalog catalog) {
@@ -127,6 +150,9 @@ record CatalogPlanner(
           new KeyspaceSettings(raft.strategy(), sites.size(), 1, new TreeSet<>())
               .withConcern("majority");
       next = next.with(Keyspace.SERVICES, settings, raft.place(Keyspace.SERVICES, settings, sites));
+      // A lost catalog may have had the services. The clock would not fit into fencing tokens.
+      long recoveries = Math.min(catalog.created() / SurvivorRule.LEAP, MAX_RECOVERIES);
+      next = withBase(next, Keyspace.SERVICES, recoveries << Integer.SIZE);
     }
     return next.equals(catalog) ? new Unchanged() : new Write(next);
   }

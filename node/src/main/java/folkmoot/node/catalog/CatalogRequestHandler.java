@@ -234,7 +234,8 @@ final class CatalogRequestHandler {
     if (request instanceof CatalogRequest.RecordKeys) return end(new CatalogReply.KeysRecorded());
     if (request instanceof CatalogRequest.RecordRecovery recovery)
       return end(new CatalogReply.Recovered(recovery.survivors()));
-    if (request instanceof CatalogRequest.EnableSteps)
+    if (request instanceof CatalogRequest.EnableSteps
+        || request instanceof CatalogRequest.RaiseLevel)
       return end(new CatalogReply.Shown(List.of()));
     if (request instanceof CatalogRequest.Advance) return end(new CatalogReply.Advanced());
     if (!(request instanceof CatalogRequest.Create create))

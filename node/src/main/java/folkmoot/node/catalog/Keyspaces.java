@@ -7,6 +7,7 @@ import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineRouter;
 import folkmoot.node.engine.GroupStorage;
 import folkmoot.node.store.StateStore.Versioned;
+import folkmoot.node.time.Clock;
 import folkmoot.node.watch.Watches;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.CatalogRule;
@@ -20,6 +21,7 @@ import folkmoot.protocol.placement.PlacementRule;
 import folkmoot.protocol.placement.RemovalRule;
 import folkmoot.protocol.raft.SurvivorRule;
 import folkmoot.protocol.raft.Voter;
+import folkmoot.protocol.store.VersionRule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -145,6 +147,7 @@ public final class Keyspaces {
       PlacementSettings placement,
       Duration presence,
       RandomGenerator secrets,
+      Clock clock,
       Consumer<Catalog> listener) {}
 
   private record Waiting(long version, ActorRef<Known> replyTo) {}
@@ -335,7 +338,8 @@ public final class Keyspaces {
         new NodePlanner(nodes, dependencies.levels(), placement, dependencies.removal()),
         listened.compareTo(dependencies.presence()) >= 0,
         this::drawSeal,
-        new CopyLimit(Runtime.getRuntime().maxMemory()));
+        new CopyLimit(Runtime.getRuntime().maxMemory()),
+        VersionRule.baseAt(dependencies.clock().wallMillis()));
   }
 
   /** The key of session tokens, should the cluster have none yet. */

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -186,11 +187,13 @@ final class RecoveryHandler {
 
   private void call(String group, String nodeId, String verb, String key, byte[] body) {
     ActorRef<Command> self = context.getSelf();
+    SortedMap<String, String> parameters = new TreeMap<>();
+    if (planner.mayRebase()) parameters.put(LogStatus.REBASE, "true");
     gateway.tell(
         new Gateway.SubmitAt(
             group,
             nodeId,
-            new Operation.EngineCall(verb, key, new TreeMap<>(), body, false),
+            new Operation.EngineCall(verb, key, parameters, body, false),
             halfTime(),
             answer -> self.tell(new Answered(nodeId, answer))));
   }

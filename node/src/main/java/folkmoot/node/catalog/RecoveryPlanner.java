@@ -11,6 +11,7 @@ import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.placement.PlacementRule;
 import folkmoot.protocol.raft.SurvivorRule;
 import folkmoot.protocol.raft.Voter;
+import folkmoot.protocol.store.VersionRule;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -68,6 +69,11 @@ record RecoveryPlanner(NodePlanner membership, SortedSet<String> lost, Catalog c
     return nodeIds;
   }
 
+  /** Tells whether all survivors can give the recovered groups new versions. */
+  boolean mayRebase() {
+    return membership.levels().below(VersionRule.LEVEL, survivors()).isEmpty();
+  }
+
   boolean isGone(Voter copy) {
     return isLost(copy.nodeId())
         || presentDisk(copy.nodeId()).filter(disk -> !disk.equals(copy.disk())).isPresent();
@@ -115,9 +121,11 @@ record RecoveryPlanner(NodePlanner membership, SortedSet<String> lost, Catalog c
    */
   Catalog recovered(List<CatalogReply.Survivor> survivors) {
     Catalog next =
-        catalog.withDisks(
-            new DiskAssignments(
-                catalog.disks().decisions() + SurvivorRule.LEAP, catalog.disks().byNode()));
+        catalog
+            .afterLoss(SurvivorRule.LEAP)
+            .withDisks(
+                new DiskAssignments(
+                    catalog.disks().decisions() + SurvivorRule.LEAP, catalog.disks().byNode()));
     Topology nodes =
         new Topology(
             topology().revision() + SurvivorRule.LEAP, topology().nodes(), topology().system());
@@ -136,6 +144,7 @@ record RecoveryPlanner(NodePlanner membership, SortedSet<String> lost, Catalog c
       }
     }
     next = next.with(nodes);
+    if (mayRebase()) next = next.atLevel(VersionRule.LEVEL);
     SortedMap<String, Voter> byGroup = new TreeMap<>();
     survivors.forEach(
         each -> each.replica().ifPresent(replica -> byGroup.put(each.group(), replica)));
@@ -163,6 +172,7 @@ record RecoveryPlanner(NodePlanner membership, SortedSet<String> lost, Catalog c
         group.founders(),
         group.revision() + SurvivorRule.LEAP,
         group.members(),
-        Optional.of(new Move(from, leaving, new TreeSet<>(), 0)));
+        Optional.of(new Move(from, leaving, new TreeSet<>(), 0)),
+        group.versionBase());
   }
 }

@@ -96,7 +96,8 @@ final class TopologyCodec {
         created.founders(),
         json.required("revision").asLong(),
         voters(json.required("members")),
-        Optional.ofNullable(json.get("move")).map(TopologyCodec::move));
+        Optional.ofNullable(json.get("move")).map(TopologyCodec::move),
+        created.versionBase());
   }
 
   private static Move move(JsonNode json) {

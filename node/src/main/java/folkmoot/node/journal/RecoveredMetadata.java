@@ -110,13 +110,12 @@ final class RecoveredMetadata {
       ends.clear();
       position = found.getAsLong();
       Optional<BatchFrame.Read> batch = BatchFrame.read(last, position, limit);
-      while (batch.isPresent()
-          && (reached < wanted || batch.get().frame().number() == reached + 1)) {
+      do {
         read(batch.get());
         reached = batch.get().frame().number();
         position += batch.get().frame().length();
         batch = BatchFrame.read(last, position, limit);
-      }
+      } while (batch.isPresent() && batch.get().frame().number() == reached + 1);
       wanted = reached + 1;
     }
     if (mark.batch() > reached) {

@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -96,6 +97,14 @@ public final class Bootstrap {
    * @param reason one sentence for a human
    */
   public record NotTheDisk(String reason) implements Outcome {}
+
+  /**
+   * This node has founded a cluster alone, but is a member of another one. It must put its data
+   * aside and join that one.
+   *
+   * @param addresses of the members of that cluster
+   */
+  public record BelongsElsewhere(SortedSet<String> addresses) implements Outcome {}
 
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
@@ -201,6 +210,12 @@ public final class Bootstrap {
   }
 
   private Behavior<Command> hearSettled(Heard heard, InitialMembers founding) {
+    if (heard.received().message() instanceof Hello hello
+        && !hello.founding().equals(identity.founding())
+        && rule.yields(book.localNode(), book.roster(), hello)) {
+      parent.tell(new BelongsElsewhere(hello.peers()));
+      return Behaviors.ignore();
+    }
     Optional<Hello> counts = hello(heard).filter(this::isOnItsDisk).filter(knownPeers::counts);
     if (counts.isEmpty()) return Behaviors.same();
     Hello hello = counts.get();
@@ -214,7 +229,8 @@ public final class Bootstrap {
     if (heard.received().message() instanceof Hello hello) {
       return Optional.of(hello).filter(other -> !other.address().equals(settings.address()));
     }
-    context.getLog().warn("not a Hello, dropped: {}", heard.received());
+    // Another cluster sends to this address. Its answer tells whether it means this node.
+    hellos.ask(heard.received().fromAddress(), knownPeers);
     return Optional.empty();
   }
 

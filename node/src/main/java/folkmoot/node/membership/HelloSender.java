@@ -68,6 +68,11 @@ final class HelloSender {
       if (!greeted.containsKey(address)) send(address, hello(heard, false));
   }
 
+  /** Asks for the Hello of an address. */
+  void ask(String address, KnownPeers heard) {
+    send(address, hello(heard, false));
+  }
+
   /** Answers a Hello, unless it is an answer itself. */
   void answer(Hello asked, KnownPeers heard) {
     if (!asked.answer()) send(asked.address(), hello(heard, true));

@@ -19,7 +19,7 @@
  *     <td>why it does not yet belong to one, for {@code /health/ready}</td></tr>
  * <tr><td>Bootstrap.PeerSeen</td><td>Bootstrap</td><td>guardian</td>
  *     <td>another node, or a new incarnation of it</td></tr>
- * <tr><td>Bootstrap.PeerRefused, NotTheDisk</td><td>Bootstrap</td><td>guardian</td>
+ * <tr><td>Bootstrap.PeerRefused, NotTheDisk, BelongsElsewhere</td><td>Bootstrap</td><td>guardian</td>
  *     <td>another node, or this one, has not the disk that the cluster has assigned to it</td></tr>
  * <tr><td>Bootstrap.HeardAs</td><td>guardian</td><td>Bootstrap</td>
  *     <td>the start of this node that another one knows; it reveals an old copy</td></tr>

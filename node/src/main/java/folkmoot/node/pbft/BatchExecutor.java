@@ -266,7 +266,14 @@ final class BatchExecutor {
   /** The state machine has applied a batch. */
   void applied(StateMachine.Applied applied) {
     for (StateMachine.Result result : applied.results())
-      writes.remove().ifPresent(slot -> fill(slot, new OperationResult.Written(result.outcome())));
+      writes
+          .remove()
+          .ifPresent(
+              slot ->
+                  fill(
+                      slot,
+                      new OperationResult.Written(
+                          result.outcome().withBase(applied.versionBase()))));
     last = applied.lastBatch();
     batchEnds.put(applied.throughIndex(), last.sequence());
     listener.executed(last.sequence(), Hash.ofDigest(last.history()));
@@ -291,7 +298,7 @@ final class BatchExecutor {
     fill(
         slot,
         new OperationResult.Page(
-            scanned.page().items(), scanned.page().more(), scanned.appliedIndex()));
+            scanned.page().items(), scanned.page().more(), scanned.shownIndex()));
   }
 
   private void fill(Slot slot, OperationResult result) {

@@ -24,7 +24,10 @@ public final class PbftEngine implements Engine {
   @FunctionalInterface
   public interface StateMachineStarter {
     ActorRef<StateMachine.Command> start(
-        String group, ActorContext<?> replica, ActorRef<StateMachine.Event> replyTo);
+        String group,
+        long versionBase,
+        ActorContext<?> replica,
+        ActorRef<StateMachine.Event> replyTo);
   }
 
   /** Chooses who is told the steps of a replica. The group has the members of its epoch. */

@@ -115,7 +115,12 @@ final class PbftGroups {
   /** Returns a group with the members of its present epoch alone. */
   private static Keyspace.Group settled(Keyspace.Group group) {
     return new Keyspace.Group(
-        group.id(), group.founders(), group.revision(), group.settled(), Optional.empty());
+        group.id(),
+        group.founders(),
+        group.revision(),
+        group.settled(),
+        Optional.empty(),
+        group.versionBase());
   }
 
   private ActorRef<PbftClient.Command> client(Keyspace.Group group) {
@@ -218,7 +223,8 @@ final class PbftGroups {
             dependencies.rules(),
             engine.transport(),
             engine.journal(),
-            (replica, replyTo) -> dependencies.stateMachine().start(storage, replica, replyTo),
+            (replica, replyTo) ->
+                dependencies.stateMachine().start(storage, group.versionBase(), replica, replyTo),
             engine.signatures(),
             keys(epoch.name()),
             loopback(epoch),

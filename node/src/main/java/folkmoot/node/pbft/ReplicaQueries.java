@@ -80,7 +80,7 @@ final class ReplicaQueries {
                   request.requestId(),
                   scanned.page().items(),
                   scanned.page().more(),
-                  scanned.appliedIndex(),
+                  scanned.shownIndex(),
                   new Given(ReadLevel.EVENTUAL),
                   served()));
       return true;

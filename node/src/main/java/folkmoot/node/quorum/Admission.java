@@ -4,10 +4,13 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.quorum.KeyState.Siblings;
 import folkmoot.protocol.quorum.QuorumRules;
 import folkmoot.protocol.quorum.Writer;
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -84,12 +87,17 @@ final class Admission {
   }
 
   private static boolean isTooMuch(Siblings siblings, KeyRequest asked) {
-    List<byte[]> left =
-        siblings.versions().entrySet().stream()
-            .filter(each -> !asked.context().orElseThrow().past().covers(each.getKey()))
-            .map(each -> each.getValue().value())
-            .toList();
-    int bytes = left.stream().mapToInt(value -> value.length).sum();
+    Set<ByteBuffer> left = new HashSet<>();
+    siblings
+        .versions()
+        .forEach(
+            (dot, version) -> {
+              if (!asked.context().orElseThrow().past().covers(dot))
+                left.add(ByteBuffer.wrap(version.value()));
+            });
+    // A value that is there already adds nothing.
+    if (asked.value().map(ByteBuffer::wrap).filter(left::contains).isPresent()) return false;
+    int bytes = left.stream().mapToInt(ByteBuffer::remaining).sum();
     return left.size() >= MOST_SIBLINGS
         || !left.isEmpty()
             && bytes + asked.value().map(value -> value.length).orElse(0) > MOST_SIBLING_BYTES;

@@ -79,7 +79,7 @@ final class Answers {
   }
 
   private static SortedMap<Dot, Version> versions(KeyState state) {
-    if (state instanceof Siblings siblings) return siblings.versions();
+    if (state instanceof Siblings siblings) return siblings.distinct();
     SortedMap<Dot, Version> versions = new TreeMap<>();
     if (state instanceof Latest latest)
       latest.version().ifPresent(version -> versions.put(latest.dot(), version));

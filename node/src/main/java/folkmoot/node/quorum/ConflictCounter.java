@@ -83,7 +83,7 @@ final class ConflictCounter {
 
   private static int versions(Optional<KeyState> state) {
     return state.isPresent() && state.get() instanceof Siblings siblings
-        ? siblings.versions().size()
+        ? siblings.distinct().size()
         : 0;
   }
 

@@ -157,7 +157,7 @@ final class LocalReads {
                 read.requestId(),
                 answer.page().items(),
                 answer.page().more(),
-                answer.appliedIndex(),
+                answer.shownIndex(),
                 given(read, answer.appliedIndex(), answer.behind()),
                 served.get()));
   }

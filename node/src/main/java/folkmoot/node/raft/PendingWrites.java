@@ -76,6 +76,11 @@ final class PendingWrites {
     return inFlight;
   }
 
+  /** Answers tell versions with this base from now on. */
+  void versionBaseIs(long base) {
+    responder.versionBaseIs(base);
+  }
+
   /** Bytes of the entries that are not applied yet. */
   long bytes() {
     return bytes + undecided.bytes();

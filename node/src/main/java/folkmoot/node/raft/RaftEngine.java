@@ -164,7 +164,8 @@ public final class RaftEngine implements Engine, KeepsStates {
         new RaftReplica.Dependencies(
             context.transport(),
             context.journal(),
-            (parent, reportTo) -> spawnStateMachine(context, copy, parent, reportTo),
+            (parent, reportTo) ->
+                spawnStateMachine(context, copy, group.versionBase(), parent, reportTo),
             context.clock(),
             context.random(),
             dependencies.facts(),
@@ -185,13 +186,14 @@ public final class RaftEngine implements Engine, KeepsStates {
   private ActorRef<StateMachine.Command> spawnStateMachine(
       EngineContext context,
       RaftSettings copy,
+      long versionBase,
       ActorContext<RaftReplica.Command> parent,
       ActorRef<StateMachine.Event> reportTo) {
     boolean isSystem = copy.group().equals(Keyspace.SYSTEM);
     StateMachineSettings settings =
         isSystem
             ? StateMachineSettings.DEFAULT.announcing(Catalog.KEY)
-            : StateMachineSettings.DEFAULT;
+            : StateMachineSettings.DEFAULT.startingAt(versionBase);
     ActorRef<StateMachine.Command> stateMachine =
         parent.spawn(
             StateMachine.create(dependencies.stores(), copy.storage(), settings, reportTo),

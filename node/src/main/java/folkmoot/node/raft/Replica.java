@@ -117,6 +117,7 @@ final class Replica {
             stateMachine, terms, staleness, dependencies.clock(), () -> clients().served());
     this.clients = new RequestHandler(this, reads);
     this.pending = new PendingWrites(rules.answer(), rules.repetition(), clients::served);
+    pending.versionBaseIs(state.versionBase());
     this.applier =
         new Applier(
             rules, log, stateMachine, reads, settings.limits().applyBytes(), state.appliedIndex());

@@ -131,7 +131,8 @@ final class ReplicaLoader {
               installed.lineage(),
               installed.logMillis(),
               installed.lastBatch(),
-              installed.configuration());
+              installed.configuration(),
+              state.versionBase());
       installed.formation().map(FormationApplied::new).ifPresent(dependencies.node()::tell);
     } else if (report.event() instanceof StateMachine.Announced announced) {
       catalog = Optional.of(announced.value());

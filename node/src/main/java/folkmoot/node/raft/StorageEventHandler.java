@@ -84,6 +84,7 @@ final class StorageEventHandler {
     applier.applied(applied.throughIndex());
     replica.logClock().applied(applied.logMillis());
     replica.observer().applied(replica.self(), applied.results());
+    replica.pending().versionBaseIs(applied.versionBase());
     applied.results().forEach(replica.pending()::applied);
     replica.role().onApplied(applied);
     replica.log().release(Math.min(applied.throughIndex(), replica.role().replicatedIndex()));

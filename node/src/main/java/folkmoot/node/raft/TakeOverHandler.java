@@ -12,8 +12,10 @@ import folkmoot.protocol.raft.LogStatus;
 import folkmoot.protocol.raft.RevealRule.Revealed;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.store.StoreCommandCodec;
+import folkmoot.protocol.store.VersionRule;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -35,7 +37,7 @@ final class TakeOverHandler {
   void answer(ClientRequest request, Operation.EngineCall call) {
     // A copy that has changed since it was chosen does nothing. So neither does a repeated call.
     if (call.verb().equals(LogStatus.TAKE_OVER) && LogStatus.decode(call.body()).equals(status()))
-      takeOver(Long.parseLong(call.key()));
+      takeOver(Long.parseLong(call.key()), call.parameters().containsKey(LogStatus.REBASE));
     ClientReply reply =
         new ClientReply.EngineAnswer(
             request.requestId(),
@@ -65,7 +67,7 @@ final class TakeOverHandler {
   /**
    * The election that follows waits for the disk, so the entry is durable before anybody sees it.
    */
-  private void takeOver(long term) {
+  private void takeOver(long term, boolean mayRebase) {
     replica
         .context()
         .getLog()
@@ -81,20 +83,21 @@ final class TakeOverHandler {
     long millis = replica.logClock().millis();
     long index = replica.log().lastIndex();
     List<LogEntry> entries = new ArrayList<>();
-    if (Keyspace.nameOf(replica.settings().group()).equals(Keyspace.SERVICES)) {
-      // The indices of lost entries are used again, and fencing tokens must still rise.
-      entries.add(
-          LogEntry.of(
-              term,
-              ++index,
-              millis,
-              LogEntry.Kind.COMMAND,
-              "",
-              0,
-              StoreCommandCodec.encode(new StoreCommand.Increment(LockRule.GENERATION, 1))));
-    }
+    Optional<byte[]> fence = fence(mayRebase, millis).map(StoreCommandCodec::encode);
+    if (fence.isPresent())
+      entries.add(LogEntry.of(term, ++index, millis, LogEntry.Kind.COMMAND, "", 0, fence.get()));
     entries.add(
         LogEntry.of(term, ++index, millis, LogEntry.Kind.CONFIGURATION, "", 0, alone.command()));
     replica.replicatedLog().append(0, entries);
+  }
+
+  /** The indices of lost entries are used again. Fencing tokens and versions must not be. */
+  private Optional<StoreCommand> fence(boolean mayRebase, long millis) {
+    String keyspace = Keyspace.nameOf(replica.settings().group());
+    if (keyspace.equals(Keyspace.SERVICES))
+      return Optional.of(new StoreCommand.Increment(LockRule.GENERATION, 1));
+    return mayRebase && !keyspace.equals(Keyspace.SYSTEM)
+        ? Optional.of(new StoreCommand.Rebase(VersionRule.baseAt(millis)))
+        : Optional.empty();
   }
 }

@@ -13,12 +13,17 @@ import java.util.function.Supplier;
 /** Tells all who wait for a write what became of it. */
 final class WriteResponder {
   private final Supplier<ClientReply.Served> served;
+  private long versionBase;
 
   /**
    * @param served who answers, and its role at that time
    */
   WriteResponder(Supplier<ClientReply.Served> served) {
     this.served = served;
+  }
+
+  void versionBaseIs(long base) {
+    versionBase = base;
   }
 
   /** Tells the outcome of a write that is applied. */
@@ -29,7 +34,7 @@ final class WriteResponder {
         waiter ->
             new WriteReplies(
                     waiter.requestId(), waiter.otherRequest(), write.copies(), at, served.get())
-                .reply(outcome));
+                .reply(outcome.withBase(versionBase)));
   }
 
   /** Tells that a write has its copies, although it may yet be lost. */
@@ -40,7 +45,7 @@ final class WriteResponder {
         waiter ->
             new ClientReply.Written(
                 waiter.requestId(),
-                index,
+                versionBase + index,
                 write.copies(),
                 write.keys(),
                 at,

@@ -94,7 +94,7 @@ final class SagaExecution {
     version = found.version();
     readIndex = found.given().at().index();
     return ask(
-        new Operation.Read(SagaStore.STEPS + id, ReadLevel.EVENTUAL, version), this::onSteps);
+        new Operation.Read(SagaStore.STEPS + id, ReadLevel.EVENTUAL, readIndex), this::onSteps);
   }
 
   private Behavior<Command> onSteps(ClientReply reply) {

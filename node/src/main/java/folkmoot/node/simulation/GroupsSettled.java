@@ -240,7 +240,15 @@ final class GroupsSettled {
     SortedMap<String, StateStore.Versioned> content = new TreeMap<>();
     for (Judges.Ended each : history.ended()) {
       String key = keyOf(each.operation());
-      store(any, group).get(key).ifPresent(found -> content.put(key, found));
+      StateStore store = store(any, group);
+      store
+          .get(key)
+          .ifPresent(
+              found ->
+                  content.put(
+                      key,
+                      new StateStore.Versioned(
+                          found.value(), found.version() - store.versionBase())));
     }
     return Optional.of(content);
   }

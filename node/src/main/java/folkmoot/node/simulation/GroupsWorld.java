@@ -28,6 +28,7 @@ final class GroupsWorld {
   private final SimulatedCluster cluster;
   private final GroupInvariants invariants;
   private final SortedMap<String, History> histories = new TreeMap<>();
+  private final VersionJudge versions;
   private final CausalJudge causal = new CausalJudge();
   private final SortedSet<String> finished = new TreeSet<>();
   private final Optional<SimulatedOperator.Scene> scene;
@@ -43,6 +44,7 @@ final class GroupsWorld {
     this.scene = scene;
     this.time = world.time();
     this.log = world.findings();
+    this.versions = new VersionJudge(log);
     this.seededRandom = world.lots();
     this.conditions = conditions;
     this.cluster = cluster;
@@ -96,6 +98,10 @@ final class GroupsWorld {
   }
 
   /** The clients whose last write has succeeded. */
+  VersionJudge versions() {
+    return versions;
+  }
+
   int finished() {
     return finished.size();
   }

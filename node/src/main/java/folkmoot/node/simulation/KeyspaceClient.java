@@ -38,7 +38,8 @@ final class KeyspaceClient {
   record Finish() implements Command {}
 
   /** What it asked last. */
-  private record Asked(String group, Operation operation, SessionToken bears, long invoked) {}
+  private record Asked(
+      String group, long versionBase, Operation operation, SessionToken bears, long invoked) {}
 
   /** Where it asks: of each name there is at most one keyspace at a time. */
   static final List<String> NAMES = List.of(Keyspace.DEFAULT, "alpha", "beta");
@@ -120,7 +121,7 @@ final class KeyspaceClient {
     Optional<Keyspace.Group> group =
         world.directoryOf(node).flatMap(names -> names.find(keyspace)).map(at -> at.groupOf(key));
     if (group.isEmpty()) pause();
-    else ask(group.get().id(), draw(group.get().id(), key));
+    else ask(group.get().id(), group.get().versionBase(), draw(group.get().id(), key));
     return Behaviors.same();
   }
 
@@ -143,9 +144,11 @@ final class KeyspaceClient {
         .getBytes(StandardCharsets.UTF_8);
   }
 
-  private void ask(String group, Operation operation) {
+  private void ask(String group, long versionBase, Operation operation) {
     boolean bears = isCausal() || operation instanceof Operation.Query || chance.nextInt(3) == 0;
-    Asked next = new Asked(group, operation, bears ? token : SessionToken.EMPTY, world.nowNanos());
+    Asked next =
+        new Asked(
+            group, versionBase, operation, bears ? token : SessionToken.EMPTY, world.nowNanos());
     asked = Optional.of(next);
     world
         .findings()
@@ -178,7 +181,8 @@ final class KeyspaceClient {
     if (told.number() != number || asked.isEmpty()) return Behaviors.same();
     world.findings().note("%s#%s is told %s", name(), number, told.answer());
     Asked of = asked.get();
-    ClientReply reply = reply(told.answer());
+    world.versions().told(of.group(), of.operation(), reply(told.answer()));
+    ClientReply reply = VersionJudge.withoutBase(reply(told.answer()), of.versionBase());
     world.told(name(), of.group(), of.operation(), of.bears(), of.invoked(), reply);
     token = new Answer.Replied(reply).toOneWhoHasSeen(token, of.group()).seen();
     boolean notKnown =

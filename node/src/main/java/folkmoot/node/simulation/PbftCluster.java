@@ -335,10 +335,12 @@ final class PbftCluster implements Machines.Processes {
     return new PbftEngine(
         new PbftEngine.Dependencies(
             parts.rules(),
-            (group, replica, replyTo) ->
+            (group, versionBase, replica, replyTo) ->
                 replica.spawn(
                     StateMachine.create(
-                        () -> store(machine, group, started), parts.state(), replyTo),
+                        () -> store(machine, group, started),
+                        parts.state().startingAt(versionBase),
+                        replyTo),
                     "state-machine",
                     SeededExecutor.USES_DISK),
             machines::voters,

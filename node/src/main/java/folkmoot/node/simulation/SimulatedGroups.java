@@ -209,6 +209,7 @@ final class SimulatedGroups {
                     hosting.placement(),
                     PRESENCE,
                     new Random(parts.randomSeed() + 2),
+                    parts.clock(),
                     catalog -> {})),
             "catalog");
   }

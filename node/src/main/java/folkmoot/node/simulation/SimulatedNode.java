@@ -339,8 +339,15 @@ final class SimulatedNode {
     };
   }
 
-  private static StateMachineSettings stateMachine(String group) {
-    StateMachineSettings settings = new StateMachineSettings(4096, Duration.ofMillis(700));
+  private StateMachineSettings stateMachine(String group) {
+    long versionBase =
+        hosted
+            .flatMap(groups -> handles.directory.catalog())
+            .flatMap(catalog -> catalog.group(group))
+            .map(Keyspace.Group::versionBase)
+            .orElse(0L);
+    StateMachineSettings settings =
+        new StateMachineSettings(4096, Duration.ofMillis(700)).startingAt(versionBase);
     return group.equals(Keyspace.SYSTEM) ? settings.announcing(Catalog.KEY) : settings;
   }
 

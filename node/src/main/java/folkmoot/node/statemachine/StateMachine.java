@@ -179,7 +179,8 @@ public final class StateMachine {
       LogTerms lineage,
       long logMillis,
       BatchEnd lastBatch,
-      Optional<ConfigurationEntry> configuration)
+      Optional<ConfigurationEntry> configuration,
+      long versionBase)
       implements Event {
     public LogPosition applied() {
       return new LogPosition(appliedTerm, appliedIndex);
@@ -192,8 +193,10 @@ public final class StateMachine {
    * @param results one per entry, in their order
    * @param logMillis the time in the state after that
    * @param lastBatch the end of the last batch in the state after that
+   * @param versionBase what clients see added to the versions of the results
    */
-  public record Applied(long throughIndex, List<Result> results, long logMillis, BatchEnd lastBatch)
+  public record Applied(
+      long throughIndex, List<Result> results, long logMillis, BatchEnd lastBatch, long versionBase)
       implements Event {
     public Applied {
       results = List.copyOf(results);
@@ -238,10 +241,16 @@ public final class StateMachine {
    * @param behind what the state depends on in other groups
    */
   public record RangeScanned(
-      long token, StateStore.Page page, long appliedIndex, SessionToken behind) implements Event {
+      long token, StateStore.Page page, long appliedIndex, SessionToken behind, long versionBase)
+      implements Event {
     /** Of a state that depends on no other group. */
     public RangeScanned(long token, StateStore.Page page, long appliedIndex) {
-      this(token, page, appliedIndex, SessionToken.EMPTY);
+      this(token, page, appliedIndex, SessionToken.EMPTY, 0);
+    }
+
+    /** Returns the index on the scale of versions, from which a watch goes on. */
+    public long shownIndex() {
+      return versionBase + appliedIndex;
     }
   }
 

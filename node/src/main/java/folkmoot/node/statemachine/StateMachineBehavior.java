@@ -75,6 +75,7 @@ final class StateMachineBehavior {
       StateStore store,
       StateMachineSettings settings,
       ActorRef<Event> replica) {
+    store.startVersionsAt(settings.versionBase());
     this.store = store;
     this.timers = timers;
     this.stash = stash;

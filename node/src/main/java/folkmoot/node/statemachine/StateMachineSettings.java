@@ -14,19 +14,24 @@ import java.util.Optional;
  * @param announced a key whose every new value the node is told
  */
 public record StateMachineSettings(
-    long flushBytes, Duration flushInterval, Optional<String> announced) {
+    long flushBytes, Duration flushInterval, Optional<String> announced, long versionBase) {
   /** At most 8 MiB or half a minute to apply again. */
   public static final StateMachineSettings DEFAULT =
       new StateMachineSettings(8L << 20, Duration.ofSeconds(30));
 
   /** With no key that is told of. */
   public StateMachineSettings(long flushBytes, Duration flushInterval) {
-    this(flushBytes, flushInterval, Optional.empty());
+    this(flushBytes, flushInterval, Optional.empty(), 0);
   }
 
   /** The same, with a key that is told of. */
   public StateMachineSettings announcing(String key) {
-    return new StateMachineSettings(flushBytes, flushInterval, Optional.of(key));
+    return new StateMachineSettings(flushBytes, flushInterval, Optional.of(key), versionBase);
+  }
+
+  /** Returns these settings for a group that was created with this base of versions. */
+  public StateMachineSettings startingAt(long base) {
+    return new StateMachineSettings(flushBytes, flushInterval, announced, base);
   }
 
   public StateMachineSettings {

@@ -46,12 +46,15 @@ final class StateReader {
             .orElseGet(() -> store.scan(asked.range()));
     asked
         .replyTo()
-        .tell(new RangeScanned(asked.token(), page, store.appliedIndex(), store.behind()));
+        .tell(
+            new RangeScanned(
+                asked.token(), page, store.appliedIndex(), store.behind(), store.versionBase()));
   }
 
   /** Answers with the changes, or lets the request wait if there are none and it agrees to. */
   void readChanges(ReadChanges asked) {
-    boolean isNew = asked.seen().isBefore(Position.behind(store.appliedIndex()));
+    boolean isNew =
+        asked.seen().isBefore(Position.behind(store.versionBase() + store.appliedIndex()));
     if (asked.waits()) waiting = isNew ? Optional.empty() : Optional.of(asked);
     if (isNew || !asked.waits()) {
       StateStore.Changes changes = store.changes(asked.seen(), asked.mostBytes());

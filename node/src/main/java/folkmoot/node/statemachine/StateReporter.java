@@ -70,7 +70,8 @@ final class StateReporter {
             terms(),
             store.logTime(),
             store.lastBatch(),
-            store.configuration()));
+            store.configuration(),
+            store.versionBase()));
   }
 
   void applied(List<LogEntry> entries, List<Outcome> outcomes) {
@@ -80,7 +81,11 @@ final class StateReporter {
     }
     replica.tell(
         new Applied(
-            store.appliedIndex(), results(entries, outcomes), store.logTime(), store.lastBatch()));
+            store.appliedIndex(),
+            results(entries, outcomes),
+            store.logTime(),
+            store.lastBatch(),
+            store.versionBase()));
   }
 
   private static List<Result> results(List<LogEntry> entries, List<Outcome> outcomes) {

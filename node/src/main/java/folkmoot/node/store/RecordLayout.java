@@ -69,6 +69,9 @@ final class RecordLayout {
    */
   static final byte[] BATCH_END = {OWN, 'b'};
 
+  /** The base of versions, once the log has changed it. Other records hold versions without it. */
+  static final byte[] VERSION_BASE = {OWN, 'v'};
+
   /** The first place where a user's key may be. */
   static final byte[] FIRST_USER_KEY = {USER};
 

@@ -34,6 +34,8 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
   private ChangeHistory history;
   private BatchHistory batches;
   private final Set<RecordSnapshot> open = ConcurrentHashMap.newKeySet();
+  private long firstBase;
+  private long loggedBase;
   private boolean closed;
 
   /**
@@ -60,6 +62,8 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
     progress = found;
     formation = StateBatch.formation(Optional.ofNullable(value(RecordLayout.FORMATION_KEY)));
     behind = RecordLayout.behind(Optional.ofNullable(value(RecordLayout.BEHIND)));
+    byte[] base = value(RecordLayout.VERSION_BASE);
+    loggedBase = base == null ? 0 : RecordLayout.version(base);
     remember();
   }
 
@@ -123,7 +127,8 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
     checkOpen();
     if (changes.isEmpty()) return List.of();
     AppliedPoint end = progress.applied().after(changes);
-    StateBatch written = new StateBatch(rules.data(), this, this::from, history, progress.keys());
+    StateBatch written =
+        new StateBatch(rules.data(), this, this::from, history, progress.keys(), versionBase());
     List<Outcome> outcomes = new ArrayList<>(changes.size());
     Progress next;
     try {
@@ -149,6 +154,7 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
       throw failed;
     }
     progress = next;
+    if (written.versionBase() != versionBase()) loggedBase = written.versionBase();
     Optional<byte[]> formed = written.changed().get(ByteBuffer.wrap(RecordLayout.FORMATION_KEY));
     if (formed != null) formation = StateBatch.formation(formed);
     Optional<byte[]> dependsOn = written.changed().get(ByteBuffer.wrap(RecordLayout.BEHIND));
@@ -157,11 +163,26 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
   }
 
   @Override
+  public final void startVersionsAt(long base) {
+    firstBase = base;
+  }
+
+  @Override
+  public final long versionBase() {
+    return Math.max(firstBase, loggedBase);
+  }
+
+  private Versioned withBase(byte[] record) {
+    Versioned stored = RecordLayout.versioned(record);
+    return new Versioned(stored.value(), versionBase() + stored.version());
+  }
+
+  @Override
   public final Optional<Versioned> get(String key) {
     checkOpen();
     return Optional.ofNullable(value(RecordLayout.userKey(key)))
         .filter(this::isAlive)
-        .map(RecordLayout::versioned);
+        .map(this::withBase);
   }
 
   private boolean isAlive(byte[] head) {
@@ -185,7 +206,7 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
       while (records.next() && RecordLayout.startsWith(records.key(), prefix)) {
         if (!isAlive(records.value())) continue;
         if (items.size() == range.limit()) return new Page(items, true);
-        Versioned found = RecordLayout.versioned(records.value());
+        Versioned found = withBase(records.value());
         bytes += records.key().length - 1 + found.value().length;
         if (bytes > range.mostBytes() && !items.isEmpty()) return new Page(items, true);
         String key = RecordLayout.userKeyText(records.key());
@@ -198,7 +219,19 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
   @Override
   public final Changes changes(Position seen, int mostBytes) {
     checkOpen();
-    return history.after(seen, mostBytes, this, appliedIndex());
+    long base = versionBase();
+    if (base == 0) return history.after(seen, mostBytes, this, appliedIndex());
+    Position inLog = seen.index() > base ? seen.plus(-base) : Position.START;
+    Changes found = history.after(inLog, mostBytes, this, appliedIndex());
+    // A watcher that has seen nothing begins at the start, whatever the base is.
+    boolean hasAll = seen.equals(Position.START) && found.oldest().equals(Position.START);
+    return new Changes(
+        hasAll ? Position.START : found.oldest().plus(base),
+        base + found.appliedIndex(),
+        found.pages().stream()
+            .map(page -> new ChangePage(page.first().plus(base), page.changes()))
+            .toList(),
+        found.more());
   }
 
   @Override

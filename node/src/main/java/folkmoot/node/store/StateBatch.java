@@ -8,6 +8,7 @@ import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.store.StoreCommand.FormCluster;
 import folkmoot.protocol.store.StoreCommandCodec;
+import folkmoot.protocol.store.VersionRule;
 import folkmoot.protocol.token.SessionToken;
 import folkmoot.protocol.watch.EventRule;
 import folkmoot.protocol.watch.EventRule.Deed;
@@ -52,6 +53,7 @@ final class StateBatch {
   private boolean mayHaveExpired;
   private long earliestPut = RecordLayout.NEVER;
   private long keys;
+  private long versionBase;
 
   /**
    * @param cursors the records as they were before the batch, from a key on
@@ -62,7 +64,9 @@ final class StateBatch {
       Before before,
       Function<byte[], RecordCursor> cursors,
       ChangeHistory history,
-      long keysBefore) {
+      long keysBefore,
+      long versionBase) {
+    this.versionBase = versionBase;
     this.history = history;
     this.expiries = new ExpiryChanges(cursors);
     this.rules = rules;
@@ -90,6 +94,11 @@ final class StateBatch {
     return keys;
   }
 
+  /** Returns the base of versions as the batch has left it. */
+  long versionBase() {
+    return versionBase;
+  }
+
   /** The new values of records by their keys, empty for what is removed; not to be changed. */
   Map<ByteBuffer, Optional<byte[]>> changed() {
     return changed;
@@ -114,6 +123,7 @@ final class StateBatch {
     if (change instanceof StoreCommand.When when) return add(when, index);
     if (change instanceof StoreCommand.After after) return add(after, index);
     if (change instanceof StoreCommand.Increment add) return add(add, index);
+    if (change instanceof StoreCommand.Rebase rebase) return add(rebase, index);
     return new TransactionRun(rules, this, index)
         .run(((StoreCommand.Transact) change).transaction());
   }
@@ -124,6 +134,12 @@ final class StateBatch {
     SessionToken more = before.and(after.seen());
     if (!more.equals(before)) set(RecordLayout.BEHIND, RecordLayout.behind(more));
     return add(after.change(), index);
+  }
+
+  private Outcome add(StoreCommand.Rebase rebase, long index) {
+    versionBase = VersionRule.rebased(versionBase, index, rebase.base());
+    set(RecordLayout.VERSION_BASE, RecordLayout.value(versionBase, NOTHING));
+    return Outcome.nothing(index);
   }
 
   private Outcome add(StoreCommand.When when, long index) {
@@ -184,7 +200,7 @@ final class StateBatch {
     found.ifPresent(
         old ->
             setUntil(RecordLayout.userKey(key), old.value(), old.version(), logTime + ttlMillis));
-    return found.map(StateStore.Versioned::version).orElse(0L);
+    return version(key);
   }
 
   /** Returns the number of a marker; 0 if there is none. */
@@ -292,7 +308,7 @@ final class StateBatch {
     return known != null ? known : Optional.ofNullable(before.value(key));
   }
 
-  /** A user's key as the batch has left it. */
+  /** A user's key as the batch has left it. Its version lacks the base. */
   Optional<StateStore.Versioned> user(String key) {
     return value(RecordLayout.userKey(key)).filter(this::isAlive).map(RecordLayout::versioned);
   }
@@ -312,10 +328,10 @@ final class StateBatch {
     return known != null ? known.orElse(null) : before.head(stored);
   }
 
-  /** The version of a user's key, 0 if there is none. */
+  /** The version of a user's key with the base, 0 if there is none. */
   long version(String key) {
     byte[] head = head(RecordLayout.userKey(key));
-    return head == null || !isAlive(head) ? 0 : RecordLayout.version(head);
+    return head == null || !isAlive(head) ? 0 : versionBase + RecordLayout.version(head);
   }
 
   private boolean has(byte[] key) {

@@ -4,6 +4,7 @@ import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.raft.ConfigurationEntry;
 import folkmoot.protocol.store.StoreCommand;
+import folkmoot.protocol.store.VersionRule;
 import folkmoot.protocol.token.SessionToken;
 import folkmoot.protocol.watch.HistoryBounds;
 import folkmoot.protocol.watch.Position;
@@ -22,7 +23,7 @@ import java.util.Optional;
  */
 public interface StateStore extends AutoCloseable {
 
-  /** A value and the index of the entry that wrote it. */
+  /** A value, and the index of the entry that wrote it plus the {@link #versionBase}. */
   record Versioned(byte[] value, long version) {}
 
   /**
@@ -54,6 +55,15 @@ public interface StateStore extends AutoCloseable {
    * @throws StoreFailedException if the disk fails
    */
   List<Outcome> apply(List<Change> changes);
+
+  /** Sets the base with which the group was created. It holds until the log changes it. */
+  void startVersionsAt(long base);
+
+  /**
+   * Returns what is added to indices to make versions, see {@link VersionRule}. The versions of
+   * keys and steps, and the positions of changes include it. {@link Outcome#version} does not.
+   */
+  long versionBase();
 
   /** The value of a key, if there is one. */
   Optional<Versioned> get(String key);
@@ -89,7 +99,7 @@ public interface StateStore extends AutoCloseable {
    * What is remembered of changes.
    *
    * @param oldest all changes after this are remembered
-   * @param appliedIndex of the state
+   * @param appliedIndex of the state, plus the {@link #versionBase}
    * @param pages in their order, with none left out between them
    * @param more there are pages behind the last of them
    */

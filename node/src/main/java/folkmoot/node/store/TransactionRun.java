@@ -122,19 +122,19 @@ final class TransactionRun {
     }
     records.put(versionKey, Counters.encode(version), index);
     records.put(StreamKeys.LAST_POSITION, Counters.encode(position), index);
-    return new StepResult(before > 0, index, Counters.encode(version));
+    return new StepResult(before > 0, version(index), Counters.encode(version));
   }
 
   private StepResult take(Step step) {
     if (step instanceof Step.Put put) {
       boolean found = records.version(put.key()) != 0;
       records.put(put.key(), put.value(), index);
-      return StepResult.of(found, index);
+      return StepResult.of(found, version(index));
     }
     if (step instanceof Step.PutFor put) {
       boolean found = records.version(put.key()) != 0;
       records.putFor(put.key(), put.value(), index, put.ttlMillis());
-      return StepResult.of(found, index);
+      return StepResult.of(found, version(index));
     }
     if (step instanceof Step.Extend extend) {
       long version = records.extend(extend.key(), extend.ttlMillis());
@@ -143,7 +143,7 @@ final class TransactionRun {
     if (step instanceof Step.Increment add) {
       boolean found = records.version(add.key()) != 0;
       records.add(new StoreCommand.Increment(add.key(), add.by()), index);
-      return new StepResult(found, index, value(add.key()).orElseThrow());
+      return new StepResult(found, version(index), value(add.key()).orElseThrow());
     }
     if (step instanceof Step.Marker marker) {
       records.mark(marker.key(), marker.next(), marker.ttlMillis());
@@ -153,7 +153,11 @@ final class TransactionRun {
     if (step instanceof Step.Delete delete) return StepResult.of(records.delete(delete.key()), 0);
     return records
         .user(step.key())
-        .map(found -> new StepResult(true, found.version(), found.value()))
+        .map(found -> new StepResult(true, version(found.version()), found.value()))
         .orElseGet(() -> StepResult.of(false, 0));
+  }
+
+  private long version(long writtenAt) {
+    return records.versionBase() + writtenAt;
   }
 }

@@ -99,6 +99,7 @@ final class PeerConnection {
   private final TransportMeters meters;
   private final SortedMap<String, ActorRef<Transport.Received>> recipients = new TreeMap<>();
   private String clusterId;
+  private boolean hasReportedOtherCluster;
 
   /** The level of messages that the peer has said to understand in its present incarnation. */
   private int peerLevel = Release.FIRST_LEVEL;
@@ -302,12 +303,23 @@ final class PeerConnection {
     boolean isGreeting = channel.equals(Hello.CHANNEL) || channel.equals(Speaks.CHANNEL);
     if (!isGreeting && !(receive.isAdmitted() && !lives.isOldCopy() && isOfOurCluster(frame))) {
       context.getLog().debug("not of our cluster: {} in {}", channel, frame);
+      reportOtherCluster(frame, message);
     } else if (recipient == null) {
       context.getLog().debug("nobody is registered for channel {}", channel);
     } else {
       expressLane.heard(message);
       recipient.tell(new Transport.Received(frame.from().nodeId(), peer, message));
     }
+  }
+
+  /** Passes the first message of another cluster to the recipient of Hellos, who then asks. */
+  private void reportOtherCluster(Frame frame, WireMessage message) {
+    ActorRef<Transport.Received> greeter = recipients.get(Hello.CHANNEL);
+    boolean isOther =
+        !clusterId.isEmpty() && !frame.clusterId().isEmpty() && !isOfOurCluster(frame);
+    if (!isOther || greeter == null || hasReportedOtherCluster) return;
+    hasReportedOtherCluster = true;
+    greeter.tell(new Transport.Received(frame.from().nodeId(), peer, message));
   }
 
   private boolean isOfOurCluster(Frame frame) {

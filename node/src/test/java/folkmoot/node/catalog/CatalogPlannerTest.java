@@ -11,8 +11,10 @@ import folkmoot.protocol.catalog.NodeKey;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.engine.EngineTypes;
+import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.placement.PlacementRule;
 import folkmoot.protocol.placement.RemovalRule;
+import folkmoot.protocol.raft.SurvivorRule;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +27,7 @@ import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
 import org.junit.jupiter.api.Test;
 
 class CatalogPlannerTest {
+  private static final long CLOCK_BASE = 1_700_000_000_000_000L;
   private static final Voter OLD = new Voter("node-3", "old");
   private static final Voter EMPTY = new Voter("node-3", "empty");
   private static final Voter OTHER = new Voter("node-4", "disk");
@@ -40,16 +43,22 @@ class CatalogPlannerTest {
   }
 
   private static CatalogPlanner planner(Keyspaces.Levels levels, Keyspaces.Heard... heard) {
+    return planner(TYPES, levels, heard);
+  }
+
+  private static CatalogPlanner planner(
+      EngineTypes types, Keyspaces.Levels levels, Keyspaces.Heard... heard) {
     SortedMap<String, Keyspaces.Heard> byNode = new TreeMap<>();
     for (Keyspaces.Heard each : heard) byNode.put(each.node().nodeId(), each);
     KnownNodes nodes = new KnownNodes(new TreeSet<>(List.of(OLD)), new TreeMap<>(), byNode);
 
     return new CatalogPlanner(
         new NodePlanner(
-            nodes, levels, new PlacementRule(TYPES, CatalogRule.strict(), 2), RemovalRule.STRICT),
+            nodes, levels, new PlacementRule(types, CatalogRule.strict(), 2), RemovalRule.STRICT),
         true,
         () -> "",
-        new CopyLimit(74 << 20));
+        new CopyLimit(74 << 20),
+        CLOCK_BASE);
   }
 
   private static Keyspaces.Heard heard(Voter node, String publicKey) {
@@ -111,6 +120,48 @@ class CatalogPlannerTest {
         .isInstanceOf(CatalogPlanner.Refuse.class)
         .asString()
         .contains("would give node-3 69 copies, and a heap of 74 MiB holds 68");
+  }
+
+  @Test
+  void aNameThatWasDroppedGetsABaseOnceAllNodesHaveTheLevel() {
+    EngineTypes raft = new EngineTypes(List.of(RaftStrategy.RAFT));
+    CatalogRequest create =
+        new CatalogRequest.Create(
+            "stock",
+            new KeyspaceSettings("raft", 1, 1, new TreeSet<>()),
+            Duration.ZERO,
+            client.getRef());
+    CatalogPlanner updated = planner(raft, (level, nodeIds) -> new TreeSet<>(), heard(OLD, "aa"));
+    Catalog first = written(updated.plan(create, Catalog.EMPTY));
+    Catalog dropped = CatalogCodec.decode(CatalogCodec.encode(first.without("stock")));
+
+    Catalog again =
+        CatalogCodec.decode(CatalogCodec.encode(written(updated.plan(create, dropped))));
+    Catalog mixed =
+        written(planner(raft, (level, nodeIds) -> nodeIds, heard(OLD, "aa")).plan(create, dropped));
+
+    assertThat(List.of(first, again, mixed))
+        .extracting(
+            catalog -> catalog.groups().get(0).versionBase() + " at level " + catalog.level())
+        .containsExactly("0 at level 1", CLOCK_BASE + " at level 8", "0 at level 1");
+  }
+
+  @Test
+  void servicesThatALostCatalogMayHaveHadGetHigherTokens() {
+    CatalogPlanner planner =
+        planner(
+            new EngineTypes(List.of(RaftStrategy.RAFT)),
+            (level, nodeIds) -> new TreeSet<>(),
+            heard(OLD, "aa"));
+    CatalogRequest enable = new CatalogRequest.EnableSteps(true, Duration.ZERO, client.getRef());
+
+    assertThat(written(planner.plan(enable, Catalog.EMPTY)).groups().get(0).versionBase()).isZero();
+    assertThat(
+            written(planner.plan(enable, Catalog.EMPTY.afterLoss(SurvivorRule.LEAP)))
+                .groups()
+                .get(0)
+                .versionBase())
+        .isEqualTo(1L << 32);
   }
 
   @Test

@@ -9,6 +9,7 @@ import folkmoot.node.engine.EngineRouter;
 import folkmoot.node.engine.GroupStorage;
 import folkmoot.node.memory.MemoryEngine;
 import folkmoot.node.store.StateStore.Versioned;
+import folkmoot.node.time.Clock;
 import folkmoot.node.watch.Watches;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.CatalogRule;
@@ -70,6 +71,7 @@ class KeyspacesTest {
                 PlacementSettings.DEFAULT,
                 Duration.ofMinutes(1),
                 new Random(1),
+                Clock.system(),
                 catalog -> {})));
   }
 

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * Fuzz target: a journal opens, perhaps after a repair, or says that it is damaged. The input is
@@ -98,5 +99,15 @@ class JournalFuzzTest {
                     .encode()
                     .array()))
         .isFalse();
+  }
+
+  @Test
+  @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void aBatchWithTheHighestNumberIsDamage() throws IOException {
+    ByteBuffer segment = ByteBuffer.wrap(seeds().get(0));
+    int first = segment.getInt(HEADER_LENGTH_AT);
+    int second = first + segment.getInt(first + BATCH_LENGTH_AT);
+    segment.putLong(second + BATCH_LENGTH_AT + Integer.BYTES, Long.MAX_VALUE);
+    assertThat(read(segment.array())).isFalse();
   }
 }

@@ -66,7 +66,8 @@ class StateMachineTest {
           LogTerms.EMPTY,
           0,
           BatchEnd.START,
-          Optional.empty());
+          Optional.empty(),
+          0);
 
   private final SortedMapStateStore.Medium medium = new SortedMapStateStore.Medium();
   private final TestProbe<Event> replica = KIT.createTestProbe();
@@ -96,7 +97,8 @@ class StateMachineTest {
             LogTerms.EMPTY.append(2).append(3),
             0,
             BatchEnd.START,
-            Optional.empty()));
+            Optional.empty(),
+            0));
   }
 
   @Test
@@ -117,7 +119,8 @@ class StateMachineTest {
                 new Result(4, 2, Outcome.done(4, 1)),
                 new Result(5, 2, Outcome.absent(5))),
             0,
-            BatchEnd.START));
+            BatchEnd.START,
+            0));
   }
 
   @Test
@@ -320,7 +323,8 @@ class StateMachineTest {
             LogTerms.EMPTY.append(1),
             0,
             BatchEnd.START,
-            Optional.empty()));
+            Optional.empty(),
+            0));
   }
 
   @Test

@@ -63,6 +63,7 @@ class CatalogMutantsTest {
         hunt("the id of a group is used again", new IdsUsedAgain()),
         hunt("what was dropped goes before the disk knows that it was", new ForgetsAtOnce()),
         hunt("what a catalog that is behind does not name is forgotten", new ForgetsTheUnknown()),
+        hunt("a keyspace of a former name gives its versions again", new VersionsBeginAgain()),
         hunt("one group lets go of the segments of all", new OneLetsGoForAll()));
   }
 
@@ -78,6 +79,13 @@ class CatalogMutantsTest {
       next.put(name, Keyspace.of(name, 1, settings, placement));
       return new Catalog(
           catalog.created() + 1, catalog.seal(), catalog.disks(), 1, catalog.keys(), next);
+    }
+  }
+
+  private static final class VersionsBeginAgain extends Broken {
+    @Override
+    public boolean wasUsed(Catalog catalog, String name) {
+      return false;
     }
   }
 

@@ -24,7 +24,8 @@ class MutantSeedsTest {
                 MembershipSimulationTest.hunts(),
                 ServicesSimulationTest.hunts(),
                 PbftSimulationTest.hunts(),
-                QuorumSimulationTest.hunts())
+                QuorumSimulationTest.hunts(),
+                FounderSimulationTest.hunts())
             .flatMap(all -> all)
             .toList();
     if (System.getProperty("folkmoot.mutants", "").equals("write")) MutantSeeds.write(find(hunts));

@@ -26,6 +26,7 @@ import java.util.TreeMap;
  *     them
  * @param keyspaces by name
  * @param topology the nodes; empty until the first change of membership
+ * @param formerNames the names that keyspaces may have had before
  */
 public record Catalog(
     long created,
@@ -34,7 +35,8 @@ public record Catalog(
     int level,
     SortedMap<String, NodeKey> keys,
     SortedMap<String, Keyspace> keyspaces,
-    Optional<Topology> topology) {
+    Optional<Topology> topology,
+    FormerNames formerNames) {
   /** The key of the catalog in the group {@code system}. */
   public static final String KEY = "catalog";
 
@@ -56,6 +58,18 @@ public record Catalog(
     keyspaces = Collections.unmodifiableSortedMap(new TreeMap<>(keyspaces));
   }
 
+  /** Creates a catalog from which nothing was dropped. */
+  public Catalog(
+      long created,
+      Optional<String> seal,
+      DiskAssignments disks,
+      int level,
+      SortedMap<String, NodeKey> keys,
+      SortedMap<String, Keyspace> keyspaces,
+      Optional<Topology> topology) {
+    this(created, seal, disks, level, keys, keyspaces, topology, FormerNames.NONE);
+  }
+
   /** Creates the catalog of a cluster whose nodes are its founders. */
   public Catalog(
       long created,
@@ -70,7 +84,14 @@ public record Catalog(
   /** With these nodes. */
   public Catalog with(Topology next) {
     return new Catalog(
-        created, seal, disks, Math.max(level, Topology.LEVEL), keys, keyspaces, Optional.of(next));
+        created,
+        seal,
+        disks,
+        Math.max(level, Topology.LEVEL),
+        keys,
+        keyspaces,
+        Optional.of(next),
+        formerNames);
   }
 
   /** With another revision of a group, which may be {@code system}. */
@@ -86,13 +107,20 @@ public record Catalog(
   public Catalog with(Keyspace changed) {
     SortedMap<String, Keyspace> next = new TreeMap<>(keyspaces);
     next.put(changed.name(), changed);
-    return new Catalog(created, seal, disks, level, keys, next, topology);
+    return new Catalog(created, seal, disks, level, keys, next, topology, formerNames);
   }
 
   /** With this seal, unless it has one. */
   public Catalog sealed(String drawn) {
     return new Catalog(
-        created, seal.or(() -> Optional.of(drawn)), disks, level, keys, keyspaces, topology);
+        created,
+        seal.or(() -> Optional.of(drawn)),
+        disks,
+        level,
+        keys,
+        keyspaces,
+        topology,
+        formerNames);
   }
 
   /** With the word that this node is on this disk, and all others that it had are gone. */
@@ -101,12 +129,13 @@ public record Catalog(
   }
 
   public Catalog withDisks(DiskAssignments next) {
-    return new Catalog(created, seal, next, level, keys, keyspaces, topology);
+    return new Catalog(created, seal, next, level, keys, keyspaces, topology, formerNames);
   }
 
   /** With a keyspace that needs this level. */
   public Catalog atLevel(int needed) {
-    return new Catalog(created, seal, disks, Math.max(level, needed), keys, keyspaces, topology);
+    return new Catalog(
+        created, seal, disks, Math.max(level, needed), keys, keyspaces, topology, formerNames);
   }
 
   /**
@@ -127,7 +156,7 @@ public record Catalog(
     SortedMap<String, NodeKey> next = new TreeMap<>(keys);
     if (known != null) next.put(node.nodeId() + "/" + known.diskId(), known);
     next.put(node.nodeId(), new NodeKey(node.diskId(), publicKey));
-    return new Catalog(created, seal, disks, level, next, keyspaces, topology);
+    return new Catalog(created, seal, disks, level, next, keyspaces, topology, formerNames);
   }
 
   public Optional<Keyspace> find(String name) {
@@ -189,13 +218,19 @@ public record Catalog(
     Invariants.check(!keyspaces.containsKey(name), "keyspace %s is new", name);
     SortedMap<String, Keyspace> next = new TreeMap<>(keyspaces);
     next.put(name, Keyspace.of(name, created + 1, settings, placement));
-    return new Catalog(created + 1, seal, disks, level, keys, next, topology);
+    return new Catalog(created + 1, seal, disks, level, keys, next, topology, formerNames);
   }
 
   /** Without a keyspace. */
   public Catalog without(String name) {
     SortedMap<String, Keyspace> next = new TreeMap<>(keyspaces);
     next.remove(name);
-    return new Catalog(created, seal, disks, level, keys, next, topology);
+    return new Catalog(created, seal, disks, level, keys, next, topology, formerNames.with(name));
+  }
+
+  /** Returns this after later catalogs were lost: their numbers and names count as used. */
+  public Catalog afterLoss(long leap) {
+    return new Catalog(
+        created + leap, seal, disks, level, keys, keyspaces, topology, FormerNames.ALL);
   }
 }

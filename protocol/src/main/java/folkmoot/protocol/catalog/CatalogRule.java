@@ -47,6 +47,11 @@ public interface CatalogRule {
     return disk.since(revision);
   }
 
+  /** Tells whether clients may hold versions of an earlier keyspace of this name. */
+  default boolean wasUsed(Catalog catalog, String name) {
+    return catalog.formerNames().contains(name);
+  }
+
   /** Tells whether a node keeps its copy. It does so until the group has committed without it. */
   default boolean keeps(Keyspace.Group group, String nodeId) {
     return group.isAt(nodeId);

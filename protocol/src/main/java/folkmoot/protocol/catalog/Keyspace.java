@@ -47,16 +47,28 @@ public record Keyspace(String name, long number, KeyspaceSettings settings, List
    * @param revision 0 at its creation; rises with each change of this record
    * @param members the copies that it should have
    * @param move the change to these members, until the engine has finished it
+   * @param versionBase the base of its versions at its creation; its log may raise it
    */
   public record Group(
       String id,
       SortedSet<Voter> founders,
       long revision,
       SortedSet<Voter> members,
-      Optional<Move> move) {
+      Optional<Move> move,
+      long versionBase) {
     public Group {
       founders = Collections.unmodifiableSortedSet(new TreeSet<>(founders));
       members = Collections.unmodifiableSortedSet(new TreeSet<>(members));
+    }
+
+    /** Creates a group whose versions are its indices. */
+    public Group(
+        String id,
+        SortedSet<Voter> founders,
+        long revision,
+        SortedSet<Voter> members,
+        Optional<Move> move) {
+      this(id, founders, revision, members, move, 0);
     }
 
     /** Creates a group that has never changed. */
@@ -119,7 +131,7 @@ public record Keyspace(String name, long number, KeyspaceSettings settings, List
       SortedSet<Voter> leaving = new TreeSet<>(copies());
       leaving.removeAll(wanted);
       Move next = new Move(settled(), leaving, move.map(Move::lost).orElseGet(TreeSet::new), 0);
-      return new Group(id, founders, revision + 1, wanted, Optional.of(next));
+      return new Group(id, founders, revision + 1, wanted, Optional.of(next), versionBase);
     }
 
     /** Declares that the present move must not wait for these nodes. */
@@ -129,7 +141,8 @@ public record Keyspace(String name, long number, KeyspaceSettings settings, List
           founders,
           revision + 1,
           members,
-          move.map(now -> new Move(now.from(), now.leaving(), nodeIds, now.step())));
+          move.map(now -> new Move(now.from(), now.leaving(), nodeIds, now.step())),
+          versionBase);
     }
 
     /** Begins the next step of the present move. */
@@ -139,13 +152,33 @@ public record Keyspace(String name, long number, KeyspaceSettings settings, List
           founders,
           revision + 1,
           members,
-          move.map(now -> new Move(now.from(), now.leaving(), now.lost(), now.step() + 1)));
+          move.map(now -> new Move(now.from(), now.leaving(), now.lost(), now.step() + 1)),
+          versionBase);
     }
 
     /** Ends the present move. The copies that were leaving are closed and deleted. */
     public Group moved() {
-      return new Group(id, founders, revision + 1, members, Optional.empty());
+      return new Group(id, founders, revision + 1, members, Optional.empty(), versionBase);
     }
+  }
+
+  /** Returns this new keyspace with a base of versions. */
+  public Keyspace startingAt(long versionBase) {
+    return new Keyspace(
+        name,
+        number,
+        settings,
+        groups.stream()
+            .map(
+                group ->
+                    new Group(
+                        group.id(),
+                        group.founders(),
+                        0,
+                        group.founders(),
+                        Optional.empty(),
+                        versionBase))
+            .toList());
   }
 
   /** Returns this keyspace with another revision of one of its groups. */

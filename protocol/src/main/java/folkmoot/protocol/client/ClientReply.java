@@ -410,7 +410,7 @@ public sealed interface ClientReply
    */
   record Overloaded(long requestId, String limit, long retryAfterMillis) implements ClientReply {}
 
-  /** The index of the entry that it says was applied, 0 if it says none. */
+  /** The version of the entry that it says was applied, 0 if it says none. */
   @JsonIgnore
   default long writtenAt() {
     if (this instanceof Written written) return written.version();

@@ -29,6 +29,7 @@ import java.util.TreeMap;
   @JsonSubTypes.Type(value = Operation.Conditional.class, name = "conditional"),
   @JsonSubTypes.Type(value = Operation.Increment.class, name = "increment"),
   @JsonSubTypes.Type(value = Operation.Transact.class, name = "transact"),
+  @JsonSubTypes.Type(value = Operation.Rebase.class, name = "rebase"),
   @JsonSubTypes.Type(value = Operation.OpenSession.class, name = "open-session"),
   @JsonSubTypes.Type(value = Operation.Merge.class, name = "merge"),
   @JsonSubTypes.Type(value = Operation.ReadMerged.class, name = "read-merged"),
@@ -193,6 +194,14 @@ public sealed interface Operation {
     @Override
     public OpenSession awaiting(WriteConcern other) {
       return new OpenSession(other);
+    }
+  }
+
+  /** Gives all keys of a group new versions, see {@link folkmoot.protocol.store.VersionRule}. */
+  record Rebase(long base, WriteConcern concern) implements Write {
+    @Override
+    public Rebase awaiting(WriteConcern other) {
+      return new Rebase(base, other);
     }
   }
 

@@ -38,15 +38,16 @@ public record JsonNumber(int sign, String digits, long exponent) implements Comp
     int last = all.length();
     while (all.charAt(last - 1) == '0') last--;
     long power = mark < 0 ? 0 : power(text.substring(mark + 1));
-    return new JsonNumber(
-        begin == 1 ? -1 : 1, all.substring(first, last), power + whole.length() - first);
+    long exponent =
+        Math.max(-MOST_EXPONENT, Math.min(MOST_EXPONENT, power + whole.length() - first));
+    return new JsonNumber(begin == 1 ? -1 : 1, all.substring(first, last), exponent);
   }
 
   private static long power(String text) {
     boolean negative = text.startsWith("-");
     long power = 0;
     for (int i = negative || text.startsWith("+") ? 1 : 0; i < text.length(); i++) {
-      power = Math.min(MOST_EXPONENT, power * 10 + (text.charAt(i) - '0'));
+      power = Math.min(2 * MOST_EXPONENT, power * 10 + (text.charAt(i) - '0'));
     }
     return negative ? -power : power;
   }

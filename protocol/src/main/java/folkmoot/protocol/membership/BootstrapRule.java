@@ -2,6 +2,7 @@ package folkmoot.protocol.membership;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Decides how a node comes to belong to a cluster. An interface, so that a test can hand in a
@@ -13,6 +14,20 @@ public interface BootstrapRule {
 
   /** What a node that just learned {@code greetings} has to do. */
   Decision decide(LocalNode node, KnownPeers knownPeers);
+
+  /**
+   * Tells whether a node must give up the cluster that it has founded alone. It does if another
+   * cluster has a member with its id and address: then it has lost its disk, and its own cluster
+   * would answer for data that it does not have.
+   *
+   * @param roster the members of its own cluster; one that has added nodes never yields
+   */
+  default boolean yields(LocalNode node, NodeRoster roster, Hello hello) {
+    boolean isAlone =
+        !roster.isFromCatalog()
+            && node.founding().filter(own -> own.voters().equals(Set.of(node.self()))).isPresent();
+    return isAlone && !hello.founding().equals(node.founding()) && node.isMemberFor(hello);
+  }
 
   /** What to do. */
   sealed interface Decision {}

@@ -66,10 +66,13 @@ public record LocalNode(
    * node joins and that cluster has a member with its id and address.
    */
   public boolean listensTo(Hello hello) {
-    return isPeer(hello.address())
-        || joins
-            && hello.founding().isPresent()
-            && hello.peers().contains(address)
-            && hello.known().stream().anyMatch(member -> member.nodeId().equals(self.nodeId()));
+    return isPeer(hello.address()) || joins && isMemberFor(hello);
+  }
+
+  /** Tells whether the speaker's cluster has a member with this node's id and address. */
+  boolean isMemberFor(Hello hello) {
+    return hello.founding().isPresent()
+        && hello.peers().contains(address)
+        && hello.known().stream().anyMatch(member -> member.nodeId().equals(self.nodeId()));
   }
 }

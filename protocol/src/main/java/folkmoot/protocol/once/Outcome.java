@@ -114,4 +114,13 @@ public record Outcome(
   public Outcome repeating(First answer) {
     return new Outcome(kind, version, count, told, Optional.of(answer));
   }
+
+  /**
+   * Returns this with the version that a client sees: the index plus the base of the group. What
+   * has changed no key keeps its index, which may be the id of a session.
+   */
+  public Outcome withBase(long base) {
+    boolean keepsIndex = base == 0 || (kind == Kind.DONE && count == 0);
+    return keepsIndex ? this : new Outcome(kind, version + base, count, told, first);
+  }
 }

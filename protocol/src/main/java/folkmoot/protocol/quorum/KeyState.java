@@ -1,7 +1,10 @@
 package folkmoot.protocol.quorum;
 
+import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -19,6 +22,24 @@ public sealed interface KeyState {
   record Siblings(SortedMap<Dot, Version> versions, VersionVector past) implements KeyState {
     public Siblings {
       versions = Collections.unmodifiableSortedMap(new TreeMap<>(versions));
+    }
+
+    /**
+     * Returns the versions that clients see: of equal values only the latest. A write that was
+     * repeated at another node has several.
+     */
+    public SortedMap<Dot, Version> distinct() {
+      if (versions.size() < 2) return versions;
+      Map<ByteBuffer, Dot> latest = new HashMap<>();
+      versions.forEach(
+          (dot, version) -> latest.merge(ByteBuffer.wrap(version.value()), dot, this::later));
+      SortedMap<Dot, Version> distinct = new TreeMap<>(versions);
+      distinct.keySet().retainAll(latest.values());
+      return distinct;
+    }
+
+    private Dot later(Dot one, Dot other) {
+      return versions.get(one).timeMicros() > versions.get(other).timeMicros() ? one : other;
     }
 
     @Override

@@ -8,6 +8,10 @@ import java.util.Arrays;
  * @param timeMicros see {@link TimeRule}
  */
 public record Version(long timeMicros, byte[] value) {
+  public boolean hasValueOf(Version other) {
+    return Arrays.equals(value, other.value);
+  }
+
   @Override
   public boolean equals(Object other) {
     return other instanceof Version version

@@ -30,6 +30,8 @@ public interface WriteRule {
       VersionVector read = write.context().map(ReadContext::past).orElse(before.past());
       SortedMap<Dot, Version> versions = new TreeMap<>(before.versions());
       versions.keySet().removeIf(read::covers);
+      // A repetition takes the place of the first attempt: no value is lost by that.
+      version.ifPresent(next -> versions.values().removeIf(next::hasValueOf));
       version.ifPresent(next -> versions.put(write.dot(), next));
       return new Siblings(versions, before.past().with(read).with(write.dot()));
     };

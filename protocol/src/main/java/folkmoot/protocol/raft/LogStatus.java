@@ -29,6 +29,9 @@ public record LogStatus(
    */
   public static final String TAKE_OVER = "take_over";
 
+  /** The parameter that allows a take-over to give all keys new versions. */
+  public static final String REBASE = "rebase";
+
   LogPosition committed() {
     return new LogPosition(log.termAt(commitIndex), commitIndex);
   }

@@ -56,6 +56,14 @@ public sealed interface StoreCommand {
   /** Adds to one key, whose value is a whole number. */
   record Increment(String key, long by) implements Change {}
 
+  /** Raises the base of all versions to this one at least, see {@link VersionRule}. */
+  record Rebase(long base) implements Change {
+    public Rebase {
+      if (base < 1 || base > VersionRule.MAX_BASE)
+        throw new IllegalArgumentException("no base of versions: " + base);
+    }
+  }
+
   /**
    * A change by somebody who had seen this of other groups: whoever sees the change, or anything
    * after it, depends on that, too. All of it was committed.

@@ -44,6 +44,7 @@ public final class StoreCommandCodec {
   private static final byte END_BATCH = 14;
   private static final byte OPEN_OWNED_SESSION = 15;
   private static final byte CONFIGURE = 16;
+  private static final byte REBASE = 17;
 
   private static final int HAS_TURN = 1;
   private static final int HAS_KEY = 2;
@@ -81,6 +82,7 @@ public final class StoreCommandCodec {
       return PreconditionCodec.size(when.condition()) + 1 + size(when.change());
     if (command instanceof StoreCommand.After after)
       return SessionTokenCodec.size(after.seen()) + 1 + size(after.change());
+    if (command instanceof StoreCommand.Rebase) return Long.BYTES;
     if (command instanceof StoreCommand.Increment add) return 12 + utf8Length(add.key());
     if (command instanceof StoreCommand.Transact all)
       return TransactionCodec.size(all.transaction());
@@ -149,6 +151,8 @@ public final class StoreCommandCodec {
     } else if (command instanceof StoreCommand.Increment add) {
       block(into.put(INCREMENT), utf8(add.key()));
       into.putLong(add.by());
+    } else if (command instanceof StoreCommand.Rebase rebase) {
+      into.put(REBASE).putLong(rebase.base());
     } else if (command instanceof StoreCommand.Transact all) {
       TransactionCodec.write(all.transaction(), into.put(TRANSACT));
     } else if (command instanceof StoreCommand.KeepHistory keep) {
@@ -266,6 +270,7 @@ public final class StoreCommandCodec {
           new StoreCommand.When(PreconditionCodec.read(from), readSingle(from.get(), from));
       case AFTER ->
           new StoreCommand.After(SessionTokenCodec.read(from), readChange(from.get(), from));
+      case REBASE -> new StoreCommand.Rebase(from.getLong());
       case INCREMENT -> new StoreCommand.Increment(text(from), from.getLong());
       case TRANSACT -> new StoreCommand.Transact(TransactionCodec.read(from));
       default -> throw new IllegalArgumentException("unknown kind of store command: " + kind);

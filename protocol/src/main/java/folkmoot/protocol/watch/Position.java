@@ -29,6 +29,11 @@ public record Position(long index, int count) implements Comparable<Position> {
     return new Position(index + 1, 0);
   }
 
+  /** Returns this position on a scale that is higher by {@code base}. */
+  public Position plus(long base) {
+    return new Position(index + base, count);
+  }
+
   @Override
   public int compareTo(Position other) {
     return ORDER.compare(this, other);

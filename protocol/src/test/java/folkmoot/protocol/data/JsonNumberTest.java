@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Numbers by their value, held against the JDK's decimals. */
 class JsonNumberTest {
@@ -93,5 +94,12 @@ class JsonNumberTest {
           String digits = "7".repeat(1_000_000);
           assertThat(JsonNumber.of(digits)).isLessThan(JsonNumber.of(digits + "0"));
         });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "-"})
+  void anExponentBeyondTheLimitIsTheLimitWhereverThePointStands(String sign) {
+    String exponent = "e" + sign + "9".repeat(30);
+    assertThat(JsonNumber.of("1200" + exponent)).isEqualTo(JsonNumber.of("0.012" + exponent));
   }
 }

@@ -228,6 +228,7 @@ class StoreCommandCodecTest {
     "end,     01 0e 0000000000000003 000102030405060708090a0b0c0d0e0f"
         + " 101112131415161718191a1b1c1d1e1f",
     "history, 01 0d d08603 80808008",
+    "rebase, 01 11 00000000000003e8",
     "when,    01 07 0d 02 07 ac02 02 00000001 6b",
     "for,     01 0a 00000001 6b 00000001 31 8008",
     "add,     01 08 00000001 6b ffffffffffffffff",
@@ -277,6 +278,7 @@ class StoreCommandCodecTest {
                       List.of(new Step.Put("k", new byte[] {0x31}), new Step.Delete("k")),
                       List.of(new Step.Get("k")),
                       300));
+          case "rebase" -> new StoreCommand.Rebase(1000);
           case "history" -> new StoreCommand.KeepHistory(HistoryBounds.DEFAULT);
           case "open" -> new StoreCommand.OpenSession(new Keeping(1024, 600_000));
           case "owned" ->
