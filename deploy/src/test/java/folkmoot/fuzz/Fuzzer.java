@@ -37,8 +37,9 @@ public final class Fuzzer {
 
   public static void fuzzerTestOneInput(byte[] input) throws Throwable {
     long limit = FIXED_BYTES + BYTES_PER_INPUT_BYTE * input.length;
+    if (allocatedFor(input) <= limit) return;
     // The first reading may have loaded and instrumented classes, so a second one decides.
-    if (allocatedFor(input) > limit && allocatedFor(input) > limit)
+    if (allocatedFor(input) > limit)
       throw new AssertionError("the parser allocates more than " + limit + " bytes");
   }
 

@@ -19,6 +19,8 @@ public final class FileReloader {
   private FileReloader() {}
 
   /**
+   * Runs {@code reload} at each interval, for as long as the system lives.
+   *
    * @param reload may block; it may take a change only when it has seen it twice
    */
   public static void start(ActorSystem<?> system, Duration interval, Runnable reload) {

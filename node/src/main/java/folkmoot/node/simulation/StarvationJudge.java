@@ -41,8 +41,8 @@ final class StarvationJudge implements Participants {
   StarvationJudge(ServicesWorld world, SagaRules rules) {
     this.world = world;
     this.rules = rules;
-    this.failure =
-        CallResult.Cause.values()[world.chance().nextInt(CallResult.Cause.values().length)];
+    List<CallResult.Cause> causes = List.of(CallResult.Cause.values());
+    this.failure = causes.get(world.chance().nextInt(causes.size()));
   }
 
   void begin() {

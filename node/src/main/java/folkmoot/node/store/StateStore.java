@@ -1,10 +1,10 @@
 package folkmoot.node.store;
 
 import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.data.VersionRule;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.raft.ConfigurationEntry;
 import folkmoot.protocol.store.StoreCommand;
-import folkmoot.protocol.store.VersionRule;
 import folkmoot.protocol.token.SessionToken;
 import folkmoot.protocol.watch.HistoryBounds;
 import folkmoot.protocol.watch.Position;

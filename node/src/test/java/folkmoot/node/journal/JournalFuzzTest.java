@@ -77,7 +77,7 @@ class JournalFuzzTest {
     int length = left < BatchFrame.BYTES ? 0 : bytes.getInt(start + lengthAt);
     if (length < BatchFrame.BYTES || length > left) return 0;
     CRC32C checksum = new CRC32C();
-    checksum.update(bytes.array(), start + checksumAt + 4, length - checksumAt - 4);
+    checksum.update(bytes.slice(start + checksumAt + 4, length - checksumAt - 4));
     bytes.putInt(start + checksumAt, (int) checksum.getValue());
     return start + length;
   }

@@ -7,7 +7,7 @@ import java.util.TreeSet;
 
 /**
  * The names of keyspaces that are gone. Clients may still hold their versions, so a new keyspace of
- * such a name gets a {@linkplain folkmoot.protocol.store.VersionRule base}. Too many names become
+ * such a name gets a {@linkplain folkmoot.protocol.data.VersionRule base}. Too many names become
  * "all", which costs only longer versions.
  */
 public record FormerNames(SortedSet<String> names) {

@@ -197,7 +197,7 @@ public sealed interface Operation {
     }
   }
 
-  /** Gives all keys of a group new versions, see {@link folkmoot.protocol.store.VersionRule}. */
+  /** Gives all keys of a group new versions, see {@link folkmoot.protocol.data.VersionRule}. */
   record Rebase(long base, WriteConcern concern) implements Write {
     @Override
     public Rebase awaiting(WriteConcern other) {

@@ -2,6 +2,7 @@ package folkmoot.protocol.store;
 
 import folkmoot.protocol.data.Precondition;
 import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.data.VersionRule;
 import folkmoot.protocol.once.Keeping;
 import folkmoot.protocol.once.Keyed;
 import folkmoot.protocol.once.Turn;

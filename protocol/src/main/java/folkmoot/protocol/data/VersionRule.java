@@ -1,4 +1,4 @@
-package folkmoot.protocol.store;
+package folkmoot.protocol.data;
 
 /**
  * Decides the base of the versions of a group: a version is the index of its entry plus the base.
@@ -13,7 +13,7 @@ public final class VersionRule {
   public static final int LEVEL = 8;
 
   /** No clock gives a higher base. So versions stay below 2^53, which every JSON reader holds. */
-  static final long MAX_BASE = 8_000_000_000_000_000L;
+  public static final long MAX_BASE = 8_000_000_000_000_000L;
 
   /** The least distance from the versions that a log knows of, in case a clock is behind. */
   private static final long MIN_STEP = 1_000_000;
