@@ -45,8 +45,8 @@ final class DiskReserve {
     this.nextLookNanos = clock.nanos();
   }
 
-  static DiskReserve of(NodeDependencies parts) {
-    return new DiskReserve(parts.disk(), parts.settings().journal().reserveBytes(), parts.clock());
+  static DiskReserve of(NodeEnvironment node) {
+    return new DiskReserve(node.disk(), node.settings().journal().reserveBytes(), node.clock());
   }
 
   /** Other nodes go on sending rows. They are refused before they take the room for a drop. */

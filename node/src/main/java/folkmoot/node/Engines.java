@@ -1,139 +1,98 @@
 package folkmoot.node;
 
 import com.typesafe.config.ConfigFactory;
-import folkmoot.crdt.ReplicaId;
-import folkmoot.node.crdt.CrdtEngine;
-import folkmoot.node.engine.Engine;
-import folkmoot.node.engine.EngineHost;
-import folkmoot.node.engine.UnavailableEngine;
-import folkmoot.node.pbft.Adversary;
-import folkmoot.node.pbft.PbftEngine;
-import folkmoot.node.pbft.PbftMeters;
-import folkmoot.node.quorum.QuorumEngine;
-import folkmoot.node.quorum.QuorumObserver;
-import folkmoot.node.raft.RaftEngine;
-import folkmoot.node.raft.RaftReplica;
-import folkmoot.node.statemachine.StateMachine;
-import folkmoot.node.statemachine.StateMachineSettings;
-import folkmoot.protocol.engine.EngineTypes;
-import folkmoot.protocol.membership.DiskAssignments;
-import folkmoot.protocol.pbft.Members;
-import folkmoot.protocol.pbft.PbftRules;
-import folkmoot.protocol.quorum.QuorumRules;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
-import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.DispatcherSelector;
+import com.typesafe.config.Config;
+/** Creates the replication engines of a node. A new built-in engine gets a method here. */
+public final class Engines {
+  private final NodeEnvironment environment;
+  private final PeerDirectory peers;
+  private final NodeActors.Guardian guardian;
 
-/**
- * Creates the replication engines of a node.
- *
- * @param starting answers while the node knows of no keyspaces
- * @param notices is told who leads Raft groups, and what becomes of the catalog
- * @param assigned is told which disk each node is on, once this node has written it down
- * @param adversary makes the members of PBFT groups faulty, if faults may be injected
- */
-record Engines(
-    NodeDependencies parts,
-    PeerDirectory board,
-    Supplier<UnavailableEngine> starting,
-    ActorRef<RaftReplica.Notice> notices,
-    Consumer<DiskAssignments> assigned,
-    Adversary adversary) {
-
-  /** Signatures take so long that they would delay the heartbeats of the node. */
-  private static final DispatcherSelector CRYPTO_THREADS =
-      DispatcherSelector.fromConfig("folkmoot.pbft-dispatcher");
-
-  /** The first one keeps the catalog, and its first strategy is the default. */
-  List<Engine> builtIn() {
-    return List.of(raft(host("raft")), crdt(), pbft(host("pbft")), quorum(host("quorum")));
-  }
-
-  /** Returns the engines of the plug-ins that can run beside the built-in ones. */
-  List<Engine> ofPlugins(List<Engine> builtIn) {
-    return parts
-        .plugins()
-        .engines(
-            typesOf(builtIn).names(),
-            plugin -> new NodeHost(parts, board, starting, plugin.name(), plugin.settings()));
+  Engines(NodeEnvironment environment, PeerDirectory peers, NodeActors.Guardian guardian) {
+    this.environment = environment;
+    this.peers = peers;
+    this.guardian = guardian;
   }
 
   static EngineTypes typesOf(List<Engine> engines) {
     return new EngineTypes(engines.stream().flatMap(each -> each.types().stream()).toList());
   }
 
-  /** The settings of a built-in engine are among those of the node. */
-  private EngineHost host(String engine) {
-    return new NodeHost(parts, board, starting, engine, ConfigFactory.empty());
+  /** Returns what the node offers the engine of this name. */
+  public EngineHost host(String engine, Config settings) {
+    return new NodeHost(environment, peers, guardian::starting, engine, settings);
   }
 
-  private Engine raft(EngineHost host) {
+  /** This engine keeps the catalog, so it must be the first of a node. */
+  public Engine raft() {
+    EngineHost host = host("raft", ConfigFactory.empty());
+    NodeRules rules = environment.rules();
     return new RaftEngine(
         new RaftEngine.Dependencies(
-            parts.settings().raft(),
-            parts.rules(),
-            host.states(),
-            board,
-            host::starting,
-            notices,
-            parts.probe(),
-            parts.settings().placement(),
-            !parts.crdt().disks().byNode().keySet().stream()
-                .allMatch(parts.self().nodeId()::equals)));
+            environment.settings().raft(),
+            new RaftEngine.Rules(rules.raft(), rules.membership(), rules.failover(), rules.backOff()),
+            host,
+            peers,
+            guardian.raftNotices(),
+            environment::raftObserver,
+            environment.settings().placement(),
+            environment.stateMachine(),
+            environment.writeLoad(),
+            environment.hasGrown()));
   }
 
-  private Engine crdt() {
+  /**
+   * CRDTs need the Pekko Cluster, so only a server has this engine.
+   *
+   * @param assigned is told which disk each node is on, once this node has written it down
+   */
+  Engine crdt(ServerEnvironment server, Consumer<DiskAssignments> assigned) {
+    CrdtDisk disk = server.data().crdt();
+    String self = server.self().nodeId();
     return new CrdtEngine(
         new CrdtEngine.Dependencies(
-            parts.crdt(), parts.settings().crdt(), assigned, this::replica, board::notJoined));
+            disk,
+            server.node().crdt(),
+            assigned,
+            nodeId -> nodeId.equals(self) ? Optional.of(disk.replica()) : peers.replica(nodeId),
+            peers::notJoined));
   }
 
-  private Engine pbft(EngineHost host) {
+  public Engine pbft() {
+    EngineHost host = host("pbft", ConfigFactory.empty());
     return new PbftEngine(
         new PbftEngine.Dependencies(
-            PbftRules.paper(),
+            environment.rules().pbft(),
             (group, versionBase, replica, replyTo) ->
                 replica.spawn(
                     StateMachine.create(
-                        host.states(),
-                        group,
-                        StateMachineSettings.DEFAULT.startingAt(versionBase),
-                        replyTo),
+                        host.states(), group, environment.stateMachine().startingAt(versionBase), replyTo),
                     "state-machine",
                     host.diskThreads()),
             host::heard,
             host::starting,
-            adversary,
-            CRYPTO_THREADS,
+            environment.adversary(),
+            // Signatures take so long that they would delay the heartbeats of the node.
+            environment.threads(NodeEnvironment.Pool.PBFT),
             host.diskThreads(),
-            PbftEngine.KEPT_BYTES,
-            (engine, group) ->
-                new PbftMeters(
-                    engine.meters(), engine.clock(), group.id(), Members.of(group.nodes()))));
+            environment.pbftKeptBytes(),
+            (engine, group) -> environment.pbftObserver(group)));
   }
 
-  private Engine quorum(EngineHost host) {
+  public Engine quorum() {
+    EngineHost host = host("quorum", ConfigFactory.empty());
+    NodeEnvironment.Rows rows = environment.quorumRows();
     return new QuorumEngine(
         new QuorumEngine.Dependencies(
-            QuorumRules.standard(),
-            parts.quorum()::exist,
-            () -> DiskReserve.of(parts).guard(parts.quorum().open()),
+            environment.rules().quorum(),
+            rows.exist(),
+            () -> DiskReserve.of(environment).guard(rows.open().get()),
             host::placeOf,
             host::heard,
             host::starting,
             host.diskThreads(),
             host.diskThreads(),
-            QuorumEngine.PART_BYTES,
-            QuorumObserver.NONE));
-  }
-
-  /** The replica id under which a node writes CRDT values, as far as it was heard of. */
-  private Optional<ReplicaId> replica(String nodeId) {
-    return nodeId.equals(parts.self().nodeId())
-        ? Optional.of(parts.crdt().replica())
-        : board.replica(nodeId);
+            environment.quorumPartBytes(),
+            environment.quorumObserver()));
   }
 }

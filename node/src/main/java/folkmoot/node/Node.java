@@ -72,26 +72,22 @@ final class Node {
   private record Look() implements Command {}
 
   private final ActorContext<Command> context;
-  private final NodeDependencies dependencies;
-  private final NodeActors actors;
-  private final ClusterActors cluster;
+  private final ServerEnvironment environment;
+  private final ServerActors actors;
   private final PeerListener peers;
-  private final RaftListener replicas;
   private final NodeShutdown shutdown;
 
   /** Answers clients while the node knows of no keyspaces; engines read it from their threads. */
   private volatile UnavailableEngine starting;
 
   private Node(
-      ActorContext<Command> context, NodeDependencies dependencies, StartupHandles handles) {
+      ActorContext<Command> context, ServerEnvironment environment, StartupHandles handles) {
     this.context = context;
-    this.dependencies = dependencies;
-    this.starting = new UnavailableEngine(dependencies.self(), "the node is starting");
-    this.actors = new NodeActors(context, dependencies, () -> starting);
-    this.cluster = new ClusterActors(context, dependencies, actors);
-    this.peers = new PeerListener(context, dependencies.settings().where(), actors, cluster);
-    this.replicas = new RaftListener(actors, cluster);
-    this.shutdown = new NodeShutdown(context, actors.engines, handles.ending());
+    this.environment = environment;
+    this.starting = new UnavailableEngine(environment.self(), "the node is starting");
+    this.actors = new ServerActors(context, environment, () -> starting);
+    this.peers = new PeerListener(context, environment.node().where(), actors);
+    this.shutdown = new NodeShutdown(context, actors.node.engines, handles.ending());
     handles.gateway().complete(backends());
   }
 
@@ -107,20 +103,19 @@ final class Node {
     }
   }
 
-  static Behavior<Command> create(NodeDependencies dependencies, StartupHandles handles) {
+  static Behavior<Command> create(ServerEnvironment environment, StartupHandles handles) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers -> {
                   timers.startTimerWithFixedDelay(new Look(), PeerDirectory.LOOK);
-                  return new Node(context, dependencies, handles).running();
+                  return new Node(context, environment, handles).running();
                 }));
   }
 
   private Backends backends() {
     return new Backends(
-        actors.gateway,
-        actors.keyspaces,
+        actors.node.client,
         context.messageAdapter(CatalogRequest.class, AskedOfCatalog::new),
         context.messageAdapter(WatchRequest.class, AskedToWatch::new),
         actors.faults.map(
@@ -128,7 +123,7 @@ final class Node {
         actors.monitor.map(monitor -> request -> monitor.tell(new Monitor.Asked(request))),
         peers::urls,
         peers::notMember,
-        dependencies.meters());
+        environment.meters());
   }
 
   private Behavior<Command> running() {
@@ -138,7 +133,7 @@ final class Node {
         .onMessage(AskedOfCatalog.class, this::onAskedOfCatalog)
         .onMessage(Bootstrapped.class, told -> onBootstrapped(told.outcome()))
         .onMessage(HeardLevel.class, peers::onLevel)
-        .onMessage(RaftNotice.class, replicas::onNotice)
+        .onMessage(RaftNotice.class, actors::onRaftNotice)
         .onMessage(Requested.class, requested -> onRequest(requested.request()))
         .onMessage(Look.class, look -> onLook())
         .onMessage(Disconnected.class, peers::onDisconnected)
@@ -158,20 +153,18 @@ final class Node {
   }
 
   private Behavior<Command> onAskedOfCatalog(AskedOfCatalog asked) {
-    Optional<ActorRef<Keyspaces.Command>> keyspaces = cluster.keyspaces();
-    if (keyspaces.isPresent()) keyspaces.get().tell(new Keyspaces.Asked(asked.request()));
-    else asked.request().replyTo().tell(new CatalogReply.Unavailable(starting.reason()));
+    if (!actors.node.tellCatalog(new Keyspaces.Asked(asked.request()))) asked.request().replyTo().tell(new CatalogReply.Unavailable(starting.reason()));
     return Behaviors.same();
   }
 
   private Behavior<Command> onAskedToWatch(AskedToWatch asked) {
-    actors.watches.tell(new Watches.Asked(asked.request()));
+    actors.node.watches.tell(new Watches.Asked(asked.request()));
     return Behaviors.same();
   }
 
   private Behavior<Command> onBootstrapped(Bootstrap.Outcome outcome) {
     if (outcome instanceof Bootstrap.Waiting waiting) {
-      starting = new UnavailableEngine(dependencies.self(), waiting.reason());
+      starting = new UnavailableEngine(environment.self(), waiting.reason());
     } else if (outcome instanceof Bootstrap.Founded founded) {
       belongTo(founded.founding());
     } else if (outcome instanceof Bootstrap.Joined joined) {
@@ -193,20 +186,19 @@ final class Node {
   }
 
   private void belongTo(InitialMembers founding) {
-    boolean isFounder = founding.voters().contains(dependencies.self());
+    boolean isFounder = founding.voters().contains(environment.self());
     starting =
         isFounder
-            ? new UnavailableEngine(dependencies.self(), "the catalog is not known yet")
+            ? new UnavailableEngine(environment.self(), "the catalog is not known yet")
             : withoutCatalog();
-    cluster.start(founding);
-    actors.tellMonitor(new Monitor.Joined(founding));
+    actors.join(founding);
     peers.onMembers(NodeRoster.ofFounders(founding.voters()));
     peers.tellPeers();
   }
 
   /** The members ignore a new disk at a new address until it is made the replacement. */
   private UnavailableEngine withoutCatalog() {
-    UnavailableEngine learner = UnavailableEngine.ofObserver(dependencies.self());
+    UnavailableEngine learner = UnavailableEngine.ofObserver(environment.self());
     return new UnavailableEngine(
         learner.self(),
         learner.role(),
@@ -215,8 +207,7 @@ final class Node {
 
   private Behavior<Command> onRequest(Membership.Request request) {
     if (request instanceof Membership.Propose propose) {
-      actors
-          .engines
+      actors.node.engines
           .all()
           .get(0)
           .actor()
@@ -224,7 +215,7 @@ final class Node {
       return Behaviors.same();
     }
     if (request instanceof Membership.Joined joined) {
-      actors.board.joined(joined.reason());
+      actors.node.peers.joined(joined.reason());
       return Behaviors.same();
     }
     Membership.RestartSystem restart = (Membership.RestartSystem) request;
@@ -233,24 +224,24 @@ final class Node {
   }
 
   private Behavior<Command> onLook() {
-    actors.transport.tell(
+    actors.node.transport.tell(
         new Transport.CountErrors(
             context.messageAdapter(Transport.ErrorCount.class, Counted::new)));
     return Behaviors.same();
   }
 
   private Behavior<Command> onCounted(Transport.ErrorCount count) {
-    actors.board.networkErrors(count.networkErrors());
+    actors.node.peers.networkErrors(count.networkErrors());
     return Behaviors.same();
   }
 
   private Behavior<Command> onFromEngine(FromEngine told) {
-    cluster.tellKeyspaces(new Keyspaces.FromEngine(told.notice()));
+    actors.node.onEngineNotice(told.notice());
     return Behaviors.same();
   }
 
   private Behavior<Command> close(ExitReason reason) {
-    starting = new UnavailableEngine(dependencies.self(), "the node is shutting down");
+    starting = new UnavailableEngine(environment.self(), "the node is shutting down");
     return shutdown.close(reason);
   }
 }

@@ -1,357 +1,266 @@
 package folkmoot.node;
 
-import folkmoot.gateway.Gateway;
-import folkmoot.gateway.KeyspaceCache;
-import folkmoot.gateway.outgoing.ParticipantClient;
-import folkmoot.gateway.services.ServiceClient;
-import folkmoot.node.engine.Engine;
-import folkmoot.node.engine.EngineContext;
-import folkmoot.node.engine.EngineRouter;
-import folkmoot.node.engine.GroupStorage;
-import folkmoot.node.engine.UnavailableEngine;
-import folkmoot.node.faults.BlockedPeers;
-import folkmoot.node.faults.FaultInjector;
-import folkmoot.node.faults.FaultInjectorSettings;
-import folkmoot.node.forwarding.Forwarder;
-import folkmoot.node.forwarding.ForwarderSettings;
-import folkmoot.node.heartbeat.HeartbeatSender;
-import folkmoot.node.heartbeat.HeartbeatTable;
-import folkmoot.node.journal.Journal;
-import folkmoot.node.membership.Bootstrap;
-import folkmoot.node.membership.BootstrapSettings;
-import folkmoot.node.monitor.Monitor;
-import folkmoot.node.pbft.Adversary;
-import folkmoot.node.pbft.FaultyMember;
-import folkmoot.node.raft.RaftReplica;
-import folkmoot.node.saga.SagaCoordinator;
-import folkmoot.node.saga.SagaMeters;
-import folkmoot.node.time.PreciseTimer;
-import folkmoot.node.transport.ProcessMonitor;
-import folkmoot.node.transport.RemotingFrameSender;
-import folkmoot.node.transport.Transport;
-import folkmoot.node.transport.TransportSettings;
-import folkmoot.node.transport.WireCodec;
-import folkmoot.node.watch.Watches;
-import folkmoot.protocol.call.Participants;
-import folkmoot.protocol.client.Forward;
-import folkmoot.protocol.membership.BootstrapRule;
-import folkmoot.protocol.membership.DiskAssignments;
-import folkmoot.protocol.membership.Speaks;
-import folkmoot.protocol.membership.Successions;
-import folkmoot.protocol.monitor.Thresholds;
-import folkmoot.protocol.saga.SagaRules;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
-import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.DispatcherSelector;
+import folkmoot.gateway.client.StoreClient;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
-
 /**
- * Starts the actors that every node has, in the order in which they depend on each other. The
- * guardian watches each of them. {@link ClusterActors} starts the others once the node belongs to a
- * cluster.
+ * Assembles a node: transport, journal, engines, gateway, sagas and catalog, in the order in which
+ * they depend on each other. It also passes on what they tell each other through their parent.
+ *
+ * <p>A server and the simulator both run this class, each with its own {@link NodeEnvironment}.
+ * {@link ServerActors} adds what only a server has. The methods are for the thread of the guardian.
  */
-final class NodeActors {
-  private static final DispatcherSelector JOURNAL_THREAD =
-      DispatcherSelector.fromConfig("folkmoot.journal-dispatcher");
-  private static final DispatcherSelector DISK_THREADS =
-      DispatcherSelector.fromConfig("folkmoot.state-machine-dispatcher");
+public final class NodeActors {
+  /** The parent of all actors of a node. If one of them ends, so does the node. */
+  public interface Guardian extends ParticipantClient.Spawner {
+    ActorSystem<?> system();
 
-  final PeerDirectory board;
-  final ActorRef<Transport.Command> transport;
-  final ActorRef<ProcessMonitor.Command> connections;
-  final Optional<ActorRef<FaultInjector.Command>> faults;
-  final ActorRef<Watches.Command> watches;
-  final ActorRef<HeartbeatSender.Command> heartbeats;
-  final KeyspaceCache keyspaces;
-  final EngineRouter engines;
-  final List<String> pluginStrategies;
-  final ActorRef<GroupStorage.Command> storage;
-  final ActorRef<Bootstrap.Command> bootstrap;
+    /** The guardian gives these messages to {@link NodeActors#onRaftNotice}. */
+    ActorRef<RaftReplica.Notice> raftNotices();
+
+    /** The guardian gives these messages to {@link NodeActors#onEngineNotice}. */
+    ActorRef<Engine.Notice> engineNotices();
+
+    /** Returns the answer to requests while the node knows no keyspaces. Any thread may ask. */
+    UnavailableEngine starting();
+  }
+
+  public final ActorRef<Transport.Command> transport;
+  public final ActorRef<Journal.Command> journal;
+  public final ActorRef<Watches.Command> watches;
+  public final KeyspaceCache keyspaces;
+  public final EngineRouter engines;
+  public final StoreClient client;
+  final PeerDirectory peers;
+  final HeartbeatTable heartbeatTable;
   final ActorRef<Gateway.Command> gateway;
   final SagaMeters sagaMeters;
-  final ActorRef<SagaCoordinator.Leads> sagas;
-  final Optional<ActorRef<Monitor.Command>> monitor;
 
-  private final ActorContext<Node.Command> context;
-  private final NodeDependencies parts;
-  private final HeartbeatTable heartbeatTable;
-  private final ActorRef<Journal.Command> journal;
-  private final FaultyMember faultyMember;
+  private final Guardian guardian;
+  private final NodeEnvironment environment;
+  private final ActorRef<HeartbeatSender.Command> heartbeats;
+  private final ActorRef<GroupStorage.Command> storage;
+  private final ActorRef<SagaCoordinator.Leads> sagas;
+  private Optional<ActorRef<Keyspaces.Command>> catalog = Optional.empty();
 
   /**
-   * @param starting answers while the node knows of no keyspaces; asked from any thread
+   * @param chosen gives the engines of this node; the first one answers for unknown groups
    */
-  NodeActors(
-      ActorContext<Node.Command> context,
-      NodeDependencies parts,
-      Supplier<UnavailableEngine> starting) {
-    this.context = context;
-    this.parts = parts;
-    this.heartbeatTable = new HeartbeatTable(parts.clock(), parts.incarnation());
-    this.board =
-        new PeerDirectory(
-            parts.self().nodeId(),
-            parts.clock(),
-            parts.settings().membership().presenceTimeout(),
-            heartbeatTable,
-            this::notReady);
-    this.transport = startTransport();
-    transport.tell(
-        new Transport.Register(
-            Speaks.CHANNEL,
-            context.messageAdapter(Transport.Received.class, Node.HeardLevel::new)));
-    this.connections = startProcessMonitor();
-    this.faultyMember = new FaultyMember(new PreciseTimer("late-messages"));
-    this.faults = parts.settings().faults() ? Optional.of(startFaultInjector()) : Optional.empty();
-    this.journal =
-        start(
-            Journal.create(parts.disk(), parts.settings().journal(), parts.meters()),
+  public NodeActors(Guardian guardian, NodeEnvironment environment, Function<Engines, List<Engine>> chosen) {
+    this.guardian = guardian;
+    this.environment = environment;
+    NodeEnvironment.Settings settings = environment.settings();
+    NodeLocation location = environment.location();
+    heartbeatTable = new HeartbeatTable(environment.clock(), environment.incarnation());
+    peers = new PeerDirectory(self(), environment.clock(), settings.presence(), heartbeatTable, this::notReady);
+    peers.stands(self(), location.region(), location.datacenter());
+    transport = start(environment.transport(guardian.system()), RemotingFrameSender.LINKS_NAME);
+    journal =
+        guardian.spawn(
+            Journal.create(environment.disk(), settings.journal(), environment.rules().journal(), environment.meters()),
             "journal",
-            JOURNAL_THREAD);
-    this.watches = startWatches();
-    this.heartbeats = startHeartbeats();
-    Engines factory =
-        new Engines(
-            parts,
-            board,
-            starting,
-            context.messageAdapter(RaftReplica.Notice.class, Node.RaftNotice::new),
-            this::sayDisks,
-            parts.settings().faults() ? faultyMember : Adversary.NONE);
-    List<Engine> all = new ArrayList<>(factory.builtIn());
-    List<Engine> ofPlugins = factory.ofPlugins(all);
-    all.addAll(ofPlugins);
-    this.pluginStrategies = Engines.typesOf(ofPlugins).names();
-    this.keyspaces = new KeyspaceCache(board, Engines.typesOf(all));
-    this.engines = startEngines(all);
-    this.storage = startStorage();
-    this.bootstrap = startBootstrap();
-    this.gateway = startGateway();
-    this.sagaMeters = new SagaMeters(parts.meters());
-    this.sagas = startSagas();
-    this.monitor = parts.settings().monitor().map(this::startMonitor);
-  }
-
-  /** Spawns an actor that the guardian watches: if it ends, so does the node. */
-  <T> ActorRef<T> start(Behavior<T> behavior, String name, Props props) {
-    ActorRef<T> part = context.spawn(behavior, name, props);
-    context.watch(part);
-    return part;
-  }
-
-  private ActorRef<Transport.Command> startTransport() {
-    return start(
-        Transport.create(
-            TransportSettings.of(
-                parts.self(), parts.settings().where().address(), parts.incarnation()),
-            new RemotingFrameSender(context.getSystem()),
-            new WireCodec(),
-            parts.meters(),
-            Optional.of(new PreciseTimer("held-frames"))),
-        RemotingFrameSender.LINKS_NAME,
-        Props.empty());
-  }
-
-  private ActorRef<ProcessMonitor.Command> startProcessMonitor() {
-    return start(
-        ProcessMonitor.create(
-            context.messageAdapter(ProcessMonitor.PeerDown.class, Node.Disconnected::new),
-            transport,
-            parts.settings().membership().helloInterval(),
-            parts.clock(),
-            parts.meters()),
-        "connections",
-        Props.empty());
-  }
-
-  private ActorRef<FaultInjector.Command> startFaultInjector() {
-
-    return start(
-        FaultInjector.create(
-            new FaultInjectorSettings(parts.self().nodeId(), new TreeMap<>()),
-            new FaultInjector.Dependencies(
-                transport,
-                BlockedPeers.of(context.getSystem())::to,
-                faultyMember::become,
-                parts.clock(),
-                parts.random(),
-                parts.meters())),
-        "faults",
-        Props.empty());
-  }
-
-  private ActorRef<Bootstrap.Command> startBootstrap() {
-    SortedSet<String> addresses = JoinFile.read(parts.settings().dataDir());
-    boolean joins = parts.settings().where().joins() || !addresses.isEmpty();
-    addresses.addAll(parts.settings().where().addresses());
-    return start(
-        Bootstrap.create(
-            new BootstrapSettings(
-                parts.settings().where().address(),
-                addresses,
-                parts.settings().where().expectedIds(),
-                parts.settings().membership().helloInterval(),
-                parts.settings().membership().helloIntervalSettled(),
-                parts.settings().region(),
-                parts.settings().datacenter(),
-                parts.crdt().replica().incarnation(),
-                parts.crdt().disks(),
-                Optional.of(parts.publicKey()),
-                Optional.of(parts.settings().where().httpPort()),
-                joins,
-                pluginStrategies),
-            parts.identity(),
-            transport,
-            BootstrapRule.STRICT,
-            context.messageAdapter(Bootstrap.Outcome.class, Node.Bootstrapped::new)),
-        "bootstrap",
-        Props.empty());
-  }
-
-  private ActorRef<Watches.Command> startWatches() {
-    return start(
-        Watches.create(
-            new Watches.Dependencies(parts.self().nodeId(), parts.incarnation() << 32, transport),
-            parts.settings().watch(),
-            parts.rules().watch(),
-            parts.meters()),
-        "watches",
-        Props.empty());
-  }
-
-  private ActorRef<HeartbeatSender.Command> startHeartbeats() {
-    return start(
-        HeartbeatSender.create(
-            heartbeatTable, parts.settings().raft().timing().heartbeat(), transport),
-        "heart",
-        Props.empty());
-  }
-
-  private ActorRef<Gateway.Command> startGateway() {
-    // The log contains these numbers, so no other incarnation of this node may use the same ones.
-    AtomicLong requestNumbers = new AtomicLong(parts.incarnation() << 32);
-    ForwarderSettings identity =
-        ForwarderSettings.of(parts.self().nodeId(), parts.incarnation(), parts.random().nextLong());
-    Forwarder.Dependencies dependencies = new Forwarder.Dependencies(engines, board::incarnation);
-    ActorRef<Forward> forwarder =
+            environment.threads(NodeEnvironment.Pool.JOURNAL));
+    watches =
         start(
-            Forwarder.create(identity, transport, dependencies, parts.meters()),
-            "forwarder",
-            Props.empty());
-    return start(
-        Gateway.create(
-            parts.gateway(),
-            new Gateway.Dependencies(engines, forwarder),
-            parts.clock()::nanos,
-            requestNumbers::incrementAndGet,
-            parts.meters()),
-        "gateway",
-        Props.empty());
+            Watches.create(
+                new Watches.Dependencies(self(), environment.incarnation() << 32, transport),
+                settings.watch(),
+                environment.rules().raft().watch(),
+                environment.meters()),
+            "watches");
+    heartbeats = start(HeartbeatSender.create(heartbeatTable, settings.raft().timing().heartbeat(), transport), "heart");
+    List<Engine> all = chosen.apply(new Engines(environment, peers, guardian));
+    keyspaces = new KeyspaceCache(peers, Engines.typesOf(all));
+    engines = startEngines(all);
+    storage =
+        guardian.spawn(
+            GroupStorage.create(journal, environment.stateOwner()),
+            "group-storage",
+            environment.threads(NodeEnvironment.Pool.STATE_MACHINE));
+    gateway = startGateway();
+    client = new StoreClient(gateway, keyspaces);
+    sagaMeters = new SagaMeters(environment.meters());
+    sagas = startSagas();
   }
 
-  private ActorRef<SagaCoordinator.Leads> startSagas() {
-    ServiceClient client =
-        new ServiceClient(gateway, keyspaces, request -> watches.tell(new Watches.Asked(request)));
-    Participants participants =
-        new ParticipantClient(
-            parts.gateway().participants().values(),
-            context.getSystem(),
-            this::start,
-            parts.meters());
-    return start(
-        SagaCoordinator.create(
-            new SagaCoordinator.Dependencies(
-                client,
-                participants,
-                SagaRules.STANDARD,
-                parts.clock(),
-                parts.random(),
-                sagaMeters)),
-        "sagas",
-        Props.empty());
+  private <T> ActorRef<T> start(Behavior<T> behavior, String name) {
+    return guardian.spawn(behavior, name, Props.empty());
   }
 
-  private ActorRef<Monitor.Command> startMonitor(Thresholds thresholds) {
-    return start(
-        Monitor.create(
-            new Monitor.Dependencies(
-                parts.self(),
-                parts.incarnation(),
-                parts.settings(),
-                thresholds,
-                keyspaces,
-                replyTo -> engines.report(parts.self().nodeId(), replyTo),
-                gateway,
-                faults,
-                transport,
-                heartbeatTable,
-                parts.disk()::takeSyncTimes,
-                sagaMeters::stuck,
-                parts.clock(),
-                parts.meters())),
-        "monitor",
-        Props.empty());
-  }
-
-  void tellMonitor(Monitor.Command fact) {
-    monitor.ifPresent(actor -> actor.tell(fact));
-  }
-
-  private EngineRouter startEngines(List<Engine> all) {
-    EngineContext common =
-        new EngineContext(
-            parts.self(),
-            parts.incarnation(),
-            keyspaces,
-            transport,
-            journal,
-            watches,
-            context.messageAdapter(Engine.Notice.class, Node.FromEngine::new),
-            parts.clock(),
-            parts.random(),
-            parts.signatures(),
-            parts.meters());
-    List<EngineRouter.Started> started = new ArrayList<>();
-    for (Engine engine : all) {
-      ActorRef<Engine.Command> actor =
-          start(DiskReserve.of(parts).guard(engine, common), engine.name(), engine.threads());
-      started.add(new EngineRouter.Started(engine, actor));
-    }
-    return new EngineRouter(keyspaces, started);
-  }
-
-  private ActorRef<GroupStorage.Command> startStorage() {
-    GroupStorage.States states =
-        new GroupStorage.States() {
-          @Override
-          public void settle(SortedSet<String> groups) {
-            parts.stores().settle(groups);
-          }
-
-          @Override
-          public void forget(Predicate<String> isDeleted) {
-            parts.stores().forget(isDeleted);
-          }
-        };
-    return start(GroupStorage.create(journal, states), "group-storage", DISK_THREADS);
-  }
-
-  /** The CRDT engine calls this on the thread of its disk. */
-  private void sayDisks(DiskAssignments disks) {
-    bootstrap.tell(new Bootstrap.Knows(Successions.of(disks)));
+  private String self() {
+    return environment.self().nodeId();
   }
 
   /** The routes call this from any thread. */
   private String notReady() {
     return engines.notReady();
+  }
+
+  private EngineRouter startEngines(List<Engine> all) {
+    EngineContext common =
+        new EngineContext(
+            environment.self(),
+            environment.incarnation(),
+            keyspaces,
+            transport,
+            journal,
+            watches,
+            guardian.engineNotices(),
+            environment.clock(),
+            environment.random(),
+            environment.signatures(),
+            environment.meters());
+    List<EngineRouter.Started> started = new ArrayList<>();
+    for (Engine engine : all) {
+      Behavior<Engine.Command> guarded = DiskReserve.of(environment).guard(engine, common);
+      started.add(new EngineRouter.Started(engine, guardian.spawn(guarded, engine.name(), engine.threads())));
+    }
+    return new EngineRouter(keyspaces, started);
+  }
+
+  private ActorRef<Gateway.Command> startGateway() {
+    long incarnation = environment.incarnation();
+    // The log contains these numbers, so no other incarnation of this node may use the same ones.
+    AtomicLong requestNumbers = new AtomicLong(incarnation << 32);
+    ActorRef<Forward> forwarder =
+        start(
+            Forwarder.create(
+                ForwarderSettings.of(self(), incarnation, environment.random().nextLong()),
+                transport,
+                new Forwarder.Dependencies(engines, peers::incarnation),
+                environment.meters()),
+            "forwarder");
+    return start(
+        Gateway.create(
+            environment.settings().gateway(),
+            new Gateway.Dependencies(engines, forwarder),
+            environment.clock()::nanos,
+            requestNumbers::incrementAndGet,
+            environment.meters()),
+        "gateway");
+  }
+
+  /** Returns a client of locks, streams and sagas. */
+  public ServiceClient services() {
+    return new ServiceClient(client, request -> watches.tell(new Watches.Asked(request)));
+  }
+
+  private ActorRef<SagaCoordinator.Leads> startSagas() {
+    return start(
+        SagaCoordinator.create(
+            new SagaCoordinator.Dependencies(
+                services(),
+                environment.participants(guardian.system(), guardian),
+                environment.rules().sagas(),
+                environment.clock(),
+                environment.random(),
+                sagaMeters)),
+        "sagas");
+  }
+
+  /**
+   * Starts the catalog, once the node belongs to a cluster. The catalog opens all groups.
+   *
+   * @param listener is told each version, on the thread of the catalog
+   */
+  public void startCatalog(SortedSet<Voter> founders, Consumer<Catalog> listener) {
+    Keyspaces.Dependencies dependencies =
+        new Keyspaces.Dependencies(
+            environment.self(),
+            founders,
+            client,
+            engines,
+            storage,
+            watches,
+            keyspaces,
+            peers::below,
+            environment.rules().catalog(),
+            environment.rules().removal(),
+            environment.settings().placement(),
+            environment.settings().presence(),
+            environment.random(),
+            environment.clock(),
+            listener);
+    catalog = Optional.of(start(Keyspaces.create(dependencies), "catalog"));
+  }
+
+  /** Returns false if the catalog has not started. */
+  public boolean tellCatalog(Keyspaces.Command command) {
+    catalog.ifPresent(actor -> actor.tell(command));
+    return catalog.isPresent();
+  }
+
+  public void onEngineNotice(Engine.Notice notice) {
+    tellCatalog(new Keyspaces.FromEngine(notice));
+  }
+
+  public void onRaftNotice(RaftReplica.Notice notice) {
+    SagaCoordinator.Leads.of(notice).ifPresent(sagas::tell);
+    leadsCatalog(notice).ifPresent(leads -> tellCatalog(new Keyspaces.LeaderIs(leads)));
+    if (notice instanceof RaftReplica.RoleChanged changed) {
+      gateway.tell(
+          changed.view().leaderId()
+              .<Gateway.Command>map(leader -> new Gateway.LeaderIs(changed.group(), leader))
+              .orElseGet(() -> new Gateway.LeaderUnknown(changed.group())));
+    } else if (notice instanceof RaftReplica.Announced announced) {
+      tellCatalog(new Keyspaces.Announced(announced.value()));
+    } else if (notice instanceof RaftReplica.CaughtUp) {
+      tellCatalog(new Keyspaces.CaughtUp());
+    } else if (notice instanceof RaftReplica.UpToDate copy && copy.group().equals(Keyspace.SYSTEM)) {
+      tellCatalog(new Keyspaces.UpToDate());
+    } else if (notice instanceof RaftReplica.Flushed flushed) {
+      tellCatalog(new Keyspaces.Flushed(flushed.index()));
+    }
+  }
+
+  /** Tells whether this node leads the group of the catalog, if the notice says so. */
+  static Optional<Boolean> leadsCatalog(RaftReplica.Notice notice) {
+    if (notice instanceof RaftReplica.Leads leads && leads.group().equals(Keyspace.SYSTEM))
+      return Optional.of(true);
+    return notice instanceof RaftReplica.RoleChanged changed
+            && changed.group().equals(Keyspace.SYSTEM)
+            && changed.view().role() != Role.LEADER
+        ? Optional.of(false)
+        : Optional.empty();
+  }
+
+  /** A node of this cluster has said Hello. */
+  public void onPeerSeen(Hello hello, Optional<Speaks> speaks) {
+    peers.heard(hello.self(), hello.incarnation(), hello.mergingSince());
+    peers.stands(hello.self().nodeId(), hello.region(), hello.datacenter());
+    onDiskSeen(hello, speaks);
+  }
+
+  /** Tells the catalog of a disk, which may be this node's or one that is not admitted yet. */
+  public void onDiskSeen(Hello hello, Optional<Speaks> speaks) {
+    String nodeId = hello.self().nodeId();
+    speaks.ifPresentOrElse(told -> peers.speaks(nodeId, told), () -> peers.speaksNot(nodeId));
+    NodeLocation location = new NodeLocation(hello.self(), hello.region(), hello.datacenter());
+    tellCatalog(new Keyspaces.Seen(location, hello.address()));
+    tellCatalog(
+        new Keyspaces.Heard(
+            hello.self(),
+            hello.founding().isEmpty(),
+            peers.publicKey(hello.self()),
+            speaks.flatMap(Speaks::plugins).orElse(List.of())));
+  }
+
+  /** These are all other nodes that were heard. */
+  public void onPeersChanged(SortedSet<Voter> others) {
+    engines.tellAll(new Engine.PeersChanged(others));
+    heartbeats.tell(new HeartbeatSender.Others(others));
+  }
+
+  /** The process of a peer has ended. */
+  public void onPeerDown(String nodeId) {
+    engines.tellAll(new Engine.PeerDown(nodeId));
+    tellCatalog(new Keyspaces.Silent(nodeId));
+    gateway.tell(new Gateway.PeerDown(nodeId));
+  }
+
+  /** A peer is no member any more. */
+  void onPeerGone(String nodeId) {
+    peers.forget(nodeId);
+    gateway.tell(new Gateway.PeerDown(nodeId));
   }
 }

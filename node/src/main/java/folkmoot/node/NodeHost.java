@@ -1,78 +1,67 @@
 package folkmoot.node;
 
-import com.typesafe.config.Config;
-import folkmoot.node.engine.EngineHost;
-import folkmoot.node.engine.UnavailableEngine;
-import folkmoot.node.heartbeat.PeerLiveness;
-import folkmoot.node.store.RowStore;
-import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StateStores;
-import folkmoot.protocol.raft.Voter;
-import java.nio.file.Path;
-import java.util.Optional;
-import java.util.SortedSet;
-import java.util.function.Supplier;
-import org.apache.pekko.actor.typed.DispatcherSelector;
+import folkmoot.node.store.StateStore;
+import folkmoot.node.engine.UnavailableEngine;
+import folkmoot.node.engine.EngineHost;
 import org.apache.pekko.actor.typed.Props;
-
+import com.typesafe.config.Config;
 /** Offers one engine the parts of a running node. */
 record NodeHost(
-    NodeDependencies parts,
-    PeerDirectory board,
+    NodeEnvironment environment,
+    PeerDirectory peers,
     Supplier<UnavailableEngine> whileStarting,
     String engine,
     Config settings)
     implements EngineHost {
   @Override
   public boolean hasRows() {
-    return parts.pluginData().hasRows(engine);
+    return environment.pluginRows(engine).exist().getAsBoolean();
   }
 
   @Override
   public RowStore rows() {
-    return DiskReserve.of(parts).guard(parts.pluginData().rows(engine));
+    return DiskReserve.of(environment).guard(environment.pluginRows(engine).open().get());
   }
 
   @Override
   public Optional<Path> folder() {
-    return Optional.of(parts.pluginData().folder(engine).resolve("own.files"));
+    return environment.pluginFolder(engine);
   }
 
   @Override
   public StateStore state(String storageName) {
-    return parts.stores().store(storageName, parts.rules().state());
+    return states().open(storageName);
   }
 
   @Override
   public StateStores states() {
-    return parts.stores().with(parts.rules().state());
+    return environment.states();
   }
 
   @Override
   public Props diskThreads() {
-    return DispatcherSelector.fromConfig("folkmoot.state-machine-dispatcher");
+    return environment.threads(NodeEnvironment.Pool.STATE_MACHINE);
   }
 
   @Override
   public Props cpuThreads() {
-    return DispatcherSelector.fromConfig("folkmoot.plugin-dispatcher");
+    return environment.threads(NodeEnvironment.Pool.PLUGIN);
   }
 
   @Override
   public SortedSet<Voter> heard() {
-    return board.votersHeard();
+    return peers.votersHeard();
   }
 
   @Override
   public PeerLiveness heartbeats() {
-    return board.heartbeats();
+    return peers.heartbeats();
   }
 
   @Override
   public String placeOf(String nodeId) {
-    return nodeId.equals(parts.self().nodeId())
-        ? parts.settings().region() + "/" + parts.settings().datacenter()
-        : board.placeOf(nodeId);
+    return peers.placeOf(nodeId);
   }
 
   @Override

@@ -32,8 +32,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  */
 final class PeerListener {
   private final ActorContext<Node.Command> context;
-  private final NodeActors actors;
-  private final ClusterActors cluster;
+  private final ServerActors actors;
   private final String self;
   private final PeerTable peers;
 
@@ -49,13 +48,11 @@ final class PeerListener {
   PeerListener(
       ActorContext<Node.Command> context,
       NodeAddresses where,
-      NodeActors actors,
-      ClusterActors cluster) {
+      ServerActors actors) {
     this.self = where.nodeId();
     this.peers = new PeerTable(where);
     this.context = context;
     this.actors = actors;
-    this.cluster = cluster;
     tellEntries();
   }
 
@@ -76,17 +73,16 @@ final class PeerListener {
             : Optional.of(self + " is no member yet; " + Admission.howToAdd(self));
 
     peers.setRoster(roster);
-    cluster.tellMembership(new Membership.MembersChanged(roster));
+    actors.tellMembership(new Membership.MembersChanged(roster));
     tellEntries();
   }
 
   void onPeerGone(String nodeId) {
     context.getLog().info("forgets {}", nodeId);
     peers.forget(nodeId);
-    actors.board.forget(nodeId);
+    actors.node.onPeerGone(nodeId);
     actors.connections.tell(new ProcessMonitor.Forget(nodeId));
-    actors.gateway.tell(new Gateway.PeerDown(nodeId));
-    cluster.tellMembership(new Membership.PeerGone(nodeId));
+    actors.tellMembership(new Membership.PeerGone(nodeId));
     tellPeers();
   }
 
@@ -94,11 +90,8 @@ final class PeerListener {
   void onPeerSeen(Hello hello) {
     Voter peer = hello.self();
     actors.connections.tell(new ProcessMonitor.Watch(peer.nodeId(), hello.address()));
-    actors.board.heard(peer, hello.incarnation(), hello.mergingSince());
-    actors.board.stands(peer.nodeId(), hello.region(), hello.datacenter());
-
-    tellDisk(hello);
-    cluster.tellMembership(new Membership.PeerSeen(hello));
+    actors.node.onPeerSeen(hello, speaks(hello));
+    actors.tellMembership(new Membership.PeerSeen(hello));
     if (peers.heard(hello, speaks(hello).flatMap(Speaks::httpPort))) tellPeers();
   }
 
@@ -112,29 +105,12 @@ final class PeerListener {
 
   /** A node has said Hello from another disk than the cluster has assigned to it. */
   void onPeerRefused(Hello hello) {
-    tellDisk(hello);
-  }
-
-  private void tellDisk(Hello hello) {
-    String nodeId = hello.self().nodeId();
-    speaks(hello)
-        .ifPresentOrElse(
-            speaks -> actors.board.speaks(nodeId, speaks), () -> actors.board.speaksNot(nodeId));
-    cluster.tellKeyspaces(
-        new Keyspaces.Seen(
-            new NodeLocation(hello.self(), hello.region(), hello.datacenter()), hello.address()));
-    cluster.tellKeyspaces(
-        new Keyspaces.Heard(
-            hello.self(),
-            hello.founding().isEmpty(),
-            actors.board.publicKey(hello.self()),
-            speaks(hello).flatMap(Speaks::plugins).orElse(List.of())));
+    actors.node.onDiskSeen(hello, speaks(hello));
   }
 
   /** Tells the parts of this node which other nodes there are. */
   void tellPeers() {
-    actors.engines.tellAll(new Engine.PeersChanged(peers.voters()));
-    actors.heartbeats.tell(new HeartbeatSender.Others(peers.voters()));
+    actors.node.onPeersChanged(peers.voters());
     tellEntries();
   }
 
@@ -160,9 +136,7 @@ final class PeerListener {
   Behavior<Node.Command> onDisconnected(Node.Disconnected disconnected) {
     String nodeId = disconnected.down().nodeId();
     context.getLog().info("the process of {} has ended", nodeId);
-    actors.engines.tellAll(new Engine.PeerDown(nodeId));
-    cluster.tellKeyspaces(new Keyspaces.Silent(nodeId));
-    actors.gateway.tell(new Gateway.PeerDown(nodeId));
+    actors.node.onPeerDown(nodeId);
     return Behaviors.same();
   }
 }

@@ -52,7 +52,7 @@ public final class Rules {
   }
 
   private Object value(Class<?> type, Object old) {
-    if (type.isInterface() && type.isInstance(rule)) {
+    if ((type.isInterface() || type.isRecord()) && type.isInstance(rule)) {
       replaced++;
       return rule;
     }

@@ -51,7 +51,7 @@ public final class CatalogCodec {
   private CatalogCodec() {}
 
   /** A catalog that replaces none. */
-  static byte[] encode(Catalog catalog) {
+  public static byte[] encode(Catalog catalog) {
     return encode(catalog, EMPTY);
   }
 

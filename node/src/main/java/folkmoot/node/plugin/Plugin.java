@@ -94,7 +94,11 @@ public record Plugin(
   }
 
   Engine engine(EngineHost host) {
-    Engine engine = Objects.requireNonNull(provider.engine(host), "it has created no engine");
+    return named(Objects.requireNonNull(provider.engine(host), "it has created no engine"), host);
+  }
+
+  /** Gives an engine of this plug-in the name and the threads that it has in a node. */
+  public Engine named(Engine engine, EngineHost host) {
     return new Renamed(actorName(name), types, host.diskThreads(), engine);
   }
 

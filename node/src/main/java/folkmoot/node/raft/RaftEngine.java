@@ -35,8 +35,6 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
  * keyspaces.
  */
 public final class RaftEngine implements Engine, KeepsStates {
-  private static final DispatcherSelector DISK_THREADS =
-      DispatcherSelector.fromConfig("folkmoot.state-machine-dispatcher");
 
   /** The settings that all groups of a node have in common. */
   public record Settings(
@@ -45,24 +43,25 @@ public final class RaftEngine implements Engine, KeepsStates {
       RaftSettings.Memory memory,
       RaftSettings.Snapshots snapshots) {}
 
+  /** The rules by which its replicas decide. */
+  public record Rules(RaftRules raft, MembershipRules membership, FailoverRule failover, BackOffRule backOff) {}
+
   /**
-   * What only this engine needs.
-   *
-   * @param stores opens the state of a group
-   * @param facts what replicas ask of their node
-   * @param starting answers while the node knows of no keyspaces
-   * @param node is told who leads, and what becomes of the catalog
-   * @param hasGrown whether this disk knows that other nodes were added or replaced
+   * @param node is told who leads the groups, and what becomes of the catalog
+   * @param observers gives the observer of a replica that is about to start
+   * @param load counts the writes of all groups
+   * @param hasGrown the disk knows that the members of the cluster have changed
    */
   public record Dependencies(
       Settings settings,
-      RaftRules rules,
-      StateStores stores,
+      Rules rules,
+      EngineHost host,
       RaftReplica.NodeFacts facts,
-      Supplier<UnavailableEngine> starting,
       ActorRef<RaftReplica.Notice> node,
-      ReplicaObserver probe,
+      Function<Keyspace.Group, ReplicaObserver> observers,
       PlacementSettings placement,
+      StateMachineSettings stateMachine,
+      WriteLoad load,
       boolean hasGrown) {}
 
   /** Holds what the replicas of a node share. */
@@ -70,7 +69,6 @@ public final class RaftEngine implements Engine, KeepsStates {
 
   private final Dependencies dependencies;
   private final CacheBudget logCacheBudget;
-  private final WriteLoad load = WriteLoad.standard();
   private final Set<String> upToDate = ConcurrentHashMap.newKeySet();
 
   public RaftEngine(Dependencies dependencies) {
@@ -90,7 +88,7 @@ public final class RaftEngine implements Engine, KeepsStates {
 
   @Override
   public void prepare(Collection<String> storages) {
-    dependencies.stores().prepare(storages);
+    dependencies.host().states().prepare(storages);
   }
 
   @Override
@@ -102,7 +100,7 @@ public final class RaftEngine implements Engine, KeepsStates {
   public Behavior<Command> create(EngineContext context) {
     RaftSettings.Timing timing = dependencies.settings().timing();
     Timeouts timeouts =
-        new Timeouts(BackOffRule.DOUBLING, timing, context.clock(), context.meters());
+        new Timeouts(dependencies.rules().backOff(), timing, context.clock(), context.meters());
     SnapshotThrottle throttle =
         new SnapshotThrottle(dependencies.placement().bytesPerSecond(), context.clock()::nanos);
     Shared shared = new Shared(throttle, timeouts, new PlannedLeaders(context.directory()));
@@ -127,7 +125,7 @@ public final class RaftEngine implements Engine, KeepsStates {
     return new RaftGroups.Absent() {
       @Override
       public void elsewhere(ClientRequest request) {
-        redirector.answer(request, dependencies.starting().get());
+        redirector.answer(request, dependencies.host().starting());
       }
 
       @Override
@@ -144,7 +142,7 @@ public final class RaftEngine implements Engine, KeepsStates {
       Shared shared,
       ActorRef<RaftReplica.Notice> notices) {
     Settings settings = dependencies.settings();
-    MembershipRules rules = MembershipRules.PAPER;
+    MembershipRules rules = dependencies.rules().membership();
     RaftSettings copy =
         new RaftSettings(
             group.id(),
@@ -160,7 +158,7 @@ public final class RaftEngine implements Engine, KeepsStates {
         group.id().equals(Keyspace.SYSTEM) ? dependencies.hasGrown() : group.revision() > 0;
     return RaftReplica.create(
         copy,
-        dependencies.rules(),
+        dependencies.rules().raft(),
         new RaftReplica.Dependencies(
             context.transport(),
             context.journal(),
@@ -170,13 +168,13 @@ public final class RaftEngine implements Engine, KeepsStates {
             context.random(),
             dependencies.facts(),
             notices,
-            DISK_THREADS,
-            dependencies.probe(),
+            dependencies.host().diskThreads(),
+            dependencies.observers().apply(group),
             context.meters(),
             Optional.of(logCacheBudget),
-            FailoverRule.inTurn(),
+            dependencies.rules().failover(),
             new MembershipSupport(rules, shared.throttle(), hasChanged),
-            load,
+            dependencies.load(),
             Optional.of(shared.timeouts()),
             new StartSupport(
                 Optional.ofNullable(shared.leaders().plan().leaders().get(group.id())),
@@ -192,13 +190,13 @@ public final class RaftEngine implements Engine, KeepsStates {
     boolean isSystem = copy.group().equals(Keyspace.SYSTEM);
     StateMachineSettings settings =
         isSystem
-            ? StateMachineSettings.DEFAULT.announcing(Catalog.KEY)
-            : StateMachineSettings.DEFAULT.startingAt(versionBase);
+            ? dependencies.stateMachine().announcing(Catalog.KEY)
+            : dependencies.stateMachine().startingAt(versionBase);
     ActorRef<StateMachine.Command> stateMachine =
         parent.spawn(
-            StateMachine.create(dependencies.stores(), copy.storage(), settings, reportTo),
+            StateMachine.create(dependencies.host().states(), copy.storage(), settings, reportTo),
             "state-machine",
-            DISK_THREADS);
+            dependencies.host().diskThreads());
     // Other copies serve watches once they are filled.
     if (!isSystem && copy.isFounder())
       context.watches().tell(new Watches.Serves(copy.group(), stateMachine));

@@ -1,0 +1,120 @@
+package folkmoot.node;
+
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Props;
+import java.util.random.RandomGenerator;
+import folkmoot.node.time.Clock;
+import folkmoot.protocol.pbft.Members;
+/**
+ * Gives one start of a node its disk, network, clock, threads and rules. {@link NodeActors} takes
+ * nothing from elsewhere, so the same assembly runs in a server and in the simulator.
+ *
+ * <p>A server keeps all default methods. The simulator overrides them to observe the engines, and
+ * to reach their limits with little data.
+ */
+public interface NodeEnvironment {
+  /**
+   * @param presence a node that was not heard for so long counts as absent
+   */
+  record Settings(
+      RaftEngine.Settings raft,
+      JournalSettings journal,
+      WatchSettings watch,
+      PlacementSettings placement,
+      GatewaySettings gateway,
+      Duration presence) {}
+
+  /**
+   * Rows on the disk.
+   *
+   * @param exist tells whether they were ever opened
+   */
+  record Rows(BooleanSupplier exist, Supplier<RowStore> open) {}
+
+  /** The pools for work that would delay other actors. */
+  enum Pool {
+    JOURNAL,
+    STATE_MACHINE,
+    PBFT,
+    PLUGIN
+  }
+
+  /** Returns the id of the node and of its disk, and where it stands. */
+  NodeLocation location();
+
+  default Voter self() {
+    return location().voter();
+  }
+
+  /** Returns the number of this start on this disk, from 1. */
+  long incarnation();
+
+  /** Tells whether the disk knows that the members of the cluster have changed. */
+  boolean hasGrown();
+
+  Settings settings();
+
+  NodeRules rules();
+
+  Clock clock();
+
+  RandomGenerator random();
+
+  Signatures signatures();
+
+  Meters meters();
+
+  Props threads(Pool pool);
+
+  /** Returns the disk of the journal. */
+  Disk disk();
+
+  /** Returns the states of Raft and PBFT groups. */
+  StateStores states();
+
+  /** Returns the part that deletes states. */
+  GroupStorage.States stateOwner();
+
+  Rows quorumRows();
+
+  Rows pluginRows(String engine);
+
+  Optional<Path> pluginFolder(String engine);
+
+  /** Creates the actor that exchanges messages with other nodes. */
+  Behavior<Transport.Command> transport(ActorSystem<?> system);
+
+  /** Starts the callers of the participants of sagas. */
+  Participants participants(ActorSystem<?> system, ParticipantClient.Spawner spawner);
+
+  /** Returns what makes the members of PBFT groups on this node lie. */
+  Adversary adversary();
+
+  default ReplicaObserver raftObserver(Keyspace.Group group) {
+    return ReplicaObserver.NONE;
+  }
+
+  default PbftObserver pbftObserver(Keyspace.Group group) {
+    return new PbftMeters(meters(), clock(), group.id(), Members.of(group.nodes()));
+  }
+
+  default QuorumObserver quorumObserver() {
+    return QuorumObserver.NONE;
+  }
+
+  default StateMachineSettings stateMachine() {
+    return StateMachineSettings.DEFAULT;
+  }
+
+  default WriteLoad writeLoad() {
+    return WriteLoad.standard();
+  }
+
+  default long pbftKeptBytes() {
+    return PbftEngine.KEPT_BYTES;
+  }
+
+  default int quorumPartBytes() {
+    return QuorumEngine.PART_BYTES;
+  }
+}

@@ -1,0 +1,32 @@
+package folkmoot.node;
+
+/** The rules by which the actors of a node decide. A simulation breaks one to make a mutant. */
+public record NodeRules(
+    RaftRules raft,
+    MembershipRules membership,
+    FailoverRule failover,
+    BackOffRule backOff,
+    JournalRule journal,
+    CatalogRule catalog,
+    RemovalRule removal,
+    SagaRules sagas,
+    PbftRules pbft,
+    QuorumRules quorum) {
+  public static final NodeRules STANDARD =
+      new NodeRules(
+          RaftRules.paper(),
+          MembershipRules.PAPER,
+          FailoverRule.inTurn(),
+          BackOffRule.DOUBLING,
+          JournalRule.strict(),
+          CatalogRule.strict(),
+          RemovalRule.STRICT,
+          SagaRules.STANDARD,
+          PbftRules.paper(),
+          QuorumRules.standard());
+
+  /** Returns these rules with one component replaced; its type says which. */
+  public NodeRules with(Object rules) {
+    return Rules.replace(this, rules);
+  }
+}

@@ -1,0 +1,207 @@
+package folkmoot.node;
+
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Props;
+/**
+ * Starts {@link NodeActors}, and adds what the simulator leaves out: bootstrap, the Pekko Cluster,
+ * CRDTs, plug-in jars, fault injection and the monitor.
+ */
+final class ServerActors implements NodeActors.Guardian {
+  final NodeActors node;
+  final ActorRef<ProcessMonitor.Command> connections;
+  final Optional<ActorRef<FaultInjector.Command>> faults;
+  final ActorRef<Bootstrap.Command> bootstrap;
+  final Optional<ActorRef<Monitor.Command>> monitor;
+
+  private final ActorContext<Node.Command> context;
+  private final ServerEnvironment environment;
+  private final NodeSettings settings;
+  private final Supplier<UnavailableEngine> starting;
+  private List<String> pluginStrategies = List.of();
+  private Optional<ActorRef<Membership.Command>> membership = Optional.empty();
+
+  ServerActors(ActorContext<Node.Command> context, ServerEnvironment environment, Supplier<UnavailableEngine> starting) {
+    this.context = context;
+    this.environment = environment;
+    this.settings = environment.node();
+    this.starting = starting;
+    node = new NodeActors(this, environment, this::engines);
+    node.transport.tell(
+        new Transport.Register(Speaks.CHANNEL, context.messageAdapter(Transport.Received.class, Node.HeardLevel::new)));
+    connections = startProcessMonitor();
+    faults = settings.faults() ? Optional.of(startFaultInjector()) : Optional.empty();
+    bootstrap = startBootstrap();
+    monitor = settings.monitor().map(this::startMonitor);
+  }
+
+  @Override
+  public <T> ActorRef<T> spawn(Behavior<T> behavior, String name, Props props) {
+    ActorRef<T> part = context.spawn(behavior, name, props);
+    context.watch(part);
+    return part;
+  }
+
+  @Override
+  public ActorSystem<?> system() {
+    return context.getSystem();
+  }
+
+  @Override
+  public ActorRef<RaftReplica.Notice> raftNotices() {
+    return context.messageAdapter(RaftReplica.Notice.class, Node.RaftNotice::new);
+  }
+
+  @Override
+  public ActorRef<Engine.Notice> engineNotices() {
+    return context.messageAdapter(Engine.Notice.class, Node.FromEngine::new);
+  }
+
+  @Override
+  public UnavailableEngine starting() {
+    return starting.get();
+  }
+
+  /** The first strategy of the first engine is the default. */
+  private List<Engine> engines(Engines factory) {
+    List<Engine> all =
+        new ArrayList<>(List.of(factory.raft(), factory.crdt(environment, this::tellDisks), factory.pbft(), factory.quorum()));
+    List<Engine> ofPlugins =
+        environment.plugins().engines(Engines.typesOf(all).names(), plugin -> factory.host(plugin.name(), plugin.settings()));
+    pluginStrategies = Engines.typesOf(ofPlugins).names();
+    all.addAll(ofPlugins);
+    return all;
+  }
+
+  private ActorRef<ProcessMonitor.Command> startProcessMonitor() {
+    return spawn(
+        ProcessMonitor.create(
+            context.messageAdapter(ProcessMonitor.PeerDown.class, Node.Disconnected::new),
+            node.transport,
+            settings.membership().helloInterval(),
+            environment.clock(),
+            environment.meters()),
+        "connections",
+        Props.empty());
+  }
+
+  private ActorRef<FaultInjector.Command> startFaultInjector() {
+    return spawn(
+        FaultInjector.create(
+            new FaultInjectorSettings(environment.self().nodeId(), new TreeMap<>()),
+            new FaultInjector.Dependencies(
+                node.transport,
+                BlockedPeers.of(context.getSystem())::to,
+                environment.faultyMember()::become,
+                environment.clock(),
+                environment.random(),
+                environment.meters())),
+        "faults",
+        Props.empty());
+  }
+
+  private ActorRef<Bootstrap.Command> startBootstrap() {
+    SortedSet<String> addresses = JoinFile.read(settings.dataDir());
+    boolean joins = settings.where().joins() || !addresses.isEmpty();
+    addresses.addAll(settings.where().addresses());
+    DataDirectory data = environment.data();
+    return spawn(
+        Bootstrap.create(
+            new BootstrapSettings(
+                settings.where().address(),
+                addresses,
+                settings.where().expectedIds(),
+                settings.membership().helloInterval(),
+                settings.membership().helloIntervalSettled(),
+                settings.region(),
+                settings.datacenter(),
+                data.crdt().replica().incarnation(),
+                data.crdt().disks(),
+                Optional.of(environment.publicKey()),
+                Optional.of(settings.where().httpPort()),
+                joins,
+                pluginStrategies),
+            data.identity(),
+            node.transport,
+            BootstrapRule.STRICT,
+            context.messageAdapter(Bootstrap.Outcome.class, Node.Bootstrapped::new)),
+        "bootstrap",
+        Props.empty());
+  }
+
+  private ActorRef<Monitor.Command> startMonitor(Thresholds thresholds) {
+    return spawn(
+        Monitor.create(
+            new Monitor.Dependencies(
+                environment.self(),
+                environment.incarnation(),
+                settings,
+                thresholds,
+                node.keyspaces,
+                replyTo -> node.engines.report(environment.self().nodeId(), replyTo),
+                node.gateway,
+                faults,
+                node.transport,
+                node.heartbeatTable,
+                environment.disk()::takeSyncTimes,
+                node.sagaMeters::stuck,
+                environment.clock(),
+                environment.meters())),
+        "monitor",
+        Props.empty());
+  }
+
+  /** Starts the catalog and the Pekko Cluster, once the node belongs to a cluster. */
+  void join(InitialMembers founding) {
+    node.startCatalog(founding.voters(), this::onCatalog);
+    node.tellCatalog(new Keyspaces.Seen(environment.location(), settings.where().address()));
+    node.tellCatalog(new Keyspaces.Heard(environment.self(), false, Optional.of(environment.publicKey()), pluginStrategies));
+    Behavior<Membership.Command> behavior =
+        Membership.create(
+            new MembershipSettings(
+                environment.self(),
+                environment.incarnation(),
+                founding.voters(),
+                settings.membership().presenceTimeout(),
+                settings.membership().downAfter()),
+            new Membership.Rules(FormationRule.STRICT, DowningRule.STRICT),
+            PekkoCluster.of(context.getSystem()),
+            bootstrap,
+            node.transport,
+            context.messageAdapter(Membership.Request.class, Node.Requested::new));
+    membership = Optional.of(spawn(behavior, "membership", Props.empty()));
+    tellMonitor(new Monitor.Joined(founding));
+  }
+
+  private void onCatalog(Catalog catalog) {
+    tellDisks(catalog.disks());
+    catalog.topology().ifPresent(topology -> {
+      SortedMap<Voter, String> members = new TreeMap<>();
+      topology.nodes().values().forEach(member -> members.put(member.disk(), member.address()));
+      bootstrap.tell(new Bootstrap.Members(new NodeRoster(topology.revision(), members)));
+    });
+  }
+
+  /** The catalog and the CRDT engine call this on their own threads. */
+  private void tellDisks(DiskAssignments disks) {
+    bootstrap.tell(new Bootstrap.Knows(Successions.of(disks)));
+  }
+
+  Behavior<Node.Command> onRaftNotice(Node.RaftNotice told) {
+    RaftReplica.Notice notice = told.notice();
+    node.onRaftNotice(notice);
+    NodeActors.leadsCatalog(notice).map(Membership.LeaderIs::new).ifPresent(this::tellMembership);
+    if (notice instanceof RaftReplica.RoleChanged changed)
+      tellMonitor(new Monitor.LeaderChanged(changed.group(), changed.view().term(), changed.view().leaderId()));
+    if (notice instanceof RaftReplica.FormationApplied applied)
+      tellMembership(new Membership.Applied(applied.formation()));
+    return Behaviors.same();
+  }
+
+  void tellMembership(Membership.Command fact) {
+    membership.ifPresent(actor -> actor.tell(fact));
+  }
+
+  void tellMonitor(Monitor.Command fact) {
+    monitor.ifPresent(actor -> actor.tell(fact));
+  }
+}

@@ -1,0 +1,116 @@
+package folkmoot.node;
+
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Props;
+import java.util.random.RandomGenerator;
+import folkmoot.node.time.Clock;
+/**
+ * The environment of a real node: its data directory, Pekko remoting, and the configured threads.
+ *
+ * @param disk the journal of {@code data}, with metrics
+ * @param faultyMember makes this node lie in PBFT groups, if faults may be injected
+ */
+record ServerEnvironment(
+    NodeSettings node,
+    GatewaySettings gateway,
+    DataDirectory data,
+    MeteredDisk disk,
+    NodeRules rules,
+    PrometheusMeters meters,
+    Plugins plugins,
+    Clock clock,
+    RandomGenerator random,
+    FaultyMember faultyMember)
+    implements NodeEnvironment {
+  @Override
+  public NodeLocation location() {
+    return new NodeLocation(data.identity().voter(), node.region(), node.datacenter());
+  }
+
+  @Override
+  public long incarnation() {
+    return data.identity().incarnation();
+  }
+
+  @Override
+  public boolean hasGrown() {
+    return !data.crdt().disks().byNode().keySet().stream().allMatch(self().nodeId()::equals);
+  }
+
+  @Override
+  public Settings settings() {
+    return new Settings(node.raft(), node.journal(), node.watch(), node.placement(), gateway, node.membership().presenceTimeout());
+  }
+
+  @Override
+  public Signatures signatures() {
+    return data.signatures();
+  }
+
+  /** Returns the public key of this node in hexadecimal. */
+  String publicKey() {
+    return HexFormat.of().formatHex(signatures().publicKey());
+  }
+
+  @Override
+  public Props threads(Pool pool) {
+    String name = pool.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return DispatcherSelector.fromConfig("folkmoot." + name + "-dispatcher");
+  }
+
+  @Override
+  public StateStores states() {
+    return data.stores().with(rules.raft().state());
+  }
+
+  @Override
+  public GroupStorage.States stateOwner() {
+    return new GroupStorage.States() {
+      @Override
+      public void settle(SortedSet<String> groups) {
+        data.stores().settle(groups);
+      }
+
+      @Override
+      public void forget(Predicate<String> isDeleted) {
+        data.stores().forget(isDeleted);
+      }
+    };
+  }
+
+  @Override
+  public Rows quorumRows() {
+    return new Rows(data.quorum()::exist, data.quorum()::open);
+  }
+
+  @Override
+  public Rows pluginRows(String engine) {
+    return new Rows(() -> data.plugins().hasRows(engine), () -> data.plugins().rows(engine));
+  }
+
+  @Override
+  public Optional<Path> pluginFolder(String engine) {
+    return Optional.of(data.plugins().folder(engine).resolve("own.files"));
+  }
+
+  @Override
+  public Behavior<Transport.Command> transport(ActorSystem<?> system) {
+    return Transport.create(
+        TransportSettings.of(self(), node.where().address(), incarnation()),
+        new RemotingFrameSender(system),
+        new WireCodec(),
+        meters,
+        Optional.of(new PreciseTimer("held-frames")));
+  }
+
+  @Override
+  public Participants participants(ActorSystem<?> system, ParticipantClient.Spawner spawner) {
+    return new ParticipantClient(gateway.participants().values(), system, spawner, meters);
+  }
+
+  @Override
+  public Adversary adversary() {
+    return node.faults() ? faultyMember : Adversary.NONE;
+  }
+}
