@@ -41,7 +41,7 @@ class ArchitectureTest {
         .hasMessageContaining("folkmoot.gateway.Gateway");
     assertThatThrownBy(
             () -> EngineBoundary.passesNothingElse("folkmoot.node.NodeActors").check(HOUSE))
-        .hasMessageContaining("NodeDependencies.identity");
+        .hasMessageContaining("NodeEnvironment.signatures");
   }
 
   @ParameterizedTest(name = "{0}")

@@ -20,14 +20,29 @@ final class EngineBoundary {
    * These are the engines' own settings, rules and files, of which a plug-in has its equivalents.
    */
   private static final List<String> OWN_PARTS =
-      List.of("self", "settings", "rules", "probe", "crdt", "quorum", "plugins");
+      List.of(
+          "self",
+          "node",
+          "data",
+          "settings",
+          "rules",
+          "hasGrown",
+          "quorumRows",
+          "threads",
+          "adversary",
+          "raftObserver",
+          "pbftObserver",
+          "quorumObserver",
+          "stateMachine",
+          "writeLoad",
+          "pbftKeptBytes",
+          "quorumPartBytes");
 
   /** The CRDT engine follows the membership of the Pekko Cluster. */
   private static final List<String> OF_PEERS = List.of("replica", "notJoined");
 
-  /** The last three serve the catalog, the record of disks, and the injection of lies. */
-  private static final List<String> INPUTS =
-      List.of("parts", "board", "starting", "notices", "assigned", "adversary");
+  /** The guardian takes the notices of Raft, which serve the catalog. */
+  private static final List<String> INPUTS = List.of("environment", "peers", "guardian");
 
   private EngineBoundary() {}
 
@@ -62,7 +77,8 @@ final class EngineBoundary {
 
   private static boolean isPrivilege(JavaAccess<?> access) {
     return switch (access.getTargetOwner().getName()) {
-      case "folkmoot.node.NodeDependencies" -> !OWN_PARTS.contains(access.getName());
+      case "folkmoot.node.NodeEnvironment", "folkmoot.node.ServerEnvironment" ->
+          !OWN_PARTS.contains(access.getName());
       case "folkmoot.node.PeerDirectory" -> !OF_PEERS.contains(access.getName());
       case "folkmoot.node.Engines" ->
           access instanceof JavaFieldAccess

@@ -2,10 +2,33 @@ package folkmoot.gateway;
 
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientReply.Served;
+import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.token.SessionToken;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
 
 /** What became of an operation, as the gateway tells the one who submitted it. */
 public sealed interface Answer {
+  /** Returns the reply of a replica, if one has answered. */
+  default Optional<ClientReply> clientReply() {
+    return this instanceof Replied replied ? Optional.of(replied.reply()) : Optional.empty();
+  }
+
+  /**
+   * One page of a scan of several partitions.
+   *
+   * @param more there are keys after the last item
+   * @param nodes the nodes that have answered
+   * @param stalenessMillis of the oldest of their states
+   */
+  record Merged(
+      List<ScanRange.Item> items,
+      boolean more,
+      SortedSet<String> nodes,
+      Optional<Long> stalenessMillis,
+      SessionToken seen)
+      implements Answer {}
 
   /**
    * An engine's own answer; never {@link ClientReply.NotLeader} or {@link ClientReply.Unavailable}.

@@ -70,31 +70,7 @@ public final class Gateway {
       String trace,
       Optional<String> first,
       Consumer<Answer> answer)
-      implements Command {
-    /** One that asks this node first. */
-    public Submit(
-        String group,
-        Operation operation,
-        boolean defaultConcern,
-        boolean mayForward,
-        Duration timeout,
-        Optional<IdempotencyKey> key,
-        SessionToken seen,
-        String trace,
-        Consumer<Answer> answer) {
-      this(
-          group,
-          operation,
-          defaultConcern,
-          mayForward,
-          timeout,
-          key,
-          seen,
-          trace,
-          Optional.empty(),
-          answer);
-    }
-  }
+      implements Command {}
 
   /**
    * One read of what this very node has: nobody else is asked, however long it is silent.

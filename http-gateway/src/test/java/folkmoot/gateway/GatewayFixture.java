@@ -77,6 +77,7 @@ abstract class GatewayFixture {
             Optional.empty(),
             SessionToken.EMPTY,
             "trace",
+            Optional.empty(),
             answer::complete));
     return answer;
   }

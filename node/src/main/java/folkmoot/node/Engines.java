@@ -1,7 +1,21 @@
 package folkmoot.node;
 
-import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import folkmoot.node.crdt.CrdtDisk;
+import folkmoot.node.crdt.CrdtEngine;
+import folkmoot.node.engine.Engine;
+import folkmoot.node.engine.EngineHost;
+import folkmoot.node.pbft.PbftEngine;
+import folkmoot.node.quorum.QuorumEngine;
+import folkmoot.node.raft.RaftEngine;
+import folkmoot.node.statemachine.StateMachine;
+import folkmoot.protocol.engine.EngineTypes;
+import folkmoot.protocol.membership.DiskAssignments;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
 /** Creates the replication engines of a node. A new built-in engine gets a method here. */
 public final class Engines {
   private final NodeEnvironment environment;
@@ -30,7 +44,8 @@ public final class Engines {
     return new RaftEngine(
         new RaftEngine.Dependencies(
             environment.settings().raft(),
-            new RaftEngine.Rules(rules.raft(), rules.membership(), rules.failover(), rules.backOff()),
+            new RaftEngine.Rules(
+                rules.raft(), rules.membership(), rules.failover(), rules.backOff()),
             host,
             peers,
             guardian.raftNotices(),
@@ -66,7 +81,10 @@ public final class Engines {
             (group, versionBase, replica, replyTo) ->
                 replica.spawn(
                     StateMachine.create(
-                        host.states(), group, environment.stateMachine().startingAt(versionBase), replyTo),
+                        host.states(),
+                        group,
+                        environment.stateMachine().startingAt(versionBase),
+                        replyTo),
                     "state-machine",
                     host.diskThreads()),
             host::heard,

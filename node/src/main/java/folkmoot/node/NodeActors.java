@@ -1,8 +1,47 @@
 package folkmoot.node;
 
+import folkmoot.gateway.Gateway;
+import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.client.StoreClient;
+import folkmoot.gateway.outgoing.ParticipantClient;
+import folkmoot.gateway.services.ServiceClient;
+import folkmoot.node.catalog.Keyspaces;
+import folkmoot.node.engine.Engine;
+import folkmoot.node.engine.EngineContext;
+import folkmoot.node.engine.EngineRouter;
+import folkmoot.node.engine.GroupStorage;
+import folkmoot.node.engine.UnavailableEngine;
+import folkmoot.node.forwarding.Forwarder;
+import folkmoot.node.forwarding.ForwarderSettings;
+import folkmoot.node.heartbeat.HeartbeatSender;
+import folkmoot.node.heartbeat.HeartbeatTable;
+import folkmoot.node.journal.Journal;
+import folkmoot.node.raft.RaftReplica;
+import folkmoot.node.saga.SagaCoordinator;
+import folkmoot.node.saga.SagaMeters;
+import folkmoot.node.transport.RemotingFrameSender;
+import folkmoot.node.transport.Transport;
+import folkmoot.node.watch.Watches;
+import folkmoot.protocol.catalog.Catalog;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.NodeLocation;
+import folkmoot.protocol.client.Forward;
+import folkmoot.protocol.client.Role;
+import folkmoot.protocol.membership.Hello;
+import folkmoot.protocol.membership.Speaks;
+import folkmoot.protocol.raft.Voter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
+
 /**
  * Assembles a node: transport, journal, engines, gateway, sagas and catalog, in the order in which
  * they depend on each other. It also passes on what they tell each other through their parent.
@@ -46,18 +85,25 @@ public final class NodeActors {
   /**
    * @param chosen gives the engines of this node; the first one answers for unknown groups
    */
-  public NodeActors(Guardian guardian, NodeEnvironment environment, Function<Engines, List<Engine>> chosen) {
+  public NodeActors(
+      Guardian guardian, NodeEnvironment environment, Function<Engines, List<Engine>> chosen) {
     this.guardian = guardian;
     this.environment = environment;
     NodeEnvironment.Settings settings = environment.settings();
     NodeLocation location = environment.location();
     heartbeatTable = new HeartbeatTable(environment.clock(), environment.incarnation());
-    peers = new PeerDirectory(self(), environment.clock(), settings.presence(), heartbeatTable, this::notReady);
+    peers =
+        new PeerDirectory(
+            self(), environment.clock(), settings.presence(), heartbeatTable, this::notReady);
     peers.stands(self(), location.region(), location.datacenter());
     transport = start(environment.transport(guardian.system()), RemotingFrameSender.LINKS_NAME);
     journal =
         guardian.spawn(
-            Journal.create(environment.disk(), settings.journal(), environment.rules().journal(), environment.meters()),
+            Journal.create(
+                environment.disk(),
+                settings.journal(),
+                environment.rules().journal(),
+                environment.meters()),
             "journal",
             environment.threads(NodeEnvironment.Pool.JOURNAL));
     watches =
@@ -68,7 +114,10 @@ public final class NodeActors {
                 environment.rules().raft().watch(),
                 environment.meters()),
             "watches");
-    heartbeats = start(HeartbeatSender.create(heartbeatTable, settings.raft().timing().heartbeat(), transport), "heart");
+    heartbeats =
+        start(
+            HeartbeatSender.create(heartbeatTable, settings.raft().timing().heartbeat(), transport),
+            "heart");
     List<Engine> all = chosen.apply(new Engines(environment, peers, guardian));
     keyspaces = new KeyspaceCache(peers, Engines.typesOf(all));
     engines = startEngines(all);
@@ -78,7 +127,7 @@ public final class NodeActors {
             "group-storage",
             environment.threads(NodeEnvironment.Pool.STATE_MACHINE));
     gateway = startGateway();
-    client = new StoreClient(gateway, keyspaces);
+    client = new StoreClient(self(), gateway, keyspaces);
     sagaMeters = new SagaMeters(environment.meters());
     sagas = startSagas();
   }
@@ -113,7 +162,9 @@ public final class NodeActors {
     List<EngineRouter.Started> started = new ArrayList<>();
     for (Engine engine : all) {
       Behavior<Engine.Command> guarded = DiskReserve.of(environment).guard(engine, common);
-      started.add(new EngineRouter.Started(engine, guardian.spawn(guarded, engine.name(), engine.threads())));
+      started.add(
+          new EngineRouter.Started(
+              engine, guardian.spawn(guarded, engine.name(), engine.threads())));
     }
     return new EngineRouter(keyspaces, started);
   }
@@ -199,14 +250,17 @@ public final class NodeActors {
     leadsCatalog(notice).ifPresent(leads -> tellCatalog(new Keyspaces.LeaderIs(leads)));
     if (notice instanceof RaftReplica.RoleChanged changed) {
       gateway.tell(
-          changed.view().leaderId()
+          changed
+              .view()
+              .leaderId()
               .<Gateway.Command>map(leader -> new Gateway.LeaderIs(changed.group(), leader))
               .orElseGet(() -> new Gateway.LeaderUnknown(changed.group())));
     } else if (notice instanceof RaftReplica.Announced announced) {
       tellCatalog(new Keyspaces.Announced(announced.value()));
     } else if (notice instanceof RaftReplica.CaughtUp) {
       tellCatalog(new Keyspaces.CaughtUp());
-    } else if (notice instanceof RaftReplica.UpToDate copy && copy.group().equals(Keyspace.SYSTEM)) {
+    } else if (notice instanceof RaftReplica.UpToDate copy
+        && copy.group().equals(Keyspace.SYSTEM)) {
       tellCatalog(new Keyspaces.UpToDate());
     } else if (notice instanceof RaftReplica.Flushed flushed) {
       tellCatalog(new Keyspaces.Flushed(flushed.index()));

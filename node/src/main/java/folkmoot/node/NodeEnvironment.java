@@ -1,10 +1,43 @@
 package folkmoot.node;
 
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Props;
-import java.util.random.RandomGenerator;
+import folkmoot.gateway.GatewaySettings;
+import folkmoot.gateway.outgoing.ParticipantClient;
+import folkmoot.node.crypto.Signatures;
+import folkmoot.node.engine.GroupStorage;
+import folkmoot.node.journal.Disk;
+import folkmoot.node.journal.JournalSettings;
+import folkmoot.node.pbft.Adversary;
+import folkmoot.node.pbft.PbftEngine;
+import folkmoot.node.pbft.PbftMeters;
+import folkmoot.node.pbft.PbftObserver;
+import folkmoot.node.quorum.QuorumEngine;
+import folkmoot.node.quorum.QuorumObserver;
+import folkmoot.node.raft.RaftEngine;
+import folkmoot.node.raft.ReplicaObserver;
+import folkmoot.node.raft.WriteLoad;
+import folkmoot.node.statemachine.StateMachineSettings;
+import folkmoot.node.store.RowStore;
+import folkmoot.node.store.StateStores;
 import folkmoot.node.time.Clock;
+import folkmoot.node.transport.Transport;
+import folkmoot.node.watch.WatchSettings;
+import folkmoot.protocol.call.Participants;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.NodeLocation;
+import folkmoot.protocol.catalog.PlacementSettings;
+import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.pbft.Members;
+import folkmoot.protocol.raft.Voter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
+
 /**
  * Gives one start of a node its disk, network, clock, threads and rules. {@link NodeActors} takes
  * nothing from elsewhere, so the same assembly runs in a server and in the simulator.

@@ -1,11 +1,19 @@
 package folkmoot.node;
 
-import folkmoot.node.store.StateStores;
-import folkmoot.node.store.StateStore;
-import folkmoot.node.engine.UnavailableEngine;
-import folkmoot.node.engine.EngineHost;
-import org.apache.pekko.actor.typed.Props;
 import com.typesafe.config.Config;
+import folkmoot.node.engine.EngineHost;
+import folkmoot.node.engine.UnavailableEngine;
+import folkmoot.node.heartbeat.PeerLiveness;
+import folkmoot.node.store.RowStore;
+import folkmoot.node.store.StateStore;
+import folkmoot.node.store.StateStores;
+import folkmoot.protocol.raft.Voter;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.Props;
+
 /** Offers one engine the parts of a running node. */
 record NodeHost(
     NodeEnvironment environment,

@@ -1,5 +1,17 @@
 package folkmoot.node;
 
+import folkmoot.node.journal.JournalRule;
+import folkmoot.protocol.Rules;
+import folkmoot.protocol.catalog.CatalogRule;
+import folkmoot.protocol.pbft.PbftRules;
+import folkmoot.protocol.placement.RemovalRule;
+import folkmoot.protocol.quorum.QuorumRules;
+import folkmoot.protocol.raft.BackOffRule;
+import folkmoot.protocol.raft.FailoverRule;
+import folkmoot.protocol.raft.MembershipRules;
+import folkmoot.protocol.raft.RaftRules;
+import folkmoot.protocol.saga.SagaRules;
+
 /** The rules by which the actors of a node decide. A simulation breaks one to make a mutant. */
 public record NodeRules(
     RaftRules raft,

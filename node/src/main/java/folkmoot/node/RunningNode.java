@@ -13,12 +13,13 @@ import folkmoot.gateway.server.GatewayServer;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.journal.MeteredDisk;
 import folkmoot.node.logs.StandardStreams;
+import folkmoot.node.pbft.FaultyMember;
 import folkmoot.node.plugin.Plugins;
-import folkmoot.node.raft.ReplicaObserver;
 import folkmoot.node.settings.NodeSettings;
 import folkmoot.node.settings.Resources;
 import folkmoot.node.settings.TlsSettings;
 import folkmoot.node.time.Clock;
+import folkmoot.node.time.PreciseTimer;
 import folkmoot.node.tls.NodeTls;
 import folkmoot.protocol.raft.RaftRules;
 import java.io.IOException;
@@ -157,27 +158,22 @@ public final class RunningNode {
           "the node has {}, {}",
           resources,
           settings.eventLoop() ? "actors on the event loop" : "actors on a thread pool");
-      NodeDependencies dependencies =
-          new NodeDependencies(
+      ServerEnvironment environment =
+          new ServerEnvironment(
               settings,
               gateway,
+              data,
               new MeteredDisk(data.journal(), Clock.system(), meters),
-              data.identity(),
-              data.signatures(),
-              data.stores(),
-              data.crdt(),
-              data.quorum(),
-              data.plugins(),
+              NodeRules.STANDARD.with(rules),
+              meters,
+              plugins,
               Clock.system(),
               new SecureRandom(),
-              rules,
-              ReplicaObserver.NONE,
-              meters,
-              plugins);
+              new FaultyMember(new PreciseTimer("late-messages")));
       progress.step("starts its actor system");
       system =
           ActorSystem.create(
-              Node.create(dependencies, handles), SYSTEM, setup(complete, tls).withSetup(loop));
+              Node.create(environment, handles), SYSTEM, setup(complete, tls).withSetup(loop));
       if (tls.isPresent())
         FileReloader.start(system, tls.get().reloadInterval(), tls.get()::reload);
       endWith(system, handles.ending());

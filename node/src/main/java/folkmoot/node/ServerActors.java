@@ -1,7 +1,46 @@
 package folkmoot.node;
 
+import folkmoot.node.catalog.Keyspaces;
+import folkmoot.node.engine.Engine;
+import folkmoot.node.engine.UnavailableEngine;
+import folkmoot.node.faults.BlockedPeers;
+import folkmoot.node.faults.FaultInjector;
+import folkmoot.node.faults.FaultInjectorSettings;
+import folkmoot.node.membership.Bootstrap;
+import folkmoot.node.membership.BootstrapSettings;
+import folkmoot.node.membership.Membership;
+import folkmoot.node.membership.MembershipSettings;
+import folkmoot.node.membership.PekkoCluster;
+import folkmoot.node.monitor.Monitor;
+import folkmoot.node.raft.RaftReplica;
+import folkmoot.node.settings.NodeSettings;
+import folkmoot.node.transport.ProcessMonitor;
+import folkmoot.node.transport.Transport;
+import folkmoot.protocol.catalog.Catalog;
+import folkmoot.protocol.membership.BootstrapRule;
+import folkmoot.protocol.membership.DiskAssignments;
+import folkmoot.protocol.membership.DowningRule;
+import folkmoot.protocol.membership.FormationRule;
+import folkmoot.protocol.membership.InitialMembers;
+import folkmoot.protocol.membership.NodeRoster;
+import folkmoot.protocol.membership.Speaks;
+import folkmoot.protocol.membership.Successions;
+import folkmoot.protocol.monitor.Thresholds;
+import folkmoot.protocol.raft.Voter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
 /**
  * Starts {@link NodeActors}, and adds what the simulator leaves out: bootstrap, the Pekko Cluster,
  * CRDTs, plug-in jars, fault injection and the monitor.
@@ -20,14 +59,19 @@ final class ServerActors implements NodeActors.Guardian {
   private List<String> pluginStrategies = List.of();
   private Optional<ActorRef<Membership.Command>> membership = Optional.empty();
 
-  ServerActors(ActorContext<Node.Command> context, ServerEnvironment environment, Supplier<UnavailableEngine> starting) {
+  ServerActors(
+      ActorContext<Node.Command> context,
+      ServerEnvironment environment,
+      Supplier<UnavailableEngine> starting) {
     this.context = context;
     this.environment = environment;
     this.settings = environment.node();
     this.starting = starting;
     node = new NodeActors(this, environment, this::engines);
     node.transport.tell(
-        new Transport.Register(Speaks.CHANNEL, context.messageAdapter(Transport.Received.class, Node.HeardLevel::new)));
+        new Transport.Register(
+            Speaks.CHANNEL,
+            context.messageAdapter(Transport.Received.class, Node.HeardLevel::new)));
     connections = startProcessMonitor();
     faults = settings.faults() ? Optional.of(startFaultInjector()) : Optional.empty();
     bootstrap = startBootstrap();
@@ -64,9 +108,18 @@ final class ServerActors implements NodeActors.Guardian {
   /** The first strategy of the first engine is the default. */
   private List<Engine> engines(Engines factory) {
     List<Engine> all =
-        new ArrayList<>(List.of(factory.raft(), factory.crdt(environment, this::tellDisks), factory.pbft(), factory.quorum()));
+        new ArrayList<>(
+            List.of(
+                factory.raft(),
+                factory.crdt(environment, this::tellDisks),
+                factory.pbft(),
+                factory.quorum()));
     List<Engine> ofPlugins =
-        environment.plugins().engines(Engines.typesOf(all).names(), plugin -> factory.host(plugin.name(), plugin.settings()));
+        environment
+            .plugins()
+            .engines(
+                Engines.typesOf(all).names(),
+                plugin -> factory.host(plugin.name(), plugin.settings()));
     pluginStrategies = Engines.typesOf(ofPlugins).names();
     all.addAll(ofPlugins);
     return all;
@@ -154,7 +207,9 @@ final class ServerActors implements NodeActors.Guardian {
   void join(InitialMembers founding) {
     node.startCatalog(founding.voters(), this::onCatalog);
     node.tellCatalog(new Keyspaces.Seen(environment.location(), settings.where().address()));
-    node.tellCatalog(new Keyspaces.Heard(environment.self(), false, Optional.of(environment.publicKey()), pluginStrategies));
+    node.tellCatalog(
+        new Keyspaces.Heard(
+            environment.self(), false, Optional.of(environment.publicKey()), pluginStrategies));
     Behavior<Membership.Command> behavior =
         Membership.create(
             new MembershipSettings(
@@ -174,11 +229,17 @@ final class ServerActors implements NodeActors.Guardian {
 
   private void onCatalog(Catalog catalog) {
     tellDisks(catalog.disks());
-    catalog.topology().ifPresent(topology -> {
-      SortedMap<Voter, String> members = new TreeMap<>();
-      topology.nodes().values().forEach(member -> members.put(member.disk(), member.address()));
-      bootstrap.tell(new Bootstrap.Members(new NodeRoster(topology.revision(), members)));
-    });
+    catalog
+        .topology()
+        .ifPresent(
+            topology -> {
+              SortedMap<Voter, String> members = new TreeMap<>();
+              topology
+                  .nodes()
+                  .values()
+                  .forEach(member -> members.put(member.disk(), member.address()));
+              bootstrap.tell(new Bootstrap.Members(new NodeRoster(topology.revision(), members)));
+            });
   }
 
   /** The catalog and the CRDT engine call this on their own threads. */
@@ -191,7 +252,9 @@ final class ServerActors implements NodeActors.Guardian {
     node.onRaftNotice(notice);
     NodeActors.leadsCatalog(notice).map(Membership.LeaderIs::new).ifPresent(this::tellMembership);
     if (notice instanceof RaftReplica.RoleChanged changed)
-      tellMonitor(new Monitor.LeaderChanged(changed.group(), changed.view().term(), changed.view().leaderId()));
+      tellMonitor(
+          new Monitor.LeaderChanged(
+              changed.group(), changed.view().term(), changed.view().leaderId()));
     if (notice instanceof RaftReplica.FormationApplied applied)
       tellMembership(new Membership.Applied(applied.formation()));
     return Behaviors.same();

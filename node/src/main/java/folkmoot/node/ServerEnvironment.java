@@ -1,10 +1,36 @@
 package folkmoot.node;
 
-import org.apache.pekko.actor.typed.DispatcherSelector;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Props;
-import java.util.random.RandomGenerator;
+import folkmoot.gateway.GatewaySettings;
+import folkmoot.gateway.metrics.PrometheusMeters;
+import folkmoot.gateway.outgoing.ParticipantClient;
+import folkmoot.node.crypto.Signatures;
+import folkmoot.node.engine.GroupStorage;
+import folkmoot.node.journal.MeteredDisk;
+import folkmoot.node.pbft.Adversary;
+import folkmoot.node.pbft.FaultyMember;
+import folkmoot.node.plugin.Plugins;
+import folkmoot.node.settings.NodeSettings;
+import folkmoot.node.store.StateStores;
 import folkmoot.node.time.Clock;
+import folkmoot.node.time.PreciseTimer;
+import folkmoot.node.transport.RemotingFrameSender;
+import folkmoot.node.transport.Transport;
+import folkmoot.node.transport.TransportSettings;
+import folkmoot.node.transport.WireCodec;
+import folkmoot.protocol.call.Participants;
+import folkmoot.protocol.catalog.NodeLocation;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.Props;
+
 /**
  * The environment of a real node: its data directory, Pekko remoting, and the configured threads.
  *
@@ -40,7 +66,13 @@ record ServerEnvironment(
 
   @Override
   public Settings settings() {
-    return new Settings(node.raft(), node.journal(), node.watch(), node.placement(), gateway, node.membership().presenceTimeout());
+    return new Settings(
+        node.raft(),
+        node.journal(),
+        node.watch(),
+        node.placement(),
+        gateway,
+        node.membership().presenceTimeout());
   }
 
   @Override

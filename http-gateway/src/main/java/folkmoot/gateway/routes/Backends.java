@@ -1,8 +1,8 @@
 package folkmoot.gateway.routes;
 
-import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.MonitorRequest;
+import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.metrics.PrometheusMeters;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.FaultRequest;
@@ -26,12 +26,15 @@ import org.apache.pekko.actor.typed.ActorRef;
  * @param meters where the parts of the node report
  */
 public record Backends(
-    ActorRef<Gateway.Command> gateway,
-    KeyspaceCache keyspaces,
+    StoreClient store,
     ActorRef<CatalogRequest> catalog,
     ActorRef<WatchRequest> watches,
     Optional<ActorRef<FaultRequest>> faults,
     Optional<Consumer<MonitorRequest>> monitor,
     Supplier<List<String>> peerUrls,
     Supplier<Optional<String>> notMember,
-    PrometheusMeters meters) {}
+    PrometheusMeters meters) {
+  public KeyspaceCache keyspaces() {
+    return store.keyspaces();
+  }
+}

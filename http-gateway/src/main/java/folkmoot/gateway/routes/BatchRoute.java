@@ -10,10 +10,10 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 /** Several keys at once, all or none: POST. */
 final class BatchRoute {
   private final GatewaySettings settings;
-  private final GatewayClient gateway;
+  private final StoreCalls gateway;
   private final DataAnswers answers;
 
-  BatchRoute(GatewaySettings settings, GatewayClient gateway, DataAnswers answers) {
+  BatchRoute(GatewaySettings settings, StoreCalls gateway, DataAnswers answers) {
     this.settings = settings;
     this.gateway = gateway;
     this.answers = answers;

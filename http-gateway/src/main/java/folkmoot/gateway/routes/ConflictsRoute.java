@@ -19,14 +19,14 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 final class ConflictsRoute {
   private final Duration timeout;
   private final KeyspaceCache keyspaces;
-  private final GatewayClient gateway;
+  private final StoreCalls gateway;
   private final MonitorClient monitor;
   private final Responses responses;
 
   ConflictsRoute(
       GatewaySettings settings,
       KeyspaceCache keyspaces,
-      GatewayClient gateway,
+      StoreCalls gateway,
       MonitorClient monitor,
       Responses responses) {
     this.monitor = monitor;

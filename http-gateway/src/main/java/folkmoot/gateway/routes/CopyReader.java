@@ -55,7 +55,7 @@ final class CopyReader {
   /** Holds the comparison of one page, and its last key if there are more. */
   private record PageResult(CopyComparison comparison, Optional<String> lastKey) {}
 
-  private final GatewayClient gateway;
+  private final StoreCalls gateway;
   private final Observation seen;
   private final boolean isDeep;
   private final long deadlineNanos = System.nanoTime() + TIME.toNanos();
@@ -63,7 +63,7 @@ final class CopyReader {
   /**
    * @param isDeep true to compare all keys, false for the first hundred of each group
    */
-  CopyReader(GatewayClient gateway, Observation seen, boolean isDeep) {
+  CopyReader(StoreCalls gateway, Observation seen, boolean isDeep) {
     this.gateway = gateway;
     this.seen = seen;
     this.isDeep = isDeep;

@@ -24,7 +24,7 @@ final class CrdtRoute {
           "The value fits only in the compact form. Its first use changes the catalog, which does not answer");
 
   private final GatewaySettings settings;
-  private final GatewayClient gateway;
+  private final StoreCalls gateway;
   private final Responses responses;
   private final DataAnswers answers;
   private final CrdtScanRoute scans;
@@ -34,7 +34,7 @@ final class CrdtRoute {
 
   CrdtRoute(
       GatewaySettings settings,
-      GatewayClient gateway,
+      StoreCalls gateway,
       Responses responses,
       DataAnswers answers,
       ReplicasRoute replicas,

@@ -25,12 +25,12 @@ final class CrdtScanRoute {
   private static final List<String> LEVELS = List.of("local", "eventual (local)");
 
   private final GatewaySettings settings;
-  private final GatewayClient gateway;
+  private final StoreCalls gateway;
   private final Responses responses;
   private final DataAnswers answers;
 
   CrdtScanRoute(
-      GatewaySettings settings, GatewayClient gateway, Responses responses, DataAnswers answers) {
+      GatewaySettings settings, StoreCalls gateway, Responses responses, DataAnswers answers) {
     this.settings = settings;
     this.gateway = gateway;
     this.responses = responses;

@@ -10,7 +10,6 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.data.Precondition;
 import folkmoot.protocol.data.Transaction;
-import folkmoot.protocol.token.SessionToken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -108,19 +107,19 @@ final class DataAnswers {
   }
 
   HttpResponse scan(RequestInfo request, ScanQuery asked, Answer answer) {
+    if (answer instanceof Answer.Merged merged) return merged(request, asked, merged);
     if (!(reply(answer) instanceof ClientReply.Page page)) return failure(request, answer);
     JsonWriter body = ScanPage.written(asked, page);
     return responses.json(request, 200, body, served(request, answer, page.served(), page.given()));
   }
 
-  HttpResponse merged(
-      RequestInfo request, ScanQuery asked, PartitionedScan.Merged page, SessionToken seen) {
+  private HttpResponse merged(RequestInfo request, ScanQuery asked, Answer.Merged page) {
     List<HttpHeader> served = new ArrayList<>();
     served.add(header("X-Served-By", String.join(", ", page.nodes())));
     served.add(header("X-Effective-Consistency", asked.level().label()));
     page.stalenessMillis()
         .ifPresent(millis -> served.add(header("X-Staleness-Ms", Long.toString(millis))));
-    tokens.header(seen).ifPresent(served::add);
+    tokens.header(page.seen()).ifPresent(served::add);
     return responses.json(request, 200, ScanPage.written(asked, page), served);
   }
 

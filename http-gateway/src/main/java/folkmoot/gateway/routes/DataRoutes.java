@@ -36,7 +36,7 @@ final class DataRoutes {
    */
   DataRoutes(RouteDependencies shared, KeyspaceRoute keyspaces, StepGate gate) {
     GatewaySettings settings = shared.settings();
-    GatewayClient gateway = shared.submitter();
+    StoreCalls gateway = shared.submitter();
     DataAnswers answers = shared.answers();
     this.responses = shared.responses();
     this.directory = shared.behind().keyspaces();

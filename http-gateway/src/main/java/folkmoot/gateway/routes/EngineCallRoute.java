@@ -33,12 +33,12 @@ final class EngineCallRoute {
   private static final String TIMEOUT = "timeout";
 
   private final GatewaySettings settings;
-  private final GatewayClient gateway;
+  private final StoreCalls gateway;
   private final Responses responses;
   private final DataAnswers answers;
 
   EngineCallRoute(
-      GatewaySettings settings, GatewayClient gateway, Responses responses, DataAnswers answers) {
+      GatewaySettings settings, StoreCalls gateway, Responses responses, DataAnswers answers) {
     this.settings = settings;
     this.gateway = gateway;
     this.responses = responses;

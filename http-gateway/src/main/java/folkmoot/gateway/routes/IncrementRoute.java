@@ -14,10 +14,10 @@ final class IncrementRoute {
   private static final int MOST_BYTES = 1024;
 
   private final GatewaySettings settings;
-  private final GatewayClient gateway;
+  private final StoreCalls gateway;
   private final DataAnswers answers;
 
-  IncrementRoute(GatewaySettings settings, GatewayClient gateway, DataAnswers answers) {
+  IncrementRoute(GatewaySettings settings, StoreCalls gateway, DataAnswers answers) {
     this.settings = settings;
     this.gateway = gateway;
     this.answers = answers;

@@ -15,10 +15,10 @@ final class KeyRoute {
   private static final String ROUTE = "keys";
 
   private final GatewaySettings settings;
-  private final GatewayClient gateway;
+  private final StoreCalls gateway;
   private final DataAnswers answers;
 
-  KeyRoute(GatewaySettings settings, GatewayClient gateway, DataAnswers answers) {
+  KeyRoute(GatewaySettings settings, StoreCalls gateway, DataAnswers answers) {
     this.settings = settings;
     this.gateway = gateway;
     this.answers = answers;

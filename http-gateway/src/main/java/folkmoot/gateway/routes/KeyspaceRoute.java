@@ -39,14 +39,14 @@ final class KeyspaceRoute {
 
   private final GatewaySettings settings;
   private final CatalogAsker catalog;
-  private final GatewayClient gateway;
+  private final StoreCalls gateway;
   private final Responses responses;
   private final EngineTypes types;
 
   KeyspaceRoute(
       GatewaySettings settings,
       CatalogAsker catalog,
-      GatewayClient gateway,
+      StoreCalls gateway,
       Responses responses,
       EngineTypes types) {
     this.settings = settings;

@@ -18,7 +18,7 @@ final class NodeRoutes {
   private static final int KEYS_SHOWN = 100;
 
   private final GatewaySettings settings;
-  private final GatewayClient gateway;
+  private final StoreCalls gateway;
   private final Responses responses;
   private final DataAnswers answers;
   private final Supplier<Optional<String>> obstacle;
@@ -29,7 +29,7 @@ final class NodeRoutes {
    */
   NodeRoutes(
       GatewaySettings settings,
-      GatewayClient gateway,
+      StoreCalls gateway,
       Responses responses,
       DataAnswers answers,
       Supplier<Optional<String>> obstacle) {

@@ -1,14 +1,13 @@
 package folkmoot.gateway.routes;
 
 import folkmoot.gateway.Answer;
-import folkmoot.gateway.Gateway;
+import folkmoot.gateway.client.RequestOptions;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.engine.EngineType;
-import folkmoot.protocol.token.SessionToken;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -52,22 +51,12 @@ record PartitionRequest(
 
   CompletionStage<Answer> submit(
       Operation operation, Optional<IdempotencyKey> key, Duration patience) {
-    CompletableFuture<Answer> answer = new CompletableFuture<>();
-    shared
+    return shared
         .submitter()
-        .gateway()
-        .tell(
-            new Gateway.Submit(
-                group.id(),
-                operation,
-                false,
-                true,
-                patience,
-                key,
-                SessionToken.EMPTY,
-                info.requestId(),
-                answer::complete));
-    return answer;
+        .submit(
+            group.id(),
+            operation,
+            RequestOptions.of(patience, true, info.requestId()).withKey(key));
   }
 
   CompletionStage<Answer> readAt(String nodeId, Operation read, Duration patience) {

@@ -16,7 +16,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
  *
  * @param self the id of this node
  */
-record Regions(String self, KeyspaceCache directory) {
+record Regions(KeyspaceCache directory) {
   /** Of the region of each node that served. */
   static final String HEADER = "X-Served-Region";
 
@@ -28,19 +28,6 @@ record Regions(String self, KeyspaceCache directory) {
         "region must be letters, digits, '.', '_' and '-', at most 64, beginning with a letter or"
             + " a digit",
         "invalid_region");
-  }
-
-  /**
-   * The node to ask first of a group; empty for this one.
-   *
-   * @param requestId shares reads out among the replicas of the region
-   */
-  Optional<String> first(String group, Optional<String> wanted, String requestId) {
-    if (wanted.isEmpty()) return Optional.empty();
-    SortedSet<String> keepers = directory.keepers(group, wanted.get());
-    if (keepers.isEmpty() || keepers.contains(self)) return Optional.empty();
-    int turn = Math.floorMod(requestId.hashCode(), keepers.size());
-    return keepers.stream().skip(turn).findFirst();
   }
 
   /** The answer with where it was given, if a region was wanted. */

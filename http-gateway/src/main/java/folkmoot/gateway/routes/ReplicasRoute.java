@@ -29,12 +29,12 @@ final class ReplicasRoute {
   private static final List<String> KNOWN = List.of("timeout");
 
   private final GatewaySettings settings;
-  private final GatewayClient gateway;
+  private final StoreCalls gateway;
   private final Responses responses;
   private final DataAnswers answers;
 
   ReplicasRoute(
-      GatewaySettings settings, GatewayClient gateway, Responses responses, DataAnswers answers) {
+      GatewaySettings settings, StoreCalls gateway, Responses responses, DataAnswers answers) {
     this.settings = settings;
     this.gateway = gateway;
     this.responses = responses;

@@ -12,7 +12,7 @@ record RouteDependencies(
     ActorSystem<?> system,
     GatewaySettings settings,
     Backends behind,
-    GatewayClient submitter,
+    StoreCalls submitter,
     Responses responses,
     DataAnswers answers,
     RequestLog log) {
@@ -22,12 +22,12 @@ record RouteDependencies(
     CommonHeaders headers = new CommonHeaders(settings.address().allowOrigin());
     Responses responses = new Responses(headers, nodeId);
     SessionTokens tokens = new SessionTokens(backends.keyspaces());
-    Regions regions = new Regions(nodeId, backends.keyspaces());
+    Regions regions = new Regions(backends.keyspaces());
     return new RouteDependencies(
         system,
         settings,
         backends,
-        new GatewayClient(backends.gateway(), tokens, regions),
+        new StoreCalls(backends.store(), tokens, regions),
         responses,
         new DataAnswers(responses, tokens),
         new RequestLog(settings.slowRequest()));

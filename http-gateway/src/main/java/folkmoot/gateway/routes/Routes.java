@@ -33,7 +33,7 @@ final class Routes {
   Routes(RouteDependencies shared, Supplier<Optional<String>> leaving) {
     GatewaySettings settings = shared.settings();
     Backends backends = shared.behind();
-    GatewayClient gateway = shared.submitter();
+    StoreCalls gateway = shared.submitter();
     this.responses = shared.responses();
     CatalogAsker catalog =
         new CatalogAsker(shared.system(), settings.waits(), backends.catalog(), responses);

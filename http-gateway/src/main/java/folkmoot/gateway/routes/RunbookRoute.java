@@ -32,11 +32,11 @@ final class RunbookRoute {
       String runbook, String observer, RunbookStep.State state, List<RunbookStep> steps) {}
 
   private final MonitorClient monitor;
-  private final GatewayClient gateway;
+  private final StoreCalls gateway;
   private final DataAnswers answers;
   private final AtomicBoolean isComparing = new AtomicBoolean();
 
-  RunbookRoute(MonitorClient monitor, GatewayClient gateway, DataAnswers answers) {
+  RunbookRoute(MonitorClient monitor, StoreCalls gateway, DataAnswers answers) {
     this.monitor = monitor;
     this.gateway = gateway;
     this.answers = answers;

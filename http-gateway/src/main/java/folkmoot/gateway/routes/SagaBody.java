@@ -2,6 +2,7 @@ package folkmoot.gateway.routes;
 
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.KeyspaceCache;
+import folkmoot.gateway.client.GroupLookup;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.outgoing.PathRule;
 import folkmoot.gateway.services.ServiceClient;
@@ -101,7 +102,9 @@ record SagaBody(GatewaySettings settings, KeyspaceCache keyspaces, Clearance cle
     String group;
     try {
       transaction = TransactionBody.parse(text, settings.limits());
-      group = GroupLookup.group(Optional.of(keyspace), ServiceClient.write(transaction));
+      List<Keyspace.Group> groups = GroupLookup.groups(keyspace, ServiceClient.write(transaction));
+      if (groups.size() != 1) throw BadRequest.of(GroupLookup.refusal(keyspace, groups));
+      group = groups.get(0).id();
     } catch (BadRequest refusal) {
       throw txn.wrong("is not valid. " + refusal.getMessage());
     }

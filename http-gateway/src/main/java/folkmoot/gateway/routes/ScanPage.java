@@ -1,5 +1,6 @@
 package folkmoot.gateway.routes;
 
+import folkmoot.gateway.Answer;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.data.ScanRange;
@@ -18,7 +19,7 @@ final class ScanPage {
   }
 
   /** Of several groups, each of which has a log of its own: there is no index of all. */
-  static JsonWriter written(ScanQuery asked, PartitionedScan.Merged page) {
+  static JsonWriter written(ScanQuery asked, Answer.Merged page) {
     return items(page.items(), page.more())
         .field("index", null)
         .field("consistency", asked.level().label())

@@ -37,9 +37,4 @@ final class SessionTokens {
         ? Optional.empty()
         : keyspaces.seal().map(seal -> Responses.header(HEADER, seal.seal(seen)));
   }
-
-  /** Tells whether tokens record positions in this group. */
-  boolean cover(String group) {
-    return keyspaces.hasSessions(group);
-  }
 }

@@ -49,8 +49,7 @@ final class SubscriptionRoute {
     this.shared = shared;
     this.leaving = leaving;
     Backends backends = shared.behind();
-    this.client =
-        new ServiceClient(backends.gateway(), backends.keyspaces(), backends.watches()::tell);
+    this.client = new ServiceClient(backends.store(), backends.watches()::tell);
     this.places = new Semaphore(shared.settings().server().maxConnections() / 8);
   }
 

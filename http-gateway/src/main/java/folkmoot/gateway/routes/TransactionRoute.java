@@ -11,12 +11,12 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 /** Compare, then or else, all or none: POST. */
 final class TransactionRoute {
   private final GatewaySettings settings;
-  private final GatewayClient gateway;
+  private final StoreCalls gateway;
   private final DataAnswers answers;
   private final StepGate gate;
 
   TransactionRoute(
-      GatewaySettings settings, GatewayClient gateway, DataAnswers answers, StepGate gate) {
+      GatewaySettings settings, StoreCalls gateway, DataAnswers answers, StepGate gate) {
     this.gate = gate;
     this.settings = settings;
     this.gateway = gateway;

@@ -12,6 +12,7 @@ import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.PeerLocations;
 import folkmoot.gateway.TestSettings;
+import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.metrics.PrometheusMeters;
 import folkmoot.gateway.routes.Backends;
 import folkmoot.gateway.server.GatewayServer;
@@ -113,7 +114,8 @@ final class GatewayServerFixture implements AutoCloseable {
         ready ? Optional.of(kit.spawn(FakeFaultInjector.create())) : Optional.empty();
     KeyspaceCache keyspaces = new KeyspaceCache(REGIONS, FakeCatalog.TYPES);
     monitor = new FakeMonitor(keyspaces);
-    services = new ServiceClient(gateway, keyspaces, watch -> {});
+    StoreClient store = new StoreClient(settings.self().nodeId(), gateway, keyspaces);
+    services = new ServiceClient(store, watch -> {});
     ActorRef<CatalogRequest> catalog = kit.spawn(FakeCatalog.create(keyspaces, ready));
     ActorRef<WatchRequest> watching = kit.spawn(watches.create());
     askedParts.addAll(List.of(catalog, watching));
@@ -123,8 +125,7 @@ final class GatewayServerFixture implements AutoCloseable {
                 kit.system(),
                 settings,
                 new Backends(
-                    gateway,
-                    keyspaces,
+                    store,
                     catalog,
                     watching,
                     faults,

@@ -9,6 +9,7 @@ import folkmoot.gateway.FakeCatalog;
 import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.TestSettings;
+import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.routes.Backends;
 import folkmoot.gateway.server.GatewayServer;
 import folkmoot.protocol.client.CatalogRequest;
@@ -165,8 +166,8 @@ class NodeTest {
                           door.kit.system(),
                           TestSettings.with(lines),
                           new Backends(
-                              nobody,
-                              new KeyspaceCache(FakeCatalog.TYPES),
+                              new StoreClient(
+                                  "node-1", nobody, new KeyspaceCache(FakeCatalog.TYPES)),
                               door.kit.<CatalogRequest>createTestProbe().getRef(),
                               door.kit.<WatchRequest>createTestProbe().getRef(),
                               Optional.empty(),

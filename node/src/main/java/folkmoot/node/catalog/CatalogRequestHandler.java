@@ -1,7 +1,8 @@
 package folkmoot.node.catalog;
 
 import folkmoot.gateway.Answer;
-import folkmoot.gateway.Gateway;
+import folkmoot.gateway.client.RequestOptions;
+import folkmoot.gateway.client.StoreClient;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.CatalogReply;
@@ -11,12 +12,10 @@ import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.Precondition;
-import folkmoot.protocol.token.SessionToken;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -60,7 +59,7 @@ final class CatalogRequestHandler {
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
   private final CatalogRequest request;
-  private final ActorRef<Gateway.Command> gateway;
+  private final StoreClient store;
   private final ActorRef<Keyspaces.Command> keyspaces;
 
   /** The catalog as it was read last: what replaces it is written on top of it. */
@@ -76,26 +75,26 @@ final class CatalogRequestHandler {
       TimerScheduler<Command> timers,
       CatalogRequest request,
       CatalogPlanner planner,
-      ActorRef<Gateway.Command> gateway,
+      StoreClient store,
       ActorRef<Keyspaces.Command> keyspaces) {
     this.context = context;
     this.timers = timers;
     this.request = request;
     this.planner = planner;
-    this.gateway = gateway;
+    this.store = store;
     this.keyspaces = keyspaces;
   }
 
   static Behavior<Command> create(
       CatalogRequest request,
       CatalogPlanner planner,
-      ActorRef<Gateway.Command> gateway,
+      StoreClient store,
       ActorRef<Keyspaces.Command> keyspaces) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers ->
-                    new CatalogRequestHandler(context, timers, request, planner, gateway, keyspaces)
+                    new CatalogRequestHandler(context, timers, request, planner, store, keyspaces)
                         .start()));
   }
 
@@ -308,17 +307,11 @@ final class CatalogRequestHandler {
 
   private void ask(String group, Operation operation, Function<Answer, Command> adapter) {
     ActorRef<Command> self = context.getSelf();
-    gateway.tell(
-        new Gateway.Submit(
-            group,
-            operation,
-            false,
-            true,
-            request.timeLeft(),
-            Optional.empty(),
-            SessionToken.EMPTY,
-            "",
-            answer -> self.tell(adapter.apply(answer))));
+    store.submit(
+        group,
+        operation,
+        RequestOptions.of(request.timeLeft()),
+        answer -> self.tell(adapter.apply(answer)));
   }
 
   private void whenKnown(long version) {

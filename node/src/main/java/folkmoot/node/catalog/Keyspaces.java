@@ -3,6 +3,7 @@ package folkmoot.node.catalog;
 import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.SessionTokenSigner;
+import folkmoot.gateway.client.StoreClient;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineRouter;
 import folkmoot.node.engine.GroupStorage;
@@ -136,7 +137,7 @@ public final class Keyspaces {
   public record Dependencies(
       Voter self,
       SortedSet<Voter> founders,
-      ActorRef<Gateway.Command> gateway,
+      StoreClient store,
       EngineRouter engines,
       ActorRef<GroupStorage.Command> storage,
       ActorRef<Watches.Command> watches,
@@ -265,7 +266,7 @@ public final class Keyspaces {
           dependencies.watches().tell(new Watches.GroupMoved(group.id(), now.get().nodes()));
         // After a recovery, the log may lack the session and the writes that the gateway knows of.
         if (now.isEmpty() || now.get().revision() - group.revision() >= SurvivorRule.LEAP)
-          dependencies.gateway().tell(new Gateway.GroupIsGone(group.id()));
+          dependencies.store().gateway().tell(new Gateway.GroupIsGone(group.id()));
         if (now.isEmpty()) dependencies.watches().tell(new Watches.GroupIsGone(group.id()));
       }
     }
@@ -310,15 +311,14 @@ public final class Keyspaces {
           RecoveryHandler.create(
               request,
               new RecoveryPlanner(planner.membership(), request.lost(), catalog),
-              dependencies.gateway(),
+              dependencies.store(),
               context.getSelf()));
     else request.replyTo().tell(NodePlanner.JUST_STARTED);
   }
 
   private void inquire(CatalogRequest request) {
     context.spawnAnonymous(
-        CatalogRequestHandler.create(
-            request, planner(), dependencies.gateway(), context.getSelf()));
+        CatalogRequestHandler.create(request, planner(), dependencies.store(), context.getSelf()));
   }
 
   private Behavior<Command> onPlannerNow(PlannerNow ask) {

@@ -1,7 +1,7 @@
 package folkmoot.node.catalog;
 
 import folkmoot.gateway.Answer;
-import folkmoot.gateway.Gateway;
+import folkmoot.gateway.client.StoreClient;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
@@ -42,7 +42,7 @@ final class RecoveryHandler {
   private final ActorContext<Command> context;
   private final CatalogRequest.Recover request;
   private final RecoveryPlanner planner;
-  private final ActorRef<Gateway.Command> gateway;
+  private final StoreClient store;
   private final ActorRef<Keyspaces.Command> keyspaces;
   private final Deque<Keyspace.Group> suspects;
   private final SortedSet<String> asked;
@@ -53,12 +53,12 @@ final class RecoveryHandler {
       ActorContext<Command> context,
       CatalogRequest.Recover request,
       RecoveryPlanner planner,
-      ActorRef<Gateway.Command> gateway,
+      StoreClient store,
       ActorRef<Keyspaces.Command> keyspaces) {
     this.context = context;
     this.request = request;
     this.planner = planner;
-    this.gateway = gateway;
+    this.store = store;
     this.keyspaces = keyspaces;
     this.asked = planner.survivors();
     this.suspects = new ArrayDeque<>(planner.suspects());
@@ -67,14 +67,14 @@ final class RecoveryHandler {
   static Behavior<Command> create(
       CatalogRequest.Recover request,
       RecoveryPlanner planner,
-      ActorRef<Gateway.Command> gateway,
+      StoreClient store,
       ActorRef<Keyspaces.Command> keyspaces) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers -> {
                   RecoveryHandler handler =
-                      new RecoveryHandler(context, request, planner, gateway, keyspaces);
+                      new RecoveryHandler(context, request, planner, store, keyspaces);
                   timers.startSingleTimer(new Deadline(), handler.halfTime());
                   return planner.objection().map(handler::refuse).orElseGet(handler::inspectNext);
                 }));
@@ -189,13 +189,12 @@ final class RecoveryHandler {
     ActorRef<Command> self = context.getSelf();
     SortedMap<String, String> parameters = new TreeMap<>();
     if (planner.mayRebase()) parameters.put(LogStatus.REBASE, "true");
-    gateway.tell(
-        new Gateway.SubmitAt(
-            group,
-            nodeId,
-            new Operation.EngineCall(verb, key, parameters, body, false),
-            halfTime(),
-            answer -> self.tell(new Answered(nodeId, answer))));
+    store.submitAt(
+        group,
+        nodeId,
+        new Operation.EngineCall(verb, key, parameters, body, false),
+        halfTime(),
+        answer -> self.tell(new Answered(nodeId, answer)));
   }
 
   /** The gateway may ask this node instead of one that cannot serve, so the sender is checked. */

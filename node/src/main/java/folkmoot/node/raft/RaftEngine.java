@@ -2,13 +2,13 @@ package folkmoot.node.raft;
 
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineContext;
+import folkmoot.node.engine.EngineHost;
 import folkmoot.node.engine.GroupRedirector;
 import folkmoot.node.engine.KeepsStates;
 import folkmoot.node.engine.UnavailableEngine;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.statemachine.StateMachineSettings;
 import folkmoot.node.store.CacheBudget;
-import folkmoot.node.store.StateStores;
 import folkmoot.node.watch.Watches;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
@@ -24,10 +24,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
 /**
@@ -44,7 +43,8 @@ public final class RaftEngine implements Engine, KeepsStates {
       RaftSettings.Snapshots snapshots) {}
 
   /** The rules by which its replicas decide. */
-  public record Rules(RaftRules raft, MembershipRules membership, FailoverRule failover, BackOffRule backOff) {}
+  public record Rules(
+      RaftRules raft, MembershipRules membership, FailoverRule failover, BackOffRule backOff) {}
 
   /**
    * @param node is told who leads the groups, and what becomes of the catalog

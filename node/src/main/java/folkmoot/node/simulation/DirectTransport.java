@@ -1,7 +1,7 @@
 package folkmoot.node.simulation;
 
 import folkmoot.node.transport.Transport;
-import folkmoot.protocol.membership.NodeHeartbeat;
+import folkmoot.protocol.wire.WireMessage;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -11,103 +11,48 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * Stands where the production links stand, on seeds that carry messages as they are: each takes its
- * own way, so the network loses, repeats and reorders single messages, also those of a former life.
+ * Passes messages between nodes as objects. It is quicker than the real transport and its frames.
  */
 final class DirectTransport {
   private final String self;
-  private final SimulatedNetwork network;
-  private final ViolationLog log;
-  private final SortedMap<String, ActorRef<Transport.Received>> recipients;
   private final String address;
+  private final SimulatedNetwork network;
   private final Function<String, List<String>> route;
+  private final SortedMap<String, ActorRef<Transport.Received>> recipients = new TreeMap<>();
 
-  private DirectTransport(
-      String self,
-      String address,
-      Function<String, List<String>> route,
-      SimulatedNetwork network,
-      ViolationLog log,
-      SortedMap<String, ActorRef<Transport.Received>> recipients) {
+  /**
+   * @param route gives the ids of the machines that get the messages for a node
+   */
+  DirectTransport(
+      String self, String address, SimulatedNetwork network, Function<String, List<String>> route) {
     this.self = self;
     this.address = address;
-    this.route = route;
     this.network = network;
-    this.log = log;
-    this.recipients = recipients;
+    this.route = route;
   }
 
-  /**
-   * @param self the node's id
-   * @param recipients filled with who registers for which channel
-   */
-  static Behavior<Transport.Command> create(
-      String self,
-      SimulatedNetwork network,
-      ViolationLog log,
-      SortedMap<String, ActorRef<Transport.Received>> recipients) {
-    String address = SimulatedMachine.addressOf(self);
-    Function<String, List<String>> route = to -> List.of(SimulatedMachine.addressOf(to));
-    return create(self, address, route, network, log, recipients);
+  Behavior<Transport.Command> behavior() {
+    return Behaviors.receiveMessage(
+        command -> {
+          if (command instanceof Transport.Send send)
+            route
+                .apply(send.toNode())
+                .forEach(to -> send(SimulatedMachine.addressOf(to), send.message()));
+          if (command instanceof Transport.SendTo send) send(send.toAddress(), send.message());
+          if (command instanceof Transport.Register register)
+            recipients.put(register.channel(), register.recipient());
+          if (command instanceof Transport.Unregister gone)
+            recipients.keySet().removeAll(gone.channels());
+          return Behaviors.same();
+        });
   }
 
-  /**
-   * The same where several machines can be one node.
-   *
-   * @param address of this machine
-   * @param route the addresses of the machines that get a message to a node
-   */
-  static Behavior<Transport.Command> create(
-      String self,
-      String address,
-      Function<String, List<String>> route,
-      SimulatedNetwork network,
-      ViolationLog log,
-      SortedMap<String, ActorRef<Transport.Received>> recipients) {
-    return new DirectTransport(self, address, route, network, log, recipients).open();
+  private void send(String to, WireMessage message) {
+    network.send(address, to, new Transport.Received(self, address, message));
   }
 
-  private Behavior<Transport.Command> open() {
-    return Behaviors.receive(Transport.Command.class)
-        .onMessage(Transport.Send.class, this::onSend)
-        .onMessage(Transport.SendTo.class, this::onSendTo)
-        .onMessage(Transport.Register.class, this::onRegister)
-        .onMessage(Transport.Unregister.class, this::onUnregister)
-        .build();
-  }
-
-  private Behavior<Transport.Command> onSend(Transport.Send send) {
-    if (!(send.message() instanceof NodeHeartbeat))
-      log.note("%s -> %s: %s", self, send.toNode(), TraceFormatter.lazily(send.message()));
-    for (String to : route.apply(send.toNode()))
-      network.send(address, to, new Transport.Received(self, address, send.message()));
-    return Behaviors.same();
-  }
-
-  private Behavior<Transport.Command> onSendTo(Transport.SendTo send) {
-    log.note("%s -> %s: %s", self, send.toAddress(), TraceFormatter.lazily(send.message()));
-    network.send(address, send.toAddress(), new Transport.Received(self, address, send.message()));
-    return Behaviors.same();
-  }
-
-  private Behavior<Transport.Command> onRegister(Transport.Register register) {
-    recipients.put(register.channel(), register.recipient());
-    return Behaviors.same();
-  }
-
-  private Behavior<Transport.Command> onUnregister(Transport.Unregister unregister) {
-    recipients.keySet().removeAll(unregister.channels());
-    return Behaviors.same();
-  }
-
-  /** Takes in what the network brings. */
-  static void deliver(SortedMap<String, ActorRef<Transport.Received>> recipients, Object what) {
-    Transport.Received received = (Transport.Received) what;
+  void deliver(Transport.Received received) {
     ActorRef<Transport.Received> recipient = recipients.get(received.message().channel());
     if (recipient != null) recipient.tell(received);
-  }
-
-  static SortedMap<String, ActorRef<Transport.Received>> nobody() {
-    return new TreeMap<>();
   }
 }

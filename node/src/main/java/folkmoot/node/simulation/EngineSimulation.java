@@ -1,6 +1,10 @@
 package folkmoot.node.simulation;
 
 import com.typesafe.config.ConfigFactory;
+import folkmoot.node.Engines;
+import folkmoot.node.NodeRules;
+import folkmoot.node.engine.Engine;
+import folkmoot.node.engine.EngineHost;
 import folkmoot.node.plugin.EnginePlugin;
 import folkmoot.node.plugin.PlainRequests;
 import folkmoot.node.plugin.Plugin;
@@ -9,9 +13,8 @@ import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.catalog.NodeLocation;
 import folkmoot.protocol.checker.Budget;
 import folkmoot.protocol.checker.Checker;
-import folkmoot.protocol.checker.History;
+import folkmoot.protocol.checker.HistoryRecorder;
 import folkmoot.protocol.checker.Operation;
-import folkmoot.protocol.checker.Verdict;
 import folkmoot.protocol.checker.check.Convergence;
 import folkmoot.protocol.checker.check.Linearizability;
 import folkmoot.protocol.checker.check.Model;
@@ -28,7 +31,7 @@ import java.util.OptionalInt;
 import java.util.Random;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -37,7 +40,7 @@ import java.util.random.RandomGenerator;
  * be served after the faults. Strong reads must be linearizable, and eventual reads must agree in
  * the end. The {@link Scenario} of the plug-in adds its own invariants.
  */
-public final class EngineSimulation {
+public final class EngineSimulation extends SimulationDriver {
   private static final Duration HEALED = Duration.ofSeconds(30);
   private static final long CHECKER_STEPS = 5_000_000;
 
@@ -96,58 +99,153 @@ public final class EngineSimulation {
     }
   }
 
-  private final long seed;
   private final Plan plan;
-  private final VirtualTime time;
-  private final ViolationLog log;
-  private final SimulatedNetwork network;
   private final List<String> nodes;
   private final Scenario scenario;
-  private final EngineCluster cluster;
-  private final EngineClients clients;
+  private final KeyspaceCluster cluster;
+  private final PluginClient.Context context;
   private final Faults faults;
   private final String conditions;
-  private final List<String> undecided = new ArrayList<>();
+  private long quietFromNanos;
 
   private EngineSimulation(long seed, Plan plan, Optional<Consumer<String>> trace) {
-    this.seed = seed;
+    super(seed, trace);
     this.plan = plan;
-    SeededRandom lots = new SeededRandom(seed);
-    this.time = new VirtualTime(lots);
-    this.log =
-        trace
-            .map(lines -> new ViolationLog(time::nowNanos, lines))
-            .orElseGet(() -> new ViolationLog(time::nowNanos));
-    this.network = new SimulatedNetwork(time, lots);
-    Machines.World world = new Machines.World(time, network, log, lots);
     Random random = lots.of("conditions", 0);
-    Machines.Settings machines = drawMachines(plan, random);
-    this.nodes = Machines.first(machines.machines()).stream().map(Voter::nodeId).toList();
-    this.scenario =
+    Machines.Settings machines =
+        Machines.Settings.draw(plan.nodes().orElse(random.nextInt(4) == 0 ? 5 : 3), 5000, random);
+    nodes = Machines.first(machines.machines()).stream().map(Voter::nodeId).toList();
+    scenario =
         plan.plugin()
             .provider()
             .scenario(new World(plan.type().strategy(), nodes, lots.of("scenario", 0), log));
     KeyspaceSettings settings = settings();
-    this.cluster = new EngineCluster(world, machines, plan.plugin(), scenario, settings);
-    this.clients = new EngineClients(world, cluster, scenario, plan.type());
+    boolean hasRealCatalog = seed % 4 == 0;
+    cluster = new PluginNodes(machines, settings, hasRealCatalog);
+    context =
+        new PluginClient.Context(
+            cluster,
+            scenario,
+            new PlainRequests(plan.type()),
+            new HistoryRecorder(),
+            new AtomicLong(),
+            seed % 3 == 0);
     int faultPause = new int[] {400, 1500, 6000}[random.nextInt(3)];
-    this.faults =
+    faults =
         new Faults(world, cluster.machines(), plan.selection(), faultPause) {
           @Override
           void strike(String id, Random chance) {
             QuorumFaults.ANY.draw(chance).accept(new Fault(id, chance, this, 64 << 10));
           }
         };
-    this.conditions = machines + ", pause=" + faultPause + ", options=" + settings.options();
+    conditions =
+        machines
+            + ", pause="
+            + faultPause
+            + ", options="
+            + settings.options()
+            + ", gateway="
+            + context.viaGateway()
+            + ", realCatalog="
+            + hasRealCatalog;
   }
 
-  private static Machines.Settings drawMachines(Plan plan, Random random) {
-    SimulatedConnections.Kind[] kinds = SimulatedConnections.Kind.values();
-    return new Machines.Settings(
-        plan.nodes().orElse(random.nextInt(4) == 0 ? 5 : 3),
-        random.nextBoolean() ? 0.05 : 0,
-        new int[] {0, 500, 5000}[random.nextInt(3)],
-        kinds[random.nextInt(kinds.length)]);
+  private final class PluginNodes extends KeyspaceCluster {
+    PluginNodes(Machines.Settings machines, KeyspaceSettings settings, boolean hasRealCatalog) {
+      super(EngineSimulation.this.world, machines, settings, hasRealCatalog);
+    }
+
+    @Override
+    SimulatedEnvironment environment(SimulatedMachine running) {
+      return new SimulatedEnvironment(running, world, NodeRules.STANDARD, false) {
+        @Override
+        List<Engine> engines(Engines factory) {
+          EngineHost host = factory.host(plan.plugin().name(), plan.plugin().settings());
+          return withCatalog(
+              factory, plan.plugin().named(scenario.engine(self().nodeId(), host), host));
+        }
+      };
+    }
+  }
+
+  /** Runs one seed to its end, or to the first violation. */
+  public static Simulation.Report run(long seed, Plan plan) {
+    return run(seed, plan, Optional.empty());
+  }
+
+  /** Runs one seed, and gives {@code trace} a line for each event. */
+  public static Simulation.Report run(long seed, Plan plan, Optional<Consumer<String>> trace) {
+    return new EngineSimulation(seed, plan, trace).runSeed();
+  }
+
+  @Override
+  String conditions() {
+    return conditions;
+  }
+
+  @Override
+  SimulatedCluster cluster() {
+    return cluster;
+  }
+
+  @Override
+  Faults faults() {
+    return faults;
+  }
+
+  @Override
+  void disturb() {
+    for (int client = 1; client <= 5; client++)
+      start(new PluginClient(context, "client-" + client, Optional.empty()));
+    faults.begin();
+    go(plan.faulty());
+  }
+
+  @Override
+  void settle() {
+    go(HEALED);
+    if (!areAllServed()) return;
+    quietFromNanos = nowNanos();
+    for (int key = 0; key <= PluginClient.KEYS; key++) {
+      if (offers(ReadLevel.STRONG)) read(key, ReadLevel.STRONG, OptionalInt.empty());
+      for (int node = 0; offers(ReadLevel.EVENTUAL) && node < nodes.size(); node++)
+        read(key, ReadLevel.EVENTUAL, OptionalInt.of(node));
+    }
+    goUntil(() -> unserved().isEmpty(), Duration.ofMillis(100), 300);
+  }
+
+  private boolean offers(ReadLevel level) {
+    return plan.type().readLevels().contains(level);
+  }
+
+  private void read(int key, ReadLevel level, OptionalInt node) {
+    start(
+        new PluginClient(
+            context,
+            "reader-" + clients.size(),
+            Optional.of(new PluginClient.FinalRead(key, level, node))));
+  }
+
+  @Override
+  void judge() {
+    List<Checker> checkers = new ArrayList<>(List.of(SomethingWritten.checker()));
+    if (offers(ReadLevel.STRONG)) checkers.add(Linearizability.of(Model.store()));
+    if (offers(ReadLevel.EVENTUAL))
+      checkers.add(Convergence.of(new TreeSet<>(nodes), quietFromNanos));
+    for (Checker checker : checkers)
+      judgeVerdict(checker.check(context.history().history(), Budget.ofSteps(CHECKER_STEPS)));
+    scenario.finish();
+  }
+
+  @Override
+  Totals totals() {
+    List<Operation> operations = context.history().history().operations();
+    return new Totals(
+        operations.size(),
+        operations.stream().filter(each -> each.isOk() && each.action().mayWrite()).count(),
+        operations.stream().filter(Operation::isUnknown).count(),
+        lostWrites(),
+        0);
   }
 
   private KeyspaceSettings settings() {
@@ -180,94 +278,5 @@ public final class EngineSimulation {
             && !new PlainRequests(type).levels().isEmpty(),
         "settings: the clients need puts, and strong or eventual reads");
     return settings;
-  }
-
-  /** Runs one seed to its end, or to the first violation. */
-  public static Simulation.Report run(long seed, Plan plan) {
-    return run(seed, plan, Optional.empty());
-  }
-
-  /** Runs one seed, and gives {@code trace} a line for each event. */
-  public static Simulation.Report run(long seed, Plan plan, Optional<Consumer<String>> trace) {
-    EngineSimulation simulation = new EngineSimulation(seed, plan, trace);
-    if (simulation.log.none()) simulation.run();
-    return simulation.report();
-  }
-
-  private void run() {
-    log.note("seed %s: %s", seed, conditions);
-    try (SimulatedSystem system = SimulatedSystem.start(time)) {
-      cluster.startAll(system);
-      clients.start(system);
-      faults.begin();
-      go(plan.faulty(), () -> true);
-      faults.heal();
-      go(HEALED, () -> true);
-      if (!areAllServed()) return;
-      long quietFrom = time.nowNanos();
-      clients.readAll();
-      go(HEALED, () -> !clients.busy().isEmpty());
-      if (!areAllServed()) return;
-      judge(quietFrom);
-      scenario.finish();
-    }
-  }
-
-  private void go(Duration span, BooleanSupplier goesOn) {
-    LivelockInvariant livelock = new LivelockInvariant(time, log);
-    time.runUntil(
-        time.nowNanos() + span.toNanos(),
-        () -> log.none() && livelock.allIsWell() && goesOn.getAsBoolean());
-  }
-
-  private boolean areAllServed() {
-    if (log.none())
-      log.check(
-          clients.busy().isEmpty(),
-          "liveness: %s were not served after all was healed",
-          clients.busy());
-    return log.none();
-  }
-
-  private void judge(long quietFrom) {
-    List<Checker> checkers = new ArrayList<>(List.of(SomethingWritten.checker()));
-    if (plan.type().readLevels().contains(ReadLevel.STRONG))
-      checkers.add(Linearizability.of(Model.store()));
-    if (plan.type().readLevels().contains(ReadLevel.EVENTUAL))
-      checkers.add(Convergence.of(new TreeSet<>(nodes), quietFrom));
-    History history = clients.history();
-    for (Checker checker : checkers) {
-      Verdict verdict = checker.check(history, Budget.ofSteps(CHECKER_STEPS));
-      if (verdict instanceof Verdict.Violation wrong)
-        log.violated("%s: %s", wrong.promise(), wrong.explanation());
-      if (verdict.isUnknown()) undecided.add(verdict.promise());
-    }
-  }
-
-  private Simulation.Report report() {
-    boolean sound = log.none();
-    SortedSet<String> unmet = new TreeSet<>();
-    if (sound) plan.selection().faults().ifPresent(unmet::addAll);
-    unmet.removeAll(faults.drawn());
-    List<Operation> operations = clients.history().operations();
-    return new Simulation.Report(
-        seed,
-        conditions,
-        time.steps(),
-        Duration.ofNanos(time.nowNanos()),
-        operations.size(),
-        operations.stream().filter(each -> each.isOk() && each.action().mayWrite()).count(),
-        operations.stream().filter(Operation::isUnknown).count(),
-        log.violations().stream().filter(violation -> violation.startsWith("lost:")).count(),
-        0,
-        faults.counts(),
-        network.messages(),
-        time.traceHash(),
-        undecided,
-        log.violations(),
-        sound ? List.of() : log.trace(),
-        sound ? List.of() : faults.happened(),
-        List.of(),
-        unmet);
   }
 }

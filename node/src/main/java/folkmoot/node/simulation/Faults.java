@@ -65,9 +65,12 @@ abstract class Faults {
     return happened;
   }
 
-  /** The ids of all that the seed has drawn, whether they were to happen or not. */
-  final SortedSet<String> drawn() {
-    return drawn;
+  /** Returns the ids of the selected faults that were never drawn. */
+  final SortedSet<String> unmet() {
+    SortedSet<String> unmet = new TreeSet<>();
+    selection.faults().ifPresent(unmet::addAll);
+    unmet.removeAll(drawn);
+    return unmet;
   }
 
   /** The seed has drawn a fault: true if it is to happen. */

@@ -1,315 +1,124 @@
 package folkmoot.node.simulation;
 
-import folkmoot.gateway.Answer;
-import folkmoot.gateway.Gateway;
-import folkmoot.protocol.catalog.Keyspace;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import folkmoot.gateway.client.RequestOptions;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
-import folkmoot.protocol.client.Role;
 import folkmoot.protocol.once.Digest;
-import folkmoot.protocol.token.SessionToken;
-import java.nio.charset.StandardCharsets;
+import folkmoot.protocol.once.Keeping;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
-import java.util.Random;
-import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
-/**
- * One client that does one operation after the other at the gateways of any nodes, which do what
- * they can within its time. Some writes bear an idempotency key: these it sends again, elsewhere,
- * until it knows what became of them, and that is still one operation; an answered one it now and
- * then asks for once more, and now and then it takes its key for something else.
- */
-final class GatewayClient {
-  sealed interface Command {}
+/** Asks the gateways of any nodes. It gives some writes an idempotency key, and repeats those. */
+final class GatewayClient extends RaftClient {
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+  private static final int MAX_REPEATS = 4;
 
-  private record Next() implements Command {}
-
-  private record Told(long request, Answer answer) implements Command {}
-
-  private record GiveUp(long request) implements Command {}
-
-  /** Stop asking, after one last write that must succeed. */
-  record Finish() implements Command {}
-
-  /** A write with a key, and the answer to it. */
   private record Keyed(Operation operation, IdempotencyKey key, ClientReply reply) {}
 
-  /** What a gateway is given to answer in; elections fit in. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+  /** The group remembers keys for longer than the seed lasts. */
+  private final boolean areKeysKept;
 
-  private static final Duration PATIENCE = TIMEOUT.plusMillis(300);
-  private static final int MOST_REPEATS = 4;
-
-  private final ActorRef<Command> self;
-  private final TimerScheduler<Command> timers;
-  private final ClientSurroundings world;
-  private final SeededRandom seededRandom;
-  private final boolean remembered;
-  private final Tasks tasks;
-
-  private Random chance;
-  private long number;
-  private long request;
-  private int node;
-  private Operation operation;
   private Optional<IdempotencyKey> key = Optional.empty();
   private Optional<Keyed> answered = Optional.empty();
-  private boolean asksOnceMore;
+  private boolean repeatsAnswered;
   private int repeats;
-  private long invokedNanos;
 
-  /** What it has seen, and what of that it has told with what it asks now. */
-  private SessionToken token = SessionToken.EMPTY;
-
-  private SessionToken bears = SessionToken.EMPTY;
-  private boolean finishing;
-
-  private GatewayClient(
-      ActorContext<Command> context,
-      TimerScheduler<Command> timers,
-      ClientSurroundings world,
-      SeededRandom seededRandom) {
-    this.self = context.getSelf();
-    this.timers = timers;
-    this.world = world;
-    this.seededRandom = seededRandom;
-    this.remembered =
-        world.conditions().memory().idempotencyKeys().most() >= 1000
-            && world.conditions().memory().idempotencyKeys().millis() >= 600_000;
-    this.tasks = new Tasks(world.conditions().workload());
-    this.chance = seededRandom.of(world.name(), 0);
+  GatewayClient(Context context, int client) {
+    super(context, client);
+    Keeping keys = conditions.memory().idempotencyKeys();
+    this.areKeysKept = keys.most() >= 1000 && keys.millis() >= 600_000;
   }
 
-  static Behavior<Command> create(ClientSurroundings world, SeededRandom seededRandom) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  GatewayClient client = new GatewayClient(context, timers, world, seededRandom);
-                  client.pause();
-                  return client.asking();
-                }));
-  }
-
-  private Behavior<Command> asking() {
-    return Behaviors.receive(Command.class)
-        .onMessage(Next.class, next -> onNext())
-        .onMessage(Told.class, told -> onTold(told))
-        .onMessage(GiveUp.class, giveUp -> onGiveUp(giveUp.request()))
-        .onMessage(Finish.class, finish -> onFinish())
-        .build();
-  }
-
-  private Behavior<Command> onFinish() {
-    finishing = true;
-    return Behaviors.same();
-  }
-
-  private void pause() {
-    number++;
-    chance = seededRandom.of(world.name(), number);
-    long millis = 1 + chance.nextInt(world.conditions().clientPauseMillis());
-    timers.startSingleTimer("pause", new Next(), Duration.ofMillis(millis));
-  }
-
-  // ---- asking
-
-  private Behavior<Command> onNext() {
-    if (!finishing && !world.isSelected(number)) {
-      pause();
-      return Behaviors.same();
-    }
-    String text = world.number() + "." + number;
-    Workload workload = world.conditions().workload();
-    operation = finishing ? world.lastPut(chance, text) : draw(workload, text);
-    asksOnceMore = false;
+  @Override
+  Operation draw(String text) {
+    repeatsAnswered = false;
     key = Optional.empty();
-    if (operation instanceof Operation.Write && !finishing) mark(text);
     repeats = 0;
-    node = chance.nextInt(world.nodes());
-    invokedNanos = world.nowNanos().getAsLong();
-    world.asked(number, operation);
-    boolean goesByIt =
-        operation instanceof Operation.Query query
-            && query.level().awaitsToken()
-            && query.level() != ReadLevel.STRONG;
-    bears = !finishing && (goesByIt || chance.nextInt(3) == 0) ? token : SessionToken.EMPTY;
-    ask();
-    return Behaviors.same();
-  }
-
-  private Operation draw(Workload workload, String text) {
-    int share = world.conditions().tasks();
-    return share > 0 && chance.nextInt(10) < share
-        ? tasks.draw(chance, text)
-        : strong(workload.draw(chance, text, 0, world.nodes()));
-  }
-
-  /** What a gateway promises of its own writes it promises to those who stay with it. */
-  private static Operation strong(Operation drawn) {
-    return drawn instanceof Operation.Read read && read.level() == ReadLevel.READ_YOUR_WRITES
-        ? new Operation.Read(read.key(), ReadLevel.SESSION, 0)
-        : drawn;
-  }
-
-  private void mark(String text) {
-    int lot = chance.nextInt(8);
-    if (answered.isPresent() && lot == 0 && remembered) {
-      asksOnceMore = true;
-      operation = answered.get().operation();
+    if (isFinishing) return lastPut(text);
+    Operation drawn =
+        random.nextInt(10) < conditions.tasks()
+            ? tasks.draw(random, text)
+            : conditions.workload().draw(random, text, 0, conditions.nodes());
+    if (drawn instanceof Operation.Read read && read.level() == ReadLevel.READ_YOUR_WRITES)
+      return new Operation.Read(read.key(), ReadLevel.SESSION, 0);
+    if (!(drawn instanceof Operation.Write)) return drawn;
+    int lot = random.nextInt(8);
+    Digest digest = Digest.of(text.getBytes(UTF_8));
+    if (answered.isPresent() && lot == 0 && areKeysKept) {
+      repeatsAnswered = true;
       key = Optional.of(answered.get().key());
-    } else if (answered.isPresent() && lot == 1) {
-      key = Optional.of(new IdempotencyKey(answered.get().key().name(), digest(text)));
-    } else if (lot < 5) {
-      key = Optional.of(new IdempotencyKey(digest(text), digest(text)));
+      return answered.get().operation();
     }
+    if (answered.isPresent() && lot == 1)
+      key = Optional.of(new IdempotencyKey(answered.get().key().name(), digest));
+    else if (lot < 5) key = Optional.of(new IdempotencyKey(digest, digest));
+    return drawn;
   }
 
-  private static Digest digest(String text) {
-    return Digest.of(text.getBytes(StandardCharsets.UTF_8));
+  @Override
+  void ask() {
+    node = anyNode();
+    send(
+        new Request(
+            chosenNode(),
+            RaftCluster.GROUP,
+            operation,
+            true,
+            RequestOptions.of(TIMEOUT).withToken(sent).withKey(key)),
+        this::onReply);
   }
 
-  private void ask() {
-    if (finishing) node = world.living(node);
-    request++;
-    long asked = request;
-    world
-        .findings()
-        .note(
-            "client-%s#%s asks the gateway of node-%s: %s%s",
-            world.number(),
-            number,
-            node + 1,
-            TraceFormatter.lazily(operation),
-            key.isPresent() ? " with a key" : "");
-    timers.startSingleTimer("patience", new GiveUp(asked), PATIENCE);
-    world
-        .gatewayOf()
-        .apply(node)
-        .ifPresent(
-            gateway ->
-                gateway.tell(
-                    new Gateway.Submit(
-                        Keyspace.DEFAULT,
-                        operation,
-                        false,
-                        true,
-                        TIMEOUT,
-                        key,
-                        bears,
-                        "",
-                        answer -> self.tell(new Told(asked, answer)))));
-  }
-
-  // ---- being told
-
-  private Behavior<Command> onTold(Told told) {
-    if (told.request() != request || operation == null) return Behaviors.same();
-    world.findings().note("client-%s#%s is told %s", world.number(), number, told.answer());
-    ClientReply reply = reply(told.answer());
-    world.invariants().acknowledged(world.name(), reply);
-    world.told(operation, bears, invokedNanos, reply);
-    token = ClientSurroundings.after(token, reply);
-    tasks.learn(operation, reply);
-    boolean notKnown =
-        reply instanceof ClientReply.Unknown || reply instanceof ClientReply.SessionLost;
-    // Of an earlier request nobody has said that it did nothing.
-    if (notKnown || (reply.nothingApplied() && repeats > 0)) again();
-    else if (asksOnceMore) compare(reply);
-    else if (reply.nothingApplied()) refused(reply);
-    else done(Optional.of(reply));
-    return Behaviors.same();
-  }
-
-  /** In the words of engines. */
-  private ClientReply reply(Answer answer) {
-    if (answer instanceof Answer.Replied replied) return replied.reply();
-    ClientReply.Served gateway =
-        new ClientReply.Served("node-" + (node + 1), Role.RECOVERING, Optional.empty());
-    return answer instanceof Answer.Timeout
-        ? new ClientReply.Unknown(request, "silence", gateway)
-        : new ClientReply.Unavailable(request, answer.toString(), gateway);
-  }
-
-  private Behavior<Command> onGiveUp(long ofRequest) {
-    if (ofRequest == request && operation != null) again();
-    return Behaviors.same();
-  }
-
-  /** With a key that is surely remembered it is asked for again; else nobody knows. */
-  private void again() {
-    repeats++;
-    if (key.isPresent() && remembered && repeats <= MOST_REPEATS) {
-      node = chance.nextInt(world.nodes());
+  private void onReply(Optional<ClientReply> told) {
+    told.ifPresent(reply -> invariants.acknowledged(name, reply));
+    told.ifPresent(this::learn);
+    Optional<ClientReply> reply =
+        decided(told).filter(any -> repeats == 0 || !any.nothingApplied());
+    if (reply.isEmpty() && key.isPresent() && areKeysKept && ++repeats <= MAX_REPEATS) {
       ask();
-    } else if (asksOnceMore) {
-      end();
+    } else if (repeatsAnswered) {
+      reply.ifPresent(this::compareWithFirst);
+      end(false);
+    } else if (reply.filter(ClientReply::nothingApplied).isPresent()) {
+      history.refused(name, operation, invokedNanos, reply.get());
+      end(false);
     } else {
-      done(Optional.empty());
+      if (key.isPresent() && reply.isPresent())
+        answered = Optional.of(new Keyed(operation, key.get(), reply.get()));
+      end(record(History.BY_CONTENT, reply) && operation instanceof Operation.Put);
     }
   }
 
-  /** A repeated write gets the first answer, whichever node gives it now (thesis §6.3). */
-  private void compare(ClientReply reply) {
+  private void compareWithFirst(ClientReply reply) {
     ClientReply first = answered.orElseThrow().reply();
-    boolean same =
-        reply.nothingApplied() && !(reply instanceof ClientReply.Conflict)
-            || (first instanceof ClientReply.Absent
-                && reply instanceof ClientReply.Absent absent
-                && absent.repeated())
-            || (first instanceof ClientReply.Undone was
-                && reply instanceof ClientReply.Undone is
-                && is.repeated()
-                && is.why() == was.why()
-                && is.version() == was.version())
-            || (first instanceof ClientReply.Counted was
-                && reply instanceof ClientReply.Counted is
-                && is.firstLeader().isPresent()
-                && is.value() == was.value()
-                && is.version() == was.version())
-            || (first instanceof ClientReply.Ran was
-                && reply instanceof ClientReply.Ran is
-                && is.firstLeader().isPresent()
-                && is.succeeded() == was.succeeded()
-                && is.results().equals(was.results())
-                && is.version() == was.version())
-            || (first instanceof ClientReply.Written was
-                && reply instanceof ClientReply.Written is
-                && is.firstLeader().isPresent()
-                && is.version() == was.version()
-                && is.count() == was.count()
-                && is.copies() == was.copies());
-    world.findings().check(same, "thesis §6.3: told %s, and first %s", reply, first);
-    end();
+    boolean isRefused = reply.nothingApplied() && !(reply instanceof ClientReply.Conflict);
+    log.check(
+        isRefused || (isReplay(reply) && result(reply).equals(result(first))),
+        "thesis §6.3: told %s, and first %s",
+        reply,
+        first);
   }
 
-  private void refused(ClientReply reply) {
-    world.history().refused(world.name(), operation, invokedNanos, reply);
-    end();
+  private static boolean isReplay(ClientReply reply) {
+    return (reply instanceof ClientReply.Absent absent && absent.repeated())
+        || (reply instanceof ClientReply.Undone undone && undone.repeated())
+        || (reply instanceof ClientReply.Counted counted && counted.firstLeader().isPresent())
+        || (reply instanceof ClientReply.Ran ran && ran.firstLeader().isPresent())
+        || (reply instanceof ClientReply.Written written && written.firstLeader().isPresent());
   }
 
-  private void done(Optional<ClientReply> reply) {
-    if (key.isPresent() && reply.isPresent()) {
-      answered = Optional.of(new Keyed(operation, key.get(), reply.get()));
-    }
-    boolean known = world.ended(History.BY_CONTENT, operation, invokedNanos, reply);
-    boolean last = finishing && known && operation instanceof Operation.Put;
-    end();
-    if (!last) return;
-    timers.cancel("pause");
-    world.history().finished(world.name());
-  }
-
-  private void end() {
-    operation = null;
-    timers.cancel("patience");
-    pause();
+  /** Returns the fields that a repetition must have as the first answer had them. */
+  private static List<?> result(ClientReply reply) {
+    if (reply instanceof ClientReply.Undone it) return List.of(it.why(), it.version());
+    if (reply instanceof ClientReply.Counted it) return List.of(it.value(), it.version());
+    if (reply instanceof ClientReply.Ran it)
+      return List.of(it.succeeded(), it.results(), it.version());
+    if (reply instanceof ClientReply.Written it)
+      return List.of(it.version(), it.count(), it.copies());
+    return List.of(reply.getClass());
   }
 }

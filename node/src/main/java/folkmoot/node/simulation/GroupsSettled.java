@@ -31,17 +31,14 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  */
 final class GroupsSettled {
   private final ViolationLog log;
-  private final SimulatedCluster cluster;
+  private final RaftCluster cluster;
   private final GroupInvariants invariants;
   private final CatalogJudge catalogs;
   private final SortedMap<String, Integer> termsBeforeQuiet = new TreeMap<>();
   private int awaited;
 
   GroupsSettled(
-      ViolationLog log,
-      SimulatedCluster cluster,
-      GroupInvariants invariants,
-      CatalogJudge catalogs) {
+      ViolationLog log, RaftCluster cluster, GroupInvariants invariants, CatalogJudge catalogs) {
     this.log = log;
     this.cluster = cluster;
     this.invariants = invariants;
@@ -93,7 +90,7 @@ final class GroupsSettled {
         awaited++;
         ActorRef<Journal.Event> answer =
             system.spawn(inspector(machine.voter, group), "inspector-" + awaited);
-        cluster.doors(machine).journal.tell(new Journal.Open(group, answer));
+        cluster.running(machine).actors.journal.tell(new Journal.Open(group, answer));
       }
     }
   }
@@ -108,12 +105,7 @@ final class GroupsSettled {
   }
 
   private StateStore store(SimulatedMachine machine, String group) {
-    return cluster
-        .doors(machine)
-        .stores
-        .get(
-            Keyspace.storageOf(
-                group, invariants.find(group).orElseThrow().replicaOn(machine.voter)));
+    return cluster.running(machine).store(group);
   }
 
   /** Returns what still has to happen after changes of the nodes: moves, removals and transfers. */

@@ -40,7 +40,7 @@ final class LivenessInvariant {
   private final VirtualTime time;
   private final SimulatedNetwork network;
   private final ViolationLog findings;
-  private final SimulatedCluster cluster;
+  private final RaftCluster cluster;
   private final RaftInvariants invariants;
   private final SortedMap<String, Long> leadsSinceNanos = new TreeMap<>();
   private final SortedMap<Voter, Speech> speeches = new TreeMap<>();
@@ -53,10 +53,7 @@ final class LivenessInvariant {
    * @param spareEntries how many entries a log keeps for followers that are slow
    */
   LivenessInvariant(
-      Machines.World world,
-      SimulatedCluster cluster,
-      RaftInvariants invariants,
-      long spareEntries) {
+      Machines.World world, RaftCluster cluster, RaftInvariants invariants, long spareEntries) {
     this.spareEntries = spareEntries;
     this.time = world.time();
     this.network = world.network();
@@ -163,14 +160,14 @@ final class LivenessInvariant {
     SimulatedMachine first =
         cluster.members().stream().filter(SimulatedMachine::isAlive).findFirst().orElseThrow();
     findings.check(
-        cluster.doors(machine).store().appliedIndex() == committed
-            && cluster.doors(machine).store().contentHash()
-                == cluster.doors(first).store().contentHash(),
+        cluster.running(machine).store().appliedIndex() == committed
+            && cluster.running(machine).store().contentHash()
+                == cluster.running(first).store().contentHash(),
         "state machine safety: %s and %s have applied %s and %s of %s and differ",
         machine.voter,
         first.voter,
-        cluster.doors(machine).store().appliedIndex(),
-        cluster.doors(first).store().appliedIndex(),
+        cluster.running(machine).store().appliedIndex(),
+        cluster.running(first).store().appliedIndex(),
         committed);
   }
 
@@ -213,7 +210,7 @@ final class LivenessInvariant {
       for (SimulatedMachine machine : cluster.members()) {
         if (!machine.isAlive()) continue;
         Optional<Long> version =
-            cluster.doors(machine).store().get(key).map(StateStore.Versioned::version);
+            cluster.running(machine).store().get(key).map(StateStore.Versioned::version);
         boolean isThere =
             write.operation() instanceof Operation.Delete
                 ? version.isEmpty()
@@ -241,7 +238,7 @@ final class LivenessInvariant {
     SimulatedMachine any =
         cluster.members().stream().filter(SimulatedMachine::isAlive).findFirst().orElseThrow();
     for (String key : keys) {
-      cluster.doors(any).store().get(key).ifPresent(found -> content.put(key, found));
+      cluster.running(any).store().get(key).ifPresent(found -> content.put(key, found));
     }
     return content;
   }

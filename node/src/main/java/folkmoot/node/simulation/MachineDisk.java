@@ -19,8 +19,6 @@ final class MachineDisk {
 
   private final SortedMap<String, SortedMapStateStore.Medium> media = new TreeMap<>();
 
-  private final SortedMap<String, SimulatedRowStore> rows = new TreeMap<>();
-
   /** Whose states were put aside, and are not rebuilt yet. */
   private final SortedSet<String> lacking = new TreeSet<>();
 
@@ -28,12 +26,17 @@ final class MachineDisk {
   private final VirtualTime time;
   private final ViolationLog log;
   private final Random chance;
+  private SimulatedRowStore rows;
   private SimulatedDisk files = new SimulatedDisk();
   private boolean fails;
   private boolean rotten;
   private boolean found;
   private boolean stateRotten;
   private boolean late;
+
+  /** The node has written down that the members of the cluster have changed. */
+  boolean hasGrown;
+
   private long fullUntilNanos;
   private OptionalLong usable = OptionalLong.empty();
   private long slowUntilNanos;
@@ -70,13 +73,12 @@ final class MachineDisk {
   }
 
   boolean hasRows() {
-    return !rows.isEmpty();
+    return rows != null;
   }
 
-  /** The rows on the disk of this name; each disk that the machine ever had has its own. */
-  SimulatedRowStore rows(String diskId) {
-    return rows.computeIfAbsent(
-        diskId, first -> new SimulatedRowStore(() -> fullUntilNanos > time.nowNanos()));
+  SimulatedRowStore rows() {
+    if (rows == null) rows = new SimulatedRowStore(() -> fullUntilNanos > time.nowNanos());
+    return rows;
   }
 
   /** Up to where the state of this group would be here after a crash; 0 for none. */

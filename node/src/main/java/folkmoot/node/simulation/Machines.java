@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Random;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -21,7 +22,24 @@ final class Machines {
 
   /** What all machines share. */
   record World(
-      VirtualTime time, SimulatedNetwork network, ViolationLog findings, SeededRandom lots) {}
+      VirtualTime time, SimulatedNetwork network, ViolationLog findings, SeededRandom lots) {
+    /**
+     * @param trace is told each event as a line
+     */
+    static World of(long seed, Optional<Consumer<String>> trace) {
+      SeededRandom lots = new SeededRandom(seed);
+      VirtualTime time = new VirtualTime(lots);
+      ViolationLog log =
+          trace
+              .map(lines -> new ViolationLog(time::nowNanos, lines))
+              .orElseGet(() -> new ViolationLog(time::nowNanos));
+      return new World(time, new SimulatedNetwork(time, lots), log, lots);
+    }
+
+    void after(int millis, Runnable action) {
+      time.laterForNobody(Duration.ofMillis(millis).toNanos(), action);
+    }
+  }
 
   /**
    * What a seed decides about machines.
@@ -31,15 +49,15 @@ final class Machines {
    * @param connections whether the end of a process is noticed by its peers
    */
   record Settings(
-      int machines, double maxDrift, int wallSkewMillis, SimulatedConnections.Kind connections) {}
-
-  /** Is told by the actors of a process how it ends. */
-  interface Ending {
-    /** An actor has failed, and with it the process. */
-    void failed(String actor, Throwable cause);
-
-    /** The process has stopped, as it was asked. */
-    void closed();
+      int machines, double maxDrift, int wallSkewMillis, SimulatedConnections.Kind connections) {
+    static Settings draw(int machines, int maxSkewMillis, Random random) {
+      List<SimulatedConnections.Kind> kinds = List.of(SimulatedConnections.Kind.values());
+      return new Settings(
+          machines,
+          random.nextBoolean() ? 0.05 : 0,
+          new int[] {0, 500, maxSkewMillis}[random.nextInt(3)],
+          kinds.get(random.nextInt(kinds.size())));
+    }
   }
 
   /** What runs on the machines: one process on each. */
@@ -116,8 +134,12 @@ final class Machines {
   }
 
   SimulatedMachine member(Voter voter) {
+    return member(voter.nodeId());
+  }
+
+  SimulatedMachine member(String nodeId) {
     return members.stream()
-        .filter(each -> each.voter.nodeId().equals(voter.nodeId()))
+        .filter(each -> each.voter.nodeId().equals(nodeId))
         .findFirst()
         .orElseThrow();
   }

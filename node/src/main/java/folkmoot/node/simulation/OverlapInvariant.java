@@ -22,7 +22,7 @@ final class OverlapInvariant {
     this.cluster = cluster;
     this.read = read;
     this.log = log;
-    cluster.catalog().onRevision(group -> check(acknowledged));
+    cluster.onRevision(group -> check(acknowledged));
   }
 
   /** Each read at the level must see this write from now on. */
@@ -32,7 +32,7 @@ final class OverlapInvariant {
   }
 
   private void check(SeenWrites writes) {
-    List<SimulatedMachine> members = cluster.machinesOf(cluster.catalog().group().settled());
+    List<SimulatedMachine> members = cluster.machinesOf(cluster.group().settled());
     SortedMap<Dot, List<SimulatedMachine>> lacking = new TreeMap<>();
     for (SimulatedMachine machine : members)
       if (cluster.isComplete(machine))

@@ -172,10 +172,7 @@ final class PbftOperator {
   }
 
   private void write(Keyspace.Group next) {
-    world
-        .findings()
-        .note("the catalog has revision %s: %s, %s", next.revision(), next.members(), next.move());
     epochs.of(Epoch.of(next));
-    cluster.catalogs().write(cluster.catalogs().latest().with(next));
+    cluster.revise(next);
   }
 }

@@ -49,7 +49,7 @@ final class QuorumFaults extends Faults {
     this.losesDisks = losesDisks;
     this.operator = operator;
     this.lots = world.lots();
-    cluster.catalog().onRevision(this::strikeMove);
+    cluster.onRevision(this::strikeMove);
   }
 
   /** A step of a move is short, so faults by the clock would seldom hit it. */

@@ -18,7 +18,7 @@ final class QuorumOperator {
   private static final int PAUSE_MILLIS = 1200;
 
   private final VirtualTime time;
-  private final QuorumCatalog catalog;
+  private final QuorumCluster cluster;
   private final Machines machines;
   private final Random chance;
   private final int fewest;
@@ -31,7 +31,7 @@ final class QuorumOperator {
    */
   QuorumOperator(Machines.World world, QuorumCluster cluster, int fewest) {
     this.time = world.time();
-    this.catalog = cluster.catalog();
+    this.cluster = cluster;
     this.machines = cluster.machines();
     this.chance = world.lots().of("operator", 0);
     this.fewest = fewest;
@@ -58,9 +58,9 @@ final class QuorumOperator {
   }
 
   private void change() {
-    boolean isMoving = catalog.group().move().isPresent();
+    boolean isMoving = cluster.group().move().isPresent();
     if (isMoving && chance.nextInt(8) > 0) return;
-    List<String> wanted = nodes(catalog.group().settled());
+    List<String> wanted = nodes(cluster.group().settled());
     if (isMoving && chance.nextBoolean()) {
       machines.count("move_undone");
     } else {
@@ -73,29 +73,29 @@ final class QuorumOperator {
       if (isMoving) machines.count("move_redirected");
       machines.count(adds && removes ? "copy_exchanged" : adds ? "copy_added" : "copy_removed");
     }
-    catalog.moveTo(wanted);
+    cluster.moveTo(wanted);
   }
 
   private void remove(SimulatedMachine machine) {
-    Keyspace.Group group = catalog.group();
+    Keyspace.Group group = cluster.group();
     String nodeId = machine.voter.nodeId();
     if (!group.isAt(nodeId)) {
       lost = Optional.empty();
       machines.start(machine);
     } else if (group.move().filter(move -> !move.lost().contains(nodeId)).isPresent()) {
-      catalog.declareLost(List.of(nodeId));
+      cluster.declareLost(List.of(nodeId));
     } else if (nodes(group.members()).contains(nodeId)) {
       List<String> wanted = nodes(group.settled());
       if (wanted.remove(nodeId) && (wanted.size() < fewest || chance.nextBoolean()))
         spare().stream().findFirst().ifPresent(wanted::add);
-      catalog.moveTo(wanted);
+      cluster.moveTo(wanted);
     }
   }
 
   /** Returns the nodes that can join, in random order. */
   private List<String> spare() {
     List<String> spare = nodes(machines.voters());
-    spare.removeAll(nodes(catalog.group().settled()));
+    spare.removeAll(nodes(cluster.group().settled()));
     Collections.shuffle(spare, chance);
     return spare;
   }

@@ -69,11 +69,10 @@ final class RaftFault extends Fault {
 
   private final String id;
   private final Faults faults;
-  private final SimulatedCluster cluster;
+  private final RaftCluster cluster;
   private final Conditions conditions;
 
-  RaftFault(
-      String id, Random chance, Faults faults, SimulatedCluster cluster, Conditions conditions) {
+  RaftFault(String id, Random chance, Faults faults, RaftCluster cluster, Conditions conditions) {
     super(id, chance, faults, conditions.journal().reserveBytes());
     this.id = id;
     this.faults = faults;

@@ -10,7 +10,7 @@ import java.util.SortedMap;
  * leader, beside those by the clock.
  */
 final class RaftFaults extends Faults {
-  private final SimulatedCluster cluster;
+  private final RaftCluster cluster;
   private final Conditions conditions;
   private final SeededRandom seededRandom;
   private long installing;
@@ -18,7 +18,7 @@ final class RaftFaults extends Faults {
   private int figure8Act;
 
   RaftFaults(
-      Machines.World world, SimulatedCluster cluster, Conditions conditions, Selection selection) {
+      Machines.World world, RaftCluster cluster, Conditions conditions, Selection selection) {
     super(world, cluster.machines(), selection, conditions.faultPauseMillis());
     this.cluster = cluster;
     this.conditions = conditions;

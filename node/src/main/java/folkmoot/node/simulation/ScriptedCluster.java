@@ -1,6 +1,6 @@
 package folkmoot.node.simulation;
 
-import folkmoot.node.journal.JournalRule;
+import folkmoot.node.NodeRules;
 import folkmoot.node.raft.ReplicaView;
 import folkmoot.node.simulation.SimulatedNetwork.Weather;
 import folkmoot.protocol.client.ClientReply;
@@ -22,6 +22,7 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * A whole cluster of the production actors in one thread and on virtual time, as in a {@link
@@ -40,34 +41,35 @@ public final class ScriptedCluster implements AutoCloseable {
   private final VirtualTime time;
   private final SimulatedNetwork network;
   private final RaftInvariants invariants;
-  private final SimulatedCluster cluster;
+  private final RaftCluster cluster;
   private final LivenessInvariant livenessInvariant;
-  private final SimulatedSystem system;
   private final StageRecord record = new StageRecord();
   private final SortedMap<String, SessionToken> tokens = new TreeMap<>();
   private int clients;
 
   private ScriptedCluster(StageSettings settings) {
-    SeededRandom seededRandom = new SeededRandom(settings.seed());
     Conditions conditions = settings.conditions();
-    time = new VirtualTime(seededRandom);
-    log = new ViolationLog(time::nowNanos);
+    Machines.World world = Machines.World.of(settings.seed(), Optional.empty());
+    time = world.time();
+    log = world.findings();
+    network = world.network();
     livelockInvariant = new LivelockInvariant(time, log);
-    network = new SimulatedNetwork(time, seededRandom);
     invariants = new RaftInvariants(log, settings.nodes(), conditions.applied());
-    Machines.World world = new Machines.World(time, network, log, seededRandom);
+    NodeRules rules =
+        NodeRules.STANDARD
+            .with(settings.rules())
+            .with(settings.failover())
+            .with(settings.backOff());
     cluster =
-        new SimulatedCluster(
+        new RaftCluster(
             world,
             conditions,
-            GroupInvariants.of(SimulatedCluster.GROUP, invariants),
-            new SimulatedCluster.Rules(
-                settings.rules(), JournalRule.strict(), settings.failover(), settings.backOff()),
+            GroupInvariants.of(RaftCluster.GROUP, invariants),
+            rules,
             Optional.empty());
     livenessInvariant =
         new LivenessInvariant(world, cluster, invariants, conditions.snapshots().spareEntries());
-    system = SimulatedSystem.start(time);
-    cluster.startAll(system);
+    cluster.startAll();
     livenessInvariant.watchLeaders();
   }
 
@@ -78,7 +80,7 @@ public final class ScriptedCluster implements AutoCloseable {
 
   @Override
   public void close() {
-    system.close();
+    cluster.close();
   }
 
   // ---- time
@@ -285,14 +287,21 @@ public final class ScriptedCluster implements AutoCloseable {
     StageRecord.Asked asked = record.ask(client, operation, time.nowNanos());
     clients++;
     ActorRef<ClientReply> replies =
-        system.spawn(
-            StageClient.create(reply -> answer(asked, reply, answered)), "client-" + clients);
+        cluster
+            .system()
+            .spawn(
+                Behaviors.receiveMessage(
+                    reply -> {
+                      answer(asked, reply, answered);
+                      return Behaviors.stopped();
+                    }),
+                "client-" + clients);
     log.note("%s asks node-%s: %s", client, node, TraceFormatter.lazily(operation));
     cluster
-        .engineOf(node - 1)
+        .node(node - 1)
         .ifPresent(
-            engine ->
-                engine.tell(
+            running ->
+                running.actors.engines.accept(
                     new ClientRequest(
                         client,
                         asked.number(),
@@ -307,7 +316,7 @@ public final class ScriptedCluster implements AutoCloseable {
     log.note("%s is told %s", asked.client(), TraceFormatter.lazily(reply));
     invariants.acknowledged(asked.client(), reply);
     SessionToken before = tokens.getOrDefault(asked.client(), SessionToken.EMPTY);
-    tokens.put(asked.client(), ClientSurroundings.after(before, reply));
+    tokens.put(asked.client(), RaftClient.after(before, reply));
     if (reply.nothingApplied()) invariants.refused(asked.client(), asked.number());
     record.answered(asked, reply, time.nowNanos());
     answered.accept(reply);
@@ -361,10 +370,10 @@ public final class ScriptedCluster implements AutoCloseable {
             .allMatch(
                 machine ->
                     machine.isAlive()
-                        && cluster.doors(machine).store() != null
+                        && cluster.running(machine).store() != null
                         && invariants.commitOf(machine.voter).orElse(0L) == committed
                         && invariants.logOf(machine.voter).size() == committed
-                        && cluster.doors(machine).store().appliedIndex() == committed);
+                        && cluster.running(machine).store().appliedIndex() == committed);
   }
 
   private SortedSet<String> keys() {

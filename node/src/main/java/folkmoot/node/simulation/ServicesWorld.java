@@ -22,8 +22,7 @@ import java.util.function.Consumer;
 /** Lets the users of the services ask any node, and lets their judges read the committed logs. */
 record ServicesWorld(
     Machines.World around,
-    SimulatedSystem system,
-    SimulatedCluster cluster,
+    RaftCluster cluster,
     CatalogJudge catalogs,
     GroupInvariants invariants,
     Random chance) {
@@ -31,6 +30,10 @@ record ServicesWorld(
 
   /** A transaction that was applied for the first time, and the log time of its entry. */
   record Applied(long index, long millis, Transaction transaction, boolean succeeded) {}
+
+  SimulatedSystem system() {
+    return cluster.system();
+  }
 
   ViolationLog log() {
     return around.findings();
@@ -57,8 +60,8 @@ record ServicesWorld(
     around.time().laterForNobody(delay.toNanos(), action);
   }
 
-  private Optional<SimulatedNode.Handles> anyNode() {
-    return cluster.doorsIfAlive(cluster.members().get(chance.nextInt(cluster.members().size())));
+  private Optional<SimulatedNode> anyNode() {
+    return cluster.node(cluster.members().get(chance.nextInt(cluster.members().size())));
   }
 
   /** Has the keyspace of the services created, and then runs an action. */
@@ -71,17 +74,17 @@ record ServicesWorld(
     anyNode()
         .ifPresent(
             node ->
-                node.keyspaces.tell(
+                node.actors.tellCatalog(
                     new Keyspaces.Asked(
-                        new CatalogRequest.EnableSteps(true, TIMEOUT, system.nobody().narrow()))));
+                        new CatalogRequest.EnableSteps(true, TIMEOUT, system().nobody()))));
     within(300, () -> whenEnabled(action));
   }
 
   /** Returns the client of any node, if that one runs and knows the services. */
   Optional<ServiceClient> anyClient() {
     return anyNode()
-        .filter(node -> node.directory.find(Keyspace.SERVICES).isPresent())
-        .map(SimulatedNode.Handles::services);
+        .filter(node -> node.actors.keyspaces.find(Keyspace.SERVICES).isPresent())
+        .map(node -> node.actors.services());
   }
 
   String group(String keyspace) {

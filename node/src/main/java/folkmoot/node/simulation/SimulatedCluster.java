@@ -1,312 +1,202 @@
 package folkmoot.node.simulation;
 
-import folkmoot.gateway.Gateway;
-import folkmoot.node.journal.JournalRule;
-import folkmoot.node.raft.RaftSettings;
-import folkmoot.node.watch.Watches;
-import folkmoot.protocol.catalog.Keyspace;
-import folkmoot.protocol.client.ClientRequest;
-import folkmoot.protocol.raft.BackOff;
-import folkmoot.protocol.raft.BackOffRule;
-import folkmoot.protocol.raft.Configuration;
-import folkmoot.protocol.raft.FailoverRule;
-import folkmoot.protocol.raft.RaftRules;
+import folkmoot.node.catalog.Keyspaces;
+import folkmoot.node.engine.Engine;
+import folkmoot.node.raft.RaftReplica;
+import folkmoot.protocol.client.CatalogReply;
+import folkmoot.protocol.client.CatalogRequest;
+import folkmoot.protocol.membership.FoundingRule;
+import folkmoot.protocol.membership.InitialMembers;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.IntUnaryOperator;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** Nodes with replicas of Raft groups, as processes of {@link Machines}. */
-final class SimulatedCluster implements Machines.Processes {
-  /** The group of a cluster that keeps one. */
-  static final String GROUP = "default";
+/**
+ * Runs a node on each simulated machine. All engines use this cluster; a subclass gives the
+ * environment of the nodes, and tells them their groups.
+ */
+abstract class SimulatedCluster implements Machines.Processes, AutoCloseable {
+  private static final int HELLO_MILLIS = 250;
 
-  /** How many copies there are of a group of a catalog, if there are as many nodes. */
-  private static final int COPIES = 3;
-
-  private final SimulatedNetwork network;
-  private final GroupInvariants invariants;
-  private final ViolationLog log;
-  private final Conditions conditions;
-  private final boolean isBusy;
-  private final Rules rules;
-  private final Optional<SimulatedGroups.Hosting> hosting;
+  final Machines.World world;
   private final Machines machines;
-
-  /** Of the processes that are alive, by their voters. */
-  private final SortedMap<Voter, SimulatedNode.Handles> handles = new TreeMap<>();
-
+  private final Optional<InitialMembers> founding;
+  private final SortedMap<String, SimulatedNode> nodes = new TreeMap<>();
   private SimulatedSystem system;
-  private boolean damagesDisks = true;
+  private long catalogRequests;
 
-  /**
-   * @param hosting what it takes to keep the groups that a catalog names; empty for one group
-   */
-  SimulatedCluster(
-      Machines.World world,
-      Conditions conditions,
-      GroupInvariants invariants,
-      Rules rules,
-      Optional<SimulatedGroups.Hosting> hosting) {
-    this.hosting = hosting;
-    this.network = world.network();
-    this.log = world.findings();
-    this.invariants = invariants;
-    this.conditions = conditions;
-    this.rules = rules;
-    this.machines =
-        new Machines(
-            world,
-            new Machines.Settings(
-                conditions.nodes(),
-                conditions.maxDrift(),
-                conditions.wallSkewMillis(),
-                conditions.connections()),
-            this);
-    this.isBusy = world.lots().isEvery(5);
-    if (hosting.isPresent() && world.lots().of("flushes", 0).nextBoolean())
-      members().forEach(machine -> machine.disk().flushesLate());
+  SimulatedCluster(Machines.World world, Machines.Settings settings) {
+    this.world = world;
+    this.machines = new Machines(world, settings, this);
+    this.founding = Optional.of(FoundingRule.of(machines.voters()));
   }
 
-  /** By which all nodes decide. */
-  record Rules(RaftRules raft, JournalRule journal, FailoverRule failover, BackOffRule backOff) {
-    private static final BackOffRule FIXED_TIMEOUTS =
-        new BackOffRule() {
-          @Override
-          public int factor(BackOff backOff) {
-            return 1;
-          }
-        };
+  abstract SimulatedEnvironment environment(SimulatedMachine machine);
 
-    /**
-     * Every seventh seed backs off. The faults come so often that its timeouts stay long, and most
-     * mistakes are found in runs with many elections.
-     */
-    static Rules of(RaftRules raft, JournalRule journal, SeededRandom seed) {
-      return new Rules(
-          raft,
-          journal,
-          FailoverRule.inTurn(),
-          seed.isEvery(7) ? BackOffRule.DOUBLING : FIXED_TIMEOUTS);
-    }
+  /** The actors of a node have started, and must learn which groups they keep. */
+  abstract void onStarted(SimulatedNode node);
+
+  void onRaftNotice(SimulatedNode node, RaftReplica.Notice notice) {
+    node.actors.onRaftNotice(notice);
   }
 
-  void startAll(SimulatedSystem on) {
-    system = on;
-    invariants.listen(
-        (group, voter) -> onWhole(voter),
-        (group, voter) -> {
-          member(voter).disk().rebuilt(Keyspace.storageOf(group, voter));
-          if (!member(voter).disk().stateIsRotten()) invariants.stateIsSound(voter.disk());
-          else if (member(voter).disk().stateHasRottedAgain()) invariants.stateRots(voter.disk());
-          machines.count("rebuilt");
-        },
-        (group, voter) -> doors(member(voter)).stores.get(Keyspace.storageOf(group, voter)));
-    machines.startAll();
+  void onEngineNotice(SimulatedNode node, Engine.Notice notice) {
+    node.actors.onEngineNotice(notice);
   }
 
-  private void onWhole(Voter voter) {
-    MachineDisk disk = member(voter).disk();
-    if (hosting.isEmpty()) disk.repaired();
-    else disk.repairedInPart();
-    if (!disk.isRotten()) invariants.isSound(voter.disk());
-    machines.count("repaired");
+  /** Tells whether a disk has never belonged to the cluster. */
+  boolean isNew(Voter disk) {
+    return false;
   }
 
-  /** What can happen to the nodes and their disks. */
-  Machines machines() {
+  final Machines machines() {
     return machines;
   }
 
-  List<SimulatedMachine> members() {
+  final List<SimulatedMachine> members() {
     return machines.members();
   }
 
-  SimulatedMachine member(Voter voter) {
+  final SimulatedMachine member(Voter voter) {
     return machines.member(voter);
   }
 
-  /** The engine and the store of a node that is alive. */
-  SimulatedNode.Handles doors(SimulatedMachine machine) {
-    return doorsIfAlive(machine).orElseThrow();
+  final SimulatedSystem system() {
+    return system;
   }
 
-  Optional<SimulatedNode.Handles> doorsIfAlive(SimulatedMachine machine) {
-    return Optional.ofNullable(handles.get(machine.voter));
+  /** Returns the node of a machine, if it runs. */
+  final Optional<SimulatedNode> node(SimulatedMachine machine) {
+    return Optional.ofNullable(nodes.get(machine.voter.nodeId()));
   }
 
-  /** Who leads, as far as anybody outside can say. */
-  @Override
-  public Optional<SimulatedMachine> primary() {
-    Optional<Voter> leader = invariants.lastLeader().map(Voter::disk);
-    for (SimulatedMachine machine : members()) {
-      if (leader.filter(machine.voter::equals).isPresent() && machine.isAlive()) {
-        return Optional.of(machine);
-      }
-    }
-    return Optional.empty();
+  /**
+   * @param index of the machine, from 0
+   */
+  final Optional<SimulatedNode> node(int index) {
+    return node(members().get(index));
   }
 
-  /** How often replicas have compacted their logs and installed snapshots. */
-  SortedMap<String, Integer> snapshotCounts() {
-    SortedMap<String, Integer> counts = new TreeMap<>();
-    if (invariants.compacted() > 0) counts.put("compaction", invariants.compacted());
-    if (invariants.installed() > 0) counts.put("snapshot", invariants.installed());
-    return counts;
+  final SimulatedNode running(SimulatedMachine machine) {
+    return node(machine).orElseThrow();
   }
 
-  Optional<ActorRef<ClientRequest>> engineOf(int node) {
-    return doorsIfAlive(members().get(node)).map(each -> each.engine);
+  /** Asks the catalog at a machine. {@code then} is called once: with the reply, or with none. */
+  final void askCatalog(
+      SimulatedMachine machine,
+      Function<ActorRef<CatalogReply>, CatalogRequest> request,
+      Duration patience,
+      Consumer<Optional<CatalogReply>> then) {
+    AtomicBoolean isTold = new AtomicBoolean();
+    Consumer<Optional<CatalogReply>> reply =
+        told -> {
+          if (!isTold.getAndSet(true)) world.after(0, () -> then.accept(told));
+        };
+    ActorRef<CatalogReply> replyTo =
+        system.spawn(
+            Behaviors.receiveMessage(
+                told -> {
+                  world.findings().note("the catalog at %s says %s", machine, told);
+                  reply.accept(Optional.of(told));
+                  return Behaviors.stopped();
+                }),
+            "catalog-request-" + ++catalogRequests);
+    CatalogRequest asked = request.apply(replyTo);
+    world.findings().note("the catalog at %s is asked: %s", machine, asked);
+    node(machine).ifPresent(node -> node.actors.tellCatalog(new Keyspaces.Asked(asked)));
+    world.after(
+        machine.isAlive() ? (int) patience.toMillis() : 20, () -> reply.accept(Optional.empty()));
   }
 
-  Optional<ActorRef<Gateway.Command>> gatewayOf(int node) {
-    return doorsIfAlive(members().get(node)).map(each -> each.gateway);
+  void startAll() {
+    system = SimulatedSystem.start(world.time());
+    machines.startAll();
+    sayHellos();
   }
 
-  Optional<ActorRef<Watches.Command>> watchesOf(int node) {
-    return doorsIfAlive(members().get(node)).map(each -> each.watches);
+  private void sayHellos() {
+    nodes
+        .values()
+        .forEach(speaker -> nodes.values().forEach(listener -> sayHello(speaker, listener)));
+    world.after(HELLO_MILLIS, this::sayHellos);
   }
 
-  /** The latest start of a node. */
-  private long incarnationOf(String nodeId) {
-    return members().stream()
-        .filter(each -> each.voter.nodeId().equals(nodeId))
-        .findFirst()
-        .orElseThrow()
-        .incarnation();
+  /** A twin speaks under the name of another node, and is not announced. */
+  private void sayHello(SimulatedNode speaker, SimulatedNode listener) {
+    Voter disk = speaker.environment.self();
+    boolean isHeard =
+        disk.equals(speaker.machine.voter)
+            && !disk.nodeId().equals(listener.environment.self().nodeId())
+            && world.network().reaches(speaker.machine.address(), listener.machine.address());
+    if (isHeard || speaker == listener)
+      listener.hear(speaker, isNew(disk) ? Optional.empty() : founding);
   }
 
   @Override
   public Consumer<Object> start(SimulatedMachine machine) {
-    if (hosting.isPresent() && machine.disk().statesAreUnreadable())
-      machine.disk().putStatesAside();
-    if (machine.disk().isRotten()) stopWhileItRecovers(machine);
-    else invariants.isSound(machine.voter);
-    SimulatedNode.Handles started = new SimulatedNode.Handles();
-    system.spawn(SimulatedNode.create(parts(machine), started, machine), machine.life().name());
-    handles.put(machine.voter, started);
-    return started.network;
+    SimulatedEnvironment environment = environment(machine);
+    system.spawn(Behaviors.setup(context -> guardian(context, environment)), machine.life().name());
+    return arrived ->
+        node(machine).ifPresent(node -> environment.receive(arrived, node.actors.transport));
   }
 
-  /** Now and then the machine stops in the middle of what a node does to a damaged disk. */
-  private void stopWhileItRecovers(SimulatedMachine machine) {
-    Random chance = machine.lot("recovery");
-    if (machines.isHealed() || chance.nextInt(3) > 0) return;
-    machine.disk().stopAfter(chance.nextInt(30));
-    machines.count("crash_while_recovering");
-  }
-
-  private SimulatedNode.Parts parts(SimulatedMachine machine) {
-    return new SimulatedNode.Parts(
-        isBusy,
-        new RaftSettings(
-            GROUP,
-            machine.voter,
-            machine.incarnation(),
-            Configuration.of(machines.voters()),
-            conditions.timing(),
-            conditions.limits(),
-            conditions.memory(),
-            conditions.snapshots()),
-        machines.voters(),
-        rules,
-        conditions.journal(),
-        machine.disk(),
-        network,
-        conditions.frames(),
-        conditions.gateways() || hosting.isPresent()
-            ? Optional.of(this::incarnationOf)
-            : Optional.empty(),
-        hosting,
-        watching(machine),
-        machine,
-        machine.lot("chance").nextLong(),
-        invariants,
-        log);
-  }
-
-  private SimulatedNode.Watching watching(SimulatedMachine machine) {
-    if (conditions.watchers() == 0) return SimulatedNode.Watching.NONE;
-    boolean asks = conditions.asks() && members().size() > 1 && machine == members().get(0);
-    return asks ? SimulatedNode.Watching.AT_OTHERS : SimulatedNode.Watching.HERE;
-  }
-
-  // ---- what happens to a node
-
-  @Override
-  public void prepareStop(SimulatedMachine machine) {
-    doors(machine).handOver.accept(system.nobody());
+  private Behavior<Object> guardian(
+      ActorContext<Object> context, SimulatedEnvironment environment) {
+    try {
+      SimulatedNode node = new SimulatedNode(context, this, environment);
+      nodes.put(node.machine.voter.nodeId(), node);
+      onStarted(node);
+      for (SimulatedNode other : nodes.values()) {
+        sayHello(node, other);
+        sayHello(other, node);
+      }
+      return node.running();
+    } catch (RuntimeException failed) {
+      environment.machine.failed("the start", failed);
+      return Behaviors.ignore();
+    }
   }
 
   @Override
-  public void stop(SimulatedMachine machine) {
-    doors(machine).close.run();
+  public final void prepareStop(SimulatedMachine machine) {
+    running(machine).actors.engines.tellAll(new Engine.PrepareStop(system.nobody()));
+  }
+
+  @Override
+  public final void stop(SimulatedMachine machine) {
+    running(machine).actors.engines.tellAll(new Engine.Stop());
+  }
+
+  @Override
+  public final void peerDown(SimulatedMachine machine, String peer) {
+    running(machine).actors.onPeerDown(peer);
   }
 
   @Override
   public void ended(SimulatedMachine machine) {
-    handles.remove(machine.voter);
-    invariants.crashed(
-        machine.voter, (group, voter) -> machine.disk().flushed(Keyspace.storageOf(group, voter)));
+    nodes.remove(machine.voter.nodeId());
   }
 
   @Override
-  public void paused(SimulatedMachine machine, Duration span) {
-    invariants.paused(machine.voter, span);
+  public void paused(SimulatedMachine machine, Duration span) {}
+
+  @Override
+  public Optional<SimulatedMachine> primary() {
+    return Optional.empty();
   }
 
   @Override
-  public void peerDown(SimulatedMachine machine, String peer) {
-    SimulatedNode.Handles told = doors(machine);
-    told.peerDown.accept(peer);
-    if (told.gateway != null) told.gateway.tell(new Gateway.PeerDown(peer));
-  }
-
-  /**
-   * Turns one bit around on the disk. Never while as many disks as are no majority are rotten
-   * already, found or not: a majority that is to recover has nobody to recover from.
-   *
-   * @return false if there is nothing that may rot
-   */
-  boolean rot(SimulatedMachine machine, Random chance) {
-    boolean another = !machine.disk().isRotten() && mayAlsoBeDamaged(machine);
-    if (machine.isLost() || machines.isHealed() || !another || !machine.disk().rot(chance))
-      return false;
-    invariants.rots(machine.voter);
-    return true;
-  }
-
-  /** From now on nothing rots. */
-  void spareDisks() {
-    damagesDisks = false;
-  }
-
-  private boolean mayAlsoBeDamaged(SimulatedMachine machine) {
-    if (!damagesDisks) return false;
-    long damaged =
-        members().stream().filter(each -> each != machine && each.disk().isDamaged()).count();
-    int copies = hosting.isPresent() ? Math.min(COPIES, members().size()) : members().size();
-    return damaged < copies - Configuration.majority(copies);
-  }
-
-  /**
-   * Damages what is flushed of the state: a record that is found out when it is read, or all of it,
-   * at the next opening. Not while as many nodes as are no majority are damaged already.
-   *
-   * @param chooser given how many choices there are, makes one; the last is all of it
-   * @return false if there is nothing to damage
-   */
-  boolean rotState(SimulatedMachine machine, IntUnaryOperator chooser) {
-    boolean another = !machine.disk().stateIsRotten() && mayAlsoBeDamaged(machine);
-    if (machine.isLost() || machines.isHealed() || !another || !machine.disk().rotState(chooser))
-      return false;
-    invariants.stateRots(machine.voter);
-    return true;
+  public final void close() {
+    if (system != null) system.close();
   }
 }

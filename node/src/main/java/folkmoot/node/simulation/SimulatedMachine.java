@@ -10,7 +10,7 @@ import folkmoot.protocol.raft.Voter;
 import java.util.Random;
 
 /** One node of a cluster over all its lives: its disk, its clock, and who it is just now. */
-final class SimulatedMachine implements Machines.Ending, Clock {
+final class SimulatedMachine implements Clock {
   /** Its node id and its present disk. */
   Voter voter;
 
@@ -24,6 +24,7 @@ final class SimulatedMachine implements Machines.Ending, Clock {
   private final long wallAheadMillis;
   private double pace;
   private long incarnation;
+  private long startsOnLostDisks;
   private VirtualTime.Life life;
   private boolean alive;
   private long endedNanos;
@@ -63,7 +64,12 @@ final class SimulatedMachine implements Machines.Ending, Clock {
   }
 
   long incarnation() {
-    return incarnation;
+    return incarnation - startsOnLostDisks;
+  }
+
+  /** A new disk has a new key. */
+  SimulatedSignatures signatures() {
+    return new SimulatedSignatures(startsOnLostDisks == 0 ? voter.nodeId() : voter.toString());
   }
 
   String address() {
@@ -128,6 +134,7 @@ final class SimulatedMachine implements Machines.Ending, Clock {
     voter = new Voter(voter.nodeId(), "disk-after-" + incarnation);
     disk = new MachineDisk(voter.nodeId(), world);
     lost = false;
+    startsOnLostDisks = incarnation;
   }
 
   void staysDown() {
@@ -144,8 +151,7 @@ final class SimulatedMachine implements Machines.Ending, Clock {
   }
 
   /** The journal must fail if the disk does, the state machine if the state is damaged. */
-  @Override
-  public void failed(String actor, Throwable cause) {
+  void failed(String actor, Throwable cause) {
     if (disk.stateIsRotten() && isForDamage(cause)) {
       log.note("%s of %s finds its state damaged", actor, voter);
       VirtualTime.Life failedLife = life;
@@ -184,8 +190,7 @@ final class SimulatedMachine implements Machines.Ending, Clock {
     return false;
   }
 
-  @Override
-  public void closed() {
+  void closed() {
     VirtualTime.Life closedLife = life;
     time.laterForNobody(0, () -> machines.closed(this, closedLife));
   }

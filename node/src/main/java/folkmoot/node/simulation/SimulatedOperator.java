@@ -1,6 +1,5 @@
 package folkmoot.node.simulation;
 
-import folkmoot.node.catalog.Keyspaces;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.NodeEntry;
 import folkmoot.protocol.client.CatalogReply;
@@ -13,7 +12,6 @@ import java.util.Random;
 import java.util.SortedSet;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * Adds, removes, wipes and replaces nodes while other faults happen. It repeats each request at any
@@ -38,28 +36,21 @@ final class SimulatedOperator {
 
   /** No node, even one that was paused, still counts a machine as alive after this time. */
   private static final Duration SURELY_SILENT =
-      SimulatedGroups.PRESENCE.plus(TIMEOUT).plusMillis(500);
+      SimulatedEnvironment.PRESENCE.plus(TIMEOUT).plusMillis(500);
 
   private final Machines.World world;
-  private final SimulatedSystem system;
-  private final SimulatedCluster cluster;
+  private final RaftCluster cluster;
   private final Machines machines;
   private final CatalogJudge catalogs;
   private final SortedSet<Voter> founders;
   private final Scene scene;
   private final Random chance;
 
-  private long attempt;
   private boolean isAsking;
 
   SimulatedOperator(
-      Machines.World world,
-      SimulatedSystem system,
-      SimulatedCluster cluster,
-      SimulatedGroups.Hosting hosting,
-      Scene scene) {
+      Machines.World world, RaftCluster cluster, RaftCluster.Hosting hosting, Scene scene) {
     this.world = world;
-    this.system = system;
     this.cluster = cluster;
     this.machines = cluster.machines();
     this.catalogs = hosting.judge();
@@ -76,7 +67,7 @@ final class SimulatedOperator {
           && catalogs.latest().disks().isRemoved(machine.voter.nodeId())) machines.wipe(machine);
     }
     if (!isAsking && catalogs.latest().find(Keyspace.DEFAULT).isPresent()) act();
-    later(20 + chance.nextInt(chance.nextBoolean() ? 100 : 1000), this::begin);
+    world.after(20 + chance.nextInt(chance.nextBoolean() ? 100 : 1000), this::begin);
   }
 
   /** Tells whether no request is open, and all members have their disks. */
@@ -116,8 +107,7 @@ final class SimulatedOperator {
       machines.crash(machine, 4000 + chance.nextInt(2000));
       // The operator waits, and then removes the wrong node.
       isAsking = true;
-      attempt++;
-      later(
+      world.after(
           (int) SURELY_SILENT.plusMillis(200).toMillis(),
           () ->
               remove(
@@ -153,31 +143,20 @@ final class SimulatedOperator {
 
   private void ask(String kind, Function<ActorRef<CatalogReply>, CatalogRequest> request) {
     isAsking = true;
-    long number = ++attempt;
     SimulatedMachine at = machines.members().get(chance.nextInt(machines.members().size()));
     SortedSet<Voter> before = members();
-    ActorRef<CatalogReply> replyTo =
-        system.spawn(
-            Behaviors.receiveMessage(
-                reply -> {
-                  world.findings().note("the operator is told: %s", reply);
-                  boolean isOpen =
-                      reply instanceof CatalogReply.Unknown
-                          || reply instanceof CatalogReply.Unavailable;
-                  if (number == attempt && !isOpen) onAnswer(kind, reply, at, before);
-                  return Behaviors.same();
-                }),
-            "operator-" + number);
-    CatalogRequest asked = request.apply(replyTo);
-    world.findings().note("the operator asks %s: %s", at, asked);
-    cluster
-        .doorsIfAlive(at)
-        .ifPresent(handles -> handles.keyspaces.tell(new Keyspaces.Asked(asked)));
-    later(
-        at.isAlive() ? (int) TIMEOUT.toMillis() + 100 : 20,
-        () -> {
-          if (isAsking && number == attempt) ask(kind, request);
-        });
+    cluster.askCatalog(
+        at,
+        request,
+        TIMEOUT.plusMillis(100),
+        told ->
+            told.filter(
+                    reply ->
+                        !(reply instanceof CatalogReply.Unknown
+                            || reply instanceof CatalogReply.Unavailable))
+                .ifPresentOrElse(
+                    reply -> onAnswer(kind, reply, at, before),
+                    () -> world.after(200, () -> ask(kind, request))));
   }
 
   private void onAnswer(
@@ -216,9 +195,5 @@ final class SimulatedOperator {
                             || machines.member(disk).isAlive()),
             "removal: it was accepted, and no majority of %s is alive",
             members());
-  }
-
-  private void later(int millis, Runnable action) {
-    world.time().laterForNobody(Duration.ofMillis(millis).toNanos(), action);
   }
 }

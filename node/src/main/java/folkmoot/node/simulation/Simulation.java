@@ -1,9 +1,9 @@
 package folkmoot.node.simulation;
 
+import folkmoot.node.NodeRules;
 import folkmoot.node.journal.JournalRule;
 import folkmoot.protocol.raft.RaftRules;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -12,7 +12,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * Runs a whole cluster of production actors in one thread and on virtual time. All random choices
@@ -21,7 +20,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  *
  * <p>Several simulations can run in parallel, each in a thread of its own.
  */
-public final class Simulation {
+public final class Simulation extends SimulationDriver {
   /**
    * What is run.
    *
@@ -163,176 +162,122 @@ public final class Simulation {
     }
   }
 
-  private final long seed;
   private final Plan plan;
   private final Conditions conditions;
-  private final SeededRandom seededRandom;
-  private final ViolationLog log;
-  private final LivelockInvariant livelockInvariant;
-  private final VirtualTime time;
-  private final SimulatedNetwork network;
   private final RaftInvariants invariants;
-  private final SimulatedCluster cluster;
+  private final RaftCluster cluster;
   private final RaftFaults faults;
-  private final LivenessInvariant livenessInvariant;
+  private final LivenessInvariant liveness;
   private final History history;
   private final Watchers watchers;
 
-  /** Tell each client to finish. */
-  private final List<Runnable> clients = new ArrayList<>();
-
-  private List<String> undecided = List.of();
-
-  private Simulation(long seed, Plan plan, Optional<Consumer<String>> listener) {
-    this.seed = seed;
+  private Simulation(long seed, Plan plan, Optional<Consumer<String>> trace) {
+    super(seed, trace);
     this.plan = plan;
-    this.seededRandom = new SeededRandom(seed);
-    this.conditions = Conditions.draw(seededRandom, plan);
-    this.time = new VirtualTime(seededRandom);
-    this.log =
-        listener
-            .map(each -> new ViolationLog(time::nowNanos, each))
-            .orElseGet(() -> new ViolationLog(time::nowNanos));
-    this.livelockInvariant = new LivelockInvariant(time, log);
-    this.network = new SimulatedNetwork(time, seededRandom);
-    Machines.World world = new Machines.World(time, network, log, seededRandom);
-    this.history = new History(time::nowNanos);
-    this.invariants = new RaftInvariants(log, conditions.nodes(), conditions.applied());
-    this.cluster =
-        new SimulatedCluster(
+    conditions = Conditions.draw(lots, plan);
+    history = new History(this::nowNanos);
+    invariants = new RaftInvariants(log, conditions.nodes(), conditions.applied());
+    NodeRules rules =
+        RaftCluster.withDrawnBackOff(
+            NodeRules.STANDARD.with(plan.rules()).with(plan.journal()), lots);
+    cluster =
+        new RaftCluster(
             world,
             conditions,
-            GroupInvariants.of(SimulatedCluster.GROUP, invariants),
-            SimulatedCluster.Rules.of(plan.rules(), plan.journal(), world.lots()),
+            GroupInvariants.of(RaftCluster.GROUP, invariants),
+            rules,
             Optional.empty());
-    this.faults = new RaftFaults(world, cluster, conditions, plan.selection());
-    this.watchers = new Watchers(log, invariants, conditions);
-    this.livenessInvariant =
+    faults = new RaftFaults(world, cluster, conditions, plan.selection());
+    watchers = new Watchers(log, invariants, conditions);
+    liveness =
         new LivenessInvariant(world, cluster, invariants, conditions.snapshots().spareEntries());
   }
 
   /** Runs one seed to its end, or to the first violation. */
   public static Report run(long seed, Plan plan) {
-    return new Simulation(seed, plan, Optional.empty()).run();
+    return new Simulation(seed, plan, Optional.empty()).runSeed();
   }
 
-  /**
-   * The same, told as it happens.
-   *
-   * @param listener gets a line for each event, in its order
-   */
-  public static Report run(long seed, Plan plan, Consumer<String> listener) {
-    return new Simulation(seed, plan, Optional.of(listener)).run();
+  /** Runs one seed, and gives {@code trace} a line for each event. */
+  public static Report run(long seed, Plan plan, Consumer<String> trace) {
+    return new Simulation(seed, plan, Optional.of(trace)).runSeed();
   }
 
-  private Report run() {
-    log.note("seed %s: %s", seed, conditions);
-    try (SimulatedSystem system = SimulatedSystem.start(time)) {
-      cluster.startAll(system);
-      for (int client = 1; client <= plan.clients(); client++) startClient(system, client);
-      watchers.start(system, cluster, seededRandom, conditions.watchers());
-      faults.begin(invariants);
-      livenessInvariant.watchLeaders();
-      go(plan.faulty());
-      faults.heal();
-      clients.forEach(Runnable::run);
-      watchers.finish();
-      go(plan.healed().minus(LivenessInvariant.QUIET));
-      livenessInvariant.beginQuiet();
-      watchers.remember();
-      go(LivenessInvariant.QUIET);
-      if (log.none()) judge();
-    }
-    return report();
+  @Override
+  String conditions() {
+    return conditions.toString();
   }
 
-  private void go(Duration span) {
-    time.runUntil(time.nowNanos() + span.toNanos(), livelockInvariant::allIsWell);
+  @Override
+  SimulatedCluster cluster() {
+    return cluster;
   }
 
-  private void startClient(SimulatedSystem system, int number) {
-    int rate = conditions.rate();
-    ClientSurroundings surroundings =
-        new ClientSurroundings(
-            number,
-            conditions,
-            plan.selection(),
-            cluster::engineOf,
-            cluster::gatewayOf,
-            time::nowNanos,
-            rate == 0 ? 0 : 1_000_000_000L * plan.clients() / rate,
-            invariants,
-            log,
-            history);
-    if (conditions.gateways()) {
-      ActorRef<GatewayClient.Command> client =
-          system.spawn(GatewayClient.create(surroundings, seededRandom), surroundings.name());
-      clients.add(() -> client.tell(new GatewayClient.Finish()));
-    } else {
-      ActorRef<SimulatedClient.Command> client =
-          system.spawn(SimulatedClient.create(surroundings, seededRandom), surroundings.name());
-      clients.add(() -> client.tell(new SimulatedClient.Finish()));
-    }
+  @Override
+  Faults faults() {
+    return faults;
   }
 
-  private void judge() {
-    int finished = history.finishedClients();
-    log.check(
-        finished == plan.clients(),
-        "liveness: %s of %s clients were served after all was healed",
-        finished,
-        plan.clients());
-    livenessInvariant.judge();
+  @Override
+  void disturb() {
+    RaftClient.Context context =
+        new RaftClient.Context(cluster, conditions, plan.selection(), invariants, history);
+    long intervalNanos =
+        conditions.rate() == 0 ? 0 : 1_000_000_000L * plan.clients() / conditions.rate();
+    for (int client = 1; client <= plan.clients(); client++)
+      start(
+          conditions.gateways()
+              ? new GatewayClient(context, client)
+              : new ReplicaClient(context, client, intervalNanos));
+    watchers.start(cluster.system(), cluster, lots, conditions.watchers());
+    faults.begin(invariants);
+    liveness.watchLeaders();
+    go(plan.faulty());
+  }
+
+  @Override
+  void settle() {
+    watchers.finish();
+    go(plan.healed().minus(LivenessInvariant.QUIET));
+    liveness.beginQuiet();
+    watchers.remember();
+    go(LivenessInvariant.QUIET);
+  }
+
+  @Override
+  void judge() {
+    liveness.judge();
     history
         .judge(invariants.committed(), invariants::outcome)
         .forEach(wrong -> log.violated("%s", wrong));
     invariants.judgeOutcomes();
     watchers.judge();
-    Judges.Judgement judgement =
-        Judges.judge(
-            history.ended(),
-            livenessInvariant.content(conditions.workload().allKeys()),
-            time.nowNanos() + 1);
-    judgement.violations().forEach(wrong -> log.violated("%s", wrong));
-    undecided = judgement.undecided();
-    long lost = livenessInvariant.lost(history);
+    judgeHistory(
+        history.ended(), Optional.of(liveness.content(conditions.workload().allKeys())), "");
+    long lost = liveness.lost(history);
     log.check(lost == 0, "lost: %s acknowledged writes are not there in the end", lost);
   }
 
-  private Report report() {
-    boolean sound = log.none();
-    return new Report(
-        seed,
-        conditions.toString(),
-        time.steps(),
-        Duration.ofNanos(time.nowNanos()),
+  @Override
+  Totals totals() {
+    return new Totals(
         history.operations(),
         history.acknowledged(),
         history.unknown(),
-        livenessInvariant.lost(history),
-        invariants.termsLed(),
-        faults.counts(),
-        network.messages(),
-        time.traceHash(),
-        undecided,
-        log.violations(),
-        sound ? List.of() : log.trace(),
-        sound ? List.of() : faults.happened(),
-        sound ? List.of() : history.events(),
-        sound ? unmet() : new TreeSet<>());
+        liveness.lost(history),
+        invariants.termsLed());
   }
 
-  private SortedSet<String> unmet() {
+  @Override
+  List<Event> operations() {
+    return history.events();
+  }
+
+  @Override
+  SortedSet<String> unmetOperations() {
     SortedSet<String> unmet = new TreeSet<>();
-    plan.selection().faults().ifPresent(unmet::addAll);
-    unmet.removeAll(faults.drawn());
-    plan.selection()
-        .operations()
-        .ifPresent(
-            ids -> {
-              unmet.addAll(ids);
-              unmet.removeAll(history.askedIds());
-            });
+    plan.selection().operations().ifPresent(unmet::addAll);
+    unmet.removeAll(history.askedIds());
     return unmet;
   }
 }

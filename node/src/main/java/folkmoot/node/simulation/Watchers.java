@@ -29,8 +29,7 @@ final class Watchers {
   }
 
   /** Starts so many of them. */
-  void start(
-      SimulatedSystem system, SimulatedCluster cluster, SeededRandom seededRandom, int many) {
+  void start(SimulatedSystem system, RaftCluster cluster, SeededRandom seededRandom, int many) {
     SortedSet<String> nodes = new TreeSet<>();
     cluster.members().forEach(machine -> nodes.add(machine.voter.nodeId()));
     for (int number = 1; number <= many; number++) {

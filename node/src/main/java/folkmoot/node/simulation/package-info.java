@@ -35,7 +35,7 @@
  *
  * <p><b>Engines.</b> Machines, Fault and Faults know no engine. A simulation defines which
  * processes run on its machines ({@code Machines.Processes}) and adds its own faults, as
- * SimulatedCluster, RaftFault and RaftFaults do.
+ * RaftCluster, RaftFault and RaftFaults do.
  *
  * <p>Half of the seeds use the production transport, the others {@code DirectTransport}, which
  * delivers each message by itself. {@code Mutants} in the tests break one rule each, to show that

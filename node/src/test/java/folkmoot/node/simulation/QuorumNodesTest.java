@@ -60,7 +60,7 @@ class QuorumNodesTest {
           seed,
           skewMillis,
           3,
-          new QuorumCluster.Parts(ConflictPolicy.SIBLINGS, rules, 1, PART_BYTES, observer));
+          new QuorumCluster.Parts(ConflictPolicy.SIBLINGS, rules, 1, PART_BYTES, observer, false));
     }
 
     /** Adds a fourth node without a copy, and writes 30 keys. */
@@ -75,7 +75,8 @@ class QuorumNodesTest {
                   QuorumRules.standard(),
                   1,
                   PART_BYTES,
-                  QuorumObserver.NONE));
+                  QuorumObserver.NONE,
+                  false));
       for (int key = 0; key < 30; key++) nodes.put(0, "k" + key, "all");
       nodes.go(PATIENCE);
       nodes.replies.clear();
@@ -93,8 +94,8 @@ class QuorumNodesTest {
               new Machines.Settings(machines, 0, skewMillis, SimulatedConnections.Kind.SILENT),
               3,
               parts);
-      system = SimulatedSystem.start(time);
-      cluster.startAll(system);
+      cluster.startAll();
+      system = cluster.system();
       client =
           system.spawn(
               Behaviors.receive(ClientReply.class)
@@ -128,7 +129,7 @@ class QuorumNodesTest {
     /** Gives a move enough time, and tells whether it has ended. */
     boolean moveEnds() {
       go(PATIENCE.multipliedBy(3));
-      return cluster.catalog().group().move().isEmpty();
+      return cluster.group().move().isEmpty();
     }
 
     String address(int node) {
@@ -168,7 +169,8 @@ class QuorumNodesTest {
       SortedMap<String, String> parameters = new TreeMap<>(Map.of(writes ? "w" : "r", level));
       byte[] value = ("\"" + "x".repeat(100) + "\"").getBytes(StandardCharsets.UTF_8);
       cluster
-          .engineOf(node)
+          .node(node)
+          .map(running -> running.actors.engines.all().get(0).actor())
           .orElseThrow()
           .tell(
               new Engine.Execute(
@@ -222,7 +224,7 @@ class QuorumNodesTest {
             0,
             3,
             new QuorumCluster.Parts(
-                ConflictPolicy.SIBLINGS, QuorumRules.standard(), 1, partBytes, fetches))) {
+                ConflictPolicy.SIBLINGS, QuorumRules.standard(), 1, partBytes, fetches, false))) {
       nodes.network.cutOff(nodes.address(2));
       for (int key = 0; key < 100; key++) nodes.put(0, "k" + key, "quorum");
       nodes.go(Duration.ofSeconds(1));
@@ -273,7 +275,7 @@ class QuorumNodesTest {
   void aDeadBystanderDoesNotBlockAMove() {
     try (Nodes nodes = Nodes.withSpare()) {
       nodes.crash(0);
-      nodes.cluster.catalog().moveTo(nodes.ids(0, 1, 3));
+      nodes.cluster.moveTo(nodes.ids(0, 1, 3));
       assertThat(nodes.moveEnds()).isTrue();
       assertThat(nodes.status(3, "read", "k7", "quorum")).isEqualTo(200);
       assertThat(nodes.status(1, "put", "k", "quorum")).isEqualTo(200);
@@ -286,7 +288,7 @@ class QuorumNodesTest {
   void aMoveWaitsForAWriteThatOnlyTheLeavingCopyHas() {
     try (Nodes nodes = Nodes.withSpare()) {
       nodes.network.cutOff(nodes.address(2));
-      nodes.cluster.catalog().moveTo(nodes.ids(0, 1, 3));
+      nodes.cluster.moveTo(nodes.ids(0, 1, 3));
       assertThat(nodes.moveEnds()).isFalse();
       assertThat(nodes.status(2, "put", "k", "one")).isEqualTo(200);
       nodes.network.rejoin(nodes.address(2));
@@ -299,7 +301,7 @@ class QuorumNodesTest {
   void aCopyThatIsBeingFilledPassesReadsOn() {
     try (Nodes nodes = Nodes.withSpare()) {
       nodes.network.cutOff(nodes.address(3));
-      nodes.cluster.catalog().moveTo(nodes.ids(0, 1, 3));
+      nodes.cluster.moveTo(nodes.ids(0, 1, 3));
       assertThat(nodes.moveEnds()).isFalse();
       assertThat(nodes.ask(3, "read", "k7", "one"))
           .isInstanceOfSatisfying(
@@ -313,10 +315,10 @@ class QuorumNodesTest {
   void aDeadJoiningNodeStopsNoWriteAndCanBeGivenUp() {
     try (Nodes nodes = Nodes.withSpare()) {
       nodes.crash(3);
-      nodes.cluster.catalog().moveTo(nodes.ids(0, 1, 3));
+      nodes.cluster.moveTo(nodes.ids(0, 1, 3));
       assertThat(nodes.moveEnds()).isFalse();
       assertThat(nodes.status(2, "put", "k", "all")).isEqualTo(200);
-      nodes.cluster.catalog().declareLost(nodes.ids(3));
+      nodes.cluster.declareLost(nodes.ids(3));
       assertThat(nodes.moveEnds()).isTrue();
       assertThat(nodes.status(0, "read", "k", "quorum")).isEqualTo(200);
     }
@@ -327,13 +329,13 @@ class QuorumNodesTest {
     try (Nodes nodes = Nodes.withSpare()) {
       nodes.crash(1);
       nodes.crash(2);
-      nodes.cluster.catalog().moveTo(nodes.ids(0, 1, 3));
-      nodes.cluster.catalog().declareLost(nodes.ids(2));
+      nodes.cluster.moveTo(nodes.ids(0, 1, 3));
+      nodes.cluster.declareLost(nodes.ids(2));
       assertThat(nodes.moveEnds()).isFalse();
-      nodes.cluster.catalog().declareLost(nodes.ids(1, 2));
+      nodes.cluster.declareLost(nodes.ids(1, 2));
       assertThat(nodes.moveEnds()).isTrue();
-      nodes.cluster.catalog().moveTo(nodes.ids(0, 3));
-      nodes.cluster.catalog().declareLost(nodes.ids(1));
+      nodes.cluster.moveTo(nodes.ids(0, 3));
+      nodes.cluster.declareLost(nodes.ids(1));
       assertThat(nodes.moveEnds()).isTrue();
       assertThat(nodes.status(3, "read", "k7", "all")).isEqualTo(200);
     }

@@ -1,9 +1,10 @@
-package folkmoot.gateway.routes;
+package folkmoot.gateway.client;
 
-import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.gateway.Answer;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.token.SessionToken;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /**
  * A scan of a keyspace of several groups: each is asked for a page of its own, and what all of them
@@ -26,36 +28,49 @@ final class PartitionedScan {
   private static final Comparator<String> BY_BYTES =
       (one, other) -> Arrays.compareUnsigned(utf8(one), utf8(other));
 
-  private PartitionedScan() {}
+  private final Operation.Scan scan;
+  private final int groups;
+  private final Consumer<Answer> caller;
+  private final List<ClientReply.Page> pages = new ArrayList<>();
+  private SessionToken seen = SessionToken.EMPTY;
+  private boolean hasFailed;
+
+  PartitionedScan(Operation.Scan scan, int groups, Consumer<Answer> caller) {
+    this.scan = scan;
+    this.groups = groups;
+    this.caller = caller;
+  }
 
   /**
-   * Keys of one page.
-   *
-   * @param more there are keys behind the last of them
-   * @param nodes those that served
-   * @param stalenessMillis of the oldest of their states
+   * Takes the answer of one group, on the thread of the gateway. The first failure ends the scan.
    */
-  record Merged(
-      List<ScanRange.Item> items,
-      boolean more,
-      SortedSet<String> nodes,
-      Optional<Long> stalenessMillis) {}
+  void add(Answer answer) {
+    if (hasFailed) return;
+    if (answer instanceof Answer.Replied replied
+        && replied.reply() instanceof ClientReply.Page page) {
+      pages.add(page);
+      seen = seen.and(replied.seen());
+      if (pages.size() == groups) caller.accept(merge(scan.range()));
+    } else {
+      hasFailed = true;
+      caller.accept(answer);
+    }
+  }
 
   /** What one of so many groups is asked: about twice its share, so that few are asked twice. */
-  static Operation.Scan share(ScanQuery asked, Keyspace keyspace) {
-    int groups = keyspace.groups().size();
-    ScanRange range = asked.range();
+  Operation.Scan share() {
+    ScanRange range = scan.range();
     int keys = Math.min(range.limit(), 2 * range.limit() / groups + SPARE_KEYS);
     int bytes = Math.min(range.mostBytes(), 2 * (range.mostBytes() / groups) + SPARE_BYTES);
     return new Operation.Scan(
-        new ScanRange(range.prefix(), range.after(), keys, bytes), asked.level(), 0, asked.bound());
+        new ScanRange(range.prefix(), range.after(), keys, bytes), scan.level(), 0, scan.bound());
   }
 
   /**
    * One page of the pages of all groups. Behind the last key of a group that has more nothing is
    * known of that group: the page ends there.
    */
-  static Merged merge(List<ClientReply.Page> pages, ScanRange range) {
+  private Answer merge(ScanRange range) {
     List<ScanRange.Item> all = new ArrayList<>();
     SortedSet<String> nodes = new TreeSet<>();
     SortedSet<String> ends = new TreeSet<>(BY_BYTES);
@@ -76,7 +91,7 @@ final class PartitionedScan {
       items.add(item);
     }
     boolean more = !ends.isEmpty() || items.size() < all.size();
-    return new Merged(items, more, nodes, staleness(pages));
+    return new Answer.Merged(items, more, nodes, staleness(pages), seen);
   }
 
   /** That of the oldest state, if all are known. */

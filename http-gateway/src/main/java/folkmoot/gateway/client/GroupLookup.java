@@ -1,42 +1,34 @@
-package folkmoot.gateway.routes;
+package folkmoot.gateway.client;
 
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 
 /**
  * Finds the group of an operation from its keys. All keys of an operation must belong to one group.
  */
-final class GroupLookup {
+public final class GroupLookup {
   private GroupLookup() {}
 
-  /**
-   * The id of the group.
-   *
-   * @param keyspace empty while this node knows of none: the engine then says why
-   */
-  static String group(Optional<Keyspace> keyspace, Operation operation) throws BadRequest {
-    if (keyspace.isEmpty()) return Keyspace.DEFAULT;
-    List<Keyspace.Group> groups = keyspace.get().groups();
-    return groups.size() == 1 ? groups.get(0).id() : among(keyspace.get(), operation);
+  /** Returns the groups that keep the keys of an operation. */
+  public static List<Keyspace.Group> groups(Keyspace keyspace, Operation operation) {
+    return keyspace.groups().size() == 1
+        ? keyspace.groups()
+        : keys(operation).stream().map(keyspace::groupOf).distinct().toList();
   }
 
-  private static String among(Keyspace keyspace, Operation operation) throws BadRequest {
-    SortedSet<String> ids = new TreeSet<>();
-    for (String key : keys(operation)) ids.add(keyspace.groupOf(key).id());
-    if (ids.size() == 1) return ids.first();
-    throw BadRequest.bad(
-        String.format(
-            Locale.ROOT,
-            "The keys are in %d partitions of \"%s\": an atomic request needs keys of one partition",
-            ids.size(),
-            keyspace.name()),
-        "cross_group");
+  /** Returns the refusal of an operation whose keys are in these groups. */
+  public static ClientReply.Refused refusal(Keyspace keyspace, List<Keyspace.Group> groups) {
+    return new ClientReply.Refused(
+        0,
+        "cross_group",
+        "The keys are in "
+            + groups.size()
+            + " partitions of \""
+            + keyspace.name()
+            + "\": an atomic request needs keys of one partition");
   }
 
   private static Collection<String> keys(Operation operation) {

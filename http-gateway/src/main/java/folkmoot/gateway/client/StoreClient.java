@@ -1,0 +1,141 @@
+package folkmoot.gateway.client;
+
+import folkmoot.gateway.Answer;
+import folkmoot.gateway.Gateway;
+import folkmoot.gateway.KeyspaceCache;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.client.WriteConcern;
+import folkmoot.protocol.token.SessionToken;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * Reads and writes keyspaces through the gateway actor of this node. It chooses the group, confirms
+ * session tokens, fits the write concern, and merges the scans of partitions.
+ *
+ * <p>Any thread may call it. Each call ends with exactly one answer, within its timeout, unless the
+ * node ends. The callback runs on the thread of the gateway and must not block. It needs no threads
+ * of its own, so the simulator runs it, too.
+ *
+ * @param self the id of this node
+ */
+public record StoreClient(String self, ActorRef<Gateway.Command> gateway, KeyspaceCache keyspaces) {
+  /** Waits until a replica has applied what the token names; the key does not matter. */
+  private static final Operation BARRIER = new Operation.Read("-", ReadLevel.SESSION, 0);
+
+  /**
+   * Does an operation in the partition of its keys. Keys of several partitions are refused. A scan
+   * of several partitions is answered with {@link Answer.Merged}.
+   */
+  public void execute(
+      Keyspace keyspace, Operation operation, RequestOptions options, Consumer<Answer> answer) {
+    if (operation instanceof Operation.Scan scan && keyspace.groups().size() > 1) {
+      PartitionedScan merging = new PartitionedScan(scan, keyspace.groups().size(), answer);
+      for (Keyspace.Group group : keyspace.groups())
+        submit(group.id(), merging.share(), options, merging::add);
+      return;
+    }
+    List<Keyspace.Group> groups = GroupLookup.groups(keyspace, operation);
+    if (groups.size() == 1)
+      submit(groups.get(0).id(), fitted(operation, groups.get(0)), options, answer);
+    else answer.accept(new Answer.Replied(GroupLookup.refusal(keyspace, groups)));
+  }
+
+  /** A number of copies below a majority lets the leader answer before the commit. */
+  private static Operation fitted(Operation operation, Keyspace.Group group) {
+    int members = Math.max(group.members().size(), group.settled().size());
+    return operation instanceof Operation.Write write
+            && write.concern() instanceof WriteConcern.Copies some
+            && some.count() <= members / 2
+        ? write.awaiting(new WriteConcern.UpTo(some.count()))
+        : operation;
+  }
+
+  /**
+   * Does an operation in one group. A write first confirms what its token names of other groups
+   * below a majority: it must not depend on a write that may yet be lost.
+   */
+  public void submit(
+      String group, Operation operation, RequestOptions options, Consumer<Answer> answer) {
+    SortedSet<String> open =
+        operation instanceof Operation.Write
+            ? options.token().without(group).provisional()
+            : Collections.emptySortedSet();
+    confirm(
+        List.copyOf(open), options, answer, confirmed -> send(group, operation, confirmed, answer));
+  }
+
+  private void confirm(
+      List<String> groups,
+      RequestOptions options,
+      Consumer<Answer> failure,
+      Consumer<RequestOptions> then) {
+    if (groups.isEmpty()) {
+      then.accept(options);
+      return;
+    }
+    String group = groups.get(0);
+    send(
+        group,
+        BARRIER,
+        RequestOptions.of(options.timeout(), true, options.trace()).withToken(options.token()),
+        answer -> {
+          ClientReply reply = answer.clientReply().orElse(null);
+          if (reply instanceof ClientReply.Found || reply instanceof ClientReply.Absent)
+            confirm(
+                groups.subList(1, groups.size()),
+                options.withToken(options.token().instead(group, reply.seen())),
+                failure,
+                then);
+          else
+            failure.accept(
+                answer instanceof Answer.Timeout ? new Answer.SessionUnconfirmed() : answer);
+        });
+  }
+
+  private void send(
+      String group, Operation operation, RequestOptions options, Consumer<Answer> answer) {
+    boolean isInSession =
+        operation instanceof Operation.Query || operation instanceof Operation.Write;
+    gateway.tell(
+        new Gateway.Submit(
+            group,
+            operation,
+            options.isDefaultConcern(),
+            options.mayForward(),
+            options.timeout(),
+            options.key(),
+            options.token(),
+            options.trace(),
+            options.region().flatMap(region -> keeperIn(region, group, options.trace())),
+            isInSession ? told -> answer.accept(withToken(told, options.token(), group)) : answer));
+  }
+
+  /** Spreads reads over the replicas of a region. Returns none if this node is one of them. */
+  private Optional<String> keeperIn(String region, String group, String trace) {
+    SortedSet<String> keepers = keyspaces.keepers(group, region);
+    if (keepers.isEmpty() || keepers.contains(self)) return Optional.empty();
+    return keepers.stream().skip(Math.floorMod(trace.hashCode(), keepers.size())).findFirst();
+  }
+
+  private Answer withToken(Answer answer, SessionToken before, String group) {
+    if (!(answer instanceof Answer.Replied replied)) return answer;
+    return keyspaces.hasSessions(group)
+        ? replied.toOneWhoHasSeen(before, group)
+        : new Answer.Replied(replied.reply(), before);
+  }
+
+  /** Asks the replica on one node, once. If that node cannot serve, this one may answer instead. */
+  public void submitAt(
+      String group, String nodeId, Operation operation, Duration timeout, Consumer<Answer> answer) {
+    gateway.tell(new Gateway.SubmitAt(group, nodeId, operation, timeout, answer));
+  }
+}

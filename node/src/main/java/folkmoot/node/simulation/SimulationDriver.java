@@ -1,0 +1,162 @@
+package folkmoot.node.simulation;
+
+import folkmoot.node.store.StateStore;
+import folkmoot.protocol.checker.Verdict;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * Runs one seed: starts the cluster and the clients, lets faults happen, heals them, waits, and
+ * judges. A new workload extends this class and {@link ClientLoop}.
+ */
+abstract class SimulationDriver {
+  /** What the clients have done, for the report. */
+  record Totals(long operations, long acknowledged, long unknown, long lost, int termsLed) {}
+
+  final long seed;
+  final Machines.World world;
+  final ViolationLog log;
+  final SeededRandom lots;
+
+  /** The clients that must be served after the faults. */
+  final List<ClientLoop> clients = new ArrayList<>();
+
+  /** The checks that have run out of steps. */
+  final List<String> undecided = new ArrayList<>();
+
+  private final LivelockInvariant livelock;
+
+  SimulationDriver(long seed, Optional<Consumer<String>> trace) {
+    this.seed = seed;
+    this.world = Machines.World.of(seed, trace);
+    this.log = world.findings();
+    this.lots = world.lots();
+    this.livelock = new LivelockInvariant(world.time(), log);
+  }
+
+  /** Describes what the seed has drawn. */
+  abstract String conditions();
+
+  abstract SimulatedCluster cluster();
+
+  abstract Faults faults();
+
+  /** Adds the clients, begins the faults, and lets the time of faults pass. */
+  abstract void disturb();
+
+  /** Lets time pass after all is healed, until the cluster should have come to rest. */
+  abstract void settle();
+
+  /** Is called only if nothing was violated before, and all clients were served. */
+  abstract void judge();
+
+  abstract Totals totals();
+
+  /** Returns the operations that a replay may leave out. */
+  List<Simulation.Event> operations() {
+    return List.of();
+  }
+
+  /** Returns the ids of the selected operations that were never asked. */
+  SortedSet<String> unmetOperations() {
+    return new TreeSet<>();
+  }
+
+  final Simulation.Report runSeed() {
+    log.note("seed %s: %s", seed, conditions());
+    try (SimulatedCluster cluster = cluster()) {
+      if (log.none()) cluster.startAll();
+      if (log.none()) disturb();
+      faults().heal();
+      clients.forEach(ClientLoop::finish);
+      if (log.none()) settle();
+      if (areAllServed()) judge();
+    }
+    return report();
+  }
+
+  final void start(ClientLoop client) {
+    clients.add(client);
+    client.start();
+  }
+
+  final boolean areAllServed() {
+    if (log.none())
+      log.check(
+          unserved().isEmpty(), "liveness: %s were not served after all was healed", unserved());
+    return log.none();
+  }
+
+  final List<ClientLoop> unserved() {
+    return clients.stream().filter(client -> !client.isFinished()).toList();
+  }
+
+  /** Lets virtual time pass, up to the first violation. */
+  final void go(Duration span) {
+    world.time().runUntil(nowNanos() + span.toNanos(), livelock::allIsWell);
+  }
+
+  /** Lets time pass in steps until the condition holds, but no more than {@code steps} of them. */
+  final void goUntil(BooleanSupplier condition, Duration step, int steps) {
+    for (int taken = 0; taken < steps && log.none() && !condition.getAsBoolean(); taken++) go(step);
+  }
+
+  final long nowNanos() {
+    return world.time().nowNanos();
+  }
+
+  /** Runs the checkers that know nothing of logs on what the clients were told. */
+  final void judgeHistory(
+      List<Judges.Ended> ended,
+      Optional<SortedMap<String, StateStore.Versioned>> content,
+      String where) {
+    Judges.Judgement judgement = Judges.judge(ended, content, nowNanos() + 1);
+    judgement.violations().forEach(wrong -> log.violated("%s%s", wrong, where));
+    undecided.addAll(judgement.undecided());
+  }
+
+  final void judgeVerdict(Verdict verdict) {
+    if (verdict instanceof Verdict.Violation wrong)
+      log.violated("%s: %s", wrong.promise(), wrong.explanation());
+    if (verdict instanceof Verdict.Unknown open)
+      undecided.add(open.promise() + ": " + open.reason());
+  }
+
+  private Simulation.Report report() {
+    boolean isSound = log.none();
+    Totals totals = totals();
+    SortedSet<String> unmet = faults().unmet();
+    unmet.addAll(unmetOperations());
+    return new Simulation.Report(
+        seed,
+        conditions(),
+        world.time().steps(),
+        Duration.ofNanos(nowNanos()),
+        totals.operations(),
+        totals.acknowledged(),
+        totals.unknown(),
+        totals.lost(),
+        totals.termsLed(),
+        faults().counts(),
+        world.network().messages(),
+        world.time().traceHash(),
+        undecided,
+        log.violations(),
+        isSound ? List.of() : log.trace(),
+        isSound ? List.of() : faults().happened(),
+        isSound ? List.of() : operations(),
+        isSound ? unmet : new TreeSet<>());
+  }
+
+  /** Counts the violations that report a lost write. */
+  final long lostWrites() {
+    return log.violations().stream().filter(violation -> violation.contains("lost: ")).count();
+  }
+}
