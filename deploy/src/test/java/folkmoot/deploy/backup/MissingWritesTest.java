@@ -26,7 +26,7 @@ class MissingWritesTest {
       textBlock =
           """
       ''           | 1             |                     | 1
-      ''           | 1 1 2         | 2 1                 | 1
+      ''           | 1 1 2         | 2                   | 1
       ''           | 1             | 2                   | refused
       ''           |               | 2                   | refused
       g_counter    | 5             | 5                   | ''

@@ -53,7 +53,8 @@ class FounderSimulationTest {
   static Stream<MutantHunt> hunts() {
     return Stream.of(
         new MutationTarget<>(STRICT, FounderSimulationTest::run)
-            .hunt("bootstrap: a wiped founder keeps its own cluster", new NeverYields()));
+            .huntIn(
+                "bootstrap: a wiped founder keeps its own cluster", new Plan(new NeverYields())));
   }
 
   private static final class NeverYields implements BootstrapRule {

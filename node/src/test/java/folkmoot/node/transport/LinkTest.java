@@ -288,8 +288,11 @@ class LinkTest {
     for (String theirs : List.of("", "decaf")) {
       BehaviorTestKit<PeerConnection.Command> stranger =
           link(new Voter("x", theirs + "x"), 1, theirs);
-      say(stranger, HELLO, WireSamples.timeoutNow(1)).forEach(this::arrive);
-      assertThat(heard(hello)).containsExactly(HELLO);
+      WireMessage first = WireSamples.timeoutNow(1);
+      say(stranger, HELLO, first, WireSamples.timeoutNow(2)).forEach(this::arrive);
+      assertThat(heard(hello))
+          .as("the bootstrap learns once that another cluster sends to this address")
+          .isEqualTo(theirs.isEmpty() ? List.of(HELLO) : List.of(HELLO, first));
       assertThat(heard(raft)).isEmpty();
     }
   }

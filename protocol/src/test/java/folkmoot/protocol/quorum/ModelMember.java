@@ -1,5 +1,7 @@
 package folkmoot.protocol.quorum;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import folkmoot.protocol.quorum.KeyState.Latest;
 import folkmoot.protocol.quorum.KeyState.Nothing;
 import folkmoot.protocol.quorum.KeyState.Siblings;
@@ -23,7 +25,6 @@ import java.util.TreeSet;
 
 /** A member of the partition of a {@link QuorumModel}. */
 final class ModelMember {
-  private static final byte[] VALUE = {'1'};
 
   final Writer writer;
   private final QuorumModel model;
@@ -93,7 +94,8 @@ final class ModelMember {
     Optional<ReadContext> context = read.map(Read::context);
     tick(context.map(ReadContext::timeMicros).orElse(0L));
     Dot dot = new Dot(writer, ++count);
-    Optional<byte[]> value = deletes ? Optional.empty() : Optional.of(VALUE);
+    Optional<byte[]> value =
+        deletes ? Optional.empty() : Optional.of(dot.toString().getBytes(UTF_8));
     Latest meant =
         new Latest(time, dot, Optional.empty(), value.map(bytes -> new Version(time, bytes)));
     Set<Dot> replaced = read.map(Read::known).orElseGet(() -> Set.copyOf(known(key)));
