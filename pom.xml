@@ -15,12 +15,15 @@
     </license>
   </licenses>
 
-  <!-- In the order of the imports: deploy -> node -> http-gateway -> crdt -> protocol. -->
+  <!-- In the order of the imports: deploy -> testkit -> node -> http-gateway -> crdt -> protocol. -->
   <modules>
     <module>protocol</module>
+    <module>protocol/checker</module>
     <module>crdt</module>
     <module>http-gateway</module>
     <module>node</module>
+    <module>node/testkit</module>
+    <module>node/compat</module>
     <module>deploy</module>
   </modules>
 
@@ -249,7 +252,17 @@
       </dependency>
       <dependency>
         <groupId>folkmoot</groupId>
-        <artifactId>folkmoot-node</artifactId>
+        <artifactId>folkmoot-checker</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>folkmoot</groupId>
+        <artifactId>folkmoot-runtime</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>folkmoot</groupId>
+        <artifactId>folkmoot-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>
     </dependencies>

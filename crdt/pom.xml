@@ -19,5 +19,10 @@
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-distributed-data_${scala.binary}</artifactId>
     </dependency>
+    <dependency>
+      <groupId>folkmoot</groupId>
+      <artifactId>folkmoot-checker</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -11,17 +11,14 @@
   <name>Folkmoot deploy: how it is run</name>
 
   <dependencies>
+    <!-- Brings the runtime, too. Only `moot simulate` loads the test kit. -->
     <dependency>
       <groupId>folkmoot</groupId>
-      <artifactId>folkmoot-node</artifactId>
+      <artifactId>folkmoot-testkit</artifactId>
     </dependency>
-    <!-- The example plug-in is tested with the kit, as that of any other author. -->
     <dependency>
-      <groupId>folkmoot</groupId>
-      <artifactId>folkmoot-node</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
     </dependency>
     <!-- Runs the contract test of docs/engines.md. -->
     <dependency>

@@ -7,8 +7,8 @@
     <artifactId>folkmoot</artifactId>
     <version>0.1.0-SNAPSHOT</version>
   </parent>
-  <artifactId>folkmoot-node</artifactId>
-  <name>Folkmoot node: who acts</name>
+  <artifactId>folkmoot-runtime</artifactId>
+  <name>Folkmoot runtime: the actors of a node, and the server</name>
 
   <dependencies>
     <dependency>
@@ -59,40 +59,33 @@
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
     </dependency>
+    <!-- Only the main class needs it. -->
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-actor-testkit-typed_${scala.binary}</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Runs the examples of the released test kit. -->
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
     <plugins>
-      <!-- The kit for other people's tests, and nothing of this module's own. -->
+      <!-- Fixtures for the tests of node/testkit; they are no API. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <id>testkit</id>
+            <id>fixtures</id>
             <goals>
               <goal>test-jar</goal>
             </goals>
             <configuration>
-              <!-- Maven resolves this jar for deploy even when it skips the tests. -->
+              <!-- Maven resolves this jar even when it skips the tests. -->
               <skip>false</skip>
-              <includes>
-                <include>folkmoot/testkit/*.class</include>
-              </includes>
             </configuration>
           </execution>
         </executions>

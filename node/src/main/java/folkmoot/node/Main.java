@@ -23,6 +23,11 @@ import org.slf4j.LoggerFactory;
  * cannot be used or belongs to another node or to a removed one.
  */
 public final class Main {
+  static {
+    // The jar has no logback.xml, which would configure the logging of every program that uses it.
+    System.getProperties().putIfAbsent("logback.configurationFile", "node-log.xml");
+  }
+
   private static final Logger LOG = LoggerFactory.getLogger(Main.class);
 
   private Main() {}

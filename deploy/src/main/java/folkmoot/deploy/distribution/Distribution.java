@@ -27,12 +27,17 @@ public final class Distribution {
       List.of(
           "folkmoot-deploy",
           "folkmoot-protocol",
+          "folkmoot-checker",
           "folkmoot-http-gateway",
           "picocli",
           "jna",
           "jackson-databind",
           "jackson-core",
           "jackson-annotations");
+
+  /** The jars that a node runs without. */
+  private static final List<String> TOOL_JARS =
+      List.of("folkmoot-deploy", "folkmoot-testkit", "folkmoot-checker", "picocli", "jna");
 
   private final Installation installation;
   private final Set<String> wanted = new TreeSet<>();
@@ -101,8 +106,12 @@ public final class Distribution {
     for (Path jar : jars) library(jar);
     removeOthers();
     List<String> names = jars.stream().map(jar -> jar.getFileName().toString()).toList();
-    Changed.lines(installation.nodeClassPath(), names);
-    Changed.lines(installation.commandClassPath(), names.stream().filter(this::ofCommand).toList());
+    Changed.lines(installation.libraries().resolve("tools.classpath"), names);
+    Changed.lines(
+        installation.nodeClassPath(), names.stream().filter(jar -> !isOf(TOOL_JARS, jar)).toList());
+    Changed.lines(
+        installation.commandClassPath(),
+        names.stream().filter(jar -> isOf(COMMAND_JARS, jar)).toList());
     Archives.refresh(installation, wanted);
     Path built = installation.folder().resolve("built");
     Files.writeString(built, began + "\n");
@@ -133,7 +142,7 @@ public final class Distribution {
     }
   }
 
-  private boolean ofCommand(String jar) {
-    return COMMAND_JARS.stream().anyMatch(name -> jar.matches(name + "-\\d.*"));
+  private static boolean isOf(List<String> artifacts, String jar) {
+    return artifacts.stream().anyMatch(name -> jar.matches(name + "-\\d.*"));
   }
 }

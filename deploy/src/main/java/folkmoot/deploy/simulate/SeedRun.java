@@ -157,7 +157,10 @@ public final class SeedRun {
     requireRaft("--nodes", asked.nodes() != null);
     requireRaft("--seconds", asked.seconds() != null);
     requireRaft("--faults", asked.faults() != null);
-    return (seed, trace) -> GroupsSimulation.run(seed, plan, trace);
+    return (seed, trace) ->
+        trace.isPresent()
+            ? GroupsSimulation.run(seed, plan, trace.get())
+            : GroupsSimulation.run(seed, plan);
   }
 
   /** Refuses what only the simulation of Raft has. */

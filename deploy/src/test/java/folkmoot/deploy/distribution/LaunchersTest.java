@@ -33,7 +33,8 @@ class LaunchersTest {
       Files.createDirectories(file.getParent());
       Files.copy(SOURCES.resolve(name), file);
     }
-    Files.writeString(home.resolve("lib/node.classpath"), "a.jar\nfolkmoot-node-1.2.jar\n");
+    Files.writeString(home.resolve("lib/node.classpath"), "a.jar\nfolkmoot-runtime-1.2.jar\n");
+    Files.copy(home.resolve("lib/node.classpath"), home.resolve("lib/tools.classpath"));
     Files.writeString(home.resolve("lib/moot.classpath"), "a.jar\n");
   }
 
@@ -115,7 +116,7 @@ class LaunchersTest {
 
   @Test
   void argumentsStayWhole() throws IOException {
-    String jars = home.resolve("lib/a.jar") + ":" + home.resolve("lib/folkmoot-node-1.2.jar");
+    String jars = home.resolve("lib/a.jar") + ":" + home.resolve("lib/folkmoot-runtime-1.2.jar");
     assertThat(argumentsOf(17, "bin/folkmoot", "-Da=b c*", "-Dd=$(e)"))
         .endsWith("-Da=b c*", "-Dd=$(e)", "-cp", jars, "folkmoot.node.Main");
     assertThat(argumentsOf(17, "bin/moot", "put", "a b", "\"*\""))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
+import folkmoot.gateway.client.StoreClient;
 import folkmoot.node.engine.EngineRouter;
 import folkmoot.node.engine.GroupStorage;
 import folkmoot.node.memory.MemoryEngine;
@@ -60,7 +61,7 @@ class KeyspacesTest {
             new Keyspaces.Dependencies(
                 SELF,
                 ALONE,
-                gateway.getRef(),
+                new StoreClient(SELF.nodeId(), gateway.getRef(), cache),
                 new EngineRouter(cache, List.of()),
                 kit.<GroupStorage.Command>createTestProbe().getRef(),
                 kit.<Watches.Command>createTestProbe().getRef(),

@@ -1,0 +1,330 @@
+package folkmoot.node.simulation;
+
+import folkmoot.gateway.Exposure;
+import folkmoot.gateway.GatewaySettings;
+import folkmoot.gateway.outgoing.ParticipantClient;
+import folkmoot.node.Engines;
+import folkmoot.node.NodeEnvironment;
+import folkmoot.node.NodeRules;
+import folkmoot.node.crypto.Signatures;
+import folkmoot.node.engine.Engine;
+import folkmoot.node.engine.GroupStorage;
+import folkmoot.node.journal.Disk;
+import folkmoot.node.journal.JournalSettings;
+import folkmoot.node.pbft.Adversary;
+import folkmoot.node.raft.RaftEngine;
+import folkmoot.node.raft.RaftSettings;
+import folkmoot.node.statemachine.StateMachineSettings;
+import folkmoot.node.store.SortedMapStateStore;
+import folkmoot.node.store.StateStore;
+import folkmoot.node.store.StateStores;
+import folkmoot.node.store.StoreFailedException;
+import folkmoot.node.time.Clock;
+import folkmoot.node.transport.Frame;
+import folkmoot.node.transport.Transport;
+import folkmoot.node.transport.TransportSettings;
+import folkmoot.node.transport.WireCodec;
+import folkmoot.node.watch.WatchSettings;
+import folkmoot.protocol.Rules;
+import folkmoot.protocol.call.Participants;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.NodeLocation;
+import folkmoot.protocol.catalog.PlacementSettings;
+import folkmoot.protocol.client.QuorumSize;
+import folkmoot.protocol.membership.NodeHeartbeat;
+import folkmoot.protocol.membership.Speaks;
+import folkmoot.protocol.metrics.Meters;
+import folkmoot.protocol.store.StateRules;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
+
+/**
+ * The environment of one start of a simulated node. The cluster of each engine overrides what it
+ * draws or observes.
+ */
+class SimulatedEnvironment implements NodeEnvironment {
+  static final Duration PRESENCE = Duration.ofSeconds(1);
+
+  /** It keeps no state, and making one takes longer than simulating a second. */
+  private static final WireCodec CODEC = new WireCodec();
+
+  /** Most changes need several batches. */
+  private static final WatchSettings WATCH =
+      new WatchSettings(20, Duration.ofMillis(200), Duration.ofSeconds(1), 300, 2000);
+
+  /** Where Raft keeps only the catalog, it may be slow: that saves heartbeats. */
+  private static final RaftEngine.Settings SLOW_RAFT =
+      new RaftEngine.Settings(
+          new RaftSettings.Timing(
+              Duration.ofMillis(200),
+              Duration.ofMillis(600),
+              Duration.ofMillis(1200),
+              Duration.ofMillis(2400),
+              Duration.ofSeconds(3),
+              Duration.ofMillis(2)),
+          new RaftSettings.Limits(4096, 8, 1 << 20, 1 << 20, 1000, 1 << 20, 4096, 1000),
+          RaftSettings.Memory.DEFAULT,
+          RaftSettings.Snapshots.DEFAULT);
+
+  final SimulatedMachine machine;
+
+  /** The stores that this start has opened, by the ids of their groups. */
+  final SortedMap<String, StateStore> stores = new TreeMap<>();
+
+  private final Machines.World world;
+  private final NodeRules rules;
+  private final Random random;
+  final boolean frames;
+  private DirectTransport direct;
+
+  /**
+   * @param frames true for the real transport
+   */
+  SimulatedEnvironment(
+      SimulatedMachine machine, Machines.World world, NodeRules rules, boolean frames) {
+    this.machine = machine;
+    this.world = world;
+    this.rules = rules;
+    this.random = machine.lot("chance");
+    this.frames = frames;
+  }
+
+  /** Returns the engines of the node. */
+  List<Engine> engines(Engines factory) {
+    return List.of(factory.raft(), factory.pbft(), factory.quorum());
+  }
+
+  /** Returns the ids of the machines that get the messages for a node. */
+  List<String> route(String nodeId) {
+    return List.of(nodeId);
+  }
+
+  /** False if the watches of this node must ask other nodes, although it keeps the groups. */
+  boolean servesWatches() {
+    return true;
+  }
+
+  StateRules stateRules() {
+    return rules.raft().state();
+  }
+
+  Participants participants() {
+    return (request, result) -> world.findings().violated("failure: %s is called", request);
+  }
+
+  @Override
+  public NodeLocation location() {
+    return new NodeLocation(machine.voter, "default", "default");
+  }
+
+  @Override
+  public long incarnation() {
+    return machine.incarnation();
+  }
+
+  @Override
+  public boolean hasGrown() {
+    return machine.disk().hasGrown;
+  }
+
+  @Override
+  public Settings settings() {
+    return settings(SLOW_RAFT, new JournalSettings(64 << 10, 16 << 10), PlacementSettings.DEFAULT);
+  }
+
+  final Settings settings(
+      RaftEngine.Settings raft, JournalSettings journal, PlacementSettings placement) {
+    QuorumSize majority = QuorumSize.parse("majority");
+    Duration longest = Duration.ofSeconds(5);
+    GatewaySettings gateway =
+        new GatewaySettings(
+            new GatewaySettings.Identity(self().nodeId(), "default", "default", Exposure.LOOPBACK),
+            new GatewaySettings.Address("localhost", 0, "*"),
+            new GatewaySettings.Origins(Set.of(), Set.of()),
+            Optional.empty(),
+            new GatewaySettings.Quorums(majority, majority),
+            new GatewaySettings.Waits(
+                longest,
+                longest,
+                Duration.ofSeconds(2),
+                Duration.ofMillis(20),
+                Duration.ofMillis(200),
+                Duration.ofMillis(300),
+                Duration.ofMillis(100),
+                3,
+                Duration.ofMillis(10),
+                longest),
+            new GatewaySettings.Limits(
+                1000,
+                1 << 20,
+                1 << 20,
+                1 << 20,
+                1000,
+                100,
+                new GatewaySettings.Transactions(100, 100, 1 << 20),
+                new GatewaySettings.Scans(100, 1000, 1 << 20),
+                new GatewaySettings.Rate(0, 1, 1)),
+            new GatewaySettings.Server(
+                1, 1, longest, longest, 1 << 20, 1 << 14, 1 << 13, 64, Duration.ZERO),
+            Duration.ZERO,
+            new TreeMap<>());
+    return new Settings(raft, journal, WATCH, placement, gateway, PRESENCE);
+  }
+
+  @Override
+  public NodeRules rules() {
+    return rules;
+  }
+
+  @Override
+  public Clock clock() {
+    return machine;
+  }
+
+  @Override
+  public RandomGenerator random() {
+    return random;
+  }
+
+  @Override
+  public Signatures signatures() {
+    return machine.signatures();
+  }
+
+  @Override
+  public Meters meters() {
+    return Meters.NONE;
+  }
+
+  @Override
+  public Props threads(Pool pool) {
+    return pool == Pool.JOURNAL || pool == Pool.STATE_MACHINE
+        ? SeededExecutor.USES_DISK
+        : Props.empty();
+  }
+
+  @Override
+  public Disk disk() {
+    return machine.disk().files();
+  }
+
+  @Override
+  public StateMachineSettings stateMachine() {
+    return new StateMachineSettings(4096, Duration.ofMillis(700));
+  }
+
+  @Override
+  public StateStores states() {
+    return storage -> {
+      StateStore store = open(machine.disk().medium(storage));
+      stores.put(Keyspace.groupOfStorage(storage), store);
+      return store;
+    };
+  }
+
+  /** Mutants of the rules of time need the clock of the node. */
+  private StateStore open(SortedMapStateStore.Medium medium) {
+    StateRules plain = stateRules();
+    StateRules timed =
+        Rules.replace(
+            Rules.replace(plain, plain.once().logTime().at(machine::wallMillis)),
+            plain.data().expiry().at(machine::wallMillis));
+    try {
+      return SortedMapStateStore.open(medium, timed);
+    } catch (StoreFailedException failed) {
+      if (!failed.isForDamage()) throw failed;
+      world.findings().note("the state of %s is thrown away", machine);
+      machine.disk().putStatesAside();
+      return SortedMapStateStore.open(medium, timed);
+    }
+  }
+
+  @Override
+  public GroupStorage.States stateOwner() {
+    return new GroupStorage.States() {
+      @Override
+      public void settle(SortedSet<String> groups) {}
+
+      @Override
+      public void forget(Predicate<String> isDeleted) {
+        forgetStates(isDeleted);
+      }
+    };
+  }
+
+  void forgetStates(Predicate<String> isDeleted) {
+    machine.disk().forget(isDeleted);
+  }
+
+  @Override
+  public Rows quorumRows() {
+    return new Rows(machine.disk()::hasRows, machine.disk()::rows);
+  }
+
+  @Override
+  public Rows pluginRows(String engine) {
+    return quorumRows();
+  }
+
+  @Override
+  public Optional<Path> pluginFolder(String engine) {
+    return Optional.empty();
+  }
+
+  @Override
+  public Behavior<Transport.Command> transport(ActorSystem<?> system) {
+    direct = new DirectTransport(self(), machine.address(), world.network(), this::route);
+    Behavior<Transport.Command> transport =
+        frames
+            ? Transport.create(
+                TransportSettings.of(self(), machine.address(), incarnation()),
+                (to, frame) -> world.network().send(machine.address(), to, frame),
+                CODEC,
+                Meters.NONE)
+            : direct.behavior();
+    return MessageFilter.around(transport, Transport.Command.class, this::note);
+  }
+
+  private boolean note(Transport.Command command) {
+    if (command instanceof Transport.Send send
+        && !(send.message() instanceof NodeHeartbeat || send.message() instanceof Speaks))
+      world
+          .findings()
+          .note("%s -> %s: %s", machine, send.toNode(), TraceFormatter.lazily(send.message()));
+    return true;
+  }
+
+  /** Takes what the network brings. */
+  final void receive(Object arrived, ActorRef<Transport.Command> transport) {
+    if (arrived instanceof Frame frame) transport.tell(frame);
+    else direct.deliver((DirectTransport.Parcel) arrived);
+  }
+
+  @Override
+  public Participants participants(ActorSystem<?> system, ParticipantClient.Spawner spawner) {
+    return new ParticipantClient(
+        SimulatedServices.PARTICIPANTS,
+        each -> participants(),
+        machine::nanos,
+        spawner,
+        Meters.NONE);
+  }
+
+  @Override
+  public Adversary adversary() {
+    return Adversary.NONE;
+  }
+}
