@@ -37,7 +37,7 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
 final class ArchitectureRules {
   /** Imports run from the first to the last. */
   private static final List<String> MODULES =
-      List.of("pow", "deploy", "node", "gateway", "crdt", "protocol");
+      List.of("pow", "deploy", "testkit", "node", "gateway", "crdt", "protocol");
 
   /**
    * The engines, by the packages of their strategies. Each has packages of its own, which bear its
@@ -73,6 +73,7 @@ final class ArchitectureRules {
     rules.put("privileges of engines", EngineBoundary.passesNothingElse("folkmoot.node.Engines"));
     rules.put("gateway knows engines", noEngineInGateway());
     rules.put("gateway's actor knows HTTP", noHttpInTheActorOfTheGateway());
+    rules.put("one client", onlyTheClientSubmits());
     rules.put("HTTP clients", noOtherHttpClient());
     rules.put("deciders act", noActingDeciders());
     rules.put("time", noTimeOfItsOwn());
@@ -139,6 +140,8 @@ final class ArchitectureRules {
     return noClasses()
         .that()
         .resideInAPackage(all("protocol"))
+        .and()
+        .resideOutsideOfPackage("folkmoot.protocol.checker.text")
         .should()
         .dependOnClassesThat()
         .resideOutsideOfPackages(
@@ -215,11 +218,26 @@ final class ArchitectureRules {
   private static ArchRule noHttpInTheActorOfTheGateway() {
     return noClasses()
         .that()
-        .resideInAPackage("folkmoot.gateway")
+        .resideInAnyPackage("folkmoot.gateway", "folkmoot.gateway.client")
         .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage("org.apache.pekko.http..", "folkmoot.gateway.*..")
-        .as("the actor of the gateway knows no HTTP");
+        .dependOnClassesThat(
+            JavaClass.Predicates.resideInAnyPackage(
+                    "org.apache.pekko.http..", "folkmoot.gateway.*..")
+                .and(JavaClass.Predicates.resideOutsideOfPackage("folkmoot.gateway.client")))
+        .as("the actor of the gateway and its client know no HTTP");
+  }
+
+  private static ArchRule onlyTheClientSubmits() {
+    return noClasses()
+        .that()
+        .resideOutsideOfPackage("folkmoot.gateway.client")
+        .should()
+        .callConstructorWhere(
+            describe(
+                "builds a request for the gateway",
+                call ->
+                    call.getTargetOwner().getName().startsWith("folkmoot.gateway.Gateway$Submit")))
+        .as("StoreClient is the only way to the gateway actor");
   }
 
   private static ArchRule noOtherHttpClient() {

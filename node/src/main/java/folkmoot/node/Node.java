@@ -1,6 +1,6 @@
 package folkmoot.node;
 
-import folkmoot.gateway.routes.Backends;
+import folkmoot.gateway.routes.common.Backends;
 import folkmoot.node.catalog.Keyspaces;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.UnavailableEngine;
@@ -21,7 +21,6 @@ import folkmoot.protocol.client.FaultRequest;
 import folkmoot.protocol.client.WatchRequest;
 import folkmoot.protocol.membership.InitialMembers;
 import folkmoot.protocol.membership.NodeRoster;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -153,7 +152,8 @@ final class Node {
   }
 
   private Behavior<Command> onAskedOfCatalog(AskedOfCatalog asked) {
-    if (!actors.node.tellCatalog(new Keyspaces.Asked(asked.request()))) asked.request().replyTo().tell(new CatalogReply.Unavailable(starting.reason()));
+    if (!actors.node.tellCatalog(new Keyspaces.Asked(asked.request())))
+      asked.request().replyTo().tell(new CatalogReply.Unavailable(starting.reason()));
     return Behaviors.same();
   }
 
@@ -207,7 +207,9 @@ final class Node {
 
   private Behavior<Command> onRequest(Membership.Request request) {
     if (request instanceof Membership.Propose propose) {
-      actors.node.engines
+      actors
+          .node
+          .engines
           .all()
           .get(0)
           .actor()

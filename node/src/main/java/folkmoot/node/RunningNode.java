@@ -7,7 +7,7 @@ import folkmoot.gateway.FileReloader;
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.access.AccessFile;
 import folkmoot.gateway.metrics.PrometheusMeters;
-import folkmoot.gateway.routes.Backends;
+import folkmoot.gateway.routes.common.Backends;
 import folkmoot.gateway.server.EventLoop;
 import folkmoot.gateway.server.GatewayServer;
 import folkmoot.node.engine.Engine;

@@ -31,7 +31,7 @@ record DocumentedRight(String method, String route, String need) {
     }
     List<DocumentedRight> rights =
         new ArrayList<>(List.of(new DocumentedRight("GET", "/nowhere", "any token")));
-    for (Object route : Class.forName("folkmoot.gateway.routes.Route").getEnumConstants()) {
+    for (Object route : Class.forName("folkmoot.gateway.routes.common.Route").getEnumConstants()) {
       String template = text(route, "template");
       if (template.equals("other")) continue;
       assertThat(rows.keySet()).as("routes in docs/access.md").contains(template);

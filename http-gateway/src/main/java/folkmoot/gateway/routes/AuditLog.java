@@ -4,6 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.access.AccessFile;
+import folkmoot.gateway.routes.common.AccessRefusal;
+import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.Clearance;
+import folkmoot.gateway.routes.common.RateLimiter;
+import folkmoot.gateway.routes.common.RequestInfo;
+import folkmoot.gateway.routes.common.RequestLog;
+import folkmoot.gateway.routes.common.Route;
 import folkmoot.protocol.access.AccessRole;
 import folkmoot.protocol.access.Bearer;
 import folkmoot.protocol.metrics.Counter;

@@ -1,6 +1,7 @@
 package folkmoot.gateway.routes;
 
 import folkmoot.gateway.GatewaySettings;
+import folkmoot.gateway.routes.common.Body;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;

@@ -1,5 +1,6 @@
 package folkmoot.gateway.routes;
 
+import folkmoot.gateway.routes.common.Body;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

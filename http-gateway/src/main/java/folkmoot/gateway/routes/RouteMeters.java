@@ -1,5 +1,6 @@
 package folkmoot.gateway.routes;
 
+import folkmoot.gateway.routes.common.Route;
 import folkmoot.protocol.metrics.Counter;
 import folkmoot.protocol.metrics.Distribution;
 import folkmoot.protocol.metrics.Meters;

@@ -1,9 +1,9 @@
 package folkmoot.gateway.server;
 
 import folkmoot.gateway.GatewaySettings;
-import folkmoot.gateway.routes.Backends;
-import folkmoot.gateway.routes.RequestIds;
 import folkmoot.gateway.routes.RequestPipeline;
+import folkmoot.gateway.routes.common.Backends;
+import folkmoot.gateway.routes.common.RequestIds;
 import folkmoot.protocol.client.WatchRequest;
 import java.io.UncheckedIOException;
 import java.net.BindException;

@@ -1,7 +1,7 @@
 package folkmoot.gateway.server;
 
 import folkmoot.gateway.json.JsonWriter;
-import folkmoot.gateway.routes.CommonHeaders;
+import folkmoot.gateway.routes.common.CommonHeaders;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

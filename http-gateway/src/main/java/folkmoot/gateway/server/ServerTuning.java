@@ -5,7 +5,7 @@ import com.typesafe.config.ConfigFactory;
 import folkmoot.gateway.Exposure;
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.json.JsonWriter;
-import folkmoot.gateway.routes.CommonHeaders;
+import folkmoot.gateway.routes.common.CommonHeaders;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

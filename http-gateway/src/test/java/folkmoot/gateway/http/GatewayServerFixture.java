@@ -14,7 +14,7 @@ import folkmoot.gateway.PeerLocations;
 import folkmoot.gateway.TestSettings;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.metrics.PrometheusMeters;
-import folkmoot.gateway.routes.Backends;
+import folkmoot.gateway.routes.common.Backends;
 import folkmoot.gateway.server.GatewayServer;
 import folkmoot.gateway.services.ServiceClient;
 import folkmoot.protocol.client.CatalogRequest;

@@ -10,7 +10,7 @@ import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.TestSettings;
 import folkmoot.gateway.client.StoreClient;
-import folkmoot.gateway.routes.Backends;
+import folkmoot.gateway.routes.common.Backends;
 import folkmoot.gateway.server.GatewayServer;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.WatchRequest;

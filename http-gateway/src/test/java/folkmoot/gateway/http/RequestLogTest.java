@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /** A request that failed or was slow leaves one line, which bears its id. */
 class RequestLogTest {
-  private static final String LOGGER = "folkmoot.gateway.routes.RequestLog";
+  private static final String LOGGER = "folkmoot.gateway.routes.common.RequestLog";
 
   private final Lines lines = new Lines();
   private final Logger logger = (Logger) LoggerFactory.getLogger(LOGGER);

@@ -5,6 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.TestSettings;
+import folkmoot.gateway.routes.admin.FaultRoute;
+import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.Body;
+import folkmoot.gateway.routes.common.CommonHeaders;
+import folkmoot.gateway.routes.common.RequestIds;
+import folkmoot.gateway.routes.common.RequestInfo;
+import folkmoot.gateway.routes.common.Responses;
 import folkmoot.protocol.client.FaultRequest;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

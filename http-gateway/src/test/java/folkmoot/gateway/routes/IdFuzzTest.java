@@ -5,6 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.gateway.WebHost;
 import folkmoot.gateway.WebOrigin;
+import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.Cursors;
+import folkmoot.gateway.routes.common.EntityTags;
+import folkmoot.gateway.routes.common.PercentDecoding;
+import folkmoot.gateway.routes.common.TraceParent;
+import folkmoot.gateway.routes.data.EventIds;
 import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.watch.WatchId;
 import java.util.List;

@@ -2,6 +2,10 @@ package folkmoot.gateway.routes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.Idempotency;
+import folkmoot.gateway.routes.common.RequestIds;
+import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.protocol.once.Digest;
 import java.nio.charset.StandardCharsets;
 import org.apache.pekko.http.javadsl.model.HttpRequest;

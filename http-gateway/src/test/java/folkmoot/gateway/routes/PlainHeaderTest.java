@@ -2,6 +2,7 @@ package folkmoot.gateway.routes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.gateway.routes.common.PlainHeader;
 import org.apache.pekko.http.impl.util.ByteArrayRendering;
 import org.apache.pekko.http.scaladsl.model.HttpHeader;
 import org.apache.pekko.http.scaladsl.model.headers.RawHeader;

@@ -1,8 +1,12 @@
 package folkmoot.node.simulation;
 
 import folkmoot.node.transport.Transport;
+import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.wire.WireMessage;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;

@@ -1,0 +1,167 @@
+package folkmoot.gateway.routes.admin;
+
+import folkmoot.gateway.json.InvalidJson;
+import folkmoot.gateway.json.JsonReader;
+import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.WholeNumber;
+import folkmoot.protocol.catalog.KeyspaceSettings;
+import folkmoot.protocol.engine.EngineType;
+import folkmoot.protocol.engine.EngineTypes;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Reads what a keyspace is to be: the form of each field. What it may be is the catalog's to say.
+ */
+public final class KeyspaceBody {
+  private static final List<String> FIELDS =
+      List.of("name", "strategy", "replicas", "partitions", "members", "w");
+
+  /** More than any cluster has. */
+  private static final int MOST_COUNT = 999_999;
+
+  private final byte[] text;
+  private final JsonReader reader;
+  private final EngineTypes types;
+  private final SortedMap<String, String> given = new TreeMap<>();
+  private final SortedSet<String> members = new TreeSet<>();
+
+  private KeyspaceBody(byte[] text, JsonReader reader, EngineTypes types) {
+    this.text = text;
+    this.reader = reader;
+    this.types = types;
+  }
+
+  /** A keyspace to be made. */
+  record Wanted(String name, KeyspaceSettings settings) {}
+
+  /**
+   * @throws BadRequest if {@code text} is no JSON, or a field is unknown or not of its form
+   */
+  public static Wanted parse(byte[] text, int maxDepth, EngineTypes types) throws BadRequest {
+    try {
+      JsonReader.requireValue(text, maxDepth);
+      KeyspaceBody body = new KeyspaceBody(text, new JsonReader(text, maxDepth), types);
+      body.read();
+      return body.wanted();
+    } catch (InvalidJson invalid) {
+      throw BadRequest.invalidJson(invalid);
+    }
+  }
+
+  static BadRequest wrong(String field, String reason) {
+    return BadRequest.bad(String.format(Locale.ROOT, "%s: %s", field, reason), "invalid_keyspace");
+  }
+
+  /** The text is valid JSON: what fails from here on is its shape. */
+  private void read() throws BadRequest, InvalidJson {
+    if (!reader.skipIf('{'))
+      throw BadRequest.bad("A keyspace is a JSON object", "invalid_keyspace");
+    if (reader.skipIf('}')) return;
+    do {
+      String name = reader.string();
+
+      reader.require(':');
+      if (given.put(name, value(name)) != null) throw wrong(name, "comes twice");
+    } while (reader.skipIf(','));
+  }
+
+  private boolean isOption(String name) {
+    return types.names().stream()
+        .anyMatch(strategy -> types.find(strategy).orElseThrow().options().contains(name));
+  }
+
+  private String value(String name) throws BadRequest, InvalidJson {
+    int start = reader.offset();
+    if (name.equals("members")) {
+      readMembers();
+    } else if (name.equals("name") || name.equals("strategy")) {
+      if (text[start] != '"') throw wrong(name, "is a string");
+      return reader.string();
+    } else if (text[start] == '"' && (name.equals("w") || isOption(name))) {
+      return reader.string();
+    } else {
+      reader.skipValue();
+    }
+    return new String(text, start, reader.offset() - start, StandardCharsets.UTF_8);
+  }
+
+  private void readMembers() throws BadRequest, InvalidJson {
+    if (!reader.skipIf('[')) throw wrong("members", "is a list of node ids");
+    if (reader.skipIf(']')) return;
+    do {
+      if (text[reader.offset()] != '"') throw wrong("members", "is a list of node ids");
+      String member = reader.string();
+      if (!members.add(member))
+        throw wrong("members", String.format(Locale.ROOT, "\"%s\" comes twice", member));
+    } while (reader.skipIf(','));
+    reader.require(']');
+  }
+
+  private Wanted wanted() throws BadRequest {
+    // The strategy goes first: without its plug-in, its options are unknown too.
+    EngineType type = type();
+    if (!given.keySet().stream().allMatch(name -> FIELDS.contains(name) || isOption(name)))
+      throw BadRequest.unknown(
+          "field",
+          "invalid_keyspace",
+          Stream.concat(FIELDS.stream(), type.options().stream()).toList());
+    if (!given.containsKey("name")) throw wrong("name", "is missing");
+    KeyspaceSettings settings =
+        new KeyspaceSettings(
+            type.strategy(),
+            count("replicas", KeyspaceSettings.USUAL),
+            count("partitions", 1),
+            members,
+            concern(type),
+            options(type));
+    return new Wanted(given.get("name"), settings);
+  }
+
+  private EngineType type() throws BadRequest {
+    String strategy = given.getOrDefault("strategy", types.names().get(0));
+    return types
+        .find(strategy)
+        .orElseThrow(() -> BadRequest.unknown("strategy", "unknown_strategy", types.names()));
+  }
+
+  /** The settings that only this strategy has; one of another strategy is refused. */
+  private SortedMap<String, String> options(EngineType type) throws BadRequest {
+    SortedMap<String, String> options = new TreeMap<>(given);
+    options.keySet().removeAll(FIELDS);
+    for (String name : options.keySet()) {
+      if (!type.options().contains(name))
+        throw wrong(name, "is not a setting of the strategy \"" + type.strategy() + "\"");
+    }
+    return options;
+  }
+
+  private Optional<String> concern(EngineType type) throws BadRequest {
+    String given = this.given.get("w");
+    if (given == null) return Optional.empty();
+    try {
+      OptionalLong copies = given.isEmpty() ? OptionalLong.empty() : WholeNumber.of(given);
+      String size = copies.isPresent() ? Long.toString(copies.getAsLong()) : given;
+      return Optional.of(type.concern(size));
+    } catch (IllegalArgumentException malformed) {
+      throw wrong("w", malformed.getMessage());
+    }
+  }
+
+  private int count(String field, int absent) throws BadRequest {
+    String number = given.get(field);
+    if (number == null) return absent;
+    long count = WholeNumber.of(number).orElse(0);
+    if (count < 1 || count > MOST_COUNT)
+      throw wrong(field, "is a whole number from 1 to " + MOST_COUNT);
+    return (int) count;
+  }
+}

@@ -1,0 +1,153 @@
+package folkmoot.gateway.routes.admin;
+
+import folkmoot.gateway.Answer;
+import folkmoot.gateway.GatewaySettings;
+import folkmoot.gateway.json.JsonWriter;
+import folkmoot.gateway.routes.common.DataAnswers;
+import folkmoot.gateway.routes.common.RequestInfo;
+import folkmoot.gateway.routes.common.Responses;
+import folkmoot.gateway.routes.common.StoreCalls;
+import folkmoot.protocol.Release;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.DiskRoom;
+import folkmoot.protocol.client.NodeStatus;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/** The node about itself: /status and /health. */
+public final class NodeRoutes {
+  private static final int KEYS_SHOWN = 100;
+
+  private final GatewaySettings settings;
+  private final StoreCalls gateway;
+  private final Responses responses;
+  private final DataAnswers answers;
+  private final Supplier<Optional<String>> obstacle;
+
+  /**
+   * {@code obstacle} says why this node is not ready whatever its engines say: it stops, or is no
+   * member.
+   */
+  public NodeRoutes(
+      GatewaySettings settings,
+      StoreCalls gateway,
+      Responses responses,
+      DataAnswers answers,
+      Supplier<Optional<String>> obstacle) {
+    this.settings = settings;
+    this.gateway = gateway;
+    this.responses = responses;
+    this.answers = answers;
+    this.obstacle = obstacle;
+  }
+
+  public CompletionStage<HttpResponse> status(RequestInfo request) {
+    int keys = request.clearance().mayRead(Keyspace.DEFAULT) ? KEYS_SHOWN : 0;
+    return gateway
+        .describe(request, group(request), false, keys, settings.waits().defaultTimeout())
+        .thenApply(
+            answer ->
+                status(answer)
+                    .map(status -> responses.json(request, 200, shown(status)))
+                    .orElseGet(() -> answers.failure(request, answer)));
+  }
+
+  /** The process answers: that is all it says. */
+  public HttpResponse live(RequestInfo request) {
+    return responses.json(request, 200, new JsonWriter(32).field("status", "live"));
+  }
+
+  public CompletionStage<HttpResponse> ready(RequestInfo request) {
+    return whyNotReady(request).thenApply(against -> ready(request, against));
+  }
+
+  public CompletionStage<Optional<String>> whyNotReady(RequestInfo request) {
+    Optional<String> against = obstacle.get();
+    if (against.isPresent()) return CompletableFuture.completedFuture(against);
+    return gateway
+        .describe(request, group(request), false, 0, settings.waits().readyTimeout())
+        .thenApply(this::reasonAgainst);
+  }
+
+  /** The first group of the keyspace {@code default} stands for the node. */
+  private static String group(RequestInfo request) {
+    return request
+        .keyspace()
+        .map(keyspace -> keyspace.groups().get(0).id())
+        .orElse(Keyspace.DEFAULT);
+  }
+
+  private HttpResponse ready(RequestInfo request, Optional<String> against) {
+    if (against.isEmpty())
+      return responses.json(request, 200, new JsonWriter(32).field("status", "ready"));
+    JsonWriter body = Responses.error("Not ready", "not_ready");
+    return responses.json(
+        request, 503, body.field("status", "not_ready").field("reason", against.get()));
+  }
+
+  private Optional<String> reasonAgainst(Answer answer) {
+    if (obstacle.get().isPresent()) return obstacle.get();
+    return status(answer)
+        .map(status -> status.ready() ? Optional.<String>empty() : reason(status))
+        .orElse(Optional.of("the engine of this node does not answer"));
+  }
+
+  private static Optional<String> reason(NodeStatus status) {
+    return Optional.of(status.notReadyReason().isEmpty() ? "not ready" : status.notReadyReason());
+  }
+
+  private static Optional<NodeStatus> status(Answer answer) {
+    return answer instanceof Answer.Replied replied && replied.reply() instanceof NodeStatus status
+        ? Optional.of(status)
+        : Optional.empty();
+  }
+
+  private JsonWriter shown(NodeStatus status) {
+    JsonWriter body =
+        new JsonWriter(1024)
+            .field("nodeId", status.nodeId())
+            .field("role", status.role().label())
+            .field("term", status.term())
+            .field("leaderId", status.leaderId().orElse(null))
+            .field("totalKeys", status.totalKeys())
+            .list("keys", status.firstKeys())
+            .begin("config")
+            .field("writeQuorum", settings.quorums().write().among(status.voters()))
+            .field("readQuorum", settings.quorums().read().among(status.voters()))
+            .field("totalNodes", status.voters())
+            .end()
+            .field("region", settings.self().region())
+            .field("datacenter", settings.self().datacenter())
+            .field("commitIndex", status.commitIndex())
+            .field("appliedIndex", status.appliedIndex())
+            .field("logLength", status.logLength())
+            .field("disk", status.disk().map(DiskRoom::label).orElse(null))
+            .field("security", settings.self().exposure().security())
+            .field("release", Release.CURRENT.name())
+            .field("level", Release.CURRENT.level());
+    metrics(body, status);
+    return body.field("canLoseMoreNodes", status.canLoseMoreNodes());
+  }
+
+  private static void metrics(JsonWriter body, NodeStatus status) {
+    NodeStatus.Percentiles consensus = status.consensusMillis();
+    NodeStatus.Percentiles lag = status.replicationLagMillis();
+    body.begin("metrics")
+        .field("operationsCommitted", status.operationsCommitted())
+        .field("leadershipChanges", status.leadershipChanges())
+        .field("networkErrors", status.networkErrors())
+        .begin("consensusTimeMs")
+        .field("p50", consensus.p50())
+        .field("p95", consensus.p95())
+        .field("p99", consensus.p99())
+        .end()
+        .begin("replicationLagMs")
+        .field("p50", lag.p50())
+        .field("p99", lag.p99())
+        .end()
+        .end();
+  }
+}

@@ -1,0 +1,60 @@
+package folkmoot.gateway.routes.admin;
+
+import folkmoot.gateway.json.InvalidJson;
+import folkmoot.gateway.json.JsonReader;
+import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.ObjectBody;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** Reads a request to recover from a lost majority. */
+final class RecoveryBody {
+  private final SortedSet<String> lost = new TreeSet<>();
+  private final BadRequest invalid =
+      BadRequest.bad(
+          "The body must list the lost nodes, as in {\"lost\":[\"node-2\",\"node-3\"],\"preview\":true}",
+          "invalid_node");
+  private final byte[] text;
+  private final JsonReader reader;
+  private boolean hasLost;
+  private boolean isPreview;
+
+  RecoveryBody(byte[] text, int maxDepth) throws BadRequest {
+    this.text = text;
+    this.reader = new JsonReader(text, maxDepth);
+    if (text.length == 0) throw invalid;
+    try {
+      JsonReader.requireValue(text, maxDepth);
+      new ObjectBody(reader).fields(List.of("lost", "preview"), this::read, invalid);
+    } catch (InvalidJson malformed) {
+      throw BadRequest.invalidJson(malformed);
+    }
+    if (!hasLost) throw invalid;
+  }
+
+  SortedSet<String> lost() {
+    return lost;
+  }
+
+  boolean isPreview() {
+    return isPreview;
+  }
+
+  private void read(String field) throws BadRequest, InvalidJson {
+    if (field.equals("lost")) {
+      hasLost = true;
+      new ObjectBody(reader)
+          .items(
+              number -> {
+                if (text[reader.offset()] != '"') throw invalid;
+                lost.add(reader.string());
+              },
+              invalid);
+    } else {
+      isPreview = text[reader.offset()] == 't';
+      if (!isPreview && text[reader.offset()] != 'f') throw invalid;
+      reader.skipValue();
+    }
+  }
+}

@@ -1,0 +1,116 @@
+package folkmoot.gateway.routes.backup;
+
+import folkmoot.gateway.routes.admin.KeyspaceRoute;
+import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.Body;
+import folkmoot.gateway.routes.common.Continuation;
+import folkmoot.gateway.routes.common.PercentDecoding;
+import folkmoot.gateway.routes.common.RequestInfo;
+import folkmoot.gateway.routes.common.Route;
+import folkmoot.gateway.routes.common.RouteDependencies;
+import folkmoot.gateway.routes.common.ServiceQuery;
+import folkmoot.gateway.routes.common.StepGate;
+import folkmoot.protocol.backup.ExportKind;
+import folkmoot.protocol.catalog.Keyspace;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/**
+ * Finds the partition of an export or an import. Only these routes show {@code _services} as keys.
+ */
+public final class BackupRoutes {
+  /** A page takes a few MiB until it is answered. */
+  private static final int MOST_PAGES = 4;
+
+  private final RouteDependencies shared;
+  private final KeyspaceRoute keyspaces;
+  private final StepGate gate;
+  private final ExportMeters meters;
+  private final Semaphore pages = new Semaphore(MOST_PAGES);
+
+  public BackupRoutes(RouteDependencies shared, KeyspaceRoute keyspaces, StepGate gate) {
+    this.shared = shared;
+    this.keyspaces = keyspaces;
+    this.gate = gate;
+    this.meters = new ExportMeters(shared.behind().meters(), gate.keyspaces());
+  }
+
+  public CompletionStage<HttpResponse> export(RequestInfo request) throws BadRequest {
+    ServiceQuery query = new ServiceQuery(request.target().parameters());
+    query.allow("partition", "cursor", "purpose");
+    String purpose = query.text("purpose").orElse("backup");
+    if (!List.of("backup", "comparison").contains(purpose))
+      throw BadRequest.bad(
+          "The parameter purpose must be backup or comparison", "invalid_parameter");
+    Optional<ExportMeters> counted =
+        purpose.equals("backup") ? Optional.of(meters) : Optional.empty();
+    return withKeyspace(
+        request, keyspace -> page(PartitionRequest.of(shared, request, keyspace), counted));
+  }
+
+  private CompletionStage<HttpResponse> page(
+      PartitionRequest request, Optional<ExportMeters> counted) throws BadRequest {
+    ExportAnswer answer = new ExportAnswer(request, counted);
+    Continuation<List<String>> read =
+        request.kind() == ExportKind.SNAPSHOT
+            ? new SnapshotExport(request, answer)::page
+            : new CopiesExport(request, answer)::page;
+    List<String> cursor = answer.cursor();
+    if (!pages.tryAcquire()) return answer.busy();
+    return request
+        .after(CompletableFuture.completedFuture(cursor), read)
+        .whenComplete((response, failure) -> pages.release());
+  }
+
+  public CompletionStage<HttpResponse> load(RequestInfo request, Body body) throws BadRequest {
+    if (!request.method().equals("POST")) throw BadRequest.method(Route.IMPORT.methods());
+    ServiceQuery query = new ServiceQuery(request.target().parameters());
+    query.allow("partition", "versions");
+    request.conditions().requireNone();
+    byte[] lines = body.bytes(ImportRoute.MAX_BODY_BYTES, "Import");
+    Duration timeout = query.timeout(shared.settings().waits());
+    if (query.text("versions").isPresent()) return renewVersions(request, query, lines);
+    return gate.pass(
+        request,
+        name(request).equals(Keyspace.SERVICES),
+        timeout,
+        catalog ->
+            withKeyspace(
+                request,
+                keyspace ->
+                    new ImportRoute(PartitionRequest.of(shared, request, keyspace)).serve(lines)));
+  }
+
+  private CompletionStage<HttpResponse> renewVersions(
+      RequestInfo request, ServiceQuery query, byte[] lines) throws BadRequest {
+    if (!query.text("versions").orElseThrow().equals("new")
+        || lines.length > 0
+        || name(request).equals(Keyspace.SERVICES))
+      throw BadRequest.bad(
+          "The parameter versions must be new, and needs an empty body and a keyspace of users",
+          "invalid_parameter");
+    return withKeyspace(
+        request,
+        keyspace ->
+            new ImportRoute(PartitionRequest.of(shared, request, keyspace)).renewVersions(gate));
+  }
+
+  private CompletionStage<HttpResponse> withKeyspace(
+      RequestInfo request, Continuation<Keyspace> then) throws BadRequest {
+    Optional<Keyspace> known = gate.keyspaces().find(name(request));
+    return known.isPresent()
+        ? then.apply(known.get())
+        : keyspaces.learn(
+            request, name(request), found -> then.respond(found, request, shared.responses()));
+  }
+
+  private static String name(RequestInfo request) throws BadRequest {
+    return PercentDecoding.decode(
+        Route.firstSegment(Route.after(Route.KEYSPACES_PREFIX, request.target().path())));
+  }
+}

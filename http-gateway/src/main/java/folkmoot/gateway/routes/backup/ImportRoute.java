@@ -1,0 +1,166 @@
+package folkmoot.gateway.routes.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import folkmoot.gateway.json.BackupLine;
+import folkmoot.gateway.json.InvalidJson;
+import folkmoot.gateway.json.JsonReader;
+import folkmoot.gateway.json.JsonWriter;
+import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.Idempotency;
+import folkmoot.gateway.routes.common.Keys;
+import folkmoot.gateway.routes.common.StepGate;
+import folkmoot.protocol.backup.BackupRecord;
+import folkmoot.protocol.backup.ExportKind;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.WriteConcern;
+import folkmoot.protocol.data.Counters;
+import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.data.Transaction.Step;
+import folkmoot.protocol.data.VersionRule;
+import folkmoot.protocol.saga.SagaCodec;
+import folkmoot.protocol.saga.SagaStore;
+import folkmoot.protocol.saga.StepMarkerRule;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/**
+ * Writes records of a backup to a group with a log, in one entry. Unlike a batch it keeps times of
+ * expiry, markers of sagas, and the records of the services.
+ */
+public record ImportRoute(PartitionRequest request) {
+  /** The largest value fits also in base64. */
+  public static final int MAX_BODY_BYTES = 2 << 20;
+
+  private static final int MAX_RECORDS = 1000;
+  private static final int MAX_ENTRY_BYTES = (1 << 20) + Keys.MAX_BYTES;
+  private static final WriteConcern MAJORITY = new WriteConcern.Majority();
+
+  CompletionStage<HttpResponse> serve(byte[] body) throws BadRequest {
+    requireLog();
+    List<BackupRecord> records = records(body);
+    long now = System.currentTimeMillis();
+    records.removeIf(record -> record.isExpiredAt(now));
+    if (records.isEmpty()) return written(0);
+    return request.after(
+        request.submit(
+            write(records, now),
+            Idempotency.of(request.info(), "import", "", body),
+            request.timeout()),
+        answer -> {
+          ClientReply reply = PartitionRequest.reply(answer);
+          if (reply instanceof ClientReply.Ran ran && !ran.succeeded())
+            throw invalid("the first marker exists already");
+          return reply instanceof ClientReply.Written || reply instanceof ClientReply.Ran
+              ? written(records.size())
+              : request.failure(answer);
+        });
+  }
+
+  /** Gives all keys of the partition versions that no earlier cluster has given. */
+  CompletionStage<HttpResponse> renewVersions(StepGate gate) throws BadRequest {
+    requireLog();
+    Operation rebase =
+        new Operation.Rebase(VersionRule.baseAt(System.currentTimeMillis()), MAJORITY);
+    return gate.passAt(
+        VersionRule.LEVEL,
+        request.info(),
+        request.timeout(),
+        catalog ->
+            request.after(
+                request.submit(rebase, Optional.empty(), request.timeout()),
+                answer ->
+                    PartitionRequest.reply(answer) instanceof ClientReply.Written
+                        ? written(0)
+                        : request.failure(answer)));
+  }
+
+  private void requireLog() throws BadRequest {
+    if (request.kind() != ExportKind.SNAPSHOT)
+      throw BadRequest.notOfferedBy(
+          "An import", request.keyspace().settings().strategy(), List.of());
+  }
+
+  private CompletionStage<HttpResponse> written(int count) {
+    return CompletableFuture.completedFuture(
+        request
+            .shared()
+            .responses()
+            .json(request.info(), 200, new JsonWriter(20).field("count", count)));
+  }
+
+  private List<BackupRecord> records(byte[] body) throws BadRequest {
+    List<BackupRecord> records = new ArrayList<>();
+    long bytes = 0;
+    try {
+      for (byte[] line : BackupLine.split(body, MAX_RECORDS)) {
+        BackupRecord record = BackupLine.read(line);
+        check(record);
+        records.add(record);
+        bytes += record.key().getBytes(UTF_8).length + record.value().length;
+      }
+    } catch (InvalidJson | IllegalArgumentException malformed) {
+      throw invalid(malformed.getMessage());
+    }
+    if (bytes > MAX_ENTRY_BYTES) throw BadRequest.tooLarge("Keys and values", MAX_ENTRY_BYTES);
+    return records;
+  }
+
+  private void check(BackupRecord record) throws BadRequest, InvalidJson {
+    String key = Keys.require(record.key());
+    if (record.isMarker()) {
+      if (record.expiresAt() == 0 || Counters.decode(record.value()) == 0)
+        throw invalid("a marker needs a number and expiresAt");
+    } else if (!record.type().isEmpty()) {
+      throw invalid("the only type is " + BackupRecord.MARKER);
+    } else if (request.keyspace().name().equals(Keyspace.SERVICES)) {
+      // The coordinator would stop its node at a saga that it cannot read.
+      if (key.startsWith(SagaStore.SAGAS) || key.startsWith(SagaStore.UNFINISHED))
+        SagaCodec.saga(record.value());
+      if (key.startsWith(SagaStore.STEPS)) SagaCodec.steps(record.value());
+    } else if (request.keyspace().groupOf(key) != request.group()) {
+      throw invalid("a key belongs to another partition");
+    } else {
+      JsonReader.requireValue(record.value(), request.shared().settings().limits().maxJsonDepth());
+    }
+  }
+
+  private static BadRequest invalid(String reason) {
+    return BadRequest.bad("Invalid records: " + reason, "invalid_record");
+  }
+
+  /**
+   * A batch is cheaper, since it has no result for each key. But PBFT counts its keys as data, so
+   * the largest value fits only in a transaction.
+   */
+  private static Operation write(List<BackupRecord> records, long now) {
+    if (records.size() > 1 && records.stream().allMatch(record -> record.expiresAt() == 0)) {
+      SortedMap<String, byte[]> updates = new TreeMap<>();
+      records.forEach(record -> updates.put(record.key(), record.value()));
+      return new Operation.PutAll(updates, MAJORITY);
+    }
+    List<Step> steps = records.stream().map(record -> step(record, now)).toList();
+    return new Operation.Transact(new Transaction(List.of(), steps, List.of(), 0), MAJORITY);
+  }
+
+  private static Step step(BackupRecord record, long now) {
+    if (record.expiresAt() == 0) return new Step.Put(record.key(), record.value());
+    long ttl = Math.min(record.expiresAt() - now, Transaction.MAX_TTL_MILLIS);
+    return record.isMarker()
+        ? new Step.Marker(
+            record.key(),
+            StepMarkerRule.ABSENT,
+            Counters.decode(record.value()),
+            StepMarkerRule.ABSENT,
+            ttl)
+        : new Step.PutFor(record.key(), record.value(), ttl);
+  }
+}

@@ -1,0 +1,2 @@
+/** The routes of exports and imports. */
+package folkmoot.gateway.routes.backup;

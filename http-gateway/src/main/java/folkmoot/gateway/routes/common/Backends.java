@@ -1,0 +1,40 @@
+package folkmoot.gateway.routes.common;
+
+import folkmoot.gateway.KeyspaceCache;
+import folkmoot.gateway.MonitorRequest;
+import folkmoot.gateway.client.StoreClient;
+import folkmoot.gateway.metrics.PrometheusMeters;
+import folkmoot.protocol.client.CatalogRequest;
+import folkmoot.protocol.client.FaultRequest;
+import folkmoot.protocol.client.WatchRequest;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * Holds the parts of a node that answer the requests of the routes.
+ *
+ * @param keyspaces the keyspaces that the node knows of
+ * @param catalog of the node: asked for what the directory has not, and to change it
+ * @param watches of the node
+ * @param faults the fault injector of the node, if it has one
+ * @param monitor of the node, unless it is turned off
+ * @param peerUrls the HTTP addresses of the other nodes, to which the dashboard may connect
+ * @param notMember says how to add this node while it is no member of its cluster
+ * @param meters where the parts of the node report
+ */
+public record Backends(
+    StoreClient store,
+    ActorRef<CatalogRequest> catalog,
+    ActorRef<WatchRequest> watches,
+    Optional<ActorRef<FaultRequest>> faults,
+    Optional<Consumer<MonitorRequest>> monitor,
+    Supplier<List<String>> peerUrls,
+    Supplier<Optional<String>> notMember,
+    PrometheusMeters meters) {
+  public KeyspaceCache keyspaces() {
+    return store.keyspaces();
+  }
+}

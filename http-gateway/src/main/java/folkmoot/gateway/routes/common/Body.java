@@ -1,0 +1,63 @@
+package folkmoot.gateway.routes.common;
+
+/** What came as the body of a request. */
+public sealed interface Body {
+
+  /** All of it, within the limit of reading. */
+  record Whole(byte[] bytes) implements Body {}
+
+  /** More than any route takes. */
+  record TooLarge() implements Body {}
+
+  /** Not all of it within the time for it. */
+  record TooSlow() implements Body {}
+
+  /** Broken framing, or the connection broke off. */
+  record Broken() implements Body {}
+
+  /**
+   * A body that the client sends only when it is asked to ({@code Expect: 100-continue}). A route
+   * that needs it refuses the request for now, and is called again with the body.
+   */
+  final class Awaited implements Body {
+    private final long announced;
+    private boolean isNeeded;
+
+    /**
+     * @param announced its size; 0 if the client does not say it
+     */
+    public Awaited(long announced) {
+      this.announced = announced;
+    }
+
+    /** True if a route cannot answer without it. */
+    public boolean isNeeded() {
+      return isNeeded;
+    }
+
+    @Override
+    public byte[] bytes(int limit, String what) throws BadRequest {
+      if (announced > limit) throw BadRequest.tooLarge(what, limit);
+      isNeeded = true;
+      throw BadRequest.bad("The body is needed", "body_needed");
+    }
+  }
+
+  /**
+   * The bytes of it.
+   *
+   * @param what whose limit it is, for the refusal
+   */
+  default byte[] bytes(int limit, String what) throws BadRequest {
+    if (this instanceof Whole whole && whole.bytes().length <= limit) return whole.bytes();
+    throw BadRequest.tooLarge(what, limit);
+  }
+
+  /** Refuses what did not arrive properly, whatever the route. */
+  default void requireArrived() throws BadRequest {
+    if (this instanceof TooSlow)
+      throw new BadRequest(408, "Request body too slow", "request_timeout");
+    if (this instanceof Broken)
+      throw BadRequest.bad("Request body incomplete or malformed", "broken_body");
+  }
+}

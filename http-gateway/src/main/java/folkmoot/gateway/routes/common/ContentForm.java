@@ -1,0 +1,60 @@
+package folkmoot.gateway.routes.common;
+
+import folkmoot.gateway.json.InvalidJson;
+import folkmoot.gateway.json.JsonEncoding;
+import java.util.Optional;
+import org.apache.pekko.http.javadsl.model.ContentType;
+import org.apache.pekko.http.javadsl.model.HttpCharset;
+
+/**
+ * How a request says that its body is written.
+ *
+ * @param compression the value of {@code Content-Encoding}, if it stands for any
+ * @param charset of {@code Content-Type}, if it names one
+ */
+public record ContentForm(Optional<String> compression, Optional<String> charset) {
+  private static final ContentForm PLAIN = new ContentForm(Optional.empty(), Optional.empty());
+
+  /**
+   * @param compression null if there is none
+   */
+  static ContentForm of(String compression, ContentType type) {
+    boolean hasCharset = type instanceof ContentType.WithCharset;
+    if (compression == null && !hasCharset) return PLAIN;
+    return new ContentForm(
+        Optional.ofNullable(compression),
+        hasCharset ? type.getCharsetOption().map(HttpCharset::value) : Optional.empty());
+  }
+
+  /**
+   * The body as the routes read it: JSON in UTF-8.
+   *
+   * @throws BadRequest if it is compressed, malformed, or in an encoding that may be mistaken
+   */
+  public Body plain(Body body) throws BadRequest {
+    if (!(body instanceof Body.Whole whole) || whole.bytes().length == 0) return body;
+    if (compression.isPresent()) throw BadRequest.compressed(compression.get());
+    byte[] text = whole.bytes();
+    if (charset.isPresent() && !isUnicode(charset.get()) && !isAscii(text)) {
+      String name = BadRequest.brief(charset.get());
+      String error = "JSON in the charset \"" + name + "\" is not offered: send it in UTF-8";
+      throw new BadRequest(415, error, "unsupported_charset");
+    }
+    try {
+      byte[] utf8 = JsonEncoding.toUtf8(text);
+      return utf8 == text ? body : new Body.Whole(utf8);
+    } catch (InvalidJson invalid) {
+      throw BadRequest.invalidJson(invalid);
+    }
+  }
+
+  /** Which one it is the bytes tell. */
+  private static boolean isUnicode(String charset) {
+    return charset.regionMatches(true, 0, "utf", 0, 3);
+  }
+
+  private static boolean isAscii(byte[] text) {
+    for (byte b : text) if (b < 0) return false;
+    return true;
+  }
+}

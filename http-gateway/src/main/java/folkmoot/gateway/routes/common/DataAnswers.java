@@ -1,0 +1,351 @@
+package folkmoot.gateway.routes.common;
+
+import static folkmoot.gateway.routes.common.Responses.header;
+
+import folkmoot.gateway.Answer;
+import folkmoot.gateway.json.JsonWriter;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.ClientReply.Served;
+import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.client.Role;
+import folkmoot.protocol.data.Precondition;
+import folkmoot.protocol.data.Transaction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/**
+ * Creates the HTTP responses to operations on data: the successes of each operation, and the errors
+ * that they have in common.
+ */
+public final class DataAnswers {
+  private final Responses responses;
+  private final SessionTokens tokens;
+
+  DataAnswers(Responses responses, SessionTokens tokens) {
+    this.responses = responses;
+    this.tokens = tokens;
+  }
+
+  /** A read under a condition is a read all the same: it is judged by what was found. */
+  public HttpResponse read(
+      RequestInfo request, String key, ReadLevel asked, Precondition condition, Answer answer) {
+    if (reply(answer) instanceof ClientReply.Found found) {
+      List<HttpHeader> served = served(request, answer, found.served(), found.given());
+      Optional<HttpResponse> unmet =
+          Preconditions.unmet(responses, request, key, condition, found.version(), served);
+      if (unmet.isPresent()) return unmet.get();
+      JsonWriter body =
+          new JsonWriter(found.value().length + key.length() + 160)
+              .field("key", key)
+              .raw("value", found.value())
+              .field("nodeRole", found.served().role().label())
+              .field("consistency", asked.label())
+              .field("version", found.version())
+              .field("servedBy", found.served().nodeId());
+      return responses.json(request, 200, body, served, etag(found.version()));
+    }
+    if (reply(answer) instanceof ClientReply.Absent absent)
+      return absent(request, key, served(request, answer, absent.served(), absent.given()));
+    return failure(request, answer);
+  }
+
+  public HttpResponse put(RequestInfo request, String key, byte[] value, Answer answer) {
+    if (!(reply(answer) instanceof ClientReply.Written written))
+      return failure(request, key, answer);
+    JsonWriter body =
+        new JsonWriter(value.length + key.length() + 160)
+            .field("success", true)
+            .field("key", key)
+            .raw("value", value)
+            .field("leaderId", leader(written))
+            .field("achievedQuorum", true)
+            .field("writeQuorum", written.copies())
+            .field("version", written.version());
+    return responses.json(
+        request, 200, body, served(request, answer, written), etag(written.version()));
+  }
+
+  public HttpResponse delete(RequestInfo request, String key, Answer answer) {
+    if (reply(answer) instanceof ClientReply.Written written) {
+      JsonWriter body =
+          new JsonWriter(key.length() + 100)
+              .field("success", true)
+              .field("key", key)
+              .field("leaderId", leader(written))
+              .field("version", written.version());
+      return responses.json(request, 200, body, served(request, answer, written));
+    }
+    if (reply(answer) instanceof ClientReply.Absent absent) {
+      List<HttpHeader> served = served(request, answer, absent.served(), absent.given());
+      return absent(request, key, replayed(served, absent.repeated()));
+    }
+    return failure(request, key, answer);
+  }
+
+  public HttpResponse count(RequestInfo request, String key, Answer answer) {
+    if (!(reply(answer) instanceof ClientReply.Counted counted))
+      return failure(request, key, answer);
+    JsonWriter body =
+        new JsonWriter(key.length() + 80)
+            .field("key", key)
+            .field("value", counted.value())
+            .field("version", counted.version());
+    List<HttpHeader> served =
+        replayed(served(request, answer, counted.served()), counted.firstLeader().isPresent());
+    return responses.json(request, 200, body, served, etag(counted.version()));
+  }
+
+  public HttpResponse transaction(RequestInfo request, Transaction asked, Answer answer) {
+    if (!(reply(answer) instanceof ClientReply.Ran ran)) return failure(request, answer);
+    JsonWriter body = TransactionResults.written(asked, ran);
+    List<HttpHeader> served =
+        replayed(served(request, answer, ran.served()), ran.firstLeader().isPresent());
+    return responses.json(request, 200, body, served);
+  }
+
+  public HttpResponse scan(RequestInfo request, ScanQuery asked, Answer answer) {
+    if (answer instanceof Answer.Merged merged) return merged(request, asked, merged);
+    if (!(reply(answer) instanceof ClientReply.Page page)) return failure(request, answer);
+    JsonWriter body = ScanPage.written(asked, page);
+    return responses.json(request, 200, body, served(request, answer, page.served(), page.given()));
+  }
+
+  private HttpResponse merged(RequestInfo request, ScanQuery asked, Answer.Merged page) {
+    List<HttpHeader> served = new ArrayList<>();
+    served.add(header("X-Served-By", String.join(", ", page.nodes())));
+    served.add(header("X-Effective-Consistency", asked.level().label()));
+    page.stalenessMillis()
+        .ifPresent(millis -> served.add(header("X-Staleness-Ms", Long.toString(millis))));
+    tokens.header(page.seen()).ifPresent(served::add);
+    return responses.json(request, 200, ScanPage.written(asked, page), served);
+  }
+
+  private HttpResponse failure(RequestInfo request, String key, Answer answer) {
+    return reply(answer) instanceof ClientReply.Undone undone
+            && undone.why() == ClientReply.Undone.Why.NOT_MATCHED
+        ? Preconditions.failed(
+            responses, request, key, undone.version(), served(request, answer, undone))
+        : failure(request, answer);
+  }
+
+  public HttpResponse batch(RequestInfo request, Answer answer) {
+    if (!(reply(answer) instanceof ClientReply.Written written)) return failure(request, answer);
+    JsonWriter body =
+        new JsonWriter(60)
+            .field("success", true)
+            .field("count", written.count())
+            .field("version", written.version());
+    return responses.json(request, 200, body, served(request, answer, written));
+  }
+
+  /**
+   * Returns the headers for the answer to a read, a scan or a transaction; empty if it has failed.
+   */
+  public Optional<List<HttpHeader>> headersOfSuccess(RequestInfo request, Answer answer) {
+    ClientReply reply = reply(answer);
+    if (reply instanceof ClientReply.Found found)
+      return Optional.of(served(request, answer, found.served(), found.given()));
+    if (reply instanceof ClientReply.Absent absent)
+      return Optional.of(served(request, answer, absent.served(), absent.given()));
+    if (reply instanceof ClientReply.Page page)
+      return Optional.of(served(request, answer, page.served(), page.given()));
+    if (reply instanceof ClientReply.Ran ran)
+      return Optional.of(
+          replayed(served(request, answer, ran.served()), ran.firstLeader().isPresent()));
+    return Optional.empty();
+  }
+
+  public HttpResponse absent(RequestInfo request, String key, List<HttpHeader> served) {
+    JsonWriter body = Responses.error("Key not found", "key_not_found").field("key", key);
+    return responses.json(request, 404, body, served);
+  }
+
+  public HttpResponse failure(RequestInfo request, Answer answer) {
+    if (answer instanceof Answer.NotTheLeader no)
+      return unserved(request, "Not the leader", "not_leader", no.here(), leader(no.here()));
+    if (answer instanceof Answer.NoLeader no)
+      return unserved(request, "No leader", "no_leader", no.last(), Optional.empty());
+    if (answer instanceof Answer.CannotServe no)
+      return unserved(request, no.reason(), code(no), no.last(), leader(no.last()));
+    if (answer instanceof Answer.TooMany) return busy(request, AdmissionControl.REQUESTS, 1);
+    if (answer instanceof Answer.SessionUnconfirmed) {
+      JsonWriter body =
+          Responses.error(
+              "The session's last write was not committed before the deadline", "unavailable");
+      return responses.json(request, 503, body.field("outcome", Responses.NOT_APPLIED));
+    }
+    if (answer instanceof Answer.Stopped) {
+      JsonWriter body = Responses.error("Shutting down", "shutting_down");
+      return responses.json(request, 503, body.field("outcome", Responses.NOT_APPLIED));
+    }
+    if (answer instanceof Answer.Replied replied) return failure(request, replied);
+    return request.writes()
+        ? unknown(request, "No answer before the deadline", List.of(), List.of())
+        : responses.json(request, 504, Responses.error("No answer before the deadline", "timeout"));
+  }
+
+  private HttpResponse failure(RequestInfo request, Answer.Replied answer) {
+    ClientReply reply = answer.reply();
+    if (reply instanceof ClientReply.Unknown unknown)
+      return unknown(
+          request, unknown.reason(), unknown.copies(), served(request, answer, unknown.served()));
+    if (reply instanceof ClientReply.SeenLost lost) return lost(request, answer, lost);
+    if (reply instanceof ClientReply.Refused refused)
+      return responses.refusal(request, BadRequest.of(refused));
+    if (reply instanceof ClientReply.Conflict conflict) return conflict(request, answer, conflict);
+    if (reply instanceof ClientReply.Undone undone) return undone(request, answer, undone);
+    if (reply instanceof ClientReply.SessionLost lost)
+      return unknown(
+          request,
+          "The session of this node has expired",
+          List.of(),
+          served(request, answer, lost.served()));
+    if (reply instanceof ClientReply.Overloaded over)
+      return busy(request, over.limit(), (over.retryAfterMillis() + 999) / 1000);
+    throw new IllegalStateException("an answer to another question: " + reply);
+  }
+
+  /** With a token to go on from, for who accepts the loss. */
+  private HttpResponse lost(RequestInfo request, Answer answer, ClientReply.SeenLost lost) {
+    JsonWriter body =
+        Responses.error(
+            "A write that this session has seen was lost in a failover", "session_token_lost");
+    if (request.writes()) body.field("outcome", Responses.NOT_APPLIED);
+    return responses.json(request, 409, body, served(request, answer, lost.served()));
+  }
+
+  private HttpResponse conflict(RequestInfo request, Answer answer, ClientReply.Conflict conflict) {
+    JsonWriter body =
+        Responses.error(conflict.reason(), conflict.code()).field("outcome", Responses.NOT_APPLIED);
+    return responses.json(request, 409, body, served(request, answer, conflict.served()));
+  }
+
+  private HttpResponse undone(RequestInfo request, Answer answer, ClientReply.Undone undone) {
+    List<HttpHeader> served = served(request, answer, undone);
+    return switch (undone.why()) {
+      case NOT_AN_INTEGER ->
+          undone(request, 409, "The value is not a whole number", "not_an_integer", served);
+      case OUT_OF_RANGE ->
+          undone(request, 409, "The sum has more than 64 bits", "out_of_range", served);
+      case NOT_COMPARABLE ->
+          undone(
+              request,
+              400,
+              "Only two numbers or two strings can be compared by order",
+              "not_comparable",
+              served);
+      case RESULTS_TOO_LARGE ->
+          undone(request, 413, "The values to be read are too large", "results_too_large", served);
+      case NOT_MATCHED -> throw new IllegalStateException("a condition of no key: " + undone);
+    };
+  }
+
+  private HttpResponse undone(
+      RequestInfo request, int status, String error, String code, List<HttpHeader> served) {
+    JsonWriter body = Responses.error(error, code).field("outcome", Responses.NOT_APPLIED);
+    return responses.json(request, status, body, served);
+  }
+
+  private List<HttpHeader> served(RequestInfo request, Answer answer, ClientReply.Undone undone) {
+    return replayed(served(request, answer, undone.served()), undone.repeated());
+  }
+
+  private static String code(Answer.CannotServe no) {
+    return no.reason().equals(ClientReply.DiskFull.REASON) ? "disk_full" : "unavailable";
+  }
+
+  private HttpResponse unserved(
+      RequestInfo request, String error, String code, Served by, Optional<String> leader) {
+    JsonWriter body =
+        Responses.error(error, code)
+            .field("currentRole", by.role().label())
+            .field("leaderId", leader.orElse(null))
+            .field("outcome", Responses.NOT_APPLIED);
+    List<HttpHeader> served = new ArrayList<>();
+    served.add(header("X-Served-By", by.nodeId()));
+    leader.ifPresent(id -> served.add(header("X-Leader-Id", id)));
+    return responses.json(request, 503, body, served);
+  }
+
+  private HttpResponse unknown(
+      RequestInfo request, String reason, List<String> copies, List<HttpHeader> served) {
+    JsonWriter body =
+        Responses.error("Write quorum not reached", "write_quorum_not_reached")
+            .field("success", false)
+            .field("achievedQuorum", false)
+            .field("outcome", "unknown")
+            .field("reason", reason);
+    if (!copies.isEmpty()) body.list("copies", copies);
+    return served.isEmpty()
+        ? responses.json(request, 504, body)
+        : responses.json(request, 504, body, served);
+  }
+
+  /**
+   * Past a limit; nothing applied.
+   *
+   * @param limit its name, in snake case
+   */
+  public HttpResponse busy(RequestInfo request, String limit, long retryAfterSeconds) {
+    JsonWriter body = Responses.error("Limit reached: " + limit.replace('_', ' '), limit);
+    if (request.writes()) body.field("outcome", Responses.NOT_APPLIED);
+    String seconds = Long.toString(Math.max(1, retryAfterSeconds));
+    return responses.json(request, 429, body, header("Retry-After", seconds));
+  }
+
+  private static ClientReply reply(Answer answer) {
+    return answer instanceof Answer.Replied replied ? replied.reply() : null;
+  }
+
+  /** Groups with a leader order what they do; among equals there is no order. */
+  private List<HttpHeader> served(RequestInfo request, Answer answer, Served served) {
+    if (served.role() == Role.PEER && served.leaderId().isEmpty())
+      return new ArrayList<>(List.of(header("X-Served-By", served.nodeId())));
+    return served(request, answer, served, new ClientReply.Given(ReadLevel.STRONG));
+  }
+
+  /** What was answered before it was committed may yet be lost: nothing more is given. */
+  private List<HttpHeader> served(RequestInfo request, Answer answer, ClientReply.Written written) {
+    ReadLevel given = written.at().provisional() ? ReadLevel.EVENTUAL : ReadLevel.STRONG;
+    List<HttpHeader> served =
+        served(request, answer, written.served(), new ClientReply.Given(given));
+    return replayed(served, written.firstLeader().isPresent());
+  }
+
+  private static List<HttpHeader> replayed(List<HttpHeader> served, boolean isReplay) {
+    if (isReplay) served.add(header("Idempotent-Replay", "true"));
+    return served;
+  }
+
+  private List<HttpHeader> served(
+      RequestInfo request, Answer answer, Served served, ClientReply.Given given) {
+    List<HttpHeader> headers = new ArrayList<>(6);
+    headers.add(header("X-Served-By", served.nodeId()));
+    leader(served).ifPresent(id -> headers.add(header("X-Leader-Id", id)));
+    headers.add(header("X-Effective-Consistency", given.level().label()));
+    if (given.level() == ReadLevel.READ_YOUR_WRITES && request.sessionToken().isEmpty())
+      headers.add(header("X-Consistency-Scope", "gateway"));
+    given
+        .stalenessMillis()
+        .ifPresent(millis -> headers.add(header("X-Staleness-Ms", Long.toString(millis))));
+    if (answer instanceof Answer.Replied replied)
+      tokens.header(replied.seen()).ifPresent(headers::add);
+    return headers;
+  }
+
+  private static Optional<String> leader(Served served) {
+    return served.role() == Role.LEADER ? Optional.of(served.nodeId()) : served.leaderId();
+  }
+
+  /** As the first answer said it, whoever leads by now. */
+  private static String leader(ClientReply.Written written) {
+    return written.firstLeader().or(() -> leader(written.served())).orElse(null);
+  }
+
+  static HttpHeader etag(long version) {
+    return header("ETag", "\"" + version + "\"");
+  }
+}

@@ -1,0 +1,36 @@
+package folkmoot.gateway.routes.common;
+
+import folkmoot.gateway.GatewaySettings;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/**
+ * What the routes of one node share.
+ *
+ * @param behind the actors that requests go to
+ */
+public record RouteDependencies(
+    ActorSystem<?> system,
+    GatewaySettings settings,
+    Backends behind,
+    StoreCalls submitter,
+    Responses responses,
+    DataAnswers answers,
+    RequestLog log) {
+
+  public static RouteDependencies of(
+      ActorSystem<?> system, GatewaySettings settings, Backends backends) {
+    String nodeId = settings.self().nodeId();
+    CommonHeaders headers = new CommonHeaders(settings.address().allowOrigin());
+    Responses responses = new Responses(headers, nodeId);
+    SessionTokens tokens = new SessionTokens(backends.keyspaces());
+    Regions regions = new Regions(backends.keyspaces());
+    return new RouteDependencies(
+        system,
+        settings,
+        backends,
+        new StoreCalls(backends.store(), tokens, regions),
+        responses,
+        new DataAnswers(responses, tokens),
+        new RequestLog(settings.slowRequest()));
+  }
+}

@@ -1,0 +1,86 @@
+package folkmoot.gateway.routes.common;
+
+import folkmoot.gateway.Answer;
+import folkmoot.gateway.client.RequestOptions;
+import folkmoot.gateway.client.StoreClient;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.IdempotencyKey;
+import folkmoot.protocol.client.Operation;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/** Turns the headers of a request into options, and calls the {@link StoreClient}. */
+public record StoreCalls(StoreClient store, SessionTokens tokens, Regions regions) {
+  public CompletionStage<Answer> read(
+      RequestInfo request, Operation.Query read, Optional<String> region, Duration timeout)
+      throws BadRequest {
+    return execute(request, read, options(request, timeout).withRegion(region));
+  }
+
+  public CompletionStage<Answer> write(
+      RequestInfo request, Operation.Write write, Parameters asked, Optional<IdempotencyKey> key)
+      throws BadRequest {
+    return execute(
+        request,
+        write,
+        options(request, asked.timeout())
+            .withKey(key)
+            .withDefaultConcern(asked.concern().isEmpty()));
+  }
+
+  /** Does an operation of an engine without a log, such as a CRDT update. */
+  public CompletionStage<Answer> toEngine(
+      RequestInfo request, Operation operation, Duration timeout) throws BadRequest {
+    return execute(request, operation, options(request, timeout));
+  }
+
+  public CompletionStage<Answer> readAt(
+      String group, String nodeId, Operation read, Duration timeout) {
+    return ask(answer -> store.submitAt(group, nodeId, read, timeout, answer));
+  }
+
+  /**
+   * @param keys how many of the first keys the status names
+   */
+  public CompletionStage<Answer> describe(
+      RequestInfo request, String group, boolean mayForward, int keys, Duration timeout) {
+    return submit(
+        group,
+        new Operation.Describe(keys),
+        RequestOptions.of(timeout, mayForward, request.requestId()));
+  }
+
+  /** Asks the engine of a group for the report that the verb names. */
+  public CompletionStage<Answer> report(
+      RequestInfo request, String group, String verb, Duration timeout) {
+    Operation call = new Operation.EngineCall(verb, "", new TreeMap<>(), new byte[0], false);
+    return submit(group, call, RequestOptions.of(timeout, true, request.requestId()));
+  }
+
+  public CompletionStage<Answer> submit(String group, Operation operation, RequestOptions options) {
+    return ask(answer -> store.submit(group, operation, options, answer));
+  }
+
+  private RequestOptions options(RequestInfo request, Duration timeout) throws BadRequest {
+    return RequestOptions.of(timeout, request.mayForward(), request.requestId())
+        .withToken(tokens.of(request));
+  }
+
+  /** Before the catalog is known, the node itself tells why it cannot serve. */
+  private CompletionStage<Answer> execute(
+      RequestInfo request, Operation operation, RequestOptions options) {
+    return request.keyspace().isEmpty()
+        ? submit(Keyspace.DEFAULT, operation, options)
+        : ask(answer -> store.execute(request.keyspace().get(), operation, options, answer));
+  }
+
+  private static CompletionStage<Answer> ask(Consumer<Consumer<Answer>> call) {
+    CompletableFuture<Answer> answer = new CompletableFuture<>();
+    call.accept(answer::complete);
+    return answer;
+  }
+}

@@ -1,0 +1,2 @@
+/** The routes of CRDT values. */
+package folkmoot.gateway.routes.crdt;

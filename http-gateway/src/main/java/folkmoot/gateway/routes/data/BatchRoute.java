@@ -1,0 +1,46 @@
+package folkmoot.gateway.routes.data;
+
+import folkmoot.gateway.GatewaySettings;
+import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.Body;
+import folkmoot.gateway.routes.common.DataAnswers;
+import folkmoot.gateway.routes.common.Idempotency;
+import folkmoot.gateway.routes.common.Parameters;
+import folkmoot.gateway.routes.common.RequestInfo;
+import folkmoot.gateway.routes.common.Route;
+import folkmoot.gateway.routes.common.StoreCalls;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.WriteConcern;
+import java.util.SortedMap;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/** Several keys at once, all or none: POST. */
+public final class BatchRoute {
+  private final GatewaySettings settings;
+  private final StoreCalls gateway;
+  private final DataAnswers answers;
+
+  public BatchRoute(GatewaySettings settings, StoreCalls gateway, DataAnswers answers) {
+    this.settings = settings;
+    this.gateway = gateway;
+    this.answers = answers;
+  }
+
+  public CompletionStage<HttpResponse> serve(RequestInfo request, Body body) throws BadRequest {
+    if (!request.method().equals("POST")) throw BadRequest.method(Route.BATCH.methods());
+    Parameters asked = Parameters.of(request.target(), Parameters.BATCH, settings.waits());
+    request.conditions().requireNone();
+    WriteConcern concern = asked.concern(request.keyspace(), settings.quorums());
+    GatewaySettings.Limits limits = settings.limits();
+    byte[] text = body.bytes(limits.maxBatchBytes(), "Batch");
+    SortedMap<String, byte[]> updates = BatchBody.parse(text, limits);
+    return gateway
+        .write(
+            request,
+            new Operation.PutAll(updates, concern),
+            asked,
+            Idempotency.of(request, "batch", "", text))
+        .thenApply(answer -> answers.batch(request, answer));
+  }
+}

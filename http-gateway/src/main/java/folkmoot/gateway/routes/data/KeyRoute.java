@@ -1,0 +1,125 @@
+package folkmoot.gateway.routes.data;
+
+import folkmoot.gateway.GatewaySettings;
+import folkmoot.gateway.json.InvalidJson;
+import folkmoot.gateway.json.JsonReader;
+import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.Body;
+import folkmoot.gateway.routes.common.DataAnswers;
+import folkmoot.gateway.routes.common.Idempotency;
+import folkmoot.gateway.routes.common.Keys;
+import folkmoot.gateway.routes.common.Parameters;
+import folkmoot.gateway.routes.common.PercentDecoding;
+import folkmoot.gateway.routes.common.RequestInfo;
+import folkmoot.gateway.routes.common.Route;
+import folkmoot.gateway.routes.common.StoreCalls;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.client.WriteConcern;
+import folkmoot.protocol.data.Precondition;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/** Answers GET, HEAD, PUT and DELETE of one key. */
+public final class KeyRoute {
+  private static final String ROUTE = "keys";
+
+  private final GatewaySettings settings;
+  private final StoreCalls gateway;
+  private final DataAnswers answers;
+
+  public KeyRoute(GatewaySettings settings, StoreCalls gateway, DataAnswers answers) {
+    this.settings = settings;
+    this.gateway = gateway;
+    this.answers = answers;
+  }
+
+  /**
+   * Serves one key.
+   *
+   * @param rawKey the path segment, still percent-encoded
+   * @param defaultLevel of a read that names none
+   */
+  public CompletionStage<HttpResponse> serve(
+      RequestInfo request, Body body, String rawKey, ReadLevel defaultLevel) throws BadRequest {
+    return switch (request.method()) {
+      case "GET" -> read(request, rawKey, defaultLevel);
+      case "PUT" -> put(request, rawKey, body);
+      case "DELETE" -> delete(request, rawKey);
+      default -> throw BadRequest.method(Route.KEY.methods());
+    };
+  }
+
+  private CompletionStage<HttpResponse> read(
+      RequestInfo request, String rawKey, ReadLevel defaultLevel) throws BadRequest {
+    String key = Keys.require(PercentDecoding.decode(rawKey));
+    Parameters asked = parameters(request);
+    Idempotency.requireNone(request);
+    ReadLevel level = asked.level().orElse(defaultLevel);
+    Precondition condition = request.conditions().parsed();
+    return gateway
+        .read(
+            request,
+            new Operation.Read(key, level, 0, asked.bound(level)),
+            asked.region(),
+            asked.timeout())
+        .thenApply(answer -> answers.read(request, key, level, condition, answer))
+        .thenApply(response -> gateway.regions().told(asked.region(), response));
+  }
+
+  private CompletionStage<HttpResponse> put(RequestInfo request, String rawKey, Body body)
+      throws BadRequest {
+    String key = Keys.require(PercentDecoding.decode(rawKey));
+    Parameters asked = parameters(request);
+    byte[] value = value(body);
+    Operation.Single put =
+        asked.ttlMillis().isEmpty()
+            ? new Operation.Put(key, value, concern(request, asked))
+            : new Operation.PutFor(key, value, asked.ttlMillis().get(), concern(request, asked));
+    // Another time is another request; without one it is what it was before there were times.
+    String route = asked.ttlMillis().map(ttl -> ROUTE + "?ttl=" + ttl).orElse(ROUTE);
+    return gateway
+        .write(
+            request, conditional(request, put), asked, Idempotency.of(request, route, key, value))
+        .thenApply(answer -> answers.put(request, key, value, answer));
+  }
+
+  private CompletionStage<HttpResponse> delete(RequestInfo request, String rawKey)
+      throws BadRequest {
+    String key = Keys.require(PercentDecoding.decode(rawKey));
+    Parameters asked = parameters(request);
+    Operation.Delete delete = new Operation.Delete(key, concern(request, asked));
+    return gateway
+        .write(
+            request,
+            conditional(request, delete),
+            asked,
+            Idempotency.of(request, ROUTE, key, new byte[0]))
+        .thenApply(answer -> answers.delete(request, key, answer));
+  }
+
+  private static Operation.Write conditional(RequestInfo request, Operation.Single write)
+      throws BadRequest {
+    return request.conditions().areNone()
+        ? write
+        : new Operation.Conditional(request.conditions().parsed(), write);
+  }
+
+  private Parameters parameters(RequestInfo request) throws BadRequest {
+    return Parameters.of(request.target(), Parameters.KEY, settings.waits());
+  }
+
+  private WriteConcern concern(RequestInfo request, Parameters asked) {
+    return asked.concern(request.keyspace(), settings.quorums());
+  }
+
+  private byte[] value(Body body) throws BadRequest {
+    byte[] value = body.bytes(settings.limits().maxValueBytes(), "Value");
+    try {
+      JsonReader.requireValue(value, settings.limits().maxJsonDepth());
+    } catch (InvalidJson invalid) {
+      throw BadRequest.invalidJson(invalid);
+    }
+    return value;
+  }
+}

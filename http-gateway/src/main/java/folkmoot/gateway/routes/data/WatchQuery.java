@@ -1,0 +1,82 @@
+package folkmoot.gateway.routes.data;
+
+import folkmoot.gateway.GatewaySettings;
+import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.Keys;
+import folkmoot.gateway.routes.common.Parameters;
+import folkmoot.gateway.routes.common.RequestInfo;
+import folkmoot.protocol.watch.Position;
+import folkmoot.protocol.watch.WatchId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * What a request to watch asks for.
+ *
+ * @param seen what its client has seen; empty if it only wants what comes
+ */
+record WatchQuery(String prefix, Optional<WatchId> seen, Duration timeout) {
+  private static final List<String> KNOWN = List.of("prefix", "from", "timeout");
+  private static final List<String> MERGING = List.of("prefix", "timeout");
+  private static final String NO_LOG =
+      ", for which there would have to be a log (every watch begins with all that there is),";
+  private static final String INVALID_FROM = "invalid_from";
+
+  /**
+   * @param groups those that keep the keyspace's data
+   */
+  static WatchQuery of(
+      RequestInfo request, Set<String> groups, EventIds ids, GatewaySettings settings)
+      throws BadRequest {
+    String prefix = "";
+    Optional<WatchId> from = Optional.empty();
+    Duration timeout = settings.waits().defaultTimeout();
+    for (Map.Entry<String, String> parameter : request.target().parameters().entrySet()) {
+      Parameters.requireKnown(parameter.getKey(), KNOWN);
+      String value = parameter.getValue();
+      switch (parameter.getKey()) {
+        case "prefix" -> prefix = value.isEmpty() ? value : Keys.require(value);
+        case "from" -> from = Optional.of(from(value, groups, ids));
+        default -> timeout = Parameters.timeout(value, settings.waits().maxTimeout());
+      }
+    }
+    // A browser sends it to the address with which it began.
+    if (request.lastEventId().isPresent())
+      from =
+          Optional.of(
+              ids.read(request.lastEventId().get(), "Last-Event-ID", "invalid_last_event_id"));
+    return new WatchQuery(prefix, from, timeout);
+  }
+
+  /** Of values that merge, of which nobody remembers who has seen what. */
+  static WatchQuery ofMerging(RequestInfo request, GatewaySettings settings) throws BadRequest {
+    String prefix = "";
+    Duration timeout = settings.waits().defaultTimeout();
+    if (request.lastEventId().isPresent())
+      throw BadRequest.notOfferedBy("Header Last-Event-ID" + NO_LOG, "crdt", List.of());
+    for (Map.Entry<String, String> parameter : request.target().parameters().entrySet()) {
+      String name = parameter.getKey();
+      if (name.equals("from"))
+        throw BadRequest.notOfferedBy("Parameter \"from\"" + NO_LOG, "crdt", MERGING);
+      if (!MERGING.contains(name))
+        throw BadRequest.unknown("parameter \"" + name + "\"", "unknown_parameter", MERGING);
+      String value = parameter.getValue();
+      if (name.equals("prefix")) prefix = value.isEmpty() ? value : Keys.require(value);
+      else timeout = Parameters.timeout(value, settings.waits().maxTimeout());
+    }
+    return new WatchQuery(prefix, Optional.empty(), timeout);
+  }
+
+  private static WatchId from(String text, Set<String> groups, EventIds ids) throws BadRequest {
+    if (!text.matches("[0-9]{1,18}")) return ids.read(text, "from", INVALID_FROM);
+    if (groups.size() > 1)
+      throw BadRequest.bad(
+          "from must be the id of an event: there are several partitions", INVALID_FROM);
+    Position index = Position.behind(Long.parseLong(text));
+    return new WatchId(new TreeMap<>(Map.of(groups.iterator().next(), index)));
+  }
+}

@@ -1,0 +1,2 @@
+/** The routes of keys, scans, batches, transactions and watches. */
+package folkmoot.gateway.routes.data;

@@ -1,0 +1,2 @@
+/** The routes of metrics, alerts, advice, copies and the dashboard. */
+package folkmoot.gateway.routes.monitor;

@@ -1,0 +1,95 @@
+package folkmoot.gateway.routes.services;
+
+import folkmoot.gateway.GatewaySettings;
+import folkmoot.gateway.routes.common.Continuation;
+import folkmoot.gateway.routes.common.RouteDependencies;
+import folkmoot.protocol.client.ReadLevel;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/**
+ * Lets requests wait for a key of the services, by reading the replica of this node. They may take
+ * only a quarter of the connections and of the requests in flight, so that the request for which
+ * they wait still gets in.
+ */
+final class KeyPoller {
+  static final long MAX_WAIT_MILLIS = 30_000;
+
+  private static final Duration PAUSE = Duration.ofMillis(200);
+
+  private final ActorSystem<?> system;
+  private final Supplier<Optional<String>> leaving;
+  private final Semaphore places;
+
+  KeyPoller(RouteDependencies shared, Supplier<Optional<String>> leaving) {
+    this.system = shared.system();
+    this.leaving = leaving;
+    GatewaySettings settings = shared.settings();
+    this.places =
+        new Semaphore(
+            Math.min(settings.limits().maxInFlight(), settings.server().maxConnections()) / 4);
+  }
+
+  /** Tells whether a request has waited enough. Nobody waits at a node that stops. */
+  boolean isOver(ServiceRequest request, Duration wait) {
+    return request.isOlderThan(wait) || leaving.get().isPresent();
+  }
+
+  /**
+   * Goes on when the key seems to be absent or to have the awaited value, or when the wait is over.
+   * The replica may lag, so this is only a hint.
+   */
+  CompletionStage<HttpResponse> await(
+      ServiceRequest request,
+      String key,
+      Predicate<byte[]> isAwaited,
+      Duration wait,
+      Continuation<ServiceRequest> then) {
+    if (!places.tryAcquire()) return request.busy("waiting_requests");
+    // The place is free before the request goes on, since it may have to wait again.
+    CompletableFuture<Boolean> left = new CompletableFuture<>();
+    left.thenRun(places::release);
+    return poll(
+            request,
+            key,
+            isAwaited,
+            wait,
+            woken -> {
+              left.complete(true);
+              return then.apply(woken);
+            })
+        .whenComplete((response, failure) -> left.complete(true));
+  }
+
+  private CompletionStage<HttpResponse> poll(
+      ServiceRequest request,
+      String key,
+      Predicate<byte[]> isAwaited,
+      Duration wait,
+      Continuation<ServiceRequest> then) {
+    CompletableFuture<Boolean> paused = new CompletableFuture<>();
+    system
+        .scheduler()
+        .scheduleOnce(
+            PAUSE, () -> paused.complete(isOver(request, wait)), system.executionContext());
+    return request.after(
+        paused,
+        isOver ->
+            isOver
+                ? then.apply(request)
+                : request.read(
+                    key,
+                    ReadLevel.EVENTUAL,
+                    found ->
+                        found.isEmpty() || isAwaited.test(found.get().value())
+                            ? then.apply(request)
+                            : poll(request, key, isAwaited, wait, then)));
+  }
+}

@@ -1,0 +1,43 @@
+package folkmoot.gateway.routes.services;
+
+import folkmoot.gateway.json.JsonWriter;
+import folkmoot.protocol.saga.Saga;
+import java.util.List;
+
+/** Writes sagas as clients see them. */
+final class SagaAnswers {
+  private SagaAnswers() {}
+
+  /** Writes what the record of a saga has. */
+  static JsonWriter summary(Saga saga) {
+    return new JsonWriter(400)
+        .field("id", saga.id())
+        .field("name", saga.header().name())
+        .field("state", saga.state().label())
+        .field("step", saga.step())
+        .field("failures", saga.failures())
+        .field("waitsFor", orNull(saga.waitsFor()))
+        .field("lastError", orNull(saga.lastError()))
+        .field("cause", orNull(saga.cause()))
+        .field("createdAt", saga.header().createdMillis())
+        .field("deadlineAt", saga.header().deadlineMillis())
+        .objects("notes", saga.notes().stream().map(SagaAnswers::note).toList());
+  }
+
+  /** Adds the names of its steps. */
+  static JsonWriter whole(Saga saga, List<String> steps) {
+    return summary(saga).field("stepName", steps.get(saga.step())).list("steps", steps);
+  }
+
+  private static JsonWriter note(Saga.Note note) {
+    return new JsonWriter(100)
+        .field("step", note.step())
+        .field("as", note.isDone() ? "done" : "retry")
+        .field("note", note.text())
+        .field("at", note.atMillis());
+  }
+
+  private static String orNull(String text) {
+    return text.isEmpty() ? null : text;
+  }
+}

@@ -1,0 +1,140 @@
+package folkmoot.gateway.routes.services;
+
+import folkmoot.gateway.GatewaySettings;
+import folkmoot.gateway.KeyspaceCache;
+import folkmoot.gateway.client.GroupLookup;
+import folkmoot.gateway.json.JsonWriter;
+import folkmoot.gateway.outgoing.PathRule;
+import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.Clearance;
+import folkmoot.gateway.routes.common.JsonFields;
+import folkmoot.gateway.routes.common.Names;
+import folkmoot.gateway.routes.data.Offers;
+import folkmoot.gateway.routes.data.TransactionBody;
+import folkmoot.gateway.services.ServiceClient;
+import folkmoot.protocol.access.AccessRole;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.engine.EngineType;
+import folkmoot.protocol.engine.Feature;
+import folkmoot.protocol.saga.SagaStep;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reads the request that creates a saga, and refuses steps that could never run or are not allowed.
+ */
+record SagaBody(GatewaySettings settings, KeyspaceCache keyspaces, Clearance clearance) {
+  static final int MAX_BYTES = 64 << 10;
+  static final String INVALID = "invalid_saga";
+  static final String UNKNOWN_KEYSPACE = "unknown_keyspace";
+
+  private static final int MAX_STEPS = 32;
+  private static final long DEFAULT_DEADLINE_MILLIS = 60_000;
+  private static final long MAX_DEADLINE_MILLIS = Duration.ofDays(1).toMillis();
+  private static final long DEFAULT_TIMEOUT_MILLIS = 5000;
+  private static final long MAX_TIMEOUT_MILLIS = 30_000;
+  private static final int DEFAULT_RETRIES = 3;
+  private static final int MAX_RETRIES = 100;
+
+  /** Holds what the request asks for; the deadline counts from the creation. */
+  record Definition(String name, long deadlineMillis, List<SagaStep> steps) {}
+
+  Definition parse(byte[] text) throws BadRequest {
+    JsonFields saga =
+        JsonFields.of(
+            text, INVALID, settings.limits().maxJsonDepth(), "name", "deadlineMs", "steps");
+    String name = saga.line("name", Names.MAX_BYTES);
+    long deadline = saga.number("deadlineMs", 1, MAX_DEADLINE_MILLIS, DEFAULT_DEADLINE_MILLIS);
+    List<SagaStep> steps = new ArrayList<>();
+    for (JsonFields step :
+        saga.objects("steps", MAX_STEPS, "name", "action", "compensation", "timeoutMs", "retries"))
+      steps.add(step(step));
+    return new Definition(name, deadline, steps);
+  }
+
+  private SagaStep step(JsonFields step) throws BadRequest {
+    String name = step.line("name", Names.MAX_BYTES);
+    SagaStep.Task action = task(step, "action");
+    Optional<SagaStep.Task> compensation =
+        step.has("compensation") ? Optional.of(task(step, "compensation")) : Optional.empty();
+    if (compensation.isPresent() && !group(action).equals(group(compensation.get())))
+      throw step.wrong("must have two calls, or two transactions on one partition of one keyspace");
+    return new SagaStep(
+        name,
+        action,
+        compensation,
+        Duration.ofMillis(step.number("timeoutMs", 1, MAX_TIMEOUT_MILLIS, DEFAULT_TIMEOUT_MILLIS)),
+        (int) step.number("retries", 0, MAX_RETRIES, DEFAULT_RETRIES));
+  }
+
+  private static Optional<String> group(SagaStep.Task task) {
+    return task instanceof SagaStep.Txn txn ? Optional.of(txn.group()) : Optional.empty();
+  }
+
+  private SagaStep.Task task(JsonFields step, String name) throws BadRequest {
+    JsonFields task = step.object(name, "txn", "call");
+    if (task.has("txn") == task.has("call")) throw task.wrong("must have either txn or call");
+    return task.has("txn")
+        ? txn(task.object("txn", "keyspace", "compare", "then"))
+        : call(task.object("call", "participant", "method", "path", "body"));
+  }
+
+  private SagaStep.Call call(JsonFields call) throws BadRequest {
+    String participant = call.line("participant", Names.MAX_BYTES);
+    String method =
+        call.has("method") ? call.choice("method", "POST", "PUT", "PATCH", "DELETE") : "POST";
+    String path = call.string("path");
+    Optional<String> objection = PathRule.objection(path);
+    if (objection.isPresent()) throw call.wrong("path", "is not allowed: " + objection.get());
+    if (!settings.participants().containsKey(participant))
+      throw BadRequest.unknown(
+          "participant \"" + participant + "\" (the setting folkmoot.participants names them)",
+          "unknown_participant",
+          List.copyOf(settings.participants().keySet()));
+    return new SagaStep.Call(participant, method, path, call.raw("body", ""));
+  }
+
+  private SagaStep.Txn txn(JsonFields txn) throws BadRequest {
+    Keyspace keyspace = keyspace(txn);
+    byte[] text =
+        new JsonWriter(256)
+            .raw("compare", txn.raw("compare", "[]"))
+            .raw("then", txn.raw("then"))
+            .toBytes();
+    Transaction transaction;
+    String group;
+    try {
+      transaction = TransactionBody.parse(text, settings.limits());
+      List<Keyspace.Group> groups = GroupLookup.groups(keyspace, ServiceClient.write(transaction));
+      if (groups.size() != 1) throw BadRequest.of(GroupLookup.refusal(keyspace, groups));
+      group = groups.get(0).id();
+    } catch (BadRequest refusal) {
+      throw txn.wrong("is not valid. " + refusal.getMessage());
+    }
+    if (transaction.then().stream().anyMatch(Transaction.Step.Get.class::isInstance))
+      throw txn.wrong("then", "must have no get: nobody would see its result");
+    return new SagaStep.Txn(group, transaction);
+  }
+
+  private Keyspace keyspace(JsonFields txn) throws BadRequest {
+    String name = txn.line("keyspace", Names.MAX_BYTES);
+    if (name.equals(Keyspace.SERVICES)) throw txn.wrong("keyspace", "must not be internal");
+    clearance.require(AccessRole.WRITE, name);
+    Keyspace keyspace =
+        keyspaces
+            .find(name)
+            .orElseThrow(
+                () ->
+                    BadRequest.bad(
+                        "There is no keyspace \"" + name + "\": create it first",
+                        UNKNOWN_KEYSPACE));
+    EngineType type = new Offers(keyspaces.types()).type(keyspace);
+    if (!type.features().contains(Feature.TRANSACTION))
+      throw txn.wrong(
+          "keyspace", "must offer transactions, and a " + type.strategy() + " keyspace does not");
+    return keyspace;
+  }
+}

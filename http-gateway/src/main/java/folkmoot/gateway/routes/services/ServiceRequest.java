@@ -1,0 +1,174 @@
+package folkmoot.gateway.routes.services;
+
+import folkmoot.gateway.Answer;
+import folkmoot.gateway.KeyspaceCache;
+import folkmoot.gateway.json.JsonWriter;
+import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.Continuation;
+import folkmoot.gateway.routes.common.JsonFields;
+import folkmoot.gateway.routes.common.Parameters;
+import folkmoot.gateway.routes.common.RequestInfo;
+import folkmoot.gateway.routes.common.Responses;
+import folkmoot.gateway.routes.common.RouteDependencies;
+import folkmoot.gateway.routes.common.ServiceQuery;
+import folkmoot.gateway.routes.common.StepGate;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.CatalogReply;
+import folkmoot.protocol.client.CatalogRequest;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.IdempotencyKey;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.client.WriteConcern;
+import folkmoot.protocol.data.Transaction;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/**
+ * Reads and writes the keyspace {@code _services} for one HTTP request, one operation after the
+ * other. An operation that fails ends the request with the usual error. The response has the
+ * headers of the last operation.
+ */
+final class ServiceRequest {
+  private static final WriteConcern MAJORITY = new WriteConcern.Majority();
+
+  private final RouteDependencies shared;
+  private final StepGate gate;
+  private final RequestInfo info;
+  private final ServiceQuery query;
+  private final Duration timeout;
+  private final long beganNanos = System.nanoTime();
+  private List<HttpHeader> served;
+
+  ServiceRequest(RouteDependencies shared, StepGate gate, RequestInfo info) throws BadRequest {
+    this.shared = shared;
+    this.gate = gate;
+    this.info = info;
+    this.query = new ServiceQuery(info.target().parameters());
+    this.timeout = query.timeout(shared.settings().waits());
+    this.served = List.of(Responses.header("X-Served-By", shared.responses().self()));
+  }
+
+  RequestInfo info() {
+    return info;
+  }
+
+  ServiceQuery query() {
+    return query;
+  }
+
+  boolean isOlderThan(Duration age) {
+    return System.nanoTime() - beganNanos >= age.toNanos();
+  }
+
+  /** Tells whether it is too late to begin another operation. */
+  boolean isOverdue() {
+    return isOlderThan(timeout);
+  }
+
+  JsonFields fields(byte[] body, String code, String... known) throws BadRequest {
+    return JsonFields.of(body, code, shared.settings().limits().maxJsonDepth(), known);
+  }
+
+  CompletionStage<HttpResponse> read(
+      String key, ReadLevel level, Continuation<Optional<ClientReply.Found>> then)
+      throws BadRequest {
+    return read(new Operation.Read(key, level, 0), ClientReply.Found.class, then);
+  }
+
+  /** Goes on with nothing if the key is absent, or if the services were never used. */
+  <T extends ClientReply> CompletionStage<HttpResponse> read(
+      Operation.Query read, Class<T> expected, Continuation<Optional<T>> then) throws BadRequest {
+    Continuation<KeyspaceCache> ask =
+        known -> {
+          Optional<Keyspace> services = known.find(Keyspace.SERVICES);
+          if (services.isEmpty()) return then.apply(Optional.empty());
+          return replied(
+              shared.submitter().read(info.in(services.get()), read, Optional.empty(), timeout),
+              reply ->
+                  then.apply(Optional.of(reply).filter(expected::isInstance).map(expected::cast)));
+        };
+    return gate.keyspaces().find(Keyspace.SERVICES).isPresent()
+        ? ask.apply(gate.keyspaces())
+        : withLatestKeyspaces(ask);
+  }
+
+  /** Goes on when this node knows all keyspaces that were created before. */
+  CompletionStage<HttpResponse> withLatestKeyspaces(Continuation<KeyspaceCache> then) {
+    return after(
+        gate.catalog()
+            .consult(timeout, to -> new CatalogRequest.Show(Optional.empty(), timeout, to)),
+        reply ->
+            reply instanceof CatalogReply.Shown
+                ? then.apply(gate.keyspaces())
+                : CompletableFuture.completedFuture(gate.catalog().failure(info, reply)));
+  }
+
+  /** Creates the keyspace of the services, unless it is there. */
+  CompletionStage<HttpResponse> withServices(Continuation<Keyspace> then) throws BadRequest {
+    return gate.pass(
+        info, true, timeout, catalog -> then.apply(catalog.find(Keyspace.SERVICES).orElseThrow()));
+  }
+
+  /** Runs a transaction, and awaits a majority. */
+  CompletionStage<HttpResponse> write(
+      Transaction transaction, Optional<IdempotencyKey> key, Continuation<ClientReply.Ran> then)
+      throws BadRequest {
+    return withServices(
+        services ->
+            replied(
+                shared
+                    .submitter()
+                    .write(
+                        info.in(services),
+                        new Operation.Transact(transaction, MAJORITY),
+                        Parameters.awaiting(MAJORITY, timeout),
+                        key),
+                reply -> then.apply((ClientReply.Ran) reply)));
+  }
+
+  private CompletionStage<HttpResponse> replied(
+      CompletionStage<Answer> asked, Continuation<ClientReply> then) {
+    return after(
+        asked,
+        answer -> {
+          Optional<List<HttpHeader>> headers = shared.answers().headersOfSuccess(info, answer);
+          if (headers.isEmpty())
+            return CompletableFuture.completedFuture(shared.answers().failure(info, answer));
+          served = headers.get();
+          return then.apply(((Answer.Replied) answer).reply());
+        });
+  }
+
+  /** Goes on in a thread of the pool, so that the gateway actor does not spend its time on it. */
+  <T> CompletionStage<HttpResponse> after(CompletionStage<T> awaited, Continuation<T> then) {
+    return awaited.thenComposeAsync(
+        value -> then.respond(value, info, shared.responses()), shared.system().executionContext());
+  }
+
+  CompletionStage<HttpResponse> answer(int status, JsonWriter body, HttpHeader... more) {
+    if (status >= 400 && info.writes()) body.field("outcome", Responses.NOT_APPLIED);
+    return CompletableFuture.completedFuture(
+        shared.responses().json(info, status, body, served, more));
+  }
+
+  /** Answers a request whose {@code Idempotency-Key} an earlier one has had. */
+  CompletionStage<HttpResponse> replay(boolean isSameRequest, int status, JsonWriter body) {
+    return isSameRequest
+        ? answer(status, body, Responses.header("Idempotent-Replay", "true"))
+        : answer(
+            409,
+            Responses.error(
+                "This Idempotency-Key was used for another request", "idempotency_key_reused"));
+  }
+
+  /** Answers that a limit is reached. */
+  CompletionStage<HttpResponse> busy(String limit) {
+    return CompletableFuture.completedFuture(shared.answers().busy(info, limit, 1));
+  }
+}

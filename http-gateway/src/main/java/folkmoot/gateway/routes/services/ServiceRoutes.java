@@ -1,0 +1,72 @@
+package folkmoot.gateway.routes.services;
+
+import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.Body;
+import folkmoot.gateway.routes.common.Idempotency;
+import folkmoot.gateway.routes.common.Names;
+import folkmoot.gateway.routes.common.PercentDecoding;
+import folkmoot.gateway.routes.common.RequestInfo;
+import folkmoot.gateway.routes.common.Route;
+import folkmoot.gateway.routes.common.RouteDependencies;
+import folkmoot.gateway.routes.common.StepGate;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/**
+ * Checks what all requests about locks, streams, consumers and sagas have in common, and calls the
+ * class of the route.
+ */
+public final class ServiceRoutes {
+  private final RouteDependencies shared;
+  private final StepGate gate;
+  private final LockRoute locks;
+  private final StreamRoute streams;
+  private final SubscriptionRoute subscriptions;
+  private final SagaRoute sagas;
+
+  public ServiceRoutes(
+      RouteDependencies shared, StepGate gate, Supplier<Optional<String>> leaving) {
+    this.shared = shared;
+    this.gate = gate;
+    KeyPoller poller = new KeyPoller(shared, leaving);
+    this.locks = new LockRoute(poller);
+    this.streams = new StreamRoute(shared.settings().limits());
+    this.subscriptions = new SubscriptionRoute(shared, leaving);
+    this.sagas = new SagaRoute(shared.settings(), shared.behind().keyspaces(), poller);
+  }
+
+  public CompletionStage<HttpResponse> serve(RequestInfo info, Body body, Route route)
+      throws BadRequest {
+    if (!List.of(route.methods().split(", ")).contains(info.method()))
+      throw BadRequest.method(route.methods());
+    info.conditions().requireNone();
+    info.mayForward();
+    if (!info.writes()) Idempotency.requireNone(info);
+    ServiceRequest request = new ServiceRequest(shared, gate, info);
+    return switch (route) {
+      case LOCK -> locks.serve(request, name(info), body);
+      case LOCK_RENEWAL -> locks.renew(request, name(info), body);
+      case STREAM_EVENTS -> streams.serve(request, name(info), body);
+      case STREAM_SUBSCRIPTION -> subscriptions.serve(request, Optional.of(name(info)));
+      case SUBSCRIPTION -> subscriptions.serve(request, Optional.empty());
+      case CONSUMER -> ConsumerRoute.serve(request, name(info), body);
+      case SAGAS -> info.writes() ? sagas.create(request, body) : sagas.list(request);
+      case SAGA -> sagas.show(request, name(info));
+      case SAGA_CANCEL -> SagaChange.cancel(request, name(info), body);
+      case SAGA_RESOLVE -> SagaChange.resolve(request, name(info), body);
+      default -> throw new IllegalArgumentException("no route of a service: " + route);
+    };
+  }
+
+  /** Returns the name in {@code /v1/SERVICE/NAME}. */
+  private static String name(RequestInfo info) throws BadRequest {
+    return Names.require(
+        PercentDecoding.decode(info.target().path().split("/", -1)[3]),
+        Names.MAX_BYTES,
+        "A name",
+        "invalid_name");
+  }
+}

@@ -1,0 +1,185 @@
+package folkmoot.gateway.routes.services;
+
+import folkmoot.gateway.GatewaySettings;
+import folkmoot.gateway.json.JsonWriter;
+import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.Body;
+import folkmoot.gateway.routes.common.Idempotency;
+import folkmoot.gateway.routes.common.JsonFields;
+import folkmoot.gateway.routes.common.Names;
+import folkmoot.gateway.routes.common.Responses;
+import folkmoot.gateway.routes.common.ServiceQuery;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.data.Counters;
+import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.stream.StreamEvent;
+import folkmoot.protocol.stream.StreamKeys;
+import folkmoot.protocol.stream.StreamRule;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/** Appends, reads and trims the events of a stream. */
+final class StreamRoute {
+  /** Of one entry of the log. */
+  private static final int MAX_EVENTS = 1000;
+
+  private static final String EXPECTED = "expectedVersion";
+
+  private final GatewaySettings.Limits limits;
+
+  StreamRoute(GatewaySettings.Limits limits) {
+    this.limits = limits;
+  }
+
+  CompletionStage<HttpResponse> serve(ServiceRequest request, String stream, Body body)
+      throws BadRequest {
+    return switch (request.info().method()) {
+      case "POST" -> append(request, stream, body);
+      case "DELETE" -> {
+        request.query().allow("before");
+        yield trim(
+            request, stream, request.query().number("before", 1, ServiceQuery.MAX_NUMBER), 0, 0);
+      }
+      default -> read(request, stream);
+    };
+  }
+
+  static JsonWriter written(StreamEvent event) {
+    return new JsonWriter(event.data().length + 160)
+        .field("stream", event.stream())
+        .field("version", event.version())
+        .field("position", event.position())
+        .field("type", event.type())
+        .raw("data", event.data())
+        .field("at", event.atMillis());
+  }
+
+  private CompletionStage<HttpResponse> append(ServiceRequest request, String stream, Body body)
+      throws BadRequest {
+    request.query().allow();
+    byte[] text = body.bytes(limits.maxBatchBytes(), "Events");
+    JsonFields fields = request.fields(text, "invalid_events", EXPECTED, "events");
+    Optional<Long> expected = expected(fields);
+    List<byte[]> events = new ArrayList<>();
+    for (JsonFields event : fields.objects("events", MAX_EVENTS, "type", "data")) {
+      String type = event.line("type", Names.MAX_BYTES);
+      if (type.contains(","))
+        throw event.wrong(
+            "type", "must have no comma, which separates the types of a subscription");
+      events.add(StreamEvent.proposed(type, event.raw("data", "null")));
+    }
+    return request.write(
+        StreamRule.STANDARD.append(stream, expected, events),
+        Idempotency.of(request.info(), "events", stream, text),
+        ran -> {
+          long version = Counters.decode(ran.results().get(0).value());
+          if (!ran.succeeded())
+            return request.answer(
+                409,
+                Responses.error("Stream version mismatch", "version_mismatch")
+                    .field(EXPECTED, expected.orElseThrow())
+                    .field("currentVersion", version));
+          return request.answer(
+              200,
+              new JsonWriter(80)
+                  .field("version", version)
+                  .field("first", version - events.size() + 1)
+                  .field("position", Counters.decode(ran.results().get(1).value())));
+        });
+  }
+
+  private static Optional<Long> expected(JsonFields fields) throws BadRequest {
+    if (!fields.has(EXPECTED)) return Optional.empty();
+    if (fields.raw(EXPECTED)[0] != '"')
+      return Optional.of(fields.number(EXPECTED, 0, ServiceQuery.MAX_NUMBER));
+    return switch (fields.string(EXPECTED)) {
+      case "any" -> Optional.empty();
+      case "no_stream" -> Optional.of(0L);
+      default -> throw fields.wrong(EXPECTED, "must be a whole number, \"any\" or \"no_stream\"");
+    };
+  }
+
+  /**
+   * Reads the version before the events, so that the last page never names a version whose event it
+   * has missed.
+   */
+  private CompletionStage<HttpResponse> read(ServiceRequest request, String stream)
+      throws BadRequest {
+    ServiceQuery query = request.query();
+    query.allow("from", "limit", "consistency", "max_staleness", "max_lag");
+    ScanRange range = range(stream, query.after(), query.limit(limits.scans()));
+    return request.read(
+        new Operation.Read(StreamKeys.version(stream), query.level(), 0, query.bound()),
+        ClientReply.Found.class,
+        counter -> {
+          if (counter.isEmpty()) return request.answer(200, page(0, List.of(), false));
+          long version = Counters.decode(counter.get().value());
+          long index = Math.min(counter.get().version(), counter.get().seen().index());
+          return request.read(
+              new Operation.Scan(range, query.level(), index, query.bound()),
+              ClientReply.Page.class,
+              found ->
+                  request.answer(200, page(version, events(found), found.orElseThrow().more())));
+        });
+  }
+
+  private static JsonWriter page(long version, List<StreamEvent> events, boolean hasMore) {
+    long last = events.isEmpty() ? 0 : events.get(events.size() - 1).version();
+    JsonWriter body =
+        new JsonWriter(1024)
+            .field("version", Math.max(version, last))
+            .objects("events", events.stream().map(StreamRoute::written).toList());
+    return hasMore ? body.field("next", last + 1) : body.field("next", null);
+  }
+
+  /** Deletes one page after the other, until all are gone or the time is over. */
+  private CompletionStage<HttpResponse> trim(
+      ServiceRequest request, String stream, long before, long after, long deleted)
+      throws BadRequest {
+    return request.read(
+        new Operation.Scan(range(stream, after, MAX_EVENTS), ReadLevel.STRONG),
+        ClientReply.Page.class,
+        found -> {
+          List<StreamEvent> old =
+              events(found).stream().filter(event -> event.version() < before).toList();
+          if (old.isEmpty()) return trimmed(request, deleted, false);
+          long last = old.get(old.size() - 1).version();
+          long sum = deleted + old.size();
+          boolean hasMore = found.orElseThrow().more() && last + 1 < before;
+          return request.write(
+              StreamRule.STANDARD.delete(old),
+              Optional.empty(),
+              ran -> {
+                if (!hasMore || request.isOverdue()) return trimmed(request, sum, hasMore);
+                // The error of a later page would say that nothing was applied.
+                return trim(request, stream, before, last, sum)
+                    .thenCompose(
+                        rest ->
+                            rest.status().isSuccess()
+                                ? CompletableFuture.completedFuture(rest)
+                                : trimmed(request, sum, true));
+              });
+        });
+  }
+
+  private static CompletionStage<HttpResponse> trimmed(
+      ServiceRequest request, long deleted, boolean hasMore) {
+    return request.answer(200, new JsonWriter(40).field("deleted", deleted).field("more", hasMore));
+  }
+
+  private ScanRange range(String stream, long after, int limit) {
+    return StreamKeys.after(StreamKeys.events(stream), after, limit, limits.scans().maxBytes());
+  }
+
+  private static List<StreamEvent> events(Optional<ClientReply.Page> page) {
+    return page.map(ClientReply.Page::items).orElse(List.of()).stream()
+        .map(StreamEvent::of)
+        .toList();
+  }
+}

@@ -1,0 +1,2 @@
+/** The routes of locks, streams and sagas. */
+package folkmoot.gateway.routes.services;
