@@ -182,6 +182,32 @@ public final class StateMachine {
       Optional<ConfigurationEntry> configuration,
       long versionBase)
       implements Event {
+    /** Tells of a state without a base of versions. */
+    public Opened(
+        long appliedIndex,
+        long appliedTerm,
+        long flushedIndex,
+        Optional<LogPosition> staged,
+        Optional<StoreCommand.FormCluster> formation,
+        boolean rebuilding,
+        LogTerms lineage,
+        long logMillis,
+        BatchEnd lastBatch,
+        Optional<ConfigurationEntry> configuration) {
+      this(
+          appliedIndex,
+          appliedTerm,
+          flushedIndex,
+          staged,
+          formation,
+          rebuilding,
+          lineage,
+          logMillis,
+          lastBatch,
+          configuration,
+          0);
+    }
+
     public LogPosition applied() {
       return new LogPosition(appliedTerm, appliedIndex);
     }
@@ -200,6 +226,11 @@ public final class StateMachine {
       implements Event {
     public Applied {
       results = List.copyOf(results);
+    }
+
+    /** Tells of a state without a base of versions. */
+    public Applied(long throughIndex, List<Result> results, long logMillis, BatchEnd lastBatch) {
+      this(throughIndex, results, logMillis, lastBatch, 0);
     }
   }
 
@@ -245,7 +276,12 @@ public final class StateMachine {
       implements Event {
     /** Of a state that depends on no other group. */
     public RangeScanned(long token, StateStore.Page page, long appliedIndex) {
-      this(token, page, appliedIndex, SessionToken.EMPTY, 0);
+      this(token, page, appliedIndex, SessionToken.EMPTY);
+    }
+
+    /** Tells of a state without a base of versions. */
+    public RangeScanned(long token, StateStore.Page page, long appliedIndex, SessionToken behind) {
+      this(token, page, appliedIndex, behind, 0);
     }
 
     /** Returns the index on the scale of versions, from which a watch goes on. */

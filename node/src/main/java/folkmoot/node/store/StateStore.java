@@ -57,13 +57,15 @@ public interface StateStore extends AutoCloseable {
   List<Outcome> apply(List<Change> changes);
 
   /** Sets the base with which the group was created. It holds until the log changes it. */
-  void startVersionsAt(long base);
+  default void startVersionsAt(long base) {}
 
   /**
    * Returns what is added to indices to make versions, see {@link VersionRule}. The versions of
    * keys and steps, and the positions of changes include it. {@link Outcome#version} does not.
    */
-  long versionBase();
+  default long versionBase() {
+    return 0;
+  }
 
   /** The value of a key, if there is one. */
   Optional<Versioned> get(String key);

@@ -125,16 +125,6 @@ final class SlowFlushes implements StateStore {
   }
 
   @Override
-  public void startVersionsAt(long base) {
-    store.startVersionsAt(base);
-  }
-
-  @Override
-  public long versionBase() {
-    return store.versionBase();
-  }
-
-  @Override
   public StateSnapshot snapshot() {
     return store.snapshot();
   }

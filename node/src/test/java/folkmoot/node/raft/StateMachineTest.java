@@ -66,8 +66,7 @@ class StateMachineTest {
           LogTerms.EMPTY,
           0,
           BatchEnd.START,
-          Optional.empty(),
-          0);
+          Optional.empty());
 
   private final SortedMapStateStore.Medium medium = new SortedMapStateStore.Medium();
   private final TestProbe<Event> replica = KIT.createTestProbe();
@@ -97,8 +96,7 @@ class StateMachineTest {
             LogTerms.EMPTY.append(2).append(3),
             0,
             BatchEnd.START,
-            Optional.empty(),
-            0));
+            Optional.empty()));
   }
 
   @Test
@@ -119,8 +117,7 @@ class StateMachineTest {
                 new Result(4, 2, Outcome.done(4, 1)),
                 new Result(5, 2, Outcome.absent(5))),
             0,
-            BatchEnd.START,
-            0));
+            BatchEnd.START));
   }
 
   @Test
@@ -323,8 +320,7 @@ class StateMachineTest {
             LogTerms.EMPTY.append(1),
             0,
             BatchEnd.START,
-            Optional.empty(),
-            0));
+            Optional.empty()));
   }
 
   @Test
