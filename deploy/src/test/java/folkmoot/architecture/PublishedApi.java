@@ -30,6 +30,7 @@ final class PublishedApi {
       node.statemachine.WriteReplies node.transport.Transport$Send node.transport.Transport$Register
       node.transport.Transport$Unregister node.journal.Journal node.watch.Watches$Serves
       gateway.json.JsonWriter protocol.wire.EngineMessage protocol.monitor.ReplicaReport
+      node.store.StoreFailedException protocol.Release protocol.Rules protocol.catalog.KeyspaceRule protocol.metrics.MeterFamily
       protocol.ByteReader protocol.ByteWriter protocol.Invariants protocol.store.StoreCommandCodec
       """;
 

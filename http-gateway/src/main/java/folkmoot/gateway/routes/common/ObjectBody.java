@@ -16,7 +16,7 @@ public final class ObjectBody {
 
   /** Reads the value of a field, or an item: all of it. */
   @FunctionalInterface
-  interface Taker<T> {
+  public interface Taker<T> {
     void take(T name) throws BadRequest, InvalidJson;
   }
 
