@@ -243,7 +243,7 @@ final class ArchitectureRules {
   private static ArchRule noOtherHttpClient() {
     return noClasses()
         .that()
-        .resideOutsideOfPackages(all("deploy"), "folkmoot.gateway.outgoing")
+        .resideOutsideOfPackages(all("deploy"), all("testkit"), "folkmoot.gateway.outgoing")
         .should()
         .dependOnClassesThat()
         .haveNameMatching("java\\.net\\.http\\..*|.*URLConnection")
@@ -358,7 +358,7 @@ final class ArchitectureRules {
   private static ArchRule noSleep() {
     return noClasses()
         .that()
-        .resideOutsideOfPackage(all("deploy"))
+        .resideOutsideOfPackages(all("deploy"), all("testkit"))
         .should(uses("Thread.sleep", "TimeUnit.sleep", "LockSupport.parkNanos"))
         .as("nobody sleeps: there are timers");
   }

@@ -50,7 +50,7 @@ class ArchitectureTest {
     RULES.get(name).check(HOUSE);
   }
 
-  /** All five modules and the example plug-in are on the table, and no test is. */
+  /** All modules and the example plug-in are on the table, and no test is. */
   @Test
   void the_whole_house_is_looked_at() {
     TreeSet<String> modules = new TreeSet<>();
@@ -59,7 +59,8 @@ class ArchitectureTest {
       modules.add(found.getPackageName().split("\\.")[1]);
       if (found.getSimpleName().endsWith("Test")) tests.add(found.getName());
     }
-    assertThat(modules).containsExactly("crdt", "deploy", "gateway", "node", "pow", "protocol");
+    assertThat(modules)
+        .containsExactly("crdt", "deploy", "gateway", "node", "pow", "protocol", "testkit");
     assertThat(tests).isEmpty();
   }
 

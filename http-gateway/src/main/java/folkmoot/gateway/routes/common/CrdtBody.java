@@ -3,13 +3,14 @@ package folkmoot.gateway.routes.common;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.json.JsonParts;
 import folkmoot.gateway.json.JsonWriter;
-import folkmoot.gateway.routes.monitor.ReplicasRoute;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.MergedKey;
 import folkmoot.protocol.merge.Shown;
+import folkmoot.protocol.once.Digest;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /** Values that merge, as clients see them: what is JSON in them is written as it is kept. */
 public final class CrdtBody {
@@ -35,7 +36,7 @@ public final class CrdtBody {
     boolean tells =
         answer instanceof Answer.Replied replied
             && replied.reply() instanceof ClientReply.Inspected told
-            && ReplicasRoute.isOf(node, told.served());
+            && isOf(node, told.served());
     body.field("reachable", tells);
     if (!tells) return nothing(body).field("hash", null);
     ClientReply.Inspected told = (ClientReply.Inspected) ((Answer.Replied) answer).reply();
@@ -47,7 +48,7 @@ public final class CrdtBody {
               others(body, key.others());
             },
             () -> nothing(body));
-    return body.field("hash", ReplicasRoute.hash(told.state()));
+    return body.field("hash", hash(told.state()));
   }
 
   private static JsonWriter nothing(JsonWriter body) {
@@ -93,5 +94,15 @@ public final class CrdtBody {
     JsonWriter body = new JsonWriter(value.size() + 40);
     write(body, "", value);
     return JsonParts.fields(body.toBytes()).get("value");
+  }
+
+  /** Returns whether this node gave the answer. A read falls back to the local node otherwise. */
+  public static boolean isOf(String node, ClientReply.Served served) {
+    return served.nodeId().equals(node);
+  }
+
+  /** Returns a digest as clients see it. */
+  public static String hash(Digest digest) {
+    return String.format(Locale.ROOT, "%016x%016x", digest.high(), digest.low());
   }
 }

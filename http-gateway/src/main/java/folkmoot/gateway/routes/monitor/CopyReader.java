@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.json.RecordJson;
+import folkmoot.gateway.routes.common.CrdtBody;
 import folkmoot.gateway.routes.common.StoreCalls;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
@@ -166,7 +167,7 @@ final class CopyReader {
 
   private static Optional<Listing> listing(String node, Answer answer, EngineType type) {
     ClientReply reply = answer instanceof Answer.Replied replied ? replied.reply() : null;
-    if (reply instanceof ClientReply.Page page && ReplicasRoute.isOf(node, page.served())) {
+    if (reply instanceof ClientReply.Page page && CrdtBody.isOf(node, page.served())) {
       SortedMap<String, Copy> copies = new TreeMap<>(BYTE_ORDER);
       page.items()
           .forEach(
@@ -179,7 +180,7 @@ final class CopyReader {
                   copies),
               page.more()));
     }
-    if (reply instanceof ClientReply.MergedPage page && ReplicasRoute.isOf(node, page.served())) {
+    if (reply instanceof ClientReply.MergedPage page && CrdtBody.isOf(node, page.served())) {
       SortedMap<String, Copy> copies = new TreeMap<>(Comparator.naturalOrder());
       page.items()
           .forEach(item -> copies.put(item.key(), new Copy(0, Digest.of(RecordJson.of(item)))));

@@ -25,7 +25,6 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -130,30 +129,23 @@ public final class ReplicasRoute {
   private static JsonWriter replica(String node, Answer answer) {
     ClientReply reply = answer instanceof Answer.Replied replied ? replied.reply() : null;
     JsonWriter writer = new JsonWriter(160).field("node", node);
-    if (reply instanceof ClientReply.Found found && isOf(node, found.served()))
+    if (reply instanceof ClientReply.Found found && CrdtBody.isOf(node, found.served()))
       return writer
           .field("reachable", true)
           .field("found", true)
           .raw("value", found.value())
           .field("version", found.version())
           .field("hash", hash(found.version(), found.value()));
-    boolean tells = reply instanceof ClientReply.Absent absent && isOf(node, absent.served());
+    boolean tells =
+        reply instanceof ClientReply.Absent absent && CrdtBody.isOf(node, absent.served());
     writer.field("reachable", tells).field("found", false).field("value", null);
     return tells
         ? writer.field("version", 0).field("hash", hash(0, new byte[0]))
         : writer.field("version", null).field("hash", null);
   }
 
-  /** What could not be asked there is asked here in the end, and that is not what it has. */
-  public static boolean isOf(String node, ClientReply.Served served) {
-    return served.nodeId().equals(node);
-  }
-
   private static String hash(long version, byte[] value) {
-    return hash(Digest.of(ByteBuffer.allocate(Long.BYTES).putLong(version).array(), value));
-  }
-
-  public static String hash(Digest digest) {
-    return String.format(Locale.ROOT, "%016x%016x", digest.high(), digest.low());
+    return CrdtBody.hash(
+        Digest.of(ByteBuffer.allocate(Long.BYTES).putLong(version).array(), value));
   }
 }
