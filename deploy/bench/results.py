@@ -125,9 +125,9 @@ def markdown(headings, lines):
 
 
 def generated(rows, all_kept):
-    """The generated part of the page: the table of results, and where each row was measured."""
-    lines = markdown(HEADINGS, [
-        [f"`{row.name}`", *cells(row, all_kept.get(row.name, {}).get("verdict"))[1:]] for row in rows])
+    """The generated part of the page: the results without their bounds, and where each row was measured."""
+    lines = markdown(HEADINGS[:5], [
+        [f"`{row.name}`", *cells(row, all_kept.get(row.name, {}).get("verdict"))[1:5]] for row in rows])
     lines += ["", "### Runs", ""]
     runs = sittings(rows, all_kept)
     if not runs:

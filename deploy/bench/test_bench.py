@@ -309,7 +309,7 @@ class Telling(unittest.TestCase):
         verdict = {"ours": 25000.0, "theirs": 7000.0, "ratio": 3.57, "judged": 3.57, "runs": 5,
                    "gate_met": True, "goal_met": True}
         text = results.generated(ROWS, {"put": {"verdict": verdict, "where": self.WHERE}})
-        self.assertIn("| `put` | puts/s at the leader | 25 000 | 7 000 | 3.57× | 2.8× | 3.5× | yes | yes |", text)
+        self.assertIn("| `put` | puts/s at the leader | 25 000 | 7 000 | 3.57× |\n", text)
         self.assertIn("| `one` | median latency of puts by one connection, ms | not measured |", text)
         self.assertIn("The same in all runs: command deploy/bench/run put; cpu 2 × x.", text)
         self.assertIn("| 2026-01-02 | `put` |", text)

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each metric in docs/operations.md is there, well formed, and moves when it should. */
+/** Each metric in docs/metrics.md is there, well formed, and moves when it should. */
 @Tag("timed")
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -60,7 +60,7 @@ class MetricsTest {
     SortedSet<String> promised = new TreeSet<>();
     Matcher name =
         Pattern.compile("^\\| `(folkmoot_[a-z_]+)` \\|", Pattern.MULTILINE)
-            .matcher(Files.readString(Path.of("..", "docs", "operations.md")));
+            .matcher(Files.readString(Path.of("..", "docs", "metrics.md")));
     while (name.find()) promised.add(name.group(1));
     return promised;
   }

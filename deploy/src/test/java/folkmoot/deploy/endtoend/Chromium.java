@@ -92,6 +92,15 @@ final class Chromium implements AutoCloseable {
     return found;
   }
 
+  /** Takes the upper part of the page, which {@code deploy/screenshot} copies to the docs. */
+  static void pictureForTheReadme(Page page) {
+    page.screenshot(
+        new Page.ScreenshotOptions()
+            .setFullPage(true)
+            .setClip(0, 0, 1280, 776)
+            .setPath(Path.of("target", "screenshots", "readme.png")));
+  }
+
   /**
    * Takes a screenshot, and asserts that the page fits its window and that axe-core finds nothing.
    */

@@ -165,6 +165,7 @@ class DashboardIT {
     expect(page, "#nodes tr:has(td:text-is('leader'))")
         .containsText(Pattern.compile("[1-9]\\d*\\sof"));
     Chromium.inspect(page, "minority");
+    Chromium.pictureForTheReadme(page);
     click(page, "Logs");
     expect(page, "#replicas tr:has(th:text-is('node-1'))").containsText("behind");
     Chromium.inspect(page, "logs");

@@ -69,7 +69,7 @@ class MonitoringIT {
     String alert = "Folkmoot[A-Z]\\w+";
     assertThat(all(alert, Files.readString(RULES)))
         .isEqualTo(all(alert, tests))
-        .isEqualTo(all(alert, Files.readString(Path.of("../docs/operations.md"))));
+        .isEqualTo(all(alert, Files.readString(Path.of("../docs/metrics.md"))));
     assertThat(shapes(all(NAME + "\\{.*}", tests))).isSubsetOf(shapes(SCRAPED.keySet()));
   }
 

@@ -38,17 +38,24 @@ final class Readme {
 
   /** The lines that call {@code deploy/moot} or {@code curl}, each as its words. */
   static List<List<String>> commands(String page) throws IOException {
+    return lines(page).stream().map(Line::words).toList();
+  }
+
+  record Line(List<String> words, String comment) {}
+
+  static List<Line> lines(String page) throws IOException {
     Path root = Path.of(System.getProperty("moot.launcher")).getParent().getParent();
-    List<List<String>> commands = new ArrayList<>();
+    List<Line> lines = new ArrayList<>();
     String block = "";
     for (String line : Files.readAllLines(root.resolve(page))) {
       if (line.startsWith(FENCE)) {
         block = block.isEmpty() ? line : "";
       } else if (block.equals(FENCE) && line.matches("(deploy/moot|curl) .*")) {
-        commands.add(words(line.replaceFirst("\\s+# .*", "")));
+        String[] parts = line.split("\\s+# ", 2);
+        lines.add(new Line(words(parts[0]), parts.length == 2 ? parts[1] : ""));
       }
     }
-    return commands;
+    return lines;
   }
 
   private static List<String> words(String line) {

@@ -4,6 +4,6 @@
  *
  * <p>{@link folkmoot.gateway.metrics.PrometheusMeters} keeps counters and gauges in plain fields
  * and distributions in histograms of fixed size. So reporting a value takes a few instructions, and
- * all other work is done when the metrics are read. docs/operations.md lists all metrics.
+ * all other work is done when the metrics are read. docs/metrics.md lists all metrics.
  */
 package folkmoot.gateway.metrics;

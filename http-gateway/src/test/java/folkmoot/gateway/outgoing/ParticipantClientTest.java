@@ -166,7 +166,7 @@ class ParticipantClientTest {
     String metrics = new String(meters.scrape(), UTF_8);
     assertThat(metrics).contains("calls_total{participant=\"pay\",result=\"succeeded\"} 1");
     assertThat(names("# TYPE ", metrics))
-        .isEqualTo(names("\\| `", Files.readString(Path.of("../docs/operations.md"))));
+        .isEqualTo(names("\\| `", Files.readString(Path.of("../docs/metrics.md"))));
   }
 
   private static List<String> names(String before, String text) {

@@ -10,7 +10,7 @@ import java.util.Optional;
  * incarnation; incarnations ascend on one disk and say nothing about another, so that a wiped node,
  * which counts from 1 again, is heard as somebody new. Used by one link.
  */
-final class IncarnationFilter {
+public final class IncarnationFilter {
   /** How many former node and disk pairs of one address are remembered. */
   private static final int REMEMBERED = 16;
 
@@ -26,7 +26,7 @@ final class IncarnationFilter {
   private Optional<Start> start = Optional.empty();
   private boolean isOldCopy;
 
-  enum Verdict {
+  public enum Verdict {
     /** Of the life that was heard last. */
     SAME,
     /** The first sign of a later life. */
@@ -35,7 +35,7 @@ final class IncarnationFilter {
     STALE
   }
 
-  Verdict hear(Voter from, long incarnation) {
+  public Verdict hear(Voter from, long incarnation) {
     long known = incarnations.getOrDefault(from, 0L);
     if (from.equals(current) && incarnation == known) {
       contradictions = 0;

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 import org.slf4j.MDC;
 
-/** The logback.xml that ships, in a context of its own. */
+/** The log configuration that ships, in a context of its own. */
 class LogSetupTest {
   private final LoggerContext context = new LoggerContext();
   private final ByteArrayOutputStream written = new ByteArrayOutputStream();
@@ -31,7 +31,7 @@ class LogSetupTest {
     context.setMDCAdapter(MDC.getMDCAdapter());
     JoranConfigurator configurator = new JoranConfigurator();
     configurator.setContext(context);
-    configurator.doConfigure(LogSetup.class.getResource("/logback.xml"));
+    configurator.doConfigure(LogSetup.class.getResource("/node-log.xml"));
   }
 
   @AfterEach

@@ -28,7 +28,6 @@
  *       it.
  * </ul>
  *
- * <p>It is in the artifact {@code folkmoot-node} of type {@code test-jar} and needs what that
- * module needs and nothing else: it works with any test framework.
+ * <p>The artifact is {@code folkmoot-testkit}. It works with any test framework.
  */
 package folkmoot.testkit;

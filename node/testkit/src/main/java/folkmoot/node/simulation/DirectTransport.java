@@ -1,9 +1,9 @@
 package folkmoot.node.simulation;
 
+import folkmoot.node.transport.IncarnationFilter;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.wire.WireMessage;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ final class DirectTransport {
   record Parcel(Voter from, Transport.Received received) {}
 
   private final Voter self;
-  private final Map<String, List<Voter>> disksByAddress = new HashMap<>();
+  private final Map<String, IncarnationFilter> filters = new HashMap<>();
   private final String address;
   private final SimulatedNetwork network;
   private final Function<String, List<String>> route;
@@ -63,10 +63,10 @@ final class DirectTransport {
   /** As the real transport does, it drops what comes from a disk whose successor it has heard. */
   void deliver(Parcel parcel) {
     Transport.Received received = parcel.received();
-    List<Voter> disks =
-        disksByAddress.computeIfAbsent(received.fromAddress(), first -> new ArrayList<>());
-    if (!disks.contains(parcel.from())) disks.add(parcel.from());
-    if (!disks.get(disks.size() - 1).equals(parcel.from())) return;
+    IncarnationFilter filter =
+        filters.computeIfAbsent(received.fromAddress(), first -> new IncarnationFilter());
+    // One incarnation for all starts: late messages of an earlier start are a useful fault.
+    if (filter.hear(parcel.from(), 1) == IncarnationFilter.Verdict.STALE) return;
     ActorRef<Transport.Received> recipient = recipients.get(received.message().channel());
     if (recipient != null) recipient.tell(received);
   }

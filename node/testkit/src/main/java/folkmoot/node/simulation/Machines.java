@@ -27,8 +27,13 @@ final class Machines {
      * @param trace is told each event as a line
      */
     static World of(long seed, Optional<Consumer<String>> trace) {
+      return of(seed, seed, trace);
+    }
+
+    /** The second seed decides which of the actors that are ready takes the next step. */
+    static World of(long seed, long orderSeed, Optional<Consumer<String>> trace) {
       SeededRandom lots = new SeededRandom(seed);
-      VirtualTime time = new VirtualTime(lots);
+      VirtualTime time = new VirtualTime(new SeededRandom(orderSeed));
       ViolationLog log =
           trace
               .map(lines -> new ViolationLog(time::nowNanos, lines))

@@ -36,6 +36,12 @@ public final class ScriptedCluster implements AutoCloseable {
   /** The longest that a healed cluster takes to agree on everything. */
   private static final Duration HEALING = Duration.ofSeconds(10);
 
+  /**
+   * Shifts the order of steps within one moment. The released example of Figure 8 needs a certain
+   * order under its seed, so a change to the actors of a node may need another number here.
+   */
+  private static final long ORDER = 4;
+
   private final ViolationLog log;
   private final LivelockInvariant livelockInvariant;
   private final VirtualTime time;
@@ -49,7 +55,8 @@ public final class ScriptedCluster implements AutoCloseable {
 
   private ScriptedCluster(StageSettings settings) {
     Conditions conditions = settings.conditions();
-    Machines.World world = Machines.World.of(settings.seed(), Optional.empty());
+    Machines.World world =
+        Machines.World.of(settings.seed(), settings.seed() + ORDER, Optional.empty());
     time = world.time();
     log = world.findings();
     network = world.network();

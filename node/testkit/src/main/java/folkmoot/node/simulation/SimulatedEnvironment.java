@@ -86,7 +86,6 @@ class SimulatedEnvironment implements NodeEnvironment {
 
   private final Machines.World world;
   private final NodeRules rules;
-  private final Random random;
   final boolean frames;
   private DirectTransport direct;
 
@@ -98,7 +97,6 @@ class SimulatedEnvironment implements NodeEnvironment {
     this.machine = machine;
     this.world = world;
     this.rules = rules;
-    this.random = machine.lot("chance");
     this.frames = frames;
   }
 
@@ -194,9 +192,12 @@ class SimulatedEnvironment implements NodeEnvironment {
     return machine;
   }
 
+  /**
+   * Each part has a generator of its own, so a change to one part leaves the draws of the others.
+   */
   @Override
   public RandomGenerator random() {
-    return random;
+    return new Random(machine.lot("chance").nextLong());
   }
 
   @Override

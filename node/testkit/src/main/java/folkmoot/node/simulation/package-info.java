@@ -25,17 +25,16 @@
  * <p><b>Runs.</b> {@link folkmoot.node.simulation.SeedRunner} runs many seeds. {@link
  * folkmoot.node.simulation.Shrinker} shortens a failing run. On a {@link
  * folkmoot.node.simulation.ScriptedCluster} only delays are random, and the test decides about all
- * other events; {@code folkmoot.testkit} in the test jar is its public interface.
+ * other events; {@code folkmoot.testkit} is its public interface.
  *
  * <p><b>Many groups.</b> {@link folkmoot.node.simulation.GroupsSimulation} does the same with nodes
- * that serve many groups, while keyspaces are created and dropped. HostedGroups starts the parts of
- * a node as production does. Each group has its own RaftInvariants, History and Judges
- * (GroupInvariants, GroupsWorld). CatalogJudge checks the catalog, CausalJudge reads over several
- * groups, and GroupsSettled the state at the end.
+ * that serve many groups, while keyspaces are created and dropped. Each group has its own
+ * RaftInvariants, History and Judges (GroupInvariants, GroupsWorld). CatalogJudge checks the
+ * catalog, CausalJudge reads over several groups, and GroupsSettled the state at the end.
  *
- * <p><b>Engines.</b> Machines, Fault and Faults know no engine. A simulation defines which
- * processes run on its machines ({@code Machines.Processes}) and adds its own faults, as
- * RaftCluster, RaftFault and RaftFaults do.
+ * <p><b>Engines.</b> SimulationDriver runs a seed, SimulatedCluster runs {@code NodeActors} on each
+ * machine, and ClientLoop is a client. They know no engine, and neither do Machines, Fault and
+ * Faults. Each engine adds its clients, faults and checks in subclasses.
  *
  * <p>Half of the seeds use the production transport, the others {@code DirectTransport}, which
  * delivers each message by itself. {@code Mutants} in the tests break one rule each, to show that

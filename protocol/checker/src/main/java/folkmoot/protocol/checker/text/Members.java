@@ -1,9 +1,11 @@
 package folkmoot.protocol.checker.text;
 
+import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,14 +31,19 @@ final class Members {
   private final SortedSet<String> taken = new TreeSet<>();
 
   Members(String line) {
+    if (!line.stripLeading().startsWith("{"))
+      throw new IllegalArgumentException("expected '{' to begin an object");
     try {
       members = READER.readValue(line);
+    } catch (MismatchedInputException trailing) {
+      throw new IllegalArgumentException("expected nothing more after the object", trailing);
     } catch (JsonProcessingException malformed) {
+      String cause = malformed.getOriginalMessage().replaceFirst(" \\([^(]*\\[Source: .*", "");
+      // A broken limit, such as that of the depth, has no location.
+      JsonLocation at = malformed.getLocation();
       throw new IllegalArgumentException(
-          "column " + malformed.getLocation().getColumnNr() + ": " + malformed.getOriginalMessage(),
-          malformed);
+          at == null ? cause : "column " + at.getColumnNr() + ": " + cause, malformed);
     }
-    if (members == null) throw new IllegalArgumentException("a line must be an object");
   }
 
   boolean has(String name) {

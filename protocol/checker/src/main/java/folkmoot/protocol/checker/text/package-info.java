@@ -3,8 +3,5 @@
  * {@link folkmoot.protocol.checker.text.Edn}, and draws them as a {@link
  * folkmoot.protocol.checker.text.Timeline}. Input and output are strings; the caller reads and
  * writes the files.
- *
- * <p>The module {@code protocol} depends only on the JDK and on Jackson's annotations, so this
- * package has its own parsers.
  */
 package folkmoot.protocol.checker.text;
