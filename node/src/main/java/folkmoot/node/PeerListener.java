@@ -1,10 +1,6 @@
 package folkmoot.node;
 
-import folkmoot.gateway.Gateway;
-import folkmoot.node.catalog.Keyspaces;
-import folkmoot.node.engine.Engine;
 import folkmoot.node.faults.FaultInjector;
-import folkmoot.node.heartbeat.HeartbeatSender;
 import folkmoot.node.membership.Admission;
 import folkmoot.node.membership.Bootstrap;
 import folkmoot.node.membership.Membership;
@@ -12,7 +8,6 @@ import folkmoot.node.membership.PeerEntry;
 import folkmoot.node.monitor.Monitor;
 import folkmoot.node.settings.NodeAddresses;
 import folkmoot.node.transport.ProcessMonitor;
-import folkmoot.protocol.catalog.NodeLocation;
 import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.membership.KnownPeers;
 import folkmoot.protocol.membership.NodeRoster;
@@ -45,10 +40,7 @@ final class PeerListener {
   private volatile List<String> urls = List.of();
   private volatile Optional<String> notMember = Optional.empty();
 
-  PeerListener(
-      ActorContext<Node.Command> context,
-      NodeAddresses where,
-      ServerActors actors) {
+  PeerListener(ActorContext<Node.Command> context, NodeAddresses where, ServerActors actors) {
     this.self = where.nodeId();
     this.peers = new PeerTable(where);
     this.context = context;

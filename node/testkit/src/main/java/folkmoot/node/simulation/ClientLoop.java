@@ -31,6 +31,8 @@ abstract class ClientLoop {
   /** A gateway answers within the timeout, unless its node has ended. */
   private static final Duration GATEWAY_DELAY = Duration.ofMillis(300);
 
+  private static final Duration LONG_PAUSE = Duration.ofSeconds(3);
+
   final SimulatedCluster cluster;
   final ViolationLog log;
   final String name;
@@ -50,6 +52,7 @@ abstract class ClientLoop {
   private ActorRef<ClientReply> inbox;
   private Optional<Consumer<Optional<ClientReply>>> waiting = Optional.empty();
   private boolean isFinished;
+  private long pauseEndNanos;
 
   ClientLoop(SimulatedCluster cluster, String name, int maxPauseMillis) {
     this.cluster = cluster;
@@ -86,6 +89,8 @@ abstract class ClientLoop {
 
   final void finish() {
     isFinishing = true;
+    // At a low rate the pause could last beyond the end of the seed.
+    if (pauseEndNanos - nowNanos() > LONG_PAUSE.toNanos()) end(false);
   }
 
   /** The client begins no more operations. */
@@ -102,7 +107,17 @@ abstract class ClientLoop {
     isFinished |= isFinishing && isSuccess;
     if (isFinished) return;
     random = cluster.world.lots().of(name, ++number);
-    cluster.world.time().laterForNobody(pauseNanos(), () -> guarded(this::act));
+    long next = number;
+    long pause = pauseNanos();
+    pauseEndNanos = nowNanos() + pause;
+    cluster
+        .world
+        .time()
+        .laterForNobody(
+            pause,
+            () -> {
+              if (number == next) guarded(this::act);
+            });
   }
 
   /**

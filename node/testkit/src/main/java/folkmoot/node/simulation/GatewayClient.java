@@ -28,8 +28,8 @@ final class GatewayClient extends RaftClient {
   private boolean repeatsAnswered;
   private int repeats;
 
-  GatewayClient(Context context, int client) {
-    super(context, client);
+  GatewayClient(Context context, int client, long intervalNanos) {
+    super(context, client, intervalNanos);
     Keeping keys = conditions.memory().idempotencyKeys();
     this.areKeysKept = keys.most() >= 1000 && keys.millis() >= 600_000;
   }

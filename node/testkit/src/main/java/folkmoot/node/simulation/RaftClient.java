@@ -5,6 +5,7 @@ import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.token.SessionToken;
+import java.time.Duration;
 import java.util.Optional;
 
 /** What the clients of one Raft group share: the workload, the session and the history. */
@@ -17,12 +18,16 @@ abstract class RaftClient extends ClientLoop {
       RaftInvariants invariants,
       History history) {}
 
+  private static final long MAX_LATE_NANOS = Duration.ofSeconds(1).toNanos();
+
   final Conditions conditions;
   final RaftInvariants invariants;
   final History history;
   final Tasks tasks;
   final int client;
   private final Selection selection;
+  final long intervalNanos;
+  long dueNanos;
 
   Operation operation;
   long invokedNanos;
@@ -33,14 +38,26 @@ abstract class RaftClient extends ClientLoop {
 
   private SessionToken token = SessionToken.EMPTY;
 
-  RaftClient(Context context, int client) {
+  /**
+   * @param intervalNanos the mean time between two operations; 0 for short pauses
+   */
+  RaftClient(Context context, int client, long intervalNanos) {
     super(context.cluster(), "client-" + client, context.conditions().clientPauseMillis());
     this.client = client;
+    this.intervalNanos = intervalNanos;
     this.conditions = context.conditions();
     this.selection = context.selection();
     this.invariants = context.invariants();
     this.history = context.history();
     this.tasks = new Tasks(conditions.workload());
+  }
+
+  @Override
+  long pauseNanos() {
+    if (isFinishing || intervalNanos == 0) return super.pauseNanos();
+    long interval = (long) (2 * intervalNanos * random.nextDouble());
+    dueNanos = Math.max(dueNanos + interval, nowNanos() - MAX_LATE_NANOS);
+    return Math.max(1, dueNanos - nowNanos());
   }
 
   /**

@@ -11,29 +11,14 @@ import java.util.Optional;
  */
 final class ReplicaClient extends RaftClient {
   private static final Duration TIMEOUT = Duration.ofMillis(700);
-  private static final long MAX_LATE_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final boolean isReader;
-  private final long intervalNanos;
-  private long dueNanos;
   private long highestVersion;
 
-  /**
-   * @param intervalNanos the mean time between two operations; 0 for short pauses
-   */
   ReplicaClient(Context context, int client, long intervalNanos) {
-    super(context, client);
-    this.intervalNanos = intervalNanos;
+    super(context, client, intervalNanos);
     this.isReader = random.nextInt(4) < conditions.workload().readers();
     this.node = anyNode();
-  }
-
-  @Override
-  long pauseNanos() {
-    if (isFinishing || intervalNanos == 0) return super.pauseNanos();
-    long interval = (long) (2 * intervalNanos * random.nextDouble());
-    dueNanos = Math.max(dueNanos + interval, nowNanos() - MAX_LATE_NANOS);
-    return Math.max(1, dueNanos - nowNanos());
   }
 
   @Override

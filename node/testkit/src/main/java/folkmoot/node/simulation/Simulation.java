@@ -227,7 +227,7 @@ public final class Simulation extends SimulationDriver {
     for (int client = 1; client <= plan.clients(); client++)
       start(
           conditions.gateways()
-              ? new GatewayClient(context, client)
+              ? new GatewayClient(context, client, plan.rate().isPresent() ? intervalNanos : 0)
               : new ReplicaClient(context, client, intervalNanos));
     watchers.start(cluster.system(), cluster, lots, conditions.watchers());
     faults.begin(invariants);

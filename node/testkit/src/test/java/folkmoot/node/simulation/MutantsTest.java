@@ -3,6 +3,7 @@ package folkmoot.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.simulation.Mutants.Mutant;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -24,9 +25,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 @Tag("long")
 class MutantsTest {
-  static final MutationTarget<Simulation.Plan> SIMULATION =
-      new MutationTarget<>(
-          Simulation.Plan.small(), (seed, plan) -> Simulation.run(seed, plan).violations());
+  static final MutationTarget<Simulation.Plan> SIMULATION = target(Simulation.Plan.small());
+
+  /** A group becomes idle only if its clients are slow. */
+  private static final Simulation.Plan SLOW_CLIENTS =
+      Simulation.Plan.of(Duration.ofSeconds(40)).withRate(1);
+
+  private static MutationTarget<Simulation.Plan> target(Simulation.Plan sound) {
+    return new MutationTarget<>(sound, (seed, plan) -> Simulation.run(seed, plan).violations());
+  }
 
   static Stream<Mutant> mutants() {
     return Mutants.all().stream();
@@ -36,7 +43,11 @@ class MutantsTest {
     return mutants()
         .map(
             mutant ->
-                SIMULATION.huntIn(mutant.toString(), Simulation.Plan.small().by(mutant.rules())));
+                mutant.source().equals("rest")
+                    ? target(SLOW_CLIENTS)
+                        .huntIn(mutant.toString(), SLOW_CLIENTS.by(mutant.rules()))
+                    : SIMULATION.huntIn(
+                        mutant.toString(), Simulation.Plan.small().by(mutant.rules())));
   }
 
   private static final ExecutorService CORES =
