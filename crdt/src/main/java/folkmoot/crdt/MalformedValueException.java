@@ -7,8 +7,4 @@ public final class MalformedValueException extends IllegalArgumentException {
   public MalformedValueException(String message) {
     super(message);
   }
-
-  public MalformedValueException(String message, Throwable cause) {
-    super(message, cause);
-  }
 }

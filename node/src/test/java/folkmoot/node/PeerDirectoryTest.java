@@ -22,7 +22,7 @@ class PeerDirectoryTest {
   /** Both disks have been started once, so that the incarnation does not tell them apart. */
   @Test
   void aPublicKeyIsThatOfOneDisk() {
-    peers.speaks("node-2", new Speaks("old", 1, 2, "now", Optional.of("aa")));
+    peers.speaks("node-2", new Speaks("old", 1, 2, "now", Optional.of("aa"), Optional.empty()));
     assertThat(peers.publicKey(new Voter("node-2", "old"))).contains("aa");
     assertThat(peers.publicKey(new Voter("node-2", "new"))).isEmpty();
     assertThat(peers.publicKey(new Voter("node-3", "old"))).isEmpty();

@@ -13,10 +13,6 @@ import java.util.Optional;
  */
 public record UpdateContext(
     ReplicaId by, long now, Limits limits, Replicas replicas, boolean mayCompact) {
-  /** Creates one that leaves each value in its form. */
-  public UpdateContext(ReplicaId by, long now, Limits limits, Replicas replicas) {
-    this(by, now, limits, replicas, false);
-  }
 
   /** The replica id of a node. */
   @FunctionalInterface

@@ -177,7 +177,11 @@ class UpdatesTest {
 
   private static UpdateContext at(Limits limits) {
     return new UpdateContext(
-        HERE, 1, limits, node -> node.equals("node-there") ? Optional.of(THERE) : Optional.empty());
+        HERE,
+        1,
+        limits,
+        node -> node.equals("node-there") ? Optional.of(THERE) : Optional.empty(),
+        false);
   }
 
   private static Refusal refusal(ReplicatedType<?> type, Update update) {

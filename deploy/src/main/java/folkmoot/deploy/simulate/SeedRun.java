@@ -101,10 +101,7 @@ public final class SeedRun {
       plan = plan.withNodes(Integer.parseInt(asked.nodes()));
     }
     PbftSimulation.Plan whole = plan.only(selection()).by(pbftRules);
-    return (seed, trace) ->
-        trace.isPresent()
-            ? PbftSimulation.run(seed, whole, trace.get())
-            : PbftSimulation.run(seed, whole);
+    return (seed, trace) -> PbftSimulation.run(seed, whole, trace);
   }
 
   private SeedRunner.Run quorum() {
@@ -120,10 +117,7 @@ public final class SeedRun {
       plan = plan.withNodes(Integer.parseInt(asked.nodes()));
     }
     QuorumSimulation.Plan whole = plan.only(selection());
-    return (seed, trace) ->
-        trace.isPresent()
-            ? QuorumSimulation.run(seed, whole, trace.get())
-            : QuorumSimulation.run(seed, whole);
+    return (seed, trace) -> QuorumSimulation.run(seed, whole, trace);
   }
 
   private SeedRunner.Run plugin() {
@@ -157,10 +151,7 @@ public final class SeedRun {
     requireRaft("--nodes", asked.nodes() != null);
     requireRaft("--seconds", asked.seconds() != null);
     requireRaft("--faults", asked.faults() != null);
-    return (seed, trace) ->
-        trace.isPresent()
-            ? GroupsSimulation.run(seed, plan, trace.get())
-            : GroupsSimulation.run(seed, plan);
+    return (seed, trace) -> GroupsSimulation.run(seed, plan, trace);
   }
 
   /** Refuses what only the simulation of Raft has. */

@@ -63,14 +63,6 @@ public final class Summary {
     return failed;
   }
 
-  public int seeds() {
-    return seeds;
-  }
-
-  public double virtualSeconds() {
-    return virtualSeconds;
-  }
-
   /** Lines for a person. */
   public List<String> lines(SeedRange range, Duration real) {
     List<String> lines = new ArrayList<>();

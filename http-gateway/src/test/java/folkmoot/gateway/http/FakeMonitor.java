@@ -140,7 +140,8 @@ final class FakeMonitor implements Consumer<MonitorRequest> {
         1,
         1000,
         true,
-        new NodeReport.Host(1, Optional.of(DiskRoom.AMPLE), fast, fast, Optional.of(0)),
+        new NodeReport.Host(
+            1, Optional.of(DiskRoom.AMPLE), fast, fast, Optional.of(0), Optional.empty()),
         new NodeReport.Links(
             new TreeSet<>(),
             new TreeSet<>(),

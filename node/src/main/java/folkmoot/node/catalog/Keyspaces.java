@@ -85,12 +85,7 @@ public final class Keyspaces {
    * @param plugins the strategies that plug-ins add to the node
    */
   public record Heard(Voter node, boolean isNew, Optional<String> publicKey, List<String> plugins)
-      implements Command {
-    /** Describes a node without plug-ins. */
-    public Heard(Voter node, boolean isNew, Optional<String> publicKey) {
-      this(node, isNew, publicKey, List.of());
-    }
-  }
+      implements Command {}
 
   /** A request of this node's gateway. */
   public record Asked(CatalogRequest request) implements Command {}

@@ -95,9 +95,4 @@ final class WatchedTexts {
     chunks.remove(chunk.name.id());
     replicator.unsubscribe(chunk.name);
   }
-
-  /** How many chunks it listens to. */
-  int size() {
-    return chunks.size();
-  }
 }

@@ -10,12 +10,10 @@ public final class CorruptJournalException extends JournalFailedException {
   private static final long serialVersionUID = 1;
 
   private final String file;
-  private final long offset;
 
   CorruptJournalException(String file, long offset, String what) {
     super(String.format(Locale.ROOT, "%s is corrupt at offset %d: %s", file, offset, what));
     this.file = file;
-    this.offset = offset;
   }
 
   CorruptJournalException(String file, long offset, String what, Throwable cause) {
@@ -26,10 +24,5 @@ public final class CorruptJournalException extends JournalFailedException {
   /** Name of the damaged file in its folder. */
   public String file() {
     return file;
-  }
-
-  /** Where in the file the damaged part begins, bytes. */
-  public long offset() {
-    return offset;
   }
 }

@@ -45,27 +45,4 @@ public record BootstrapSettings(
     configured = Collections.unmodifiableSortedSet(new TreeSet<>(configured));
     expectedIds = Collections.unmodifiableSortedMap(new TreeMap<>(expectedIds));
   }
-
-  /** Of a node that was not told where it stands, keeps no values that merge, and has no key. */
-  public BootstrapSettings(
-      String address,
-      SortedSet<String> configured,
-      SortedMap<String, String> expectedIds,
-      Duration helloWhileAlone,
-      Duration helloWhenSettled) {
-    this(
-        address,
-        configured,
-        expectedIds,
-        helloWhileAlone,
-        helloWhenSettled,
-        "",
-        "",
-        0,
-        DiskAssignments.NONE,
-        Optional.empty(),
-        Optional.empty(),
-        false,
-        List.of());
-  }
 }

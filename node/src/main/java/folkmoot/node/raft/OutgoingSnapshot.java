@@ -40,10 +40,6 @@ final class OutgoingSnapshot {
     this.ahead = snapshot.read(chunkBytes);
   }
 
-  long transfer() {
-    return transfer;
-  }
-
   long lastIndex() {
     return snapshot.point().index();
   }

@@ -70,17 +70,7 @@ public final class RaftGroups {
       ActorRef<RaftReplica.Notice> node,
       Optional<LeaderBalancer> balancer,
       Supplier<Duration> startPatience,
-      Set<String> upToDate) {
-
-    /** Of groups that nothing waits for. */
-    public Dependencies(
-        Spawning spawn,
-        Absent absent,
-        ActorRef<RaftReplica.Notice> node,
-        Optional<LeaderBalancer> balancer) {
-      this(spawn, absent, node, balancer, () -> Duration.ofSeconds(1), new TreeSet<>());
-    }
-  }
+      Set<String> upToDate) {}
 
   /** Answers in place of a replica. */
   public interface Absent {

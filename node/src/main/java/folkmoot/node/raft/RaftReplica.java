@@ -182,35 +182,6 @@ public final class RaftReplica {
           Optional.empty(),
           StartSupport.NONE);
     }
-
-    /** Of a replica that keeps the end of its log in room of its own. */
-    public Dependencies(
-        ActorRef<Transport.Command> transport,
-        ActorRef<Journal.Command> journal,
-        StateMachineFactory stateMachine,
-        Clock clock,
-        RandomGenerator random,
-        NodeFacts facts,
-        ActorRef<Notice> node,
-        Props diskThread,
-        ReplicaObserver probe,
-        Meters meters) {
-      this(
-          transport,
-          journal,
-          stateMachine,
-          clock,
-          random,
-          facts,
-          node,
-          diskThread,
-          probe,
-          meters,
-          Optional.empty(),
-          FailoverRule.inTurn(),
-          MembershipSupport.standalone(),
-          WriteLoad.standard());
-    }
   }
 
   /** What a replica does not know itself, for its status; safe to ask from any thread. */

@@ -112,28 +112,7 @@ public record RaftSettings(
       int pendingReads,
       long applyBytes,
       long cacheBytes,
-      int applyLag) {
-
-    /** With the lag that {@code reference.conf} allows. */
-    public Limits(
-        int messageBytes,
-        int inFlightMessages,
-        long inFlightBytes,
-        long uncommittedBytes,
-        int pendingReads,
-        long applyBytes,
-        long cacheBytes) {
-      this(
-          messageBytes,
-          inFlightMessages,
-          inFlightBytes,
-          uncommittedBytes,
-          pendingReads,
-          applyBytes,
-          cacheBytes,
-          50_000);
-    }
-  }
+      int applyLag) {}
 
   /**
    * When the log is let go, and how who lacks it gets a snapshot.

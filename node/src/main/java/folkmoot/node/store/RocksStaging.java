@@ -27,10 +27,6 @@ class RocksStaging extends RecordStaging {
     this.waiting = waiting;
   }
 
-  RocksFamily family() {
-    return family;
-  }
-
   /** Nothing more is to be written. */
   void abandon() {
     if (!abandoned) batch.close();

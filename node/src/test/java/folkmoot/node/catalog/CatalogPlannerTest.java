@@ -62,12 +62,12 @@ class CatalogPlannerTest {
   }
 
   private static Keyspaces.Heard heard(Voter node, String publicKey) {
-    return new Keyspaces.Heard(node, false, Optional.of(publicKey));
+    return new Keyspaces.Heard(node, false, Optional.of(publicKey), List.of());
   }
 
   /** The node was heard last on this disk. */
   private CatalogPlanner.Plan replace(Voter heard, boolean isNew, Catalog catalog) {
-    return planner(new Keyspaces.Heard(heard, isNew, Optional.empty()))
+    return planner(new Keyspaces.Heard(heard, isNew, Optional.empty(), List.of()))
         .plan(
             new CatalogRequest.Replace("node-3", Optional.empty(), Duration.ZERO, client.getRef()),
             catalog);

@@ -88,7 +88,7 @@ class KeyspacesTest {
     ActorRef<Keyspaces.Command> keyspaces = start();
     keyspaces.tell(new Keyspaces.Announced(new Versioned(value, 7)));
     Voter later = new Voter("node-2", "disk-2");
-    keyspaces.tell(new Keyspaces.Heard(later, false, Optional.of("bb")));
+    keyspaces.tell(new Keyspaces.Heard(later, false, Optional.of("bb"), List.of()));
     keyspaces.tell(new Keyspaces.LeaderIs(true));
 
     answerRead(value);
@@ -107,7 +107,7 @@ class KeyspacesTest {
         new Keyspaces.Asked(
             new CatalogRequest.Create("stock", settings, Duration.ofMinutes(1), client.getRef())));
     answerRead(CatalogCodec.encode(with(Catalog.EMPTY, "default", "raft")));
-    keyspaces.tell(new Keyspaces.Heard(SELF, false, Optional.of("aa")));
+    keyspaces.tell(new Keyspaces.Heard(SELF, false, Optional.of("aa"), List.of()));
     assertThat(written().keys()).containsEntry("node-1", new NodeKey("disk-1", "aa"));
   }
 

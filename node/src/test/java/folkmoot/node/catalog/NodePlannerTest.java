@@ -47,7 +47,8 @@ class NodePlannerTest {
     SortedMap<String, Keyspaces.Heard> heard = new TreeMap<>();
     for (Voter disk : disks)
       heard.put(
-          disk.nodeId(), new Keyspaces.Heard(disk, !FOUNDERS.contains(disk), Optional.empty()));
+          disk.nodeId(),
+          new Keyspaces.Heard(disk, !FOUNDERS.contains(disk), Optional.empty(), List.of()));
     return new NodePlanner(
         new KnownNodes(FOUNDERS, new TreeMap<>(), heard),
         (level, nodeIds) -> new TreeSet<>(nodeIds.stream().filter(oldReleases::contains).toList()),

@@ -142,7 +142,8 @@ class FaultLabTest {
         OptionalLong.of(5000),
         OptionalDouble.empty(),
         OptionalLong.empty(),
-        OptionalLong.empty());
+        OptionalLong.empty(),
+        Optional.empty());
   }
 
   private void ask(int number, FaultOrder order) {
@@ -362,7 +363,8 @@ class FaultLabTest {
             OptionalLong.of(600_000),
             OptionalDouble.of(0.01),
             OptionalLong.empty(),
-            OptionalLong.empty());
+            OptionalLong.empty(),
+            Optional.empty());
     for (int i = 0; i < FaultInjector.MOST_FAULTS; i++) {
       ask(1, loss);
       assertThat(injected().missing()).isEmpty();
@@ -423,7 +425,8 @@ class FaultLabTest {
             5000,
             0,
             0,
-            0);
+            0,
+            Optional.empty());
     wire.tell(new Transport.Received("node-3", "h:3", new FaultMessage.Stage(1, fault)));
     wire.tell(new Transport.Received("node-3", "h:3", new FaultMessage.Apply(2, "f")));
     transport.expectMessageClass(Transport.SendTo.class);

@@ -6,6 +6,7 @@ import folkmoot.node.transport.Transport;
 import folkmoot.protocol.membership.DowningRule;
 import folkmoot.protocol.membership.FormationRule;
 import folkmoot.protocol.membership.Hello;
+import folkmoot.protocol.membership.Successions;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.store.StoreCommand.FormCluster;
 import java.time.Duration;
@@ -192,7 +193,11 @@ final class ClusterFixture {
           new TreeSet<>(),
           Optional.empty(),
           epoch,
-          false);
+          false,
+          "",
+          "",
+          0,
+          Successions.NONE);
     }
   }
 

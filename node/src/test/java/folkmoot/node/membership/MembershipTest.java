@@ -8,6 +8,7 @@ import folkmoot.protocol.membership.DowningRule;
 import folkmoot.protocol.membership.FormationRule;
 import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.membership.NodeRoster;
+import folkmoot.protocol.membership.Successions;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.store.StoreCommand.FormCluster;
@@ -104,7 +105,11 @@ class MembershipTest {
             new TreeSet<>(),
             Optional.empty(),
             epoch,
-            false);
+            false,
+            "",
+            "",
+            0,
+            Successions.NONE);
     membership.tell(new Membership.PeerSeen(hello));
   }
 

@@ -16,6 +16,7 @@ import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.raft.Configuration;
+import folkmoot.protocol.raft.FailoverRule;
 import folkmoot.protocol.raft.RaftRules;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.store.StateRules;
@@ -27,6 +28,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
@@ -103,7 +105,11 @@ final class DataFolderBenchmark {
             context.spawn(Behaviors.<RaftReplica.Notice>ignore(), "node"),
             THREAD,
             ReplicaObserver.NONE,
-            Meters.NONE);
+            Meters.NONE,
+            Optional.empty(),
+            FailoverRule.inTurn(),
+            MembershipSupport.standalone(),
+            WriteLoad.standard());
     RaftSettings.Timing timing =
         new RaftSettings.Timing(
             Duration.ofMillis(50),
@@ -121,7 +127,7 @@ final class DataFolderBenchmark {
                 Configuration.of(new TreeSet<>(List.of(SELF))),
                 timing,
                 new RaftSettings.Limits(
-                    128 << 10, 64, 8 << 20, 32 << 20, 100_000, 4 << 20, 16 << 20),
+                    128 << 10, 64, 8 << 20, 32 << 20, 100_000, 4 << 20, 16 << 20, 50_000),
                 RaftSettings.Memory.DEFAULT),
             RaftRules.paper(),
             dependencies),

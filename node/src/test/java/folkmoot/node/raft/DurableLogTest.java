@@ -7,6 +7,7 @@ import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.time.Clock;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.metrics.Meters;
+import folkmoot.protocol.raft.FailoverRule;
 import folkmoot.protocol.raft.HardState;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogTerms;
@@ -71,7 +72,11 @@ class DurableLogTest {
             TestInbox.<RaftReplica.Notice>create().getRef(),
             Props.empty(),
             ReplicaObserver.NONE,
-            Meters.NONE),
+            Meters.NONE,
+            Optional.empty(),
+            FailoverRule.inTurn(),
+            MembershipSupport.standalone(),
+            WriteLoad.standard()),
         replies.getRef(),
         new Journal.Opened(
             "default",

@@ -19,6 +19,7 @@ import folkmoot.protocol.client.Role;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.raft.Configuration;
+import folkmoot.protocol.raft.FailoverRule;
 import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.RaftRules;
 import folkmoot.protocol.raft.Voter;
@@ -27,6 +28,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -177,7 +179,11 @@ class HangingDiskTest {
             kit.spawn(noticing(node)),
             Props.empty(),
             ReplicaObserver.NONE,
-            Meters.NONE);
+            Meters.NONE,
+            Optional.empty(),
+            FailoverRule.inTurn(),
+            MembershipSupport.standalone(),
+            WriteLoad.standard());
     node.replica =
         kit.spawn(
             RaftReplica.create(

@@ -121,7 +121,7 @@ class LinkTest {
   }
 
   private void node2Speaks(int level) {
-    tellNode1(new Speaks("disk-b", 1, level, "now", Optional.empty()));
+    tellNode1(new Speaks("disk-b", 1, level, "now", Optional.empty(), Optional.empty()));
   }
 
   private boolean goesExpress(WireMessage message) {
@@ -216,7 +216,7 @@ class LinkTest {
   void aMessageOfALaterLevelWaitsUntilThePeerHasSaidThatLevel() {
     WireMessage later = new JoinBlocked(7, new TreeSet<>());
     assertThat(say(node2, later)).isEmpty();
-    say(node1, new Speaks("disk-a", 3, Release.LEVEL, "now", Optional.empty()))
+    say(node1, new Speaks("disk-a", 3, Release.LEVEL, "now", Optional.empty(), Optional.empty()))
         .forEach(this::arrive);
     assertThat(say(node2, later)).hasSize(1);
 

@@ -158,7 +158,9 @@ class RemotingTransportTest {
     Peer two = start("node-2", 0, 1);
     one.system.tell(new Transport.Register(Speaks.CHANNEL, one.heard.getRef()));
     two.system.tell(new Transport.Register(NodeHeartbeat.CHANNEL, two.heard.getRef()));
-    two.send(one, new Speaks("disk-node-2", 1, ExpressLane.LEVEL, "now", Optional.empty()));
+    two.send(
+        one,
+        new Speaks("disk-node-2", 1, ExpressLane.LEVEL, "now", Optional.empty(), Optional.empty()));
     one.hear();
     one.send(two, new NodeHeartbeat(1, 0));
     assertThat(two.hear()).isEqualTo(new NodeHeartbeat(1, 0));

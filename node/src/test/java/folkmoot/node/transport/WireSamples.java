@@ -84,9 +84,23 @@ final class WireSamples {
   static List<WireMessage> all() {
     List<WireMessage> all = new ArrayList<>(raft());
     all.add(hello(false));
-    all.add(new Hello(N1, 1, "h:1", new TreeSet<>(), new TreeSet<>(), Optional.empty(), 0, true));
+    all.add(
+        new Hello(
+            N1,
+            1,
+            "h:1",
+            new TreeSet<>(),
+            new TreeSet<>(),
+            Optional.empty(),
+            0,
+            true,
+            "",
+            "",
+            0,
+            Successions.NONE));
     all.add(new JoinBlocked(7, new TreeSet<>(List.of(new ClusterMember("h:1", Long.MIN_VALUE)))));
-    all.add(new Speaks("disk-ß", Long.MAX_VALUE, 2, "größe", Optional.of("00ff")));
+    all.add(
+        new Speaks("disk-ß", Long.MAX_VALUE, 2, "größe", Optional.of("00ff"), Optional.empty()));
     all.add(
         new Speaks(
             "d",
@@ -170,11 +184,14 @@ final class WireSamples {
         List.of(new TreeSet<>(List.of("node-1", "node-2")), new TreeSet<>(List.of("node-3")));
     return Stream.of(
         new FaultMessage.Stage(
-            -1, new Fault("a1", FaultKind.PARTITION, groups, true, 30_000, 0, 0, 0)),
+            -1,
+            new Fault("a1", FaultKind.PARTITION, groups, true, 30_000, 0, 0, 0, Optional.empty())),
         new FaultMessage.Stage(
-            2, new Fault("a2", FaultKind.DELAY, List.of(), false, 100, 0, 10, 5)),
+            2, new Fault("a2", FaultKind.DELAY, List.of(), false, 100, 0, 10, 5, Optional.empty())),
         new FaultMessage.Stage(
-            3, new Fault("a3", FaultKind.LOSS, List.of(), false, 600_000, 0.25, 0, 0)),
+            3,
+            new Fault(
+                "a3", FaultKind.LOSS, List.of(), false, 600_000, 0.25, 0, 0, Optional.empty())),
         new FaultMessage.Stage(
             4,
             new Fault(

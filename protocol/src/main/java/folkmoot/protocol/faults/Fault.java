@@ -76,28 +76,6 @@ public record Fault(
     mode.ifPresent(label -> require(ByzantineMode.named(label).isPresent(), "mode"));
   }
 
-  /** A fault of the messages between nodes. */
-  public Fault(
-      String id,
-      FaultKind kind,
-      List<SortedSet<String>> groups,
-      boolean oneWay,
-      long durationMillis,
-      double probability,
-      long delayMillis,
-      long jitterMillis) {
-    this(
-        id,
-        kind,
-        groups,
-        oneWay,
-        durationMillis,
-        probability,
-        delayMillis,
-        jitterMillis,
-        Optional.empty());
-  }
-
   /** How the members of PBFT groups on a node are faulty, if this fault makes them so. */
   public Optional<ByzantineMode> modeOf(String node) {
     return mode.filter(label -> groupOf(node) >= 0).flatMap(ByzantineMode::named);

@@ -23,24 +23,4 @@ public record FaultOrder(
   public FaultOrder {
     groups = groups.stream().map(List::copyOf).toList();
   }
-
-  /** An order for a fault of the messages between nodes. */
-  public FaultOrder(
-      FaultKind kind,
-      List<List<String>> groups,
-      boolean oneWay,
-      OptionalLong durationMillis,
-      OptionalDouble probability,
-      OptionalLong delayMillis,
-      OptionalLong jitterMillis) {
-    this(
-        kind,
-        groups,
-        oneWay,
-        durationMillis,
-        probability,
-        delayMillis,
-        jitterMillis,
-        Optional.empty());
-  }
 }

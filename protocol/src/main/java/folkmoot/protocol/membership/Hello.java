@@ -47,31 +47,6 @@ public record Hello(
   /** The channel on which a node expects it. */
   public static final String CHANNEL = "hello";
 
-  /** Of a node that was not told where it stands, and keeps no values that merge. */
-  public Hello(
-      Voter self,
-      long incarnation,
-      String address,
-      SortedSet<String> peers,
-      SortedSet<Voter> known,
-      Optional<InitialMembers> founding,
-      long formationEpoch,
-      boolean answer) {
-    this(
-        self,
-        incarnation,
-        address,
-        peers,
-        known,
-        founding,
-        formationEpoch,
-        answer,
-        "",
-        "",
-        0,
-        Successions.NONE);
-  }
-
   public Hello {
     peers = Collections.unmodifiableSortedSet(new TreeSet<>(peers));
     known = Collections.unmodifiableSortedSet(new TreeSet<>(known));

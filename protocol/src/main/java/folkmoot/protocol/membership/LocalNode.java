@@ -26,15 +26,6 @@ public record LocalNode(
     SortedMap<String, String> expectedIds,
     Optional<InitialMembers> founding,
     boolean joins) {
-  /** Creates a node that may found a cluster. */
-  public LocalNode(
-      Voter self,
-      String address,
-      SortedSet<String> configured,
-      SortedMap<String, String> expectedIds,
-      Optional<InitialMembers> founding) {
-    this(self, address, configured, expectedIds, founding, false);
-  }
 
   public LocalNode {
     configured = Collections.unmodifiableSortedSet(new TreeSet<>(configured));

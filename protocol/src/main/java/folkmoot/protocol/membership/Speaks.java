@@ -46,12 +46,6 @@ public record Speaks(
       throw new IllegalArgumentException("a public key that is not 1 to 64 bytes in hexadecimal");
   }
 
-  /** Creates one that names no HTTP port. */
-  public Speaks(
-      String diskId, long incarnation, int level, String release, Optional<String> publicKey) {
-    this(diskId, incarnation, level, release, publicKey, Optional.empty());
-  }
-
   /** Creates one that names no starts. */
   public Speaks(
       String diskId,

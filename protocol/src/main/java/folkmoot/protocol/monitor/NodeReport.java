@@ -58,17 +58,7 @@ public record NodeReport(
       Latencies fsync,
       Latencies consensus,
       Optional<Integer> stuckSagas,
-      Optional<Integer> crdtPercent) {
-    /** Creates one that says nothing about CRDT values. */
-    public Host(
-        long uptimeMs,
-        Optional<DiskRoom> disk,
-        Latencies fsync,
-        Latencies consensus,
-        Optional<Integer> stuckSagas) {
-      this(uptimeMs, disk, fsync, consensus, stuckSagas, Optional.empty());
-    }
-  }
+      Optional<Integer> crdtPercent) {}
 
   /**
    * Describes the links to other nodes.

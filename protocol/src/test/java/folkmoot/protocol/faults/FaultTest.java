@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -26,11 +27,13 @@ class FaultTest {
   }
 
   private static Fault partition(String groups, boolean oneWay) {
-    return new Fault("p", FaultKind.PARTITION, groups(groups), oneWay, 1000, 0, 0, 0);
+    return new Fault(
+        "p", FaultKind.PARTITION, groups(groups), oneWay, 1000, 0, 0, 0, Optional.empty());
   }
 
   private static Fault fault(FaultKind kind, String groups, double probability, long delay) {
-    return new Fault("f", kind, groups(groups), false, 1000, probability, delay, delay);
+    return new Fault(
+        "f", kind, groups(groups), false, 1000, probability, delay, delay, Optional.empty());
   }
 
   /** Every pair of which the first cannot be heard by the second. */
@@ -91,7 +94,8 @@ class FaultTest {
 
   @Test
   void whoever_sends_delays_loses_and_repeats() {
-    Fault late = new Fault("d", FaultKind.DELAY, groups("a/b"), true, 1000, 0, 20, 5);
+    Fault late =
+        new Fault("d", FaultKind.DELAY, groups("a/b"), true, 1000, 0, 20, 5, Optional.empty());
     assertThat(at("a", late).get("b:1")).isEqualTo(new Impairment(false, false, 0, 0, 20, 5));
     assertThat(at("b", late)).isEmpty();
   }
@@ -166,7 +170,16 @@ class FaultTest {
     assertThatIllegalArgumentException()
         .isThrownBy(
             () ->
-                new Fault("f", kind, groups(groups), oneWay, duration, probability, delay, jitter))
+                new Fault(
+                    "f",
+                    kind,
+                    groups(groups),
+                    oneWay,
+                    duration,
+                    probability,
+                    delay,
+                    jitter,
+                    Optional.empty()))
         .withMessageContaining(field);
   }
 

@@ -78,7 +78,8 @@ class OrderRuleTest {
             millis(duration),
             probability == null ? OptionalDouble.empty() : OptionalDouble.of(probability),
             millis(delay),
-            millis(jitter));
+            millis(jitter),
+            Optional.empty());
     OrderRule.Verdict verdict = OrderRule.check(order, "id", KNOWN, List.of());
     assertThat(verdict).isInstanceOf(OrderRule.Refused.class);
     assertThat(((OrderRule.Refused) verdict).field()).isEqualTo(field);
@@ -94,7 +95,8 @@ class OrderRuleTest {
             OptionalLong.empty(),
             OptionalDouble.empty(),
             OptionalLong.empty(),
-            OptionalLong.empty());
+            OptionalLong.empty(),
+            Optional.empty());
     assertThat(OrderRule.check(order, "id", KNOWN, List.of()))
         .isEqualTo(
             new OrderRule.Accepted(
@@ -106,7 +108,8 @@ class OrderRuleTest {
                     30_000,
                     0,
                     0,
-                    0)));
+                    0,
+                    Optional.empty())));
   }
 
   private static OrderRule.Verdict byzantine(String groups, String mode, Fault... present) {

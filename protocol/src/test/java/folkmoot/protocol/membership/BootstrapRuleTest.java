@@ -123,7 +123,8 @@ class BootstrapRuleTest {
             a.address(),
             a.configured(),
             a.expectedIds(),
-            Optional.of(founding("a1", "b1", "c1")));
+            Optional.of(founding("a1", "b1", "c1")),
+            false);
     assertThat(decide(settled)).isEqualTo(new Join(founding("a1", "b1", "c1"), true));
     assertThat(decide(settled, said("b1").founded("b1")))
         .isEqualTo(new Join(founding("a1", "b1", "c1"), true));
@@ -146,7 +147,8 @@ class BootstrapRuleTest {
             a.address(),
             a.configured(),
             new TreeMap<>(Map.of("b:1", "bee")),
-            Optional.empty());
+            Optional.empty(),
+            false);
     assertThat(decide(told, said("b1"), said("c1")))
         .isEqualTo(new Wait("PEERS says that b:1 is bee, but it calls itself b"));
   }

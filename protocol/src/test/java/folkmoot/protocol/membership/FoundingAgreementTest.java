@@ -55,7 +55,11 @@ class FoundingAgreementTest {
         hello.known(),
         Optional.empty(),
         0,
-        true);
+        true,
+        "",
+        "",
+        0,
+        Successions.NONE);
   }
 
   @Test

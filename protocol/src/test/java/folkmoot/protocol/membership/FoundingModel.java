@@ -34,7 +34,8 @@ final class FoundingModel {
           name + ":1",
           HelloSamples.addresses("a", "b", "c"),
           new TreeMap<>(),
-          founding);
+          founding,
+          false);
     }
   }
 
@@ -108,7 +109,11 @@ final class FoundingModel {
         self.known(node.greetings),
         node.founding,
         0,
-        true);
+        true,
+        "",
+        "",
+        0,
+        Successions.NONE);
   }
 
   private void carryOne() {

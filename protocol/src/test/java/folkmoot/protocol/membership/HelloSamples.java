@@ -35,7 +35,8 @@ final class HelloSamples {
   /** An empty newcomer of three, configured without ids. */
   static LocalNode newcomer(String disk, String... nodes) {
     String address = disk.substring(0, 1) + ":1";
-    return new LocalNode(voter(disk), address, addresses(nodes), new TreeMap<>(), Optional.empty());
+    return new LocalNode(
+        voter(disk), address, addresses(nodes), new TreeMap<>(), Optional.empty(), false);
   }
 
   static Said said(String disk) {
@@ -64,7 +65,19 @@ final class HelloSamples {
     }
 
     Hello hello() {
-      return new Hello(self, incarnation, address, peers, known, founding, formationEpoch, false);
+      return new Hello(
+          self,
+          incarnation,
+          address,
+          peers,
+          known,
+          founding,
+          formationEpoch,
+          false,
+          "",
+          "",
+          0,
+          Successions.NONE);
     }
 
     Said incarnation(long number) {

@@ -214,7 +214,11 @@ final class JoiningModel {
         new TreeSet<>(),
         Optional.empty(),
         node.isUp() ? node.inEpoch : 0,
-        true);
+        true,
+        "",
+        "",
+        0,
+        Successions.NONE);
   }
 
   private void form(Node node) {

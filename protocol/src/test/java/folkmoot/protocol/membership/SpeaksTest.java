@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class SpeaksTest {
   private static Speaks speaks(String publicKey) {
-    return new Speaks("disk-1", 1, 2, "now", Optional.of(publicKey));
+    return new Speaks("disk-1", 1, 2, "now", Optional.of(publicKey), Optional.empty());
   }
 
   /** Every node would read it from the catalog. */

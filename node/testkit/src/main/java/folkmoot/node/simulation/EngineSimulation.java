@@ -179,18 +179,8 @@ public final class EngineSimulation extends SimulationDriver {
   }
 
   @Override
-  String conditions() {
-    return conditions;
-  }
-
-  @Override
-  SimulatedCluster cluster() {
-    return cluster;
-  }
-
-  @Override
-  Faults faults() {
-    return faults;
+  Setup setup() {
+    return new Setup(cluster, faults, conditions);
   }
 
   @Override

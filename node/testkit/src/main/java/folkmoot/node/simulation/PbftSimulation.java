@@ -174,23 +174,13 @@ public final class PbftSimulation extends SimulationDriver {
   }
 
   /** Runs one seed, and gives {@code trace} a line for each event. */
-  public static Simulation.Report run(long seed, Plan plan, Consumer<String> trace) {
-    return new PbftSimulation(seed, plan, Optional.of(trace)).runSeed();
+  public static Simulation.Report run(long seed, Plan plan, Optional<Consumer<String>> trace) {
+    return new PbftSimulation(seed, plan, trace).runSeed();
   }
 
   @Override
-  String conditions() {
-    return conditions;
-  }
-
-  @Override
-  SimulatedCluster cluster() {
-    return cluster;
-  }
-
-  @Override
-  Faults faults() {
-    return faults;
+  Setup setup() {
+    return new Setup(cluster, faults, conditions);
   }
 
   @Override

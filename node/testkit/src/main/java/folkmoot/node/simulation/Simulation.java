@@ -204,18 +204,8 @@ public final class Simulation extends SimulationDriver {
   }
 
   @Override
-  String conditions() {
-    return conditions.toString();
-  }
-
-  @Override
-  SimulatedCluster cluster() {
-    return cluster;
-  }
-
-  @Override
-  Faults faults() {
-    return faults;
+  Setup setup() {
+    return new Setup(cluster, faults, conditions.toString());
   }
 
   @Override

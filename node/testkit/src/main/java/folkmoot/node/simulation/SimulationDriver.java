@@ -20,6 +20,9 @@ abstract class SimulationDriver {
   /** What the clients have done, for the report. */
   record Totals(long operations, long acknowledged, long unknown, long lost, int termsLed) {}
 
+  /** What the seed has drawn; {@code conditions} describes it. */
+  record Setup(SimulatedCluster cluster, Faults faults, String conditions) {}
+
   final long seed;
   final Machines.World world;
   final ViolationLog log;
@@ -41,12 +44,7 @@ abstract class SimulationDriver {
     this.livelock = new LivelockInvariant(world.time(), log);
   }
 
-  /** Describes what the seed has drawn. */
-  abstract String conditions();
-
-  abstract SimulatedCluster cluster();
-
-  abstract Faults faults();
+  abstract Setup setup();
 
   /** Adds the clients, begins the faults, and lets the time of faults pass. */
   abstract void disturb();
@@ -70,11 +68,11 @@ abstract class SimulationDriver {
   }
 
   final Simulation.Report runSeed() {
-    log.note("seed %s: %s", seed, conditions());
-    try (SimulatedCluster cluster = cluster()) {
+    log.note("seed %s: %s", seed, setup().conditions());
+    try (SimulatedCluster cluster = setup().cluster()) {
       if (log.none()) cluster.startAll();
       if (log.none()) disturb();
-      faults().heal();
+      setup().faults().heal();
       clients.forEach(ClientLoop::finish);
       if (log.none()) settle();
       if (areAllServed()) judge();
@@ -132,11 +130,11 @@ abstract class SimulationDriver {
   private Simulation.Report report() {
     boolean isSound = log.none();
     Totals totals = totals();
-    SortedSet<String> unmet = faults().unmet();
+    SortedSet<String> unmet = setup().faults().unmet();
     unmet.addAll(unmetOperations());
     return new Simulation.Report(
         seed,
-        conditions(),
+        setup().conditions(),
         world.time().steps(),
         Duration.ofNanos(nowNanos()),
         totals.operations(),
@@ -144,13 +142,13 @@ abstract class SimulationDriver {
         totals.unknown(),
         totals.lost(),
         totals.termsLed(),
-        faults().counts(),
+        setup().faults().counts(),
         world.network().messages(),
         world.time().traceHash(),
         undecided,
         log.violations(),
         isSound ? List.of() : log.trace(),
-        isSound ? List.of() : faults().happened(),
+        isSound ? List.of() : setup().faults().happened(),
         isSound ? List.of() : operations(),
         isSound ? unmet : new TreeSet<>());
   }

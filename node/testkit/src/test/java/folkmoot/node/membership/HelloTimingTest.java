@@ -6,8 +6,10 @@ import folkmoot.node.simulation.SimulatedDisk;
 import folkmoot.node.time.SettledTime;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.membership.BootstrapRule;
+import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.membership.Speaks;
+import folkmoot.protocol.membership.Successions;
 import folkmoot.protocol.raft.Voter;
 import java.io.IOException;
 import java.time.Duration;
@@ -45,7 +47,15 @@ class HelloTimingTest {
             BOTH,
             Collections.emptySortedMap(),
             Duration.ofMillis(500),
-            Duration.ofSeconds(2));
+            Duration.ofSeconds(2),
+            "",
+            "",
+            0,
+            DiskAssignments.NONE,
+            Optional.empty(),
+            Optional.empty(),
+            false,
+            List.of());
     testKit.spawn(
         Bootstrap.create(settings, identity, transport.ref(), BootstrapRule.STRICT, parent.ref()));
     Transport.Register register = transport.expectMessageClass(Transport.Register.class);
@@ -62,7 +72,9 @@ class HelloTimingTest {
   }
 
   private static Transport.Received fromB(TreeSet<Voter> known, boolean answer) {
-    Hello hello = new Hello(B, 1, "b:1", BOTH, known, Optional.empty(), 0, answer);
+    Hello hello =
+        new Hello(
+            B, 1, "b:1", BOTH, known, Optional.empty(), 0, answer, "", "", 0, Successions.NONE);
     return new Transport.Received("b", "b:1", hello);
   }
 

@@ -87,7 +87,9 @@ class RaftGroupsTest {
           }
         },
         kit.<RaftReplica.Notice>createTestProbe().getRef(),
-        Optional.empty());
+        Optional.empty(),
+        () -> Duration.ofSeconds(1),
+        new TreeSet<>());
   }
 
   /** Tells what it is told; ends when it is told to sweep once more, or dies of its readings. */

@@ -3,6 +3,7 @@ package folkmoot.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -99,7 +100,7 @@ class GroupsSimulationTest {
   void tellsOneSeed() {
     long seed = Long.getLong("folkmoot.groups.seed");
     Simulation.Report told =
-        GroupsSimulation.run(seed, GroupsSimulation.Plan.usual(), System.out::println);
+        GroupsSimulation.run(seed, GroupsSimulation.Plan.usual(), Optional.of(System.out::println));
     assertThat(told.violations()).isEmpty();
   }
 

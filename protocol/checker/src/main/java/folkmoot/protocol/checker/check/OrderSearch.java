@@ -1,12 +1,9 @@
 package folkmoot.protocol.checker.check;
 
 import folkmoot.protocol.checker.Budget;
-import folkmoot.protocol.checker.Operation;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
-import java.util.List;
 
 /**
  * Looks for an order of one key's steps that respects real time and in which each step finds what
@@ -106,13 +103,6 @@ final class OrderSearch {
       }
     }
     return Answer.NO;
-  }
-
-  /** The order that was found, if it was; unknown operations that did not happen are not in it. */
-  List<Operation> order() {
-    List<Operation> found = new ArrayList<>(placed);
-    for (int i = 0; i < placed; i++) found.add(plan.operation[order[i]]);
-    return found;
   }
 
   /** Places all candidates that only observe, and fit. */
