@@ -12,67 +12,64 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Supplier;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Props;
 
 /** Offers one engine the parts of a running node. */
 record NodeHost(
-    NodeDependencies parts,
-    PeerDirectory board,
+    NodeEnvironment environment,
+    PeerDirectory peers,
     Supplier<UnavailableEngine> whileStarting,
     String engine,
     Config settings)
     implements EngineHost {
   @Override
   public boolean hasRows() {
-    return parts.pluginData().hasRows(engine);
+    return environment.pluginRows(engine).exist().getAsBoolean();
   }
 
   @Override
   public RowStore rows() {
-    return DiskReserve.of(parts).guard(parts.pluginData().rows(engine));
+    return DiskReserve.of(environment).guard(environment.pluginRows(engine).open().get());
   }
 
   @Override
   public Optional<Path> folder() {
-    return Optional.of(parts.pluginData().folder(engine).resolve("own.files"));
+    return environment.pluginFolder(engine);
   }
 
   @Override
   public StateStore state(String storageName) {
-    return parts.stores().store(storageName, parts.rules().state());
+    return states().open(storageName);
   }
 
   @Override
   public StateStores states() {
-    return parts.stores().with(parts.rules().state());
+    return environment.states();
   }
 
   @Override
   public Props diskThreads() {
-    return DispatcherSelector.fromConfig("folkmoot.state-machine-dispatcher");
+    return environment.threads(NodeEnvironment.Pool.STATE_MACHINE);
   }
 
   @Override
   public Props cpuThreads() {
-    return DispatcherSelector.fromConfig("folkmoot.plugin-dispatcher");
+    return environment.threads(NodeEnvironment.Pool.PLUGIN);
   }
 
   @Override
   public SortedSet<Voter> heard() {
-    return board.votersHeard();
+    return peers.votersHeard();
   }
 
   @Override
   public PeerLiveness heartbeats() {
-    return board.heartbeats();
+    return peers.heartbeats();
   }
 
   @Override
   public String placeOf(String nodeId) {
-    return nodeId.equals(parts.self().nodeId())
-        ? parts.settings().region() + "/" + parts.settings().datacenter()
-        : board.placeOf(nodeId);
+    return peers.placeOf(nodeId);
   }
 
   @Override

@@ -2,6 +2,27 @@ package folkmoot.gateway.routes;
 
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.KeyspaceCache;
+import folkmoot.gateway.routes.admin.KeyspaceRoute;
+import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.Body;
+import folkmoot.gateway.routes.common.DataAnswers;
+import folkmoot.gateway.routes.common.PercentDecoding;
+import folkmoot.gateway.routes.common.RequestInfo;
+import folkmoot.gateway.routes.common.Responses;
+import folkmoot.gateway.routes.common.Route;
+import folkmoot.gateway.routes.common.RouteDependencies;
+import folkmoot.gateway.routes.common.StepGate;
+import folkmoot.gateway.routes.common.StoreCalls;
+import folkmoot.gateway.routes.crdt.CrdtRoute;
+import folkmoot.gateway.routes.data.BatchRoute;
+import folkmoot.gateway.routes.data.EngineCallRoute;
+import folkmoot.gateway.routes.data.IncrementRoute;
+import folkmoot.gateway.routes.data.KeyRoute;
+import folkmoot.gateway.routes.data.Offers;
+import folkmoot.gateway.routes.data.ScanRoute;
+import folkmoot.gateway.routes.data.TransactionRoute;
+import folkmoot.gateway.routes.data.WatchRoute;
+import folkmoot.gateway.routes.monitor.ReplicasRoute;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.engine.EngineType;
@@ -36,7 +57,7 @@ final class DataRoutes {
    */
   DataRoutes(RouteDependencies shared, KeyspaceRoute keyspaces, StepGate gate) {
     GatewaySettings settings = shared.settings();
-    GatewayClient gateway = shared.submitter();
+    StoreCalls gateway = shared.submitter();
     DataAnswers answers = shared.answers();
     this.responses = shared.responses();
     this.directory = shared.behind().keyspaces();

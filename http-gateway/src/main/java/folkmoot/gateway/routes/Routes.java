@@ -1,6 +1,31 @@
 package folkmoot.gateway.routes;
 
 import folkmoot.gateway.GatewaySettings;
+import folkmoot.gateway.routes.admin.ClusterRoute;
+import folkmoot.gateway.routes.admin.FaultRoute;
+import folkmoot.gateway.routes.admin.KeyspaceRoute;
+import folkmoot.gateway.routes.admin.NodeRoutes;
+import folkmoot.gateway.routes.admin.OpenApiRoute;
+import folkmoot.gateway.routes.backup.BackupRoutes;
+import folkmoot.gateway.routes.common.Backends;
+import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.Body;
+import folkmoot.gateway.routes.common.CatalogAsker;
+import folkmoot.gateway.routes.common.RequestInfo;
+import folkmoot.gateway.routes.common.Responses;
+import folkmoot.gateway.routes.common.Route;
+import folkmoot.gateway.routes.common.RouteDependencies;
+import folkmoot.gateway.routes.common.StepGate;
+import folkmoot.gateway.routes.common.StoreCalls;
+import folkmoot.gateway.routes.monitor.AdviceRoute;
+import folkmoot.gateway.routes.monitor.ConflictsRoute;
+import folkmoot.gateway.routes.monitor.EventsRoute;
+import folkmoot.gateway.routes.monitor.MetricsRoute;
+import folkmoot.gateway.routes.monitor.MonitorClient;
+import folkmoot.gateway.routes.monitor.MonitorRoutes;
+import folkmoot.gateway.routes.monitor.PageRoute;
+import folkmoot.gateway.routes.monitor.RunbookRoute;
+import folkmoot.gateway.routes.services.ServiceRoutes;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -33,7 +58,7 @@ final class Routes {
   Routes(RouteDependencies shared, Supplier<Optional<String>> leaving) {
     GatewaySettings settings = shared.settings();
     Backends backends = shared.behind();
-    GatewayClient gateway = shared.submitter();
+    StoreCalls gateway = shared.submitter();
     this.responses = shared.responses();
     CatalogAsker catalog =
         new CatalogAsker(shared.system(), settings.waits(), backends.catalog(), responses);

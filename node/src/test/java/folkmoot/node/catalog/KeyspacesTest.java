@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
+import folkmoot.gateway.client.StoreClient;
 import folkmoot.node.engine.EngineRouter;
 import folkmoot.node.engine.GroupStorage;
 import folkmoot.node.memory.MemoryEngine;
@@ -60,7 +61,7 @@ class KeyspacesTest {
             new Keyspaces.Dependencies(
                 SELF,
                 ALONE,
-                gateway.getRef(),
+                new StoreClient(SELF.nodeId(), gateway.getRef(), cache),
                 new EngineRouter(cache, List.of()),
                 kit.<GroupStorage.Command>createTestProbe().getRef(),
                 kit.<Watches.Command>createTestProbe().getRef(),
@@ -87,7 +88,7 @@ class KeyspacesTest {
     ActorRef<Keyspaces.Command> keyspaces = start();
     keyspaces.tell(new Keyspaces.Announced(new Versioned(value, 7)));
     Voter later = new Voter("node-2", "disk-2");
-    keyspaces.tell(new Keyspaces.Heard(later, false, Optional.of("bb")));
+    keyspaces.tell(new Keyspaces.Heard(later, false, Optional.of("bb"), List.of()));
     keyspaces.tell(new Keyspaces.LeaderIs(true));
 
     answerRead(value);
@@ -106,7 +107,7 @@ class KeyspacesTest {
         new Keyspaces.Asked(
             new CatalogRequest.Create("stock", settings, Duration.ofMinutes(1), client.getRef())));
     answerRead(CatalogCodec.encode(with(Catalog.EMPTY, "default", "raft")));
-    keyspaces.tell(new Keyspaces.Heard(SELF, false, Optional.of("aa")));
+    keyspaces.tell(new Keyspaces.Heard(SELF, false, Optional.of("aa"), List.of()));
     assertThat(written().keys()).containsEntry("node-1", new NodeKey("disk-1", "aa"));
   }
 

@@ -1,0 +1,44 @@
+package folkmoot.node;
+
+import folkmoot.node.journal.JournalRule;
+import folkmoot.protocol.Rules;
+import folkmoot.protocol.catalog.CatalogRule;
+import folkmoot.protocol.pbft.PbftRules;
+import folkmoot.protocol.placement.RemovalRule;
+import folkmoot.protocol.quorum.QuorumRules;
+import folkmoot.protocol.raft.BackOffRule;
+import folkmoot.protocol.raft.FailoverRule;
+import folkmoot.protocol.raft.MembershipRules;
+import folkmoot.protocol.raft.RaftRules;
+import folkmoot.protocol.saga.SagaRules;
+
+/** The rules by which the actors of a node decide. A simulation breaks one to make a mutant. */
+public record NodeRules(
+    RaftRules raft,
+    MembershipRules membership,
+    FailoverRule failover,
+    BackOffRule backOff,
+    JournalRule journal,
+    CatalogRule catalog,
+    RemovalRule removal,
+    SagaRules sagas,
+    PbftRules pbft,
+    QuorumRules quorum) {
+  public static final NodeRules STANDARD =
+      new NodeRules(
+          RaftRules.paper(),
+          MembershipRules.PAPER,
+          FailoverRule.inTurn(),
+          BackOffRule.DOUBLING,
+          JournalRule.strict(),
+          CatalogRule.strict(),
+          RemovalRule.STRICT,
+          SagaRules.STANDARD,
+          PbftRules.paper(),
+          QuorumRules.standard());
+
+  /** Returns these rules with one component replaced; its type says which. */
+  public NodeRules with(Object rules) {
+    return Rules.replace(this, rules);
+  }
+}

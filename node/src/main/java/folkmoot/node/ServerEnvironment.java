@@ -1,0 +1,148 @@
+package folkmoot.node;
+
+import folkmoot.gateway.GatewaySettings;
+import folkmoot.gateway.metrics.PrometheusMeters;
+import folkmoot.gateway.outgoing.ParticipantClient;
+import folkmoot.node.crypto.Signatures;
+import folkmoot.node.engine.GroupStorage;
+import folkmoot.node.journal.MeteredDisk;
+import folkmoot.node.pbft.Adversary;
+import folkmoot.node.pbft.FaultyMember;
+import folkmoot.node.plugin.Plugins;
+import folkmoot.node.settings.NodeSettings;
+import folkmoot.node.store.StateStores;
+import folkmoot.node.time.Clock;
+import folkmoot.node.time.PreciseTimer;
+import folkmoot.node.transport.RemotingFrameSender;
+import folkmoot.node.transport.Transport;
+import folkmoot.node.transport.TransportSettings;
+import folkmoot.node.transport.WireCodec;
+import folkmoot.protocol.call.Participants;
+import folkmoot.protocol.catalog.NodeLocation;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.Props;
+
+/**
+ * The environment of a real node: its data directory, Pekko remoting, and the configured threads.
+ *
+ * @param disk the journal of {@code data}, with metrics
+ * @param faultyMember makes this node lie in PBFT groups, if faults may be injected
+ */
+record ServerEnvironment(
+    NodeSettings node,
+    GatewaySettings gateway,
+    DataDirectory data,
+    MeteredDisk disk,
+    NodeRules rules,
+    PrometheusMeters meters,
+    Plugins plugins,
+    Clock clock,
+    RandomGenerator random,
+    FaultyMember faultyMember)
+    implements NodeEnvironment {
+  @Override
+  public NodeLocation location() {
+    return new NodeLocation(data.identity().voter(), node.region(), node.datacenter());
+  }
+
+  @Override
+  public long incarnation() {
+    return data.identity().incarnation();
+  }
+
+  @Override
+  public boolean hasGrown() {
+    return !data.crdt().disks().byNode().keySet().stream().allMatch(self().nodeId()::equals);
+  }
+
+  @Override
+  public Settings settings() {
+    return new Settings(
+        node.raft(),
+        node.journal(),
+        node.watch(),
+        node.placement(),
+        gateway,
+        node.membership().presenceTimeout());
+  }
+
+  @Override
+  public Signatures signatures() {
+    return data.signatures();
+  }
+
+  /** Returns the public key of this node in hexadecimal. */
+  String publicKey() {
+    return HexFormat.of().formatHex(signatures().publicKey());
+  }
+
+  @Override
+  public Props threads(Pool pool) {
+    String name = pool.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return DispatcherSelector.fromConfig("folkmoot." + name + "-dispatcher");
+  }
+
+  @Override
+  public StateStores states() {
+    return data.stores().with(rules.raft().state());
+  }
+
+  @Override
+  public GroupStorage.States stateOwner() {
+    return new GroupStorage.States() {
+      @Override
+      public void settle(SortedSet<String> groups) {
+        data.stores().settle(groups);
+      }
+
+      @Override
+      public void forget(Predicate<String> isDeleted) {
+        data.stores().forget(isDeleted);
+      }
+    };
+  }
+
+  @Override
+  public Rows quorumRows() {
+    return new Rows(data.quorum()::exist, data.quorum()::open);
+  }
+
+  @Override
+  public Rows pluginRows(String engine) {
+    return new Rows(() -> data.plugins().hasRows(engine), () -> data.plugins().rows(engine));
+  }
+
+  @Override
+  public Optional<Path> pluginFolder(String engine) {
+    return Optional.of(data.plugins().folder(engine).resolve("own.files"));
+  }
+
+  @Override
+  public Behavior<Transport.Command> transport(ActorSystem<?> system) {
+    return Transport.create(
+        TransportSettings.of(self(), node.where().address(), incarnation()),
+        new RemotingFrameSender(system),
+        new WireCodec(),
+        meters,
+        Optional.of(new PreciseTimer("held-frames")));
+  }
+
+  @Override
+  public Participants participants(ActorSystem<?> system, ParticipantClient.Spawner spawner) {
+    return new ParticipantClient(gateway.participants().values(), system, spawner, meters);
+  }
+
+  @Override
+  public Adversary adversary() {
+    return node.faults() ? faultyMember : Adversary.NONE;
+  }
+}

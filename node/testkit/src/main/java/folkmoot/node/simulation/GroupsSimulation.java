@@ -1,0 +1,307 @@
+package folkmoot.node.simulation;
+
+import folkmoot.node.NodeRules;
+import folkmoot.node.journal.JournalRule;
+import folkmoot.node.raft.RaftSettings;
+import folkmoot.protocol.catalog.CatalogRule;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.PlacementSettings;
+import folkmoot.protocol.placement.RemovalRule;
+import folkmoot.protocol.raft.LogEntry;
+import folkmoot.protocol.raft.MembershipRules;
+import folkmoot.protocol.raft.RaftRules;
+import folkmoot.protocol.store.StoreCommand;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * As a {@link Simulation}, of nodes that keep many groups: the catalog and those that it names,
+ * which are created and dropped while faults rage. All groups of a node share its journal, its
+ * links and its disk. A plan may also have a {@link SimulatedOperator} change the nodes.
+ */
+public final class GroupsSimulation extends SimulationDriver {
+  /** How long the healed cluster must have been without an election at its end. */
+  private static final Duration QUIET = Duration.ofSeconds(2);
+
+  /** How long journals are given to say what they have. */
+  private static final Duration INSPECTION = Duration.ofMillis(500);
+
+  /** All moves and sagas must have ended so many seconds after all was healed. */
+  private static final int SETTLE_SECONDS = 60;
+
+  /** A throttled snapshot takes longer than so little log lasts. */
+  private static final RaftSettings.Snapshots LITTLE_LOG =
+      new RaftSettings.Snapshots(0, 1, 1024, 256, 1, 2, Duration.ofSeconds(2));
+
+  /**
+   * What is run.
+   *
+   * @param clients of the data; one more creates and drops keyspaces
+   * @param faulty how long faults happen
+   * @param healed how long the cluster then has to serve every client once more, and to be quiet
+   * @param catalog by which keyspaces come and go
+   */
+  public record Plan(
+      int clients,
+      Duration faulty,
+      Duration healed,
+      RaftRules rules,
+      JournalRule journal,
+      CatalogRule catalog,
+      boolean changesNodes,
+      MembershipRules membership,
+      RemovalRule removal,
+      boolean hasServices,
+      ServiceRules services) {
+
+    /** By the rules of the papers. */
+    public static Plan usual() {
+      return of(6, Duration.ofSeconds(8), false, false);
+    }
+
+    /** The same, while nodes are added, removed and wiped. */
+    public static Plan withMembershipChanges() {
+      return of(3, Duration.ofSeconds(12), true, false);
+    }
+
+    /** The same, with users of locks, streams and sagas. */
+    public static Plan withServices() {
+      return of(1, Duration.ofSeconds(10), false, true);
+    }
+
+    private static Plan of(
+        int clients, Duration faulty, boolean changesNodes, boolean hasServices) {
+      return new Plan(
+          clients,
+          faulty,
+          Duration.ofSeconds(10),
+          RaftRules.paper(),
+          JournalRule.strict(),
+          CatalogRule.strict(),
+          changesNodes,
+          MembershipRules.PAPER,
+          RemovalRule.STRICT,
+          hasServices,
+          ServiceRules.STANDARD);
+    }
+  }
+
+  private final Plan plan;
+  private final Conditions conditions;
+  private final GroupInvariants invariants = new GroupInvariants();
+  private final CatalogJudge catalogs;
+  private final RaftCluster.Hosting hosting;
+  private final RaftCluster cluster;
+  private final RaftFaults faults;
+  private final GroupsWorld groups;
+  private final GroupsSettled settled;
+  private final Optional<SimulatedOperator.Scene> scene;
+  private Optional<SimulatedOperator> operator = Optional.empty();
+
+  private GroupsSimulation(long seed, Plan plan, Optional<Consumer<String>> trace) {
+    super(seed, trace);
+    this.plan = plan;
+    conditions = draw(lots, plan);
+    Random random = lots.of("membership", 0);
+    List<SimulatedOperator.Scene> scenes = List.of(SimulatedOperator.Scene.values());
+    scene = plan.changesNodes() ? Optional.of(scenes.get(random.nextInt(3))) : Optional.empty();
+    int founders =
+        scene.map(each -> each.fewestNodes() + random.nextInt(3)).orElse(conditions.nodes());
+    invariants.add(Keyspace.SYSTEM, new RaftInvariants(log, founders, conditions.applied()));
+    catalogs = new CatalogJudge(log, invariants, conditions.applied());
+    hosting =
+        new RaftCluster.Hosting(
+            Machines.first(founders),
+            new PlacementSettings(
+                1 + random.nextInt(3),
+                random.nextBoolean() ? 2048 : 1 << 20,
+                scene.map(any -> Duration.ofSeconds(1))),
+            plan.hasServices()
+                ? Optional.of(new SimulatedServices(plan.services()))
+                : Optional.empty(),
+            catalogs);
+    NodeRules rules =
+        NodeRules.STANDARD
+            .with(plan.rules())
+            .with(plan.journal())
+            .with(plan.catalog())
+            .with(plan.membership())
+            .with(plan.removal())
+            .with(plan.services().sagas());
+    cluster =
+        new RaftCluster(
+            world,
+            conditions,
+            invariants,
+            RaftCluster.withDrawnBackOff(rules, lots),
+            Optional.of(hosting));
+    faults = new RaftFaults(world, cluster, conditions, Selection.ALL);
+    groups = new GroupsWorld(world, conditions, invariants, scene);
+    settled = new GroupsSettled(log, cluster, invariants, catalogs);
+  }
+
+  /** Runs one seed to its end, or to the first violation. */
+  public static Simulation.Report run(long seed, Plan plan) {
+    return new GroupsSimulation(seed, plan, Optional.empty()).runSeed();
+  }
+
+  /** Runs one seed, and gives {@code trace} a line for each event. */
+  public static Simulation.Report run(long seed, Plan plan, Optional<Consumer<String>> trace) {
+    return new GroupsSimulation(seed, plan, trace).runSeed();
+  }
+
+  @Override
+  Setup setup() {
+    return new Setup(cluster, faults, conditions.toString());
+  }
+
+  @Override
+  void disturb() {
+    for (int client = 1; client <= plan.clients(); client++)
+      start(new KeyspaceClient(cluster, client, groups));
+    start(new CatalogClient(cluster, groups));
+    faults.begin(invariants.find(Keyspace.SYSTEM).orElseThrow());
+    operator = scene.map(this::startOperator);
+    hosting
+        .services()
+        .ifPresent(
+            services ->
+                services.begin(
+                    new ServicesWorld(
+                        world, cluster, catalogs, invariants, lots.of("services", 0))));
+    go(plan.faulty());
+  }
+
+  private SimulatedOperator startOperator(SimulatedOperator.Scene kind) {
+    log.note("%s, founded by %s, %s", kind, hosting.founders(), hosting.placement());
+    if (kind != SimulatedOperator.Scene.DAMAGE) cluster.spareDisks();
+    catalogs.onStep(faults::onStep);
+    SimulatedOperator started = new SimulatedOperator(world, cluster, hosting, kind);
+    started.begin();
+    return started;
+  }
+
+  @Override
+  void settle() {
+    go(plan.healed().minus(QUIET));
+    operator.ifPresent(
+        each ->
+            await(
+                () ->
+                    each.isDone() ? settled.unfinished() : List.of("the operator has no answer")));
+    hosting.services().ifPresent(services -> await(services::unfinished));
+    settled.beginQuiet();
+    go(QUIET);
+    if (log.none()) settled.inspect(cluster.system());
+    go(INSPECTION);
+  }
+
+  /** Waits until nothing has been unfinished for three seconds. */
+  private void await(Supplier<List<String>> unfinished) {
+    int calm = 0;
+    for (int second = 0; second < SETTLE_SECONDS && calm < 3 && log.none(); second++) {
+      calm = unfinished.get().isEmpty() ? calm + 1 : 0;
+      go(Duration.ofSeconds(1));
+    }
+    if (log.none()) log.check(calm > 0, "liveness: this does not end: %s", unfinished.get());
+  }
+
+  @Override
+  void judge() {
+    settled.judge();
+    hosting.services().ifPresent(SimulatedServices::judge);
+    groups.histories().forEach(this::judgeGroup);
+    judgeVerdict(groups.causal().judge());
+  }
+
+  private void judgeGroup(String group, History history) {
+    Optional<RaftInvariants> found = invariants.find(group);
+    if (found.isEmpty()) {
+      log.check(history.acknowledged() == 0, "stranger: nobody ever kept %s", group);
+      return;
+    }
+    RaftInvariants raft = found.get();
+    history
+        .judge(raft.committed(), raft::outcome)
+        .forEach(wrong -> log.violated("%s, in %s", wrong, group));
+    raft.judgeOutcomes();
+    for (LogEntry entry : raft.committed()) judgeOrigin(group, entry);
+    judgeHistory(history.ended(), settled.content(group, history), ", in " + group);
+  }
+
+  @Override
+  Totals totals() {
+    Collection<RaftInvariants> rafts = invariants.all().values();
+    SortedMap<String, Integer> counts = cluster.machines().counts();
+    counts.put("group_begun", catalogs.begun().size());
+    counts.put("copy_deleted", catalogs.forgotten());
+    if (plan.changesNodes())
+      counts.put("configuration", rafts.stream().mapToInt(each -> each.changes().changes()).sum());
+    Collection<History> histories = groups.histories().values();
+    return new Totals(
+        histories.stream().mapToLong(History::operations).sum(),
+        histories.stream().mapToLong(History::acknowledged).sum(),
+        histories.stream().mapToLong(History::unknown).sum(),
+        lost(),
+        rafts.stream().mapToInt(RaftInvariants::termsLed).sum());
+  }
+
+  /** Three nodes keep all groups; of five nodes each keeps some. */
+  private static Conditions draw(SeededRandom seededRandom, Plan plan) {
+    int nodes = !plan.changesNodes() && seededRandom.of("nodes", 0).nextInt(3) > 0 ? 3 : 5;
+    Simulation.Plan alike =
+        new Simulation.Plan(
+            plan.clients(),
+            OptionalInt.of(3),
+            plan.faulty(),
+            plan.healed(),
+            OptionalInt.of(nodes),
+            OptionalInt.of(0),
+            Selection.ALL,
+            plan.rules(),
+            plan.journal());
+    Conditions drawn = Conditions.draw(seededRandom, alike);
+    boolean holdsLittle = plan.changesNodes() && seededRandom.of("held log", 0).nextInt(3) == 0;
+    return holdsLittle ? drawn.with(LITTLE_LOG) : drawn;
+  }
+
+  /** Counts the acknowledged writes that are not in the committed logs. */
+  private long lost() {
+    long lost = 0;
+    for (Map.Entry<String, History> group : groups.histories().entrySet()) {
+      Optional<KeyTimeline> timeline =
+          invariants.find(group.getKey()).map(of -> new KeyTimeline(of.committed(), of::outcome));
+      for (History.Acknowledged write : group.getValue().acknowledgedWrites())
+        if (timeline
+            .filter(
+                all ->
+                    History.isThere(
+                        all, write.index(), write.client(), write.requestId(), write.operation()))
+            .isEmpty()) lost++;
+    }
+    return lost;
+  }
+
+  /** A value says for which group it is: none gets into another, nor into the next of its name. */
+  private void judgeOrigin(String group, LogEntry entry) {
+    StoreCommand command = History.command(entry).orElse(null);
+    if (command instanceof StoreCommand.Once once) command = once.change();
+    if (command instanceof StoreCommand.After after) command = after.change();
+    if (!(command instanceof StoreCommand.Put put)) return;
+    String value = new String(put.value(), StandardCharsets.UTF_8);
+    log.check(
+        value.endsWith(GroupsWorld.FOR + group + "\""),
+        "stranger: %s has in its log what was for another group: %s",
+        group,
+        value);
+  }
+}

@@ -1,0 +1,318 @@
+package folkmoot.node.simulation;
+
+import folkmoot.node.pbft.PbftEngine;
+import folkmoot.node.simulation.SeededAdversary.Mood;
+import folkmoot.node.statemachine.StateMachineSettings;
+import folkmoot.node.store.StateStore;
+import folkmoot.node.store.StateStore.Versioned;
+import folkmoot.protocol.pbft.Epoch;
+import folkmoot.protocol.pbft.PbftRules;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/**
+ * As a {@link Simulation}, of a PBFT group in which up to f members are faulty in any way, while
+ * the others crash, lose what was not synced, and are cut off. The faulty members stay faulty when
+ * all else is healed. On every second seed, members are exchanged meanwhile.
+ */
+public final class PbftSimulation extends SimulationDriver {
+
+  /** With a twin there are nine machines, whose names sort as their numbers do. */
+  private static final int MOST_NODES = 8;
+
+  private static final Duration HEALED = Duration.ofSeconds(40);
+
+  /** How long the state must be the same everywhere at the end. */
+  private static final Duration QUIET = Duration.ofSeconds(4);
+
+  private static final Duration LAST_WORDS = Duration.ofMillis(600);
+
+  /** What members accept, and how far their own clocks go wrong. */
+  private static final long MOST_AHEAD_MILLIS = 20_000;
+
+  /**
+   * What is run.
+   *
+   * @param nodes 4 or 7; empty for what the seed draws
+   * @param users that ask the correct nodes
+   * @param faulty how long faults happen
+   * @param healed how long the group then has to serve every user once more, and to be quiet
+   * @param exchanges whether members are exchanged on the even seeds
+   */
+  public record Plan(
+      OptionalInt nodes,
+      int users,
+      Duration faulty,
+      Duration healed,
+      Selection selection,
+      PbftRules rules,
+      boolean exchanges) {
+    /** By the rules of the paper. */
+    public static Plan usual() {
+      return of(Duration.ofSeconds(60));
+    }
+
+    /**
+     * By the rules of the paper.
+     *
+     * @param virtual how long, at least 50 s, the last 40 of them healed
+     */
+    public static Plan of(Duration virtual) {
+      return new Plan(
+          OptionalInt.empty(),
+          5,
+          virtual.minus(HEALED),
+          HEALED,
+          Selection.ALL,
+          PbftRules.paper(),
+          true);
+    }
+
+    /** The same with so many nodes: 4 or 7. */
+    public Plan withNodes(int count) {
+      return new Plan(OptionalInt.of(count), users, faulty, healed, selection, rules, exchanges);
+    }
+
+    /** The same, and only these faults happen. */
+    public Plan only(Selection selected) {
+      return new Plan(nodes, users, faulty, healed, selected, rules, exchanges);
+    }
+
+    /** Returns the same without exchanges. */
+    public Plan withFixedMembers() {
+      return new Plan(nodes, users, faulty, healed, selection, rules, false);
+    }
+
+    /** The same by other rules. */
+    public Plan by(PbftRules others) {
+      return new Plan(nodes, users, faulty, healed, selection, others, exchanges);
+    }
+  }
+
+  private final Plan plan;
+  private final int nodes;
+  private final int spares;
+  private final boolean viaGateway;
+  private final SortedMap<String, SeededAdversary> adversaries = new TreeMap<>();
+  private final String conditions;
+  private final PbftEpochs epochs;
+  private final PbftOperator operator;
+  private final PbftCluster cluster;
+  private final PbftFaults faults;
+  private final List<Judges.Ended> ended = new ArrayList<>();
+
+  private PbftSimulation(long seed, Plan plan, Optional<Consumer<String>> trace) {
+    super(seed, trace);
+    this.plan = plan;
+    Random random = lots.of("conditions", 0);
+    nodes = plan.nodes().orElse(random.nextInt(8) == 0 ? 7 : 4);
+    spares = plan.exchanges() && seed % 2 == 0 ? Math.min(3, MOST_NODES - nodes) : 0;
+    drawAdversaries(random);
+    Optional<Twins> twins = drawTwins(lots.of("twins", 0));
+    viaGateway = seed % 3 == 0;
+    epochs = new PbftEpochs(log, new TreeSet<>(adversaries.keySet()), this::storeOf);
+    Machines.Settings machines =
+        Machines.Settings.draw(nodes + spares + (twins.isPresent() ? 1 : 0), 3000, random);
+    boolean hasRealCatalog =
+        machines.machines() == nodes && lots.of("real catalog", 0).nextBoolean();
+    cluster =
+        new PbftCluster(
+            world,
+            machines,
+            new PbftCluster.Parts(
+                nodes,
+                twins,
+                plan.rules(),
+                adversaries,
+                epochs,
+                new StateMachineSettings(
+                    new int[] {500, 4096, 1 << 20}[random.nextInt(3)], Duration.ofMillis(700)),
+                lots.of("kept batches", 0).nextInt(3) == 0 ? 0 : PbftEngine.KEPT_BYTES,
+                hasRealCatalog));
+    int faultPause = new int[] {400, 1500, 5000}[random.nextInt(3)];
+    faults = new PbftFaults(world, cluster.machines(), plan.selection(), faultPause);
+    operator =
+        new PbftOperator(
+            world,
+            cluster,
+            faults,
+            epochs,
+            IntStream.rangeClosed(1, nodes + spares).mapToObj(node -> "node-" + node).toList());
+    conditions =
+        String.format(
+            Locale.ROOT,
+            "[nodes=%d, spares=%d, faulty=%s, twins=%s, drift=%s, skew=%d, pause=%d, gateway=%s, realCatalog=%s]",
+            nodes,
+            spares,
+            adversaries.keySet(),
+            twins.isPresent(),
+            machines.maxDrift(),
+            machines.wallSkewMillis(),
+            faultPause,
+            viaGateway,
+            hasRealCatalog);
+  }
+
+  private Optional<StateStore> storeOf(String nodeId) {
+    return cluster.storeOf(nodeId);
+  }
+
+  /** Runs one seed to its end, or to the first violation. */
+  public static Simulation.Report run(long seed, Plan plan) {
+    return new PbftSimulation(seed, plan, Optional.empty()).runSeed();
+  }
+
+  /** Runs one seed, and gives {@code trace} a line for each event. */
+  public static Simulation.Report run(long seed, Plan plan, Optional<Consumer<String>> trace) {
+    return new PbftSimulation(seed, plan, trace).runSeed();
+  }
+
+  @Override
+  Setup setup() {
+    return new Setup(cluster, faults, conditions);
+  }
+
+  @Override
+  void disturb() {
+    Random rot = lots.of("rots", 0);
+    boolean rots = adversaries.isEmpty() && rot.nextBoolean() && (spares == 0 || rot.nextBoolean());
+    if (spares > 0) {
+      adversaries.values().forEach(SeededAdversary::lieAboutEpochs);
+      operator.begin(adversaries.isEmpty() && !rots);
+    }
+    for (int user = 1; user <= plan.users(); user++)
+      start(new PbftUser(cluster, "user-" + user, "k", machines(false), viaGateway, ended));
+    // Faulty nodes are clients, too. Nobody judges what they are told.
+    PbftUser ofLiars =
+        new PbftUser(cluster, "user-of-liars", "lie", machines(true), false, new ArrayList<>());
+    if (!adversaries.isEmpty()) ofLiars.start();
+    faults.begin(epochs);
+    if (rots) faults.rot(cluster.members().get(lots.of("rots", 1).nextInt(nodes)));
+    go(plan.faulty().minus(LAST_WORDS));
+    loseLastWords();
+    go(LAST_WORDS);
+    ofLiars.stop();
+  }
+
+  private List<Integer> machines(boolean faulty) {
+    return IntStream.range(0, nodes + spares)
+        .filter(node -> adversaries.containsKey("node-" + (node + 1)) == faulty)
+        .boxed()
+        .toList();
+  }
+
+  @Override
+  void settle() {
+    if (lots.of("silence", 0).nextBoolean())
+      adversaries.values().forEach(SeededAdversary::fallSilent);
+    if (spares > 0)
+      world
+          .time()
+          .laterForNobody(plan.healed().dividedBy(2).toNanos(), operator::exchangeWhileIdle);
+    go(plan.healed().minus(QUIET));
+    if (!areAllServed()) return;
+    go(QUIET);
+    if (spares > 0) {
+      goUntil(
+          () -> cluster.group().move().isEmpty() && executedNumbers().size() == 1,
+          Duration.ofSeconds(1),
+          40);
+      if (log.none())
+        log.check(
+            cluster.group().move().isEmpty(),
+            "liveness: the exchange does not end: %s",
+            cluster.group());
+    }
+    goUntil(() -> executedNumbers().size() == 1, Duration.ofMillis(5), 200);
+  }
+
+  @Override
+  void judge() {
+    epochs.of(Epoch.of(cluster.group())).judgeViews(executed().keySet());
+    log.check(
+        executedNumbers().size() == 1,
+        "liveness: the correct members have executed %s",
+        executed());
+    SortedSet<Long> hashes = new TreeSet<>();
+    for (String member : executed().keySet())
+      storeOf(member).ifPresent(store -> hashes.add(store.contentHash()));
+    log.check(hashes.size() == 1, "agreement: the states have the hashes %s", hashes);
+    StateStore store = storeOf(executed().firstKey()).orElseThrow();
+    long aheadMillis = store.logTime() - nowNanos() / 1_000_000;
+    log.check(
+        aheadMillis <= MOST_AHEAD_MILLIS, "time: the state is %s ms ahead of time", aheadMillis);
+    SortedMap<String, Versioned> content = new TreeMap<>();
+    for (String key : store.firstKeys(100)) content.put(key, store.get(key).orElseThrow());
+    try {
+      judgeHistory(ended, Optional.of(content), "");
+    } catch (IllegalArgumentException noAnswer) {
+      log.violated("answer: %s", noAnswer.getMessage());
+    }
+  }
+
+  @Override
+  Totals totals() {
+    if (epochs.convictions() > 0)
+      cluster.machines().counts().put("convicted", epochs.convictions());
+    List<Judges.Ended> answered =
+        ended.stream()
+            .filter(each -> each.reply().filter(reply -> !reply.nothingApplied()).isPresent())
+            .toList();
+    long writes = answered.stream().filter(each -> each.operation().changes()).count();
+    return new Totals(
+        ended.size(), writes, ended.size() - answered.size(), 0, (int) epochs.viewChanges());
+  }
+
+  private void drawAdversaries(Random chance) {
+    int most = (nodes - 1) / 3;
+    int count = chance.nextInt(spares > 0 ? 2 : 4) == 0 ? 0 : most;
+    while (adversaries.size() < count) {
+      String nodeId = "node-" + (1 + chance.nextInt(nodes));
+      Mood mood = Mood.values()[chance.nextInt(Mood.values().length - 1)];
+      adversaries.putIfAbsent(
+          nodeId,
+          new SeededAdversary(PbftCluster.GROUP, nodeId, mood, lots.of(nodeId + " lies", 0)));
+    }
+  }
+
+  private Optional<Twins> drawTwins(Random chance) {
+    if (adversaries.isEmpty() || chance.nextInt(3) > 0) return Optional.empty();
+    String first = adversaries.firstKey();
+    // What a twin says is as right as its disk is; that there are two is enough.
+    adversaries.put(first, new SeededAdversary(PbftCluster.GROUP, first, Mood.HONEST, chance));
+    return Optional.of(new Twins(first, "node-" + (nodes + spares + 1), chance.nextLong()));
+  }
+
+  /** Often what members said last before all is healed is lost, or all of them were stopped. */
+  private void loseLastWords() {
+    int lot = lots.of("last words", 0).nextInt(3);
+    if (lot == 0) world.network().weather(new SimulatedNetwork.Weather(1, 0, 0, 20));
+    if (lot == 1)
+      for (SimulatedMachine machine : cluster.machines().members())
+        cluster.machines().crash(machine, (int) LAST_WORDS.toMillis());
+  }
+
+  /** Returns the last batch of each member that is correct and was not lost. */
+  private SortedMap<String, Long> executed() {
+    SortedMap<String, Long> executed = new TreeMap<>();
+    for (String member : cluster.group().nodes())
+      if (!adversaries.containsKey(member) && !cluster.machine(member).isLost())
+        executed.put(member, epochs.executedBy(member));
+    return executed;
+  }
+
+  private SortedSet<Long> executedNumbers() {
+    return new TreeSet<>(executed().values());
+  }
+}

@@ -1,0 +1,250 @@
+package folkmoot.node.simulation;
+
+import folkmoot.protocol.quorum.ConflictPolicy;
+import folkmoot.protocol.quorum.Dot;
+import folkmoot.protocol.quorum.KeyState;
+import folkmoot.protocol.quorum.KeyState.Latest;
+import folkmoot.protocol.quorum.KeyState.Siblings;
+import folkmoot.protocol.quorum.Level;
+import folkmoot.protocol.quorum.QuorumRules;
+import folkmoot.protocol.quorum.Version;
+import folkmoot.protocol.quorum.check.KnownWrites;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * As a {@link Simulation}, of a quorum keyspace: its members crash, are cut off, and lose their
+ * disks with all data. On some seeds its copies move meanwhile. In the end all must show the same,
+ * and exactly what no user has replaced.
+ */
+public final class QuorumSimulation extends SimulationDriver {
+  private static final int USERS = 5;
+
+  /** Machines without a copy at first, on seeds with moves. */
+  private static final int SPARE = 2;
+
+  /** How long all members must then be quiet, and forget what was deleted. */
+  private static final Duration HEALED = Duration.ofSeconds(50);
+
+  /**
+   * What is run.
+   *
+   * @param nodes 3 to 5; empty for what the seed draws
+   * @param faulty how long faults happen
+   * @param moves whether copies move; empty for what the seed draws
+   */
+  public record Plan(
+      OptionalInt nodes,
+      Duration faulty,
+      Selection selection,
+      QuorumRules rules,
+      Optional<Boolean> moves) {
+    public static Plan usual() {
+      return of(Duration.ofSeconds(80));
+    }
+
+    /**
+     * @param virtual how long, at least 60 s, the last 50 of them healed
+     */
+    public static Plan of(Duration virtual) {
+      return new Plan(
+          OptionalInt.empty(),
+          virtual.minus(HEALED),
+          Selection.ALL,
+          QuorumRules.standard(),
+          Optional.empty());
+    }
+
+    /** The same with so many nodes. */
+    public Plan withNodes(int count) {
+      return new Plan(OptionalInt.of(count), faulty, selection, rules, moves);
+    }
+
+    /** The same, and only these faults happen. */
+    public Plan only(Selection selected) {
+      return new Plan(nodes, faulty, selected, rules, moves);
+    }
+
+    /** The same with moves on every seed, or on none. */
+    public Plan withMoves(boolean always) {
+      return new Plan(nodes, faulty, selection, rules, Optional.of(always));
+    }
+
+    /** The same by other rules. */
+    public Plan by(QuorumRules others) {
+      return new Plan(nodes, faulty, selection, others, moves);
+    }
+  }
+
+  private final Plan plan;
+  private final String conditions;
+  private final KnownWrites writes;
+  private final QuorumCluster cluster;
+  private final QuorumFaults faults;
+  private final Optional<QuorumOperator> operator;
+  private final QuorumUser.World users;
+
+  private QuorumSimulation(long seed, Plan plan, Optional<Consumer<String>> trace) {
+    super(seed, trace);
+    this.plan = plan;
+    Random random = lots.of("conditions", 0);
+    int nodes = plan.nodes().orElse(random.nextInt(4) == 3 ? 5 : 3);
+    ConflictPolicy policy =
+        List.of(ConflictPolicy.values()).get(random.nextInt(ConflictPolicy.values().length));
+    boolean losesDisks = random.nextInt(3) == 0;
+    int keys = new int[] {1, 2, 6, 20}[random.nextInt(4)];
+    int userPause = new int[] {20, 200, 1000}[random.nextInt(3)];
+    Random ofMoves = lots.of("moves", 0);
+    boolean moves = plan.moves().orElse(ofMoves.nextBoolean());
+    QuorumUser.SafeLevels levels =
+        moves && !losesDisks
+            ? QuorumUser.SafeLevels.draw(ofMoves)
+            : QuorumUser.SafeLevels.MAJORITIES;
+    boolean hasRealCatalog = !moves && !losesDisks && lots.of("real catalog", 0).nextBoolean();
+    Machines.Settings machines =
+        Machines.Settings.draw(moves ? nodes + SPARE : nodes, 5000, random);
+    QuorumJudge names = new QuorumJudge(log);
+    writes = new KnownWrites(policy);
+    cluster =
+        new QuorumCluster(
+            world,
+            machines,
+            nodes,
+            new QuorumCluster.Parts(
+                policy,
+                plan.rules(),
+                random.nextBoolean() ? 1 : 2000,
+                random.nextBoolean() ? 10 : 1 << 20,
+                names,
+                hasRealCatalog));
+    OverlapInvariant overlap = new OverlapInvariant(cluster, Level.parse(levels.read()), log);
+    int faultPause = new int[] {400, 1500, 6000}[random.nextInt(3)];
+    operator =
+        moves
+            ? Optional.of(new QuorumOperator(world, cluster, losesDisks ? 2 : 1))
+            : Optional.empty();
+    faults = new QuorumFaults(world, cluster, plan.selection(), faultPause, losesDisks, operator);
+    users =
+        new QuorumUser.World(
+            keys,
+            userPause,
+            losesDisks,
+            seed % 3 == 0,
+            levels,
+            writes,
+            (nodeId, key, timeMicros) ->
+                overlap.acknowledged(names.nameOf(nodeId, key, timeMicros)),
+            new QuorumUser.OperationCounts());
+    conditions =
+        String.format(
+            Locale.ROOT,
+            "[nodes=%d, %s, keys=%d, losesDisks=%s, drift=%s, skew=%d, pause=%d, moves=%s, %s, gateway=%s, realCatalog=%s]",
+            nodes,
+            policy,
+            keys,
+            losesDisks,
+            machines.maxDrift(),
+            machines.wallSkewMillis(),
+            faultPause,
+            moves,
+            levels,
+            users.viaGateway(),
+            hasRealCatalog);
+  }
+
+  /** Runs one seed to its end, or to the first violation. */
+  public static Simulation.Report run(long seed, Plan plan) {
+    return new QuorumSimulation(seed, plan, Optional.empty()).runSeed();
+  }
+
+  /** Runs one seed, and gives {@code trace} a line for each event. */
+  public static Simulation.Report run(long seed, Plan plan, Optional<Consumer<String>> trace) {
+    return new QuorumSimulation(seed, plan, trace).runSeed();
+  }
+
+  @Override
+  Setup setup() {
+    return new Setup(cluster, faults, conditions);
+  }
+
+  @Override
+  void disturb() {
+    for (int user = 1; user <= USERS; user++) start(new QuorumUser(cluster, user, users));
+    faults.begin();
+    operator.ifPresent(QuorumOperator::begin);
+    go(plan.faulty());
+  }
+
+  @Override
+  void settle() {
+    go(HEALED);
+    if (log.none())
+      log.check(
+          cluster.group().move().isEmpty(),
+          "liveness: the move of %s has not ended",
+          cluster.group());
+  }
+
+  @Override
+  Totals totals() {
+    QuorumUser.OperationCounts counts = users.counts();
+    return new Totals(
+        counts.answered + counts.unknown,
+        counts.acknowledgedWrites,
+        counts.unknown,
+        lostWrites(),
+        0);
+  }
+
+  @Override
+  void judge() {
+    List<SortedMap<String, KeyState>> contents =
+        cluster.keepers().stream().map(cluster::content).toList();
+    SortedMap<String, KeyState> first = contents.get(0);
+    for (SortedMap<String, KeyState> content : contents)
+      log.check(shown(content).equals(shown(first)), "convergence: %s and %s", first, content);
+    SortedSet<String> deleted = new TreeSet<>();
+    first.forEach(
+        (key, state) -> {
+          if (state.isDeleted()) deleted.add(key);
+        });
+    log.check(deleted.isEmpty(), "collection: the deletions of %s are kept", deleted);
+    for (String key : writes.keys()) {
+      SortedMap<Dot, Version> versions = versions(first.get(key));
+      List<Integer> values = versions.values().stream().map(QuorumSimulation::number).toList();
+      long latest = versions.values().stream().mapToLong(Version::timeMicros).max().orElse(0);
+      writes.judge(key, values, latest, nowNanos()).forEach(wrong -> log.violated("%s", wrong));
+    }
+  }
+
+  private static SortedMap<Dot, Version> versions(KeyState state) {
+    if (state instanceof Siblings siblings) return siblings.versions();
+    SortedMap<Dot, Version> versions = new TreeMap<>();
+    if (state instanceof Latest latest)
+      latest.version().ifPresent(version -> versions.put(latest.dot(), version));
+    return versions;
+  }
+
+  private static int number(Version version) {
+    return Integer.parseInt(new String(version.value(), StandardCharsets.UTF_8));
+  }
+
+  /** What clients see. One member may know of more writes that are gone. */
+  private static SortedMap<String, Object> shown(SortedMap<String, KeyState> content) {
+    SortedMap<String, Object> shown = new TreeMap<>();
+    content.forEach(
+        (key, state) ->
+            shown.put(key, state instanceof Siblings siblings ? siblings.versions() : state));
+    return shown;
+  }
+}

@@ -1,0 +1,199 @@
+package folkmoot.node.simulation;
+
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.NodeEntry;
+import folkmoot.protocol.client.CatalogReply;
+import folkmoot.protocol.client.CatalogRequest;
+import folkmoot.protocol.raft.Configuration;
+import folkmoot.protocol.raft.Voter;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SortedSet;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * Adds, removes, wipes and replaces nodes while other faults happen. It repeats each request at any
+ * node until it has an answer, and does not wait for moves to end.
+ */
+final class SimulatedOperator {
+  /** The kind of cluster that a seed has. No kind loses more copies than its groups can bear. */
+  enum Scene {
+    /** There are groups of one and two copies, so no disk is lost or damaged. */
+    SMALL,
+    /** Disks are wiped and machines die, one at a time. */
+    LOSSES,
+    /** Disks are damaged, one at a time. */
+    DAMAGE;
+
+    int fewestNodes() {
+      return this == SMALL ? 1 : 3;
+    }
+  }
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+  /** No node, even one that was paused, still counts a machine as alive after this time. */
+  private static final Duration SURELY_SILENT =
+      SimulatedEnvironment.PRESENCE.plus(TIMEOUT).plusMillis(500);
+
+  private final Machines.World world;
+  private final RaftCluster cluster;
+  private final Machines machines;
+  private final CatalogJudge catalogs;
+  private final SortedSet<Voter> founders;
+  private final Scene scene;
+  private final Random chance;
+
+  private boolean isAsking;
+
+  SimulatedOperator(
+      Machines.World world, RaftCluster cluster, RaftCluster.Hosting hosting, Scene scene) {
+    this.world = world;
+    this.cluster = cluster;
+    this.machines = cluster.machines();
+    this.catalogs = hosting.judge();
+    this.founders = hosting.founders();
+    this.scene = scene;
+    this.chance = world.lots().of("operator", 0);
+  }
+
+  void begin() {
+    for (SimulatedMachine machine : machines.members()) {
+
+      // A removed node stops. Its machine can be added again with an empty disk.
+      if (catalogs.wasMember(machine.voter, founders)
+          && catalogs.latest().disks().isRemoved(machine.voter.nodeId())) machines.wipe(machine);
+    }
+    if (!isAsking && catalogs.latest().find(Keyspace.DEFAULT).isPresent()) act();
+    world.after(20 + chance.nextInt(chance.nextBoolean() ? 100 : 1000), this::begin);
+  }
+
+  /** Tells whether no request is open, and all members have their disks. */
+  boolean isDone() {
+    return !isAsking && members().stream().noneMatch(this::isGone);
+  }
+
+  private SortedSet<Voter> members() {
+    return catalogs
+        .latest()
+        .topology()
+        .map(nodes -> nodes.disksIn(NodeEntry.State.MEMBER))
+        .orElse(founders);
+  }
+
+  private boolean isGone(Voter copy) {
+    return !machines.member(copy).voter.equals(copy.disk()) || machines.member(copy).isLost();
+  }
+
+  private void act() {
+    Optional<Voter> gone = members().stream().filter(this::isGone).findFirst();
+    if (gone.isPresent() && (machines.isHealed() || chance.nextBoolean())) {
+      repair(machines.member(gone.get()));
+      return;
+    }
+    if (machines.isHealed()) return;
+    SimulatedMachine machine = machines.members().get(chance.nextInt(machines.members().size()));
+    String nodeId = machine.voter.nodeId();
+    if (!members().contains(machine.voter))
+      ask("node_added", replyTo -> new CatalogRequest.AddNode(nodeId, TIMEOUT, replyTo));
+    else if (chance.nextInt(3) == 0) hit(machine);
+    else if (members().size() > scene.fewestNodes()) remove(nodeId);
+  }
+
+  private void hit(SimulatedMachine machine) {
+    if (scene == Scene.SMALL && chance.nextBoolean()) {
+      machines.crash(machine, 4000 + chance.nextInt(2000));
+      // The operator waits, and then removes the wrong node.
+      isAsking = true;
+      world.after(
+          (int) SURELY_SILENT.plusMillis(200).toMillis(),
+          () ->
+              remove(
+                  machine.voter.equals(members().first())
+                      ? members().last().nodeId()
+                      : members().first().nodeId()));
+    }
+    boolean isAnyGone =
+        members().stream().anyMatch(this::isGone)
+            || catalogs.latest().groups().stream()
+                .flatMap(group -> group.copies().stream())
+                .anyMatch(this::isGone);
+    if (scene != Scene.LOSSES || isAnyGone) return;
+    machines.count("disk_lost");
+    machines.crash(machine);
+    machine.staysDown();
+  }
+
+  private void repair(SimulatedMachine machine) {
+    String nodeId = machine.voter.nodeId();
+    if (members().size() > scene.fewestNodes() && chance.nextBoolean()) {
+      remove(nodeId);
+      return;
+    }
+    if (machine.isLost()) machines.wipe(machine);
+    Optional<String> disk = Optional.of(machine.voter.diskId());
+    ask("node_replaced", replyTo -> new CatalogRequest.Replace(nodeId, disk, TIMEOUT, replyTo));
+  }
+
+  private void remove(String nodeId) {
+    ask("node_removed", replyTo -> new CatalogRequest.RemoveNode(nodeId, TIMEOUT, replyTo));
+  }
+
+  private void ask(String kind, Function<ActorRef<CatalogReply>, CatalogRequest> request) {
+    isAsking = true;
+    SimulatedMachine at = machines.members().get(chance.nextInt(machines.members().size()));
+    SortedSet<Voter> before = members();
+    cluster.askCatalog(
+        at,
+        request,
+        TIMEOUT.plusMillis(100),
+        told ->
+            told.filter(
+                    reply ->
+                        !(reply instanceof CatalogReply.Unknown
+                            || reply instanceof CatalogReply.Unavailable))
+                .ifPresentOrElse(
+                    reply -> onAnswer(kind, reply, at, before),
+                    () -> world.after(200, () -> ask(kind, request))));
+  }
+
+  private void onAnswer(
+      String kind, CatalogReply reply, SimulatedMachine at, SortedSet<Voter> before) {
+    isAsking = false;
+    boolean isAccepted =
+        reply instanceof CatalogReply.Nodes || reply instanceof CatalogReply.Replaced;
+    machines.count(isAccepted ? kind : "request_refused");
+    if (isAccepted
+        && before.stream().anyMatch(disk -> !members().contains(disk) && keepsDefault(disk))
+        && members().size() < before.size()
+        && !at.life().wasHeldWithin(SURELY_SILENT.toNanos())) checkRemoval();
+  }
+
+  /** A new member has no copy yet while an earlier move is under way. Its removal harms nothing. */
+  private boolean keepsDefault(Voter disk) {
+    return catalogs
+        .latest()
+        .find(Keyspace.DEFAULT)
+        .orElseThrow()
+        .groups()
+        .get(0)
+        .isAt(disk.nodeId());
+  }
+
+  /** The keyspace {@code default} moves to all members, so a majority of them must be alive. */
+  private void checkRemoval() {
+    long since = world.time().nowNanos() - SURELY_SILENT.toNanos();
+    world
+        .findings()
+        .check(
+            Configuration.of(members())
+                .isQuorum(
+                    disk ->
+                        machines.member(disk).endedNanos() >= since
+                            || machines.member(disk).isAlive()),
+            "removal: it was accepted, and no majority of %s is alive",
+            members());
+  }
+}
