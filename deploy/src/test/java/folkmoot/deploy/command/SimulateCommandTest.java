@@ -80,7 +80,8 @@ class SimulateCommandTest {
     assertThat(shell.run("simulate", "--strategy", "pbft", "--seeds", "1..3", "--json")).isZero();
     JsonNode json = shell.json();
     assertThat(json.get("seeds").asInt()).isEqualTo(3);
-    assertThat(json.get("virtualSeconds").asDouble()).isEqualTo(180);
+    // A seed with the real catalog first takes a few seconds to create its keyspace.
+    assertThat(json.get("virtualSeconds").asDouble()).isBetween(180.0, 200.0);
     assertThat(json.get("acknowledged").asLong()).isPositive();
     assertThat(json.get("violations").asInt()).isZero();
   }
@@ -94,7 +95,7 @@ class SimulateCommandTest {
         .isZero();
     assertThat(shell.out())
         .contains("seed 3: [nodes=", "goes to view", "node-1 -> node-2: ", "fault f1: ")
-        .contains("user-1 asks node-", "user-1 is told");
+        .contains("user-1#1 asks the ", "user-1#1 is told");
   }
 
   @Test

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Each mutant has a recorded seed; {@code -Dfolkmoot.mutants=write} searches and records them. */
 class MutantSeedsTest {
-  private static final int MOST_SEEDS = 3000;
+  private static final int MOST_SEEDS = 10_000;
 
   @Test
   void eachMutantHasOne() throws IOException {
@@ -25,7 +25,8 @@ class MutantSeedsTest {
                 ServicesSimulationTest.hunts(),
                 PbftSimulationTest.hunts(),
                 QuorumSimulationTest.hunts(),
-                FounderSimulationTest.hunts())
+                FounderSimulationTest.hunts(),
+                StoreWorkloadsTest.hunts())
             .flatMap(all -> all)
             .toList();
     if (System.getProperty("folkmoot.mutants", "").equals("write")) MutantSeeds.write(find(hunts));
