@@ -251,6 +251,20 @@
               <goal>integration-test</goal>
               <goal>verify</goal>
             </goals>
+            <configuration>
+              <groups>!waiting</groups>
+            </configuration>
+          </execution>
+          <!-- These mostly wait, and measure no time: two at a time. -->
+          <execution>
+            <id>waiting</id>
+            <goals>
+              <goal>integration-test</goal>
+            </goals>
+            <configuration>
+              <groups>waiting</groups>
+              <forkCount>2</forkCount>
+            </configuration>
           </execution>
         </executions>
       </plugin>

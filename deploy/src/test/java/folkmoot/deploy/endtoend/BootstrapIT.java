@@ -22,6 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
+@Tag("waiting")
 class BootstrapIT {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
 

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
+@Tag("waiting")
 class DamagedDiskIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Duration SEVERAL_ELECTIONS = Duration.ofSeconds(3);

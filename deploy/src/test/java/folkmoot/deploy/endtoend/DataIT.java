@@ -24,6 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Conditions, sums, transactions, scans and keys for a time on real JVMs, whose leader is killed.
  */
 @Tag("long")
+@Tag("waiting")
 class DataIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String KEYS = "/v1/keyspaces/default/keys";

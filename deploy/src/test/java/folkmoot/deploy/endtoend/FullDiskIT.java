@@ -14,6 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A node on a disk that is really full: it says so, serves what it has, and goes on by itself. */
 @Tag("long")
+@Tag("waiting")
 class FullDiskIT {
   private static final Duration PATIENCE = Duration.ofSeconds(150);
   private static final int MEBIBYTES = 64;

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * of its own, and joins theirs with a new actor system in the same process.
  */
 @Tag("long")
+@Tag("waiting")
 class LeftBehindIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
