@@ -177,6 +177,23 @@ paths:
         "429": { $ref: "#/components/responses/Busy" }
         "503": { $ref: "#/components/responses/Unserved" }
         "504": { $ref: "#/components/responses/Unknown" }
+    patch:
+      summary: Change the named fields of an object, in a quorum keyspace whose conflicts are `merge`.
+      description: The body is a JSON Merge Patch (RFC 7396) of the top level only. A null removes a field.
+      operationId: patchKeyOfKeyspace
+      requestBody: { required: true, content: { application/json: { schema: { type: object } } } }
+      responses:
+        "200":
+          description: The change is on the disks of as many copies as were asked for.
+          content: { application/json: { schema: { $ref: "#/components/schemas/Copied" } } }
+        "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/OtherPage" }
+        "404": { $ref: "#/components/responses/NoKeyspace" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "429": { $ref: "#/components/responses/Busy" }
+        "503": { $ref: "#/components/responses/Unserved" }
+        "504": { $ref: "#/components/responses/Unknown" }
     delete:
       summary: Remove a key.
       operationId: deleteKeyOfKeyspace
@@ -198,6 +215,10 @@ paths:
         in: query
         description: With which all keys begin; at most 512 bytes.
         schema: { type: string, default: "" }
+      - { name: from, in: query, schema: { type: string }, description: "The least key." }
+      - { name: to, in: query, schema: { type: string }, description: "The least key that is left out." }
+      - { name: reverse, in: query, schema: { type: boolean, default: false }, description: "Of a scan: descending order." }
+      - { name: values, in: query, schema: { type: boolean, default: true }, description: "Of a scan: false leaves the values out." }
       - name: limit
         in: query
         description: Most keys of the page; at most 1000, unless set otherwise.
@@ -224,7 +245,7 @@ paths:
 
         In a keyspace of the strategy crdt a page is what the node that is asked has then (of texts, which are put together one after the
         other, while it is read), and each item is as in a read of the key. There `consistency` is local, the order that of the characters in UTF-16,
-        as JavaScript compares strings, and `index` null; other parameters than prefix, limit, cursor, consistency and timeout are a 400.
+        as JavaScript compares strings, and `index` null; a region or a bound of staleness is a 400.
       operationId: scan
       responses:
         "200":
@@ -246,7 +267,7 @@ paths:
                     items:
                       anyOf:
                         - type: object
-                          required: [key, value, version]
+                          required: [key, version]
                           properties: { key: { type: string }, value: {}, version: { type: integer, format: int64 } }
                         - { $ref: "#/components/schemas/MergedKey" }
                   cursor: { type: [string, "null"], description: Null if there are no keys behind. }
@@ -261,6 +282,30 @@ paths:
         "429": { $ref: "#/components/responses/Busy" }
         "503": { $ref: "#/components/responses/Unserved" }
         "504": { $ref: "#/components/responses/Silence" }
+    delete:
+      summary: Delete up to 1000 keys of a range in each partition. It needs prefix, from or to, and a keyspace with a log.
+      operationId: deleteRange
+      parameters:
+        - $ref: "#/components/parameters/w"
+        - $ref: "#/components/parameters/idempotencyKey"
+      responses:
+        "200":
+          description: Repeat the request, with a new Idempotency-Key, while `more` is true.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [deleted, more]
+                properties: { deleted: { type: integer, format: int64 }, more: { type: boolean } }
+        "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/OtherPage" }
+        "404": { $ref: "#/components/responses/NoKeyspace" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "429": { $ref: "#/components/responses/Busy" }
+        "503": { $ref: "#/components/responses/Unserved" }
+        "504": { $ref: "#/components/responses/Unknown" }
+
   /v1/keyspaces/{keyspace}/keys/{key}/replicas:
     parameters:
       - $ref: "#/components/parameters/keyspace"
@@ -747,6 +792,7 @@ paths:
                   minimum: 1
                   description: Copies of each partition, at most as many as there are nodes. Not given, 3, or all of fewer nodes; 1 for `single`; 4 for `pbft`.
                 partitions: { type: integer, minimum: 1, maximum: 256, default: 1 }
+                partitionBy: { enum: [key, tag], default: key, description: "With tag, only the text in the first braces of a key chooses its partition." }
                 members:
                   type: array
                   items: { type: string }
@@ -765,7 +811,7 @@ paths:
                     Only of `quorum` and `multi_master`: how many copies answer a read that does not say. By default `quorum`, and
                     `one` for `multi_master`.
                 conflicts:
-                  enum: [siblings, lww]
+                  enum: [siblings, lww, merge]
                   description: >-
                     Only of these two: whether all writes that did not know of each other are kept, or the latest. By default
                     `lww`, and `siblings` for `multi_master`.
@@ -823,6 +869,34 @@ paths:
         "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoKeyspace" }
         "503": { $ref: "#/components/responses/CatalogAway" }
+    patch:
+      summary: Change the copies or the default levels of a keyspace while it serves.
+      description: The copies move after the answer; /v1/cluster/nodes lists the moves. A new `w` or `r` is in `next` until they have ended.
+      operationId: alterKeyspace
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              minProperties: 1
+              additionalProperties: false
+              properties:
+                replicas: { type: integer, format: int32, minimum: 1 }
+                members: { type: array, items: { type: string }, description: Empty for all. }
+                w: { type: [string, integer], format: int32 }
+                r: { type: [string, integer], format: int32 }
+      responses:
+        "202":
+          description: The change is accepted.
+          content: { application/json: { schema: { $ref: "#/components/schemas/Keyspace" } } }
+        "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/OtherPage" }
+        "404": { $ref: "#/components/responses/NoKeyspace" }
+        "409": { $ref: "#/components/responses/NodeRefused" }
+        "503": { $ref: "#/components/responses/CatalogAway" }
+        "504": { $ref: "#/components/responses/CatalogUnknown" }
     delete:
       summary: Drop a keyspace with all that is in it. Not `default`.
       operationId: dropKeyspace
@@ -1282,6 +1356,89 @@ paths:
       security: []
       responses:
         "200": { description: This document., content: { application/yaml: { schema: { type: string } } } }
+  /v1/locks:
+    get:
+      summary: List the held locks in the order of their names, a page at a time.
+      operationId: listLocks
+      tags: [services]
+      parameters:
+        - { name: prefix, in: query, schema: { type: string }, description: "With which all names begin." }
+        - { name: cursor, in: query, schema: { type: string }, description: "That of the page before." }
+        - { name: limit, in: query, schema: { type: integer, minimum: 1, maximum: 1000, default: 100 }, description: "The most items of the page." }
+        - { $ref: "#/components/parameters/timeout" }
+      responses:
+        "200":
+          description: "Go on until the cursor is null, also after an empty page."
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [locks, cursor]
+                properties:
+                  locks: { type: array, items: { $ref: "#/components/schemas/Lock" } }
+                  cursor: { type: [string, "null"] }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+
+  /v1/streams:
+    get:
+      summary: List the streams in the order of their names, a page at a time.
+      operationId: listStreams
+      tags: [services]
+      parameters:
+        - { name: prefix, in: query, schema: { type: string }, description: "With which all names begin." }
+        - { name: cursor, in: query, schema: { type: string }, description: "That of the page before." }
+        - { name: limit, in: query, schema: { type: integer, minimum: 1, maximum: 1000, default: 100 }, description: "The most items of the page." }
+        - { $ref: "#/components/parameters/timeout" }
+      responses:
+        "200":
+          description: "Go on until the cursor is null, also after an empty page."
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [streams, cursor]
+                properties:
+                  streams: { type: array, items: { type: object, required: [id, version], properties: { id: { type: string }, version: { type: integer, format: int64 } } } }
+                  cursor: { type: [string, "null"] }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+
+  /v1/consumers:
+    get:
+      summary: List the consumers in the order of their names, a page at a time.
+      operationId: listConsumers
+      tags: [services]
+      parameters:
+        - { name: prefix, in: query, schema: { type: string }, description: "With which all names begin." }
+        - { name: cursor, in: query, schema: { type: string }, description: "That of the page before." }
+        - { name: limit, in: query, schema: { type: integer, minimum: 1, maximum: 1000, default: 100 }, description: "The most items of the page." }
+        - { $ref: "#/components/parameters/timeout" }
+      responses:
+        "200":
+          description: "Go on until the cursor is null, also after an empty page."
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [consumers, cursor]
+                properties:
+                  consumers: { type: array, items: { $ref: "#/components/schemas/Consumer" } }
+                  cursor: { type: [string, "null"] }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+
+  /v1/locks/{name}/watch:
+    parameters:
+      - { name: name, in: path, required: true, schema: { $ref: "#/components/schemas/Name" } }
+      - { $ref: "#/components/parameters/timeout" }
+    get:
+      summary: Follow a lock, beginning with its present state.
+      operationId: watchLock
+      tags: [services]
+      responses:
+        "200":
+          description: Server-Sent Events. `held` has name, owner and data, and `free` the name. `progress` and `end` are as for a subscription.
+          content: { text/event-stream: { schema: { type: string } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+
   /v1/locks/{name}:
     parameters:
       - { name: name, in: path, required: true, schema: { $ref: "#/components/schemas/Name" } }
@@ -1300,7 +1457,7 @@ paths:
           description: "The lock is yours."
           content: { application/json: { schema: { $ref: "#/components/schemas/LockGrant" } } }
         "409":
-          description: "lock_held, with owner and data."
+          description: "lock_held, with owner and data. Both are null while the lock is kept for an earlier waiter."
           content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
         default: { $ref: "#/components/responses/ServiceFailure" }
     get:
@@ -1320,7 +1477,8 @@ paths:
       operationId: releaseLock
       tags: [services]
       parameters:
-        - { name: fencingToken, in: query, required: true, schema: { type: integer, format: int64, minimum: 1 }, description: "The token of the holder." }
+        - { name: fencingToken, in: query, schema: { type: integer, format: int64, minimum: 1 }, description: "The token of the holder." }
+        - { name: force, in: query, schema: { type: boolean }, description: "Instead of a token: frees the lock whoever holds it. It needs the role admin." }
         - { $ref: "#/components/parameters/idempotencyKey" }
       responses:
         "200":
@@ -1374,6 +1532,7 @@ paths:
       tags: [services]
       parameters:
         - { $ref: "#/components/parameters/firstEvent" }
+        - { name: reverse, in: query, schema: { type: boolean, default: false }, description: "The newest first; from is then the highest version." }
         - { name: limit, in: query, schema: { type: integer, minimum: 1, maximum: 1000, default: 100 }, description: "The most items of the page." }
         - { $ref: "#/components/parameters/consistency" }
         - { $ref: "#/components/parameters/maxStaleness" }
@@ -1651,6 +1810,7 @@ components:
       description: >-
         Of a PUT - for how many milliseconds the key is there, by the time of the log: the leaders' clocks, made never to go back. From
         then on it is absent for every read of a state of that time. A PUT without one is for ever; an increment leaves it as it is.
+        In a quorum keyspace the clocks of the nodes count, and a read shows the end as `expiresAt`.
       schema: { type: integer, format: int64, minimum: 1, maximum: 315360000000 }
     forward:
       name: X-Forward
@@ -1797,7 +1957,13 @@ components:
       content:
         application/json:
           schema:
-            anyOf: [*deleted, { $ref: "#/components/schemas/Copied" }]
+            anyOf:
+              - *deleted
+              - { $ref: "#/components/schemas/Copied" }
+              - type: object
+                description: In a CRDT keyspace.
+                required: [success, key, nodes]
+                properties: { success: { const: true }, key: { type: string }, nodes: { type: integer, format: int32 } }
     NoKey:
       description: There is no such key, or no such keyspace.
       content:
@@ -2029,7 +2195,7 @@ components:
     Subscription:
       description: >-
         Server-Sent Events. `event` has a StreamEvent, and its number as id. `progress` comes first, after events of other types, and after
-        2 s of silence. `end` has the reason `stopping` or `busy`; connect again with the last id. `refused` is as for a watch.
+        2 s of silence; it has `caughtUp`, and `oldest` if wanted events were trimmed. `end` has the reason `stopping` or `busy`; connect again with the last id. `refused` is as for a watch.
         If `from` is beyond the next event, the first `progress` has `ahead` and the `last` number. A Last-Event-ID or a consumer beyond
         the last event gets 409 ahead_of_stream.
       content: { text/event-stream: { schema: { type: string } } }
@@ -2146,8 +2312,8 @@ components:
             properties: { type: { $ref: "#/components/schemas/MergingType" }, value: {} }
     MergedKey:
       type: object
-      required: [key, type, value]
-      description: A value that merges, as in a read of the key.
+      required: [key, type]
+      description: A value that merges, as in a read of the key. A scan with values=false leaves `value` out.
       properties:
         key: { type: string }
         type: { $ref: "#/components/schemas/MergingType" }
@@ -2176,7 +2342,9 @@ components:
         members: { type: array, items: { type: string }, description: The nodes that may keep it; empty for all. }
         w: { type: string, description: "What a write awaits that does not say; of a keyspace that has none, what the node answering was told." }
         r: { type: string, description: "Only of a quorum keyspace: how many copies answer a read that does not say." }
-        conflicts: { enum: [siblings, lww], description: "Only of a quorum keyspace." }
+        conflicts: { enum: [siblings, lww, merge], description: "Only of a quorum keyspace." }
+        partitionBy: { enum: [key, tag], description: "Only of a strategy with partitions." }
+        next: { type: object, description: "After a change: the w and r that count when the moves have ended." }
         promises: { type: string, description: "What it promises, and what it does not, in a sentence." }
         canLoseNodes: { type: integer, format: int32, description: How many of the nodes of a partition may be lost while it serves. }
         writesSurviveNodes:
@@ -2353,8 +2521,10 @@ components:
         ttlMs: { type: integer, format: int64 }
     Lock:
       type: object
-      required: [name, owner, data]
+      required: [name, owner, data, remainingMs, waiters]
       properties:
+        remainingMs: { type: [integer, "null"], format: int64, description: "With the grace. Null while a leader has an older release." }
+        waiters: { type: integer, format: int64 }
         name: { $ref: "#/components/schemas/Name" }
         owner: { $ref: "#/components/schemas/Name" }
         data: {}
@@ -2371,6 +2541,8 @@ components:
       additionalProperties: false
       properties:
         type: { $ref: "#/components/schemas/Name", description: "It has no comma." }
+        id: { $ref: "#/components/schemas/Name" }
+        metadata: {}
         data: {}
     Appended:
       type: object
@@ -2388,6 +2560,8 @@ components:
         position: { type: integer, format: int64, description: "Its number among all events, from 1." }
         type: { $ref: "#/components/schemas/Name" }
         data: {}
+        id: { $ref: "#/components/schemas/Name" }
+        metadata: {}
         at: { type: integer, format: int64, description: "Milliseconds since 1970." }
     EventPage:
       type: object
@@ -2434,6 +2608,7 @@ components:
         compensation: { $ref: "#/components/schemas/SagaTask" }
         timeoutMs: { type: integer, minimum: 1, maximum: 30000, default: 5000 }
         retries: { type: integer, minimum: 0, maximum: 100, default: 3 }
+        keepResult: { type: boolean, default: false, description: "Of a call: stores its JSON answer of at most 8 KiB." }
     SagaTask:
       type: object
       minProperties: 1
@@ -2459,6 +2634,11 @@ components:
         participant: { type: string, description: "A name in the setting folkmoot.participants." }
         method: { enum: [POST, PUT, PATCH, DELETE], default: POST }
         path: { type: string, maxLength: 1024 }
+        inputs:
+          type: object
+          maxProperties: 32
+          additionalProperties: { type: string }
+          description: "JSON Pointers into the results. Each value replaces {name} in the path, and becomes a field of the body."
         body: {}
     SagaResolution:
       type: object
@@ -2482,6 +2662,7 @@ components:
         state: { $ref: "#/components/schemas/SagaState" }
         step: { type: integer, format: int32, description: "The index of the present step, from 0." }
         stepName: { type: string, description: "Not in lists." }
+        results: { type: object, description: "The kept answers, by the names of their steps. Not in lists." }
         steps: { type: array, items: { type: string }, description: "Not in lists." }
         failures: { type: integer, format: int32, description: "Of the attempts at this step." }
         waitsFor: { type: [string, "null"], description: "The participant or keyspace that cannot be asked now." }
@@ -2539,6 +2720,7 @@ components:
         - metrics
         - canLoseMoreNodes
       properties:
+        keepsDefault: { type: boolean, description: "False if the node has no copy of the keyspace default; term and indices are then those of the catalog." }
         nodeId: { type: string }
         role: { $ref: "#/components/schemas/Role" }
         term: { type: integer, format: int64 }

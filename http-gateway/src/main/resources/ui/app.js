@@ -11,6 +11,7 @@ import { logsPanel } from './logs.js';
 import { overviewPanel } from './overview.js';
 import { onRedraw, redraw, update } from './redraw.js';
 import { requestPanel } from './request.js';
+import { servicesPanel } from './services.js';
 import { signInPage, signOutButton } from './sign-in.js';
 import { connect, home } from './streams.js';
 import { shownFrames, timeline } from './timeline.js';
@@ -32,6 +33,7 @@ const PANELS = [
   ['#overview', 'Overview', overviewPanel],
   ['#alerts', 'Alerts', alertsPanel],
   ['#key', 'Key', keyPanel],
+  ['#services', 'Services', servicesPanel],
   ['#logs', 'Logs', logsPanel],
   ['#latency', 'Latency', latencyPanel],
   ['#conflicts', 'Conflicts', conflictsPanel],

@@ -1,6 +1,7 @@
-// Shows one key as each replica has it, and as each read level returns it.
+// Lists keys by prefix. Shows one key as each replica has it, and as each read level returns it.
 import { html, nothing } from './lit-html.js';
 import { keyPath, send } from './api.js';
+import { loadPage, shownPage } from './listing.js';
 import { update } from './redraw.js';
 import {
   badge,
@@ -37,7 +38,7 @@ const LEVELS = {
   multi_master: ['all', 'quorum', 'one'],
 };
 
-const state = { keyspace: 'default', key: '', result: null, error: '' };
+const state = { keyspace: 'default', key: '', result: null, error: '', page: null };
 
 /** Parses an answer, and keeps the digits of its numbers where the browser can. */
 function exact(answer) {
@@ -102,6 +103,21 @@ async function inspect(node, { keyspace, strategy }) {
   }
 }
 
+/** Lists the keys that begin with the text in the field. A click on one inspects it. */
+function browse(node, chosen) {
+  const open = (key) => {
+    update(state, { key });
+    inspect(node, chosen);
+  };
+  update(state, { result: null, error: '' });
+  loadPage(state, node, {
+    path: `/v1/keyspaces/${chosen.keyspace}/keys?prefix=${encodeURIComponent(state.key)}&values=false`,
+    field: 'items',
+    headings: ['key'],
+    row: ({ key }) => [html`<button class="text" @click=${() => open(key)}>${key}</button>`],
+  });
+}
+
 function shown({ node, timeMs, copies, levels, calls, error }) {
   return html`<h3>At each replica <small>asked through ${node} at ${clock(timeMs)}</small></h3>
     ${problem(error)} ${table('Copies', ['node', 'copy', 'value', 'version'], copies)}
@@ -120,13 +136,14 @@ export function keyPanel({ view, target }) {
         'Keyspace',
         offered.map(({ keyspace }) => keyspace),
         chosen?.keyspace,
-        (keyspace) => update(state, { keyspace }),
+        (keyspace) => update(state, { keyspace, page: null }),
       )}
       <label class="grow"
         >Key <input name="key" required autocapitalize="off" .value=${state.key} @input=${into(state, 'key')}
       /></label>
       <button class="primary" ?disabled=${!chosen}>Read</button>
+      <button type="button" ?disabled=${!chosen} @click=${() => browse(target, chosen)}>List keys with this prefix</button>
     </form>
-    ${problem(state.error)} ${state.result ? shown(state.result) : nothing}
+    ${problem(state.error)} ${state.result ? shown(state.result) : nothing} ${shownPage(state, target)}
   </section>`;
 }

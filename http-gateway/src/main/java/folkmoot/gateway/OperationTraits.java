@@ -30,6 +30,7 @@ final class OperationTraits {
           : new QuorumSize(write.concern()).label();
     if (operation instanceof Operation.Query query) return query.level().label();
     if (operation instanceof Operation.Merge merge) return merge.breadth().label();
+    if (operation instanceof Operation.DeleteMerged delete) return delete.breadth().label();
     if (operation instanceof Operation.ReadMerged read) return read.breadth().label();
     if (operation instanceof Operation.ScanMerged) return new Breadth.Local().label();
     return answer instanceof Answer.Replied replied

@@ -16,6 +16,7 @@ import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.engine.crdt.CrdtStrategy;
 import folkmoot.protocol.engine.pbft.PbftStrategy;
+import folkmoot.protocol.engine.quorum.QuorumStrategy;
 import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.raft.Voter;
 import java.util.ArrayList;
@@ -50,7 +51,8 @@ public final class FakeCatalog {
               RaftStrategy.PRIMARY_REPLICA,
               RaftStrategy.SINGLE,
               CrdtStrategy.CRDT,
-              PbftStrategy.PBFT));
+              PbftStrategy.PBFT,
+              QuorumStrategy.QUORUM));
 
   private final KeyspaceCache keyspaces;
   private Catalog catalog = Catalog.EMPTY;
@@ -91,7 +93,12 @@ public final class FakeCatalog {
   private CatalogReply answer(CatalogRequest request) {
     if (request instanceof CatalogRequest.Create create) return create(create);
     if (request instanceof CatalogRequest.EnableSteps) return enableSteps();
+    if (request instanceof CatalogRequest.RaiseLevel raise) {
+      become(catalog.atLevel(raise.level()));
+      return new CatalogReply.Shown(List.of());
+    }
     if (request instanceof CatalogRequest.Drop drop) return drop(drop.name());
+    if (request instanceof CatalogRequest.Alter alter) return alter(alter.name());
     if (request instanceof CatalogRequest.Replace replace) return replace(replace);
     if (request instanceof CatalogRequest.Recover recover)
       return recover.lost().isEmpty()
@@ -146,6 +153,15 @@ public final class FakeCatalog {
                 settings,
                 RaftStrategy.RAFT.place(Keyspace.SERVICES, settings, SITES)));
     return new CatalogReply.Shown(List.of());
+  }
+
+  private CatalogReply alter(String name) {
+    if (name.equals("moving"))
+      return new CatalogReply.NodeRefused(
+          CatalogReply.NodeRefused.Cause.NOT_ALL_UPDATED, "Why not");
+    return trouble(name)
+        .or(() -> catalog.find(name).map(CatalogReply.Altered::new))
+        .orElseGet(() -> new CatalogReply.NoKeyspace(name));
   }
 
   private CatalogReply drop(String name) {

@@ -56,6 +56,10 @@ public final class FakeEngine {
   /** The entry of an index is that of one more: the first was a no-op. */
   private static final long TERM = 4;
 
+  private static final byte[] COPIED =
+      "{\"success\":true,\"key\":\"k\",\"version\":1,\"conflict\":false,\"copies\":[]}"
+          .getBytes(StandardCharsets.UTF_8);
+
   private record Entry(byte[] value, long version) {}
 
   private final Served self;
@@ -135,6 +139,12 @@ public final class FakeEngine {
       return merging.inspect(id, inspect.key());
     if (request.operation() instanceof Operation.ScanMerged scan)
       return merging.scan(id, scan.range());
+    if (request.operation() instanceof Operation.EngineCall call)
+      return trouble(id, call.key())
+          .orElseGet(
+              () ->
+                  Optional.of(
+                      new ClientReply.EngineAnswer(id, 200, new TreeMap<>(), COPIED, self)));
     if (request.operation() instanceof Operation.OpenSession)
       return Optional.of(new Written(id, 1, 2, 0, self));
 

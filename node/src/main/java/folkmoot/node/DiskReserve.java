@@ -101,6 +101,7 @@ final class DiskReserve {
   private static boolean addsData(Operation operation) {
     if (operation instanceof Operation.EngineCall call)
       return !call.verb().equals(Feature.DELETE.label());
+    if (operation instanceof Operation.DeleteMerged) return false;
     if (operation instanceof Operation.Merge merge)
       return !(merge.update() instanceof Update.Remove || merge.update() instanceof Update.Delete);
     return !(operation instanceof Operation.OpenSession)

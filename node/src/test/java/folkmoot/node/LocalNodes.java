@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -42,6 +43,7 @@ final class LocalNodes implements AutoCloseable {
   private final Path folder;
   private final List<EnginePlugin> engines;
   private final RaftRules rules;
+  private final Map<String, ?> moreSettings;
 
   /** Starts {@code count} nodes and waits until all serve. */
   LocalNodes(int count, Path folder) throws IOException {
@@ -56,6 +58,21 @@ final class LocalNodes implements AutoCloseable {
   /** Starts nodes that decide by other rules. */
   LocalNodes(int count, Path folder, List<EnginePlugin> engines, RaftRules rules)
       throws IOException {
+    this(count, folder, engines, rules, Map.of());
+  }
+
+  LocalNodes(int count, Path folder, Map<String, ?> moreSettings) throws IOException {
+    this(count, folder, List.of(), RaftRules.paper(), moreSettings);
+  }
+
+  private LocalNodes(
+      int count,
+      Path folder,
+      List<EnginePlugin> engines,
+      RaftRules rules,
+      Map<String, ?> moreSettings)
+      throws IOException {
+    this.moreSettings = moreSettings;
     this.rules = rules;
     this.count = count;
     this.folder = folder;
@@ -114,7 +131,10 @@ final class LocalNodes implements AutoCloseable {
                 "folkmoot.faults.enabled", true,
                 // Writes wait for the batch before them, so a test can see them in the metrics.
                 "folkmoot.raft.batch-delay", "50ms"));
-    Config config = settings.withFallback(ConfigFactory.load());
+    Config config =
+        ConfigFactory.parseMap(moreSettings)
+            .withFallback(settings)
+            .withFallback(ConfigFactory.load());
     return RunningNode.start(config, rules, Plugins.of(config, engines, Assertions::fail));
   }
 
@@ -190,7 +210,7 @@ final class LocalNodes implements AutoCloseable {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (!holds.getAsBoolean()) {
       if (System.nanoTime() - deadline > 0) throw new AssertionError("never came: " + what);
-      Thread.onSpinWait();
+      LockSupport.parkNanos(5_000_000);
     }
   }
 

@@ -37,6 +37,11 @@ public final class ByteReader {
         String.format(Locale.ROOT, "%d bytes are too many", from.bytes.remaining()));
   }
 
+  /** Tells whether bytes are left, such as those of a field that was added later. */
+  public boolean hasMore() {
+    return bytes.hasRemaining();
+  }
+
   public int code() {
     return bytes.get();
   }

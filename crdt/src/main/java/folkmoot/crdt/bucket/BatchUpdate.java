@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import org.apache.pekko.cluster.ddata.AbstractDeltaReplicatedData;
 import org.apache.pekko.cluster.ddata.ReplicatedDelta;
 
@@ -22,6 +23,7 @@ public final class BatchUpdate<T extends AbstractDeltaReplicatedData<T, T> & Rep
   private final ReplicatedType<T> type;
   private final Bucket before;
   private final Function<String, Optional<T>> above;
+  private final ToLongFunction<String> generations;
   private final TreeMap<String, Edited<T>> edited = new TreeMap<>();
   private int bytes;
   private int keys;
@@ -44,6 +46,20 @@ public final class BatchUpdate<T extends AbstractDeltaReplicatedData<T, T> & Rep
       ReplicatedType<T> type,
       Bucket before,
       Function<String, Optional<T>> above) {
+    this(rules, name, type, before, above, before::generation);
+  }
+
+  /**
+   * @param generations gives the generation of a key, which all its buckets and types share
+   */
+  public BatchUpdate(
+      BucketRules rules,
+      BucketName name,
+      ReplicatedType<T> type,
+      Bucket before,
+      Function<String, Optional<T>> above,
+      ToLongFunction<String> generations) {
+    this.generations = generations;
     this.rules = rules;
     this.depth = name.depth();
     this.type = type;
@@ -79,7 +95,7 @@ public final class BatchUpdate<T extends AbstractDeltaReplicatedData<T, T> & Rep
       return Optional.of(outcome);
     }
     boolean isNew = known.bytes().length == 0;
-    byte[] after = type.codec().encode(made.value());
+    byte[] after = encode(key, made.value());
     int grown = isNew ? Bucket.entrySize(key, after.length) : after.length - known.bytes().length;
     if (maySplit && rules.fullness().isFull(depth, bytes + grown, isNew ? keys + 1 : keys)) {
       splits = true;
@@ -92,7 +108,7 @@ public final class BatchUpdate<T extends AbstractDeltaReplicatedData<T, T> & Rep
   }
 
   private Edited<T> known(String key) {
-    Optional<T> here = before.value(type, key);
+    Optional<T> here = before.value(type, key, generations.applyAsLong(key));
     Optional<T> elsewhere = above.apply(key);
     T own = here.orElse(type.empty());
     T all = elsewhere.map(own::mergeData).orElse(own);
@@ -109,7 +125,7 @@ public final class BatchUpdate<T extends AbstractDeltaReplicatedData<T, T> & Rep
     edited.forEach(
         (key, one) -> {
           boolean isSeeded = one.lacks() && rules.seeding() == Seeding.ALL_THAT_IS_KNOWN;
-          byte[] change = isSeeded ? one.bytes() : type.codec().encode(delta(one));
+          byte[] change = isSeeded ? one.bytes() : encode(key, delta(one));
           now.put(key, one.lacks() && !isSeeded ? withAlone(key, one) : one.bytes());
           // The change of a register is its whole value, and others keep it for a while.
           told.put(key, Arrays.equals(change, one.bytes()) ? one.bytes() : change);
@@ -124,7 +140,11 @@ public final class BatchUpdate<T extends AbstractDeltaReplicatedData<T, T> & Rep
 
   /** What was here with the change, and nothing of what is known from elsewhere. */
   private byte[] withAlone(String key, Edited<T> one) {
-    T here = before.value(type, key).orElse(type.empty());
-    return type.codec().encode(here.mergeData(delta(one)));
+    T here = before.value(type, key, generations.applyAsLong(key)).orElse(type.empty());
+    return encode(key, here.mergeData(delta(one)));
+  }
+
+  private byte[] encode(String key, T value) {
+    return Generations.entry(generations.applyAsLong(key), type.codec().encode(value));
   }
 }

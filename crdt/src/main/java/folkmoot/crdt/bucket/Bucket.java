@@ -97,8 +97,32 @@ public final class Bucket extends AbstractDeltaReplicatedData<Bucket, Bucket>
     return values.size();
   }
 
+  /** Tells whether it has a value of the key, or the marker of its deletion. */
   public boolean has(String key) {
     return values.get(key) != null;
+  }
+
+  /** Tells whether it has a value of the key in this generation. */
+  public boolean has(String key, long generation) {
+    byte[] entry = values.get(key);
+    return entry != null && Generations.of(entry) == generation && !Generations.isMarker(entry);
+  }
+
+  /** Returns the generation of its entry of the key; 0 if it has none. */
+  public long generation(String key) {
+    return Generations.of(bytesOf(key));
+  }
+
+  /** Tells whether one of its keys was ever deleted. */
+  public boolean hasGenerations() {
+    return values.hasGenerations();
+  }
+
+  /** Drops what it has of the key from before this generation. The marker is the delta. */
+  public Bucket cleared(String key, long generation) {
+    SortedMap<String, byte[]> marker = new TreeMap<>();
+    marker.put(key, Generations.entry(generation, new byte[0]));
+    return changed(of(type, marker, false));
   }
 
   /** Whether it is its children that are written from now on. */
@@ -123,8 +147,16 @@ public final class Bucket extends AbstractDeltaReplicatedData<Bucket, Bucket>
    */
   public <T extends AbstractDeltaReplicatedData<T, T> & ReplicatedDelta> Optional<T> value(
       ReplicatedType<T> as, String key) {
+    return value(as, key, generation(key));
+  }
+
+  /** Returns its value of a key, if that is of this generation. */
+  public <T extends AbstractDeltaReplicatedData<T, T> & ReplicatedDelta> Optional<T> value(
+      ReplicatedType<T> as, String key, long generation) {
     requireSame(as);
-    return Optional.ofNullable(values.get(key)).map(as.codec()::decodeKnown);
+    return Optional.ofNullable(values.get(key))
+        .filter(entry -> Generations.of(entry) == generation && !Generations.isMarker(entry))
+        .map(entry -> as.codec().decodeKnown(Generations.value(entry)));
   }
 
   KeyTable values() {
@@ -181,7 +213,7 @@ public final class Bucket extends AbstractDeltaReplicatedData<Bucket, Bucket>
    */
   public static Bucket restored(
       ReplicatedType<?> type, SortedMap<String, byte[]> values, boolean split) {
-    values.values().forEach(type.codec()::decode);
+    values.values().forEach(entry -> Generations.check(type, entry));
     return of(type, values, split);
   }
 
@@ -252,12 +284,24 @@ public final class Bucket extends AbstractDeltaReplicatedData<Bucket, Bucket>
     public void pair(String key, byte[] left, byte[] right) {
       if (right == null) isRight = false;
       if (right == null || left == right) return;
-      byte[] both = left == null ? right : merged(type, left, right);
+      byte[] both = left == null ? right : mergedEntries(type, left, right);
       isRight &= both == right || Arrays.equals(both, right);
       if (both == left) return;
       more.put(key, both);
       bytes += left == null ? entrySize(key, both.length) : both.length - left.length;
     }
+  }
+
+  /** Returns the left entry itself if the right one adds nothing. */
+  private static byte[] mergedEntries(ReplicatedType<?> type, byte[] left, byte[] right) {
+    long generation = Generations.of(left);
+    if (generation != Generations.of(right))
+      return generation > Generations.of(right) ? left : right;
+    if (Generations.isMarker(right)) return left;
+    if (Generations.isMarker(left)) return right;
+    byte[] own = Generations.value(left);
+    byte[] both = merged(type, own, Generations.value(right));
+    return both == own ? left : Generations.entry(generation, both);
   }
 
   /** The left ones if nothing is added to them. */

@@ -26,7 +26,7 @@ final class BucketCodec extends Codec<Bucket> {
     for (int left = from.count(); left > 0; left--) {
       String key = from.text();
       byte[] value = from.block();
-      type.get().codec().decode(value);
+      Generations.check(type.get(), value);
       values.put(key, value);
     }
     return Bucket.of(type.get(), values, split == 1);

@@ -14,7 +14,7 @@ import java.util.function.BiConsumer;
  * compare.
  */
 final class KeyTable {
-  static final KeyTable EMPTY = new KeyTable(new String[0], new byte[0][]);
+  static final KeyTable EMPTY = new KeyTable(new String[0], new byte[0][], false);
 
   /** Takes a key of two tables; a value is null if its table lacks the key. */
   interface Pairs {
@@ -23,15 +23,28 @@ final class KeyTable {
 
   private final String[] keys;
   private final byte[][] values;
+  private final boolean hasGenerations;
 
-  private KeyTable(String[] keys, byte[][] values) {
+  private KeyTable(String[] keys, byte[][] values, boolean hasGenerations) {
+    this.hasGenerations = hasGenerations;
     this.keys = keys;
     this.values = values;
   }
 
   static KeyTable of(SortedMap<String, byte[]> entries) {
     return new KeyTable(
-        entries.keySet().toArray(new String[0]), entries.values().toArray(new byte[0][]));
+        entries.keySet().toArray(new String[0]),
+        entries.values().toArray(new byte[0][]),
+        hasGenerations(entries));
+  }
+
+  private static boolean hasGenerations(SortedMap<String, byte[]> entries) {
+    for (byte[] entry : entries.values()) if (Generations.of(entry) != 0) return true;
+    return false;
+  }
+
+  boolean hasGenerations() {
+    return hasGenerations;
   }
 
   int size() {
@@ -64,7 +77,7 @@ final class KeyTable {
           if (at < 0) added.put(key, value);
           else changed[at] = value;
         });
-    KeyTable replaced = new KeyTable(keys, changed);
+    KeyTable replaced = new KeyTable(keys, changed, hasGenerations || hasGenerations(changes));
     return added.isEmpty() ? replaced : replaced.withNew(of(added));
   }
 
@@ -77,7 +90,8 @@ final class KeyTable {
           allKeys.add(key);
           allValues.add(left == null ? right : left);
         });
-    return new KeyTable(allKeys.toArray(new String[0]), allValues.toArray(new byte[0][]));
+    return new KeyTable(
+        allKeys.toArray(new String[0]), allValues.toArray(new byte[0][]), hasGenerations);
   }
 
   /** Visits, in order, each key for which the tables do not have the very same array. */

@@ -73,16 +73,15 @@ final class FittedSettings {
 
   /** Refuses a keyspace that exists with settings under which the records would not fit. */
   static void requireCompatible(String name, ObjectNode stored, JsonNode existing) {
-    for (String field : List.of("partitions", "conflicts")) {
-      if (stored.has(field) && !stored.get(field).equals(existing.get(field)))
-        throw Failure.of(
-            ExitCode.PRECONDITION,
-            name
-                + " exists, but not with "
-                + field
-                + "="
-                + stored.get(field)
-                + " as in the backup: drop it, or restore under another name");
-    }
+    String field = "conflicts";
+    if (stored.has(field) && !stored.get(field).equals(existing.get(field)))
+      throw Failure.of(
+          ExitCode.PRECONDITION,
+          name
+              + " exists, but not with "
+              + field
+              + "="
+              + stored.get(field)
+              + " as in the backup: drop it, or restore under another name");
   }
 }

@@ -6,6 +6,7 @@ import folkmoot.deploy.client.RetryingClient;
 import folkmoot.gateway.json.BackupLine;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.backup.ExportKind;
+import folkmoot.protocol.data.Transaction;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +67,13 @@ final class PartitionWriter implements AutoCloseable {
   private void update(List<BackupRecord> records, RetryingClient client) {
     for (BackupRecord record : records) {
       String path = KeyPath.ofKeyspace(keyspace, record.key());
+      long ttl = record.expiresAt() - System.currentTimeMillis();
+      if (record.expiresAt() != 0 && ttl < 1) continue;
+      String query =
+          "?w=all"
+              + (record.expiresAt() == 0
+                  ? ""
+                  : "&ttl=" + Math.min(ttl, Transaction.MAX_TTL_MILLIS));
       // With an empty context a value replaces none of its siblings.
       HttpAnswer answer =
           ClusterAccess.written(
@@ -73,7 +81,7 @@ final class PartitionWriter implements AutoCloseable {
               kind == ExportKind.CRDT
                   ? client.deliver("POST", path + "/ops?w=all", record.value())
                   : client.deliver(
-                      "PUT", path + "?w=all", record.value(), Map.of("X-Causal-Context", "")));
+                      "PUT", path + query, record.value(), Map.of("X-Causal-Context", "")));
       if (ClusterAccess.isError(answer, "too_large")
           || ClusterAccess.isError(answer, "too_many_siblings")) {
         tooLarge.add(record.key());

@@ -7,6 +7,7 @@ import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.Partitioning;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -19,7 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 /** Restores a backup into a running cluster. It never replaces or deletes a value. */
-public final class Restore {
+public final class Restore implements AutoCloseable {
   private final ClusterAccess cluster;
   private final BackupFile file;
   private final Terminal terminal;
@@ -29,6 +30,7 @@ public final class Restore {
 
   private final Optional<ServicesRestore> services;
   private final SortedMap<String, ObjectNode> toCreate = new TreeMap<>();
+  private final SortedMap<String, Repartitioned> repartitioned = new TreeMap<>();
   private final List<String> warnings = new ArrayList<>();
 
   /**
@@ -77,6 +79,7 @@ public final class Restore {
         (name, entry) -> {
           if (existing.containsKey(name)) {
             FittedSettings.requireCompatible(name, entry.settings(), existing.get(name));
+            repartition(name, entry, existing.get(name));
             partitions(name).forEach(PartitionRestore::requireNothingElse);
           } else {
             toCreate.put(name, FittedSettings.of(name, entry.settings(), nodes, warnings::add));
@@ -92,6 +95,27 @@ public final class Restore {
                     + all.unfinishedSagas()
                     + "; those that are not stuck are compensated, which calls their participants");
         });
+  }
+
+  private void repartition(String name, Manifest.Entry entry, JsonNode existing) {
+    int partitions = existing.path("partitions").asInt();
+    Partitioning partitioning = Partitioning.of(existing.path(Partitioning.OPTION).asText());
+    boolean hashesAlike =
+        partitions == 1
+            || partitioning == Partitioning.of(entry.settings().path(Partitioning.OPTION).asText());
+    if (partitions == entry.partitions().size() && hashesAlike) return;
+    if (services.filter(all -> all.hasUnfinishedSagasIn(entry.name())).isPresent())
+      throw Failure.of(
+          ExitCode.PRECONDITION,
+          name
+              + " has other partitions than in the backup, where it has unfinished sagas: take a backup when they have ended, or keep the partitions");
+    terminal.progress("sorting " + name + " into " + partitions + " partitions", "");
+    repartitioned.put(name, new Repartitioned(file, entry, partitioning, partitions));
+  }
+
+  @Override
+  public void close() {
+    repartitioned.values().forEach(Repartitioned::close);
   }
 
   private void warnOfConflicts(String name, Manifest.Entry entry) {
@@ -155,7 +179,8 @@ public final class Restore {
 
   private List<PartitionRestore> partitions(String name) {
     Manifest.Entry entry = keyspaces.get(name);
-    return IntStream.range(0, entry.partitions().size())
+    Repartitioned sorted = repartitioned.get(name);
+    return IntStream.range(0, sorted == null ? entry.partitions().size() : sorted.partitions())
         .mapToObj(
             partition ->
                 new PartitionRestore(
@@ -163,7 +188,8 @@ public final class Restore {
                     name,
                     partition,
                     entry.kind(),
-                    () -> file.records(entry, partition),
+                    () ->
+                        sorted == null ? file.records(entry, partition) : sorted.records(partition),
                     record -> true))
         .toList();
   }
@@ -176,7 +202,9 @@ public final class Restore {
     Map<String, String> groups = new HashMap<>();
     keyspaces.forEach(
         (name, entry) -> {
-          if (toCreate.containsKey(name) || entry.kind() != ExportKind.SNAPSHOT) return;
+          if (toCreate.containsKey(name)
+              || repartitioned.containsKey(name)
+              || entry.kind() != ExportKind.SNAPSHOT) return;
           Iterator<String> ids = cluster.groups(name).iterator();
           entry.partitions().forEach(part -> groups.put(part.group(), ids.next()));
         });

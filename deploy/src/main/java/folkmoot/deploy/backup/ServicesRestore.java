@@ -8,12 +8,16 @@ import folkmoot.protocol.backup.RestoreRule;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.data.Counters;
 import folkmoot.protocol.lock.LockRule;
+import folkmoot.protocol.lock.QueueRule;
 import folkmoot.protocol.saga.Saga;
 import folkmoot.protocol.saga.SagaCodec;
+import folkmoot.protocol.saga.SagaStep;
 import folkmoot.protocol.saga.SagaStore;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -65,6 +69,28 @@ final class ServicesRestore {
     return unfinished;
   }
 
+  /** Tells whether an unfinished saga has a step in this keyspace of the backup. */
+  boolean hasUnfinishedSagasIn(String keyspace) {
+    Set<String> steps = new HashSet<>();
+    backup
+        .get()
+        .filter(ServicesRestore::isUnfinished)
+        .forEach(
+            saga -> steps.add(SagaStore.STEPS + saga.key().substring(SagaStore.SAGAS.length())));
+    return backup
+            .get()
+            .filter(
+                record ->
+                    steps.contains(record.key())
+                        && SagaCodec.steps(record.value()).stream()
+                            .anyMatch(
+                                step ->
+                                    step.action() instanceof SagaStep.Txn txn
+                                        && Keyspace.nameOf(txn.group()).equals(keyspace)))
+            .next()
+        != null;
+  }
+
   /** Tells whether a restore of this backup was interrupted in its last step. */
   boolean areSagasBegun() {
     return areSagasBegun;
@@ -94,7 +120,9 @@ final class ServicesRestore {
   }
 
   private static boolean isContent(BackupRecord record) {
-    return !record.key().equals(LockRule.GENERATION) && !record.key().equals(RESTORING);
+    String key = record.key();
+    boolean isOfQueue = key.startsWith(LockRule.key("")) && !QueueRule.lockOf(key).equals(key);
+    return !key.equals(LockRule.GENERATION) && !key.equals(RESTORING) && !isOfQueue;
   }
 
   private static boolean isUnfinished(BackupRecord record) {

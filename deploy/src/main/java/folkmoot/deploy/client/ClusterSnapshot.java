@@ -91,10 +91,11 @@ public record ClusterSnapshot(List<Finding> findings) {
         .max(Comparator.comparingLong(finding -> finding.status().path("term").asLong()));
   }
 
-  /** True if one node leads and every node says that it does. */
+  /** True if one node leads and every node with a copy of {@code default} says that it does. */
   public boolean agreed() {
     return findings.stream().filter(Finding::leads).count() == 1
         && findings.stream()
+            .filter(finding -> finding.status().path("keepsDefault").asBoolean(true))
             .allMatch(
                 finding ->
                     finding

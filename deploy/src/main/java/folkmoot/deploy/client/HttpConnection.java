@@ -18,8 +18,10 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * One HTTP/1.1 connection to a node; requests one after another, never sent twice.
@@ -119,18 +121,48 @@ public final class HttpConnection implements Closeable {
   public HttpAnswer exchange(
       String method, String target, byte[] body, Duration patience, Map<String, String> own)
       throws IOException {
-    reusable = false;
-    socket.setSoTimeout((int) patience.toMillis());
-    send(method, target, body, own);
-    String[] status = line().split(" ", 3);
-    if (status.length < 2 || !status[1].matches("\\d{3}")) {
-      throw new ProtocolException("not an HTTP status line");
-    }
+    String[] status = begin(method, target, body, patience, own);
     SortedMap<String, String> headers = headers();
     byte[] answer = body(headers);
     String connection = headers.getOrDefault("Connection", "");
     reusable = status[0].equals("HTTP/1.1") && !connection.equalsIgnoreCase("close");
     return new HttpAnswer(Integer.parseInt(status[1]), headers, answer);
+  }
+
+  /**
+   * Reads a stream of lines, until it ends or {@code lines} returns false.
+   *
+   * @return the answer if it is no stream
+   */
+  public Optional<HttpAnswer> follow(String target, Duration patience, Predicate<String> lines)
+      throws IOException {
+    int status = Integer.parseInt(begin("GET", target, new byte[0], patience, Map.of())[1]);
+    SortedMap<String, String> headers = headers();
+    if (status != 200) return Optional.of(new HttpAnswer(status, headers, body(headers)));
+    ByteArrayOutputStream text = new ByteArrayOutputStream();
+    for (int size = chunkSize(); size > 0; size = chunkSize()) {
+      for (byte each : bytes(size)) {
+        if (each != '\n') text.write(each);
+        else if (lines.test(text.toString(StandardCharsets.UTF_8))) text.reset();
+        else return Optional.empty();
+      }
+      if (text.size() > LARGEST_BODY) throw new ProtocolException("too long a line");
+      line();
+    }
+    return Optional.empty();
+  }
+
+  /** Sends a request, and returns the parts of the status line. */
+  private String[] begin(
+      String method, String target, byte[] body, Duration patience, Map<String, String> own)
+      throws IOException {
+    reusable = false;
+    socket.setSoTimeout((int) patience.toMillis());
+    send(method, target, body, own);
+    String[] status = line().split(" ", 3);
+    if (status.length < 2 || !status[1].matches("\\d{3}"))
+      throw new ProtocolException("not an HTTP status line");
+    return status;
   }
 
   @Override

@@ -49,6 +49,8 @@ public final class Commands {
     commands.put("get", GetCommand::new);
     commands.put("put", PutCommand::new);
     commands.put("delete", DeleteCommand::new);
+    commands.put("scan", ScanCommand::new);
+    commands.put("watch", WatchCommand::new);
     commands.put("increment", IncrCommand::new);
     commands.put("crdt", CrdtCommand::new);
     commands.put("load", LoadCommand::new);

@@ -1,20 +1,65 @@
 package folkmoot.deploy.command;
 
+import folkmoot.deploy.client.ClusterClient.Reply;
+import folkmoot.deploy.client.RetryingClient.Delivery;
 import folkmoot.deploy.terminal.ExitCode;
+import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
 
 @Command(
     name = "delete",
-    description = "Removes a key.",
-    footer = {"", "Sent again, as `moot put` is, while no node takes it; removed once."})
+    description = "Removes a key, or all keys of a range.",
+    footer = {"", "Sent again, as `moot put` is, while no node takes it; removed once."},
+    modelTransformer = DeleteCommand.OptionalKey.class)
 final class DeleteCommand extends WriteCommand {
+  @Mixin KeyRange range = new KeyRange();
+
   DeleteCommand(Dependencies dependencies) {
     super(dependencies);
   }
 
+  /** A range takes the place of the key. */
+  public static final class OptionalKey implements IModelTransformer {
+    @Override
+    public CommandSpec transform(CommandSpec command) {
+      PositionalParamSpec key = command.positionalParameters().get(0);
+      return command
+          .remove(key)
+          .addPositional(key.toBuilder().arity("0..1").required(false).build());
+    }
+  }
+
   @Override
   ExitCode run(Terminal terminal) {
-    return write("DELETE", path(), new byte[0], answer -> "deleted", terminal);
+    if ((key == null) == range.isAll())
+      throw Failure.usage(
+          "delete needs either a key, or --prefix, --from or --to (see `moot help delete`)");
+    return key == null
+        ? deleteRange(terminal)
+        : write("DELETE", path(), new byte[0], answer -> "deleted", terminal);
+  }
+
+  private ExitCode deleteRange(Terminal terminal) {
+    String path = range.path(keyspace == null ? "default" : keyspace);
+    long deleted = 0;
+    while (true) {
+      Delivery delivery = deliver("DELETE", path, new byte[0]);
+      Reply reply = delivery.last().orElseThrow();
+      if (delivery.code() != ExitCode.OK) {
+        if (deleted > 0) terminal.complain(deleted + " keys were deleted before this error");
+        return tell(reply, delivery.code(), "", terminal);
+      }
+      deleted += reply.answer().json().path("deleted").asLong();
+      if (!reply.answer().json().path("more").asBoolean()) break;
+      terminal.progress("deleting", deleted + " keys");
+    }
+    terminal.say("deleted " + deleted + (deleted == 1 ? " key" : " keys"));
+    terminal.result(object().put("deleted", deleted));
+    return ExitCode.OK;
   }
 }

@@ -1,8 +1,13 @@
 package folkmoot.deploy.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import folkmoot.deploy.client.ClusterClient;
 import folkmoot.deploy.client.KeyPath;
 import folkmoot.deploy.terminal.Failure;
+import folkmoot.deploy.terminal.Terminal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 
 /** A command about keyspaces. */
@@ -16,6 +21,31 @@ abstract class KeyspaceCommand extends AskingCommand {
   static String path(String name) {
     if (name.isEmpty()) throw Failure.usage("the name of the keyspace is empty");
     return PATH + "/" + KeyPath.segmentOf(name);
+  }
+
+  /** Returns the keyspaces that stop serving if one node fails; none if no node tells them. */
+  static List<String> fragile(ClusterClient client) {
+    List<String> names = new ArrayList<>();
+    try {
+      for (JsonNode keyspace :
+          client
+              .query("GET", PATH + "?timeout=1000", new byte[0], Duration.ofSeconds(2))
+              .answer()
+              .json()
+              .path("keyspaces"))
+        if (keyspace.path("canLoseNodes").asInt() == 0) names.add(keyspace.path("name").asText());
+    } catch (Failure silent) {
+      return List.of();
+    }
+    return names;
+  }
+
+  static void warnOfFragile(List<String> names, Terminal terminal) {
+    if (!names.isEmpty())
+      terminal.say(
+          "these keyspaces can lose no node: "
+              + String.join(", ", names)
+              + "; three nodes and `moot keyspace alter NAME --replicas 3` change that");
   }
 
   /** What a keyspace is, in one line. */

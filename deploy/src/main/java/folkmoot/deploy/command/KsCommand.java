@@ -22,11 +22,13 @@ final class KsCommand extends MootCommand {
         new KsCreateCommand(dependencies),
         new KsListCommand(dependencies),
         new KsDescribeCommand(dependencies),
+        new KsAlterCommand(dependencies),
         new KsDropCommand(dependencies));
   }
 
   @Override
   ExitCode run(Terminal terminal) {
-    throw Failure.usage("keyspace: create, list, describe or drop (see `moot keyspace --help`)");
+    throw Failure.usage(
+        "keyspace: create, list, describe, alter or drop (see `moot keyspace --help`)");
   }
 }

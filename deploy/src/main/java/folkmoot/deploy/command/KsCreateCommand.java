@@ -49,6 +49,13 @@ final class KsCreateCommand extends KeyspaceCommand {
   Integer partitions;
 
   @Option(
+      names = "--partition-by",
+      paramLabel = "PART",
+      description =
+          "What chooses the partition of a key: key, or tag for the text in its first {braces} (key).")
+  String partitionBy;
+
+  @Option(
       names = "--members",
       paramLabel = "NODES",
       split = ",",
@@ -75,7 +82,7 @@ final class KsCreateCommand extends KeyspaceCommand {
       names = "--conflicts",
       paramLabel = "POLICY",
       description =
-          "Of the same: siblings keeps all writes that did not know of each other, lww the latest.")
+          "Of the same: siblings keeps all writes that did not know of each other, lww the latest, merge the latest of each field.")
   String conflicts;
 
   @Option(
@@ -94,6 +101,7 @@ final class KsCreateCommand extends KeyspaceCommand {
     if (strategy != null) order.put("strategy", strategy);
     if (replicas != null) order.put("replicas", replicas);
     if (partitions != null) order.put("partitions", partitions);
+    if (partitionBy != null) order.put("partitionBy", partitionBy);
     if (concern != null) order.put("w", concern);
     if (readLevel != null) order.put("r", readLevel);
     if (conflicts != null) order.put("conflicts", conflicts);

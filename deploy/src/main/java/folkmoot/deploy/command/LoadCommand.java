@@ -1,13 +1,18 @@
 package folkmoot.deploy.command;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.deploy.client.ClusterClient;
 import folkmoot.deploy.client.ClusterSnapshot;
+import folkmoot.deploy.client.HttpAnswer;
+import folkmoot.deploy.client.Verdict;
 import folkmoot.deploy.cluster.ClusterNode;
+import folkmoot.deploy.load.Destination;
 import folkmoot.deploy.load.FileLoad;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
+import folkmoot.protocol.catalog.Partitioning;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +44,9 @@ final class LoadCommand extends MootCommand {
       paramLabel = "NODE",
       description = "Send to these only (the leader, the others if it fails).")
   List<String> names = List.of();
+
+  @Option(names = "--keyspace", paramLabel = "NAME", description = "Where the keys go (default).")
+  String keyspace = "default";
 
   @Option(names = "--connections", paramLabel = "C", description = "Requests under way (16).")
   int connections = 16;
@@ -75,7 +83,7 @@ final class LoadCommand extends MootCommand {
 
     FileLoad load =
         new FileLoad(
-            clusterId(),
+            clusterId() + (keyspace.equals("default") ? "" : "/" + keyspace),
             surroundings.home().loads(),
             new FileLoad.Settings(
                 targets(),
@@ -83,7 +91,8 @@ final class LoadCommand extends MootCommand {
                 connections,
                 batchLines,
                 Duration.ofSeconds(patienceSeconds),
-                skipBad));
+                skipBad,
+                destination()));
     FileLoad.Result result =
         file.equals("-")
             ? load.from(surroundings.in(), terminal)
@@ -108,6 +117,22 @@ final class LoadCommand extends MootCommand {
     if (code != ExitCode.OK) json.put("exitCode", code.number());
     terminal.result(json);
     return code;
+  }
+
+  private Destination destination() {
+    if (keyspace.equals("default")) return Destination.DEFAULT;
+    HttpAnswer answer = new ClusterClient(targets()).read(KeyspaceCommand.path(keyspace)).answer();
+    if (!answer.ok())
+      throw Failure.of(Verdict.of(answer, false), Terminal.plain(answer.error() + ": " + keyspace));
+    JsonNode found = answer.json();
+    List<String> features = found.path("features").valueStream().map(JsonNode::asText).toList();
+    if (!features.contains("put"))
+      throw Failure.usage("--keyspace " + keyspace + ": its strategy takes no puts");
+    return new Destination(
+        keyspace,
+        Partitioning.of(found.path(Partitioning.OPTION).asText()),
+        found.path("partitions").asInt(),
+        features.contains("batch"));
   }
 
   /** The nodes named; or the leader first, since that saves every request a forwarding. */

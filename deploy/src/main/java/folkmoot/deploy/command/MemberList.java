@@ -1,6 +1,7 @@
 package folkmoot.deploy.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Table;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -38,6 +40,14 @@ record MemberList(JsonNode body) {
             List.of(
                 "if they have too few nodes: `moot node add`",
                 "if they have lost too many copies: `moot recover`, or `moot keyspace drop`"));
+  }
+
+  MemberList only(Predicate<String> groups) {
+    ObjectNode some = body.deepCopy();
+    all(body.path("moves"))
+        .filter(move -> groups.test(move.path("group").asText()))
+        .forEach(some.putArray("moves")::add);
+    return new MemberList(some);
   }
 
   String progress() {

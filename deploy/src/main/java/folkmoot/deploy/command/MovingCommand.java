@@ -10,9 +10,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import picocli.CommandLine.Option;
 
-/** A command that changes the members, and waits until the copies have moved. */
+/** A command that changes the members or a keyspace, and waits until the copies have moved. */
 abstract class MovingCommand extends MembershipCommand {
   static final Duration POLL = Duration.ofMillis(250);
 
@@ -49,6 +50,12 @@ abstract class MovingCommand extends MembershipCommand {
    * @return the last list of nodes; empty if there was nothing to wait for
    */
   final Optional<Reply> awaitMoves(List<String> leaving, Terminal terminal) {
+    return awaitMoves(leaving, group -> true, terminal);
+  }
+
+  /** Waits only for the moves of some groups. */
+  final Optional<Reply> awaitMoves(
+      List<String> leaving, Predicate<String> groups, Terminal terminal) {
     if (noWait) return Optional.empty();
     long begun = System.nanoTime();
     long heard = begun;
@@ -59,7 +66,7 @@ abstract class MovingCommand extends MembershipCommand {
       String detail = "";
       if (reply.isPresent() && reply.get().answer().ok()) {
         heard = System.nanoTime();
-        MemberList members = new MemberList(reply.get().answer().json());
+        MemberList members = new MemberList(reply.get().answer().json()).only(groups);
         local().forgetRemoved(members, terminal);
         if (members.isSettled(leaving)) return reply;
         stage = members.progress() + local().absent(members);

@@ -92,8 +92,8 @@ final class RestoreCommand extends BackupFileCommand {
     List<String> warnings = new ArrayList<>(manifest.warnings());
     warn(warnings, terminal);
     if (!checksOnly) {
-      try (ClusterAccess cluster = connect()) {
-        Restore restore = new Restore(cluster, backup, chosen, terminal);
+      try (ClusterAccess cluster = connect();
+          Restore restore = new Restore(cluster, backup, chosen, terminal)) {
         warn(restore.warnings(), terminal);
         int shown = restore.warnings().size();
         if (!isDryRun) restore.run(aboveToken);

@@ -1,11 +1,14 @@
 package folkmoot.deploy.command;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import folkmoot.deploy.client.ClusterClient;
 import folkmoot.deploy.client.ClusterSnapshot;
 import folkmoot.deploy.client.Warnings;
 import folkmoot.deploy.cluster.NodeProcess;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Terminal;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -61,7 +64,16 @@ final class StatusCommand extends MootCommand {
         terminal.say(Terminal.plain(each.node().id() + " gives no status: " + each.problem()));
     if (isLocal)
       new LocalMembers(Optional.of(surroundings.home())).unfinished().forEach(terminal::say);
-    terminal.result(StatusReport.json(clusterSnapshot, warnings));
+    List<String> fragile =
+        clusterSnapshot.findings().stream()
+            .filter(each -> each.answers() && !warnings.notReady().containsKey(each.node().id()))
+            .findFirst()
+            .map(ready -> KeyspaceCommand.fragile(new ClusterClient(List.of(ready.node()))))
+            .orElse(List.of());
+    KeyspaceCommand.warnOfFragile(fragile, terminal);
+    ObjectNode result = StatusReport.json(clusterSnapshot, warnings);
+    fragile.forEach(result.putArray("keyspacesThatCanLoseNoNode")::add);
+    terminal.result(result);
     if (warnings.clusters().size() > 1) return ExitCode.VIOLATION;
     boolean anyone = clusterSnapshot.findings().stream().anyMatch(ClusterSnapshot.Finding::answers);
     return anyone ? ExitCode.OK : ExitCode.UNAVAILABLE;

@@ -42,6 +42,13 @@ abstract class WriteCommand extends KeyCommand {
       byte[] body,
       Function<HttpAnswer, String> sentence,
       Terminal terminal) {
+    Delivery delivery = deliver(method, path, body);
+    Reply last = delivery.last().orElseThrow();
+    return tell(last, delivery.code(), sentence.apply(last.answer()), terminal);
+  }
+
+  /** Returns a delivery with an answer. */
+  final Delivery deliver(String method, String path, byte[] body) {
     requireBetween("--retry-for", patienceSeconds, 0, 86_400);
     if (context != null && !context.matches("[A-Za-z0-9_-]*"))
       throw Failure.usage("--context must be the X-Causal-Context of a read, or empty");
@@ -49,8 +56,8 @@ abstract class WriteCommand extends KeyCommand {
     try (RetryingClient courier =
         new RetryingClient(nodes(), 0, patience, "moot", perhapsApplied -> {})) {
       Delivery delivery = courier.deliver(method, path, body, headers());
-      Reply last = delivery.last().orElseThrow(() -> unanswered(delivery));
-      return tell(last, delivery.code(), sentence.apply(last.answer()), terminal);
+      if (delivery.last().isEmpty()) throw unanswered(delivery);
+      return delivery;
     }
   }
 

@@ -1,9 +1,7 @@
 package folkmoot.deploy.load;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import folkmoot.deploy.client.KeyPath;
 import java.io.ByteArrayOutputStream;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,30 +62,21 @@ record Batch(long number, Map<String, Line> lines, LineReader.Position end, long
     return lines.keySet();
   }
 
-  /** What to send: one request for a single line, else the batch. */
-  Shipment shipment() {
-    return lines.size() == 1
-        ? Shipment.single(lines.values().iterator().next())
-        : new Shipment("POST", "/v1/keyspaces/default/batch", body());
-  }
-
-  /** The same, line by line, to find out which of them is refused. */
-  List<Line> singles() {
-    return new ArrayList<>(lines.values());
-  }
-
   /** A request. */
   record Shipment(String method, String path, byte[] body) {
-    static Shipment single(Line line) {
-      return new Shipment("PUT", KeyPath.of(line.key()), line.value());
+    /** Returns one request for a single line, and else a batch. */
+    static Shipment of(List<Line> lines, Destination to) {
+      return lines.size() == 1
+          ? new Shipment("PUT", to.pathOf(lines.get(0).key()), lines.get(0).value())
+          : new Shipment("POST", to.batchPath(), updates(lines));
     }
   }
 
-  private byte[] body() {
+  private static byte[] updates(List<Line> lines) {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     body.writeBytes(ascii("{\"updates\":{"));
     String comma = "\"";
-    for (Line line : lines.values()) {
+    for (Line line : lines) {
       body.writeBytes(ascii(comma));
       body.writeBytes(JsonStringEncoder.getInstance().quoteAsUTF8(line.key()));
       body.writeBytes(ascii("\":"));

@@ -35,7 +35,8 @@ public final class FileLoad {
       int connections,
       int batchLines,
       Duration patience,
-      boolean skipBad) {
+      boolean skipBad,
+      Destination destination) {
     public Settings {
       nodes = List.copyOf(nodes);
     }

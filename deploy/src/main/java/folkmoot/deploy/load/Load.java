@@ -6,6 +6,7 @@ import folkmoot.deploy.load.Batch.Shipment;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
@@ -115,8 +116,9 @@ final class Load {
   private void deliver(Batch batch) {
     RetryingClient client = idle.remove();
     try {
-      HttpAnswer answer = deliver(client, batch.shipment());
-      long skipped = answer.ok() ? 0 : singly(batch, client);
+      long skipped = 0;
+      for (List<Line> part : settings.destination().split(batch.lines().values()))
+        if (!deliver(client, part).ok()) skipped += singly(part, client);
       tally.loaded.addAndGet(batch.count() - skipped);
       watermark.acknowledged(batch);
     } finally {
@@ -124,15 +126,16 @@ final class Load {
     }
   }
 
-  private static HttpAnswer deliver(RetryingClient client, Shipment shipment) {
+  private HttpAnswer deliver(RetryingClient client, List<Line> lines) {
+    Shipment shipment = Shipment.of(lines, settings.destination());
     return client.insist(shipment.method(), shipment.path(), shipment.body());
   }
 
   /** A refused batch, line by line: the sentence of the refusal belongs to one of them. */
-  private long singly(Batch batch, RetryingClient client) {
+  private long singly(List<Line> lines, RetryingClient client) {
     long skipped = 0;
-    for (Line line : batch.singles()) {
-      HttpAnswer answer = deliver(client, Shipment.single(line));
+    for (Line line : lines) {
+      HttpAnswer answer = deliver(client, List.of(line));
       if (answer.ok()) continue;
       if (!settings.skipBad()) throw badLine(line.number(), answer.error());
       tally.skipped.incrementAndGet();

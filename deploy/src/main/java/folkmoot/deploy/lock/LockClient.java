@@ -56,12 +56,14 @@ public final class LockClient {
    */
   public Lease acquire(String owner, Duration wait) {
     long end = System.nanoTime() + wait.toNanos();
+    // The same key keeps the place in the queue from round to round.
+    Map<String, String> key = newKey();
     while (true) {
       long left = Math.max(0, (end - System.nanoTime()) / 1_000_000);
       String body =
           body().put("owner", owner).put("waitMs", Math.min(left, WAIT_MILLIS)).toString();
       HttpAnswer answer =
-          send("PUT", path, body, newKey(), ACQUIRE_TIMEOUT, ACQUIRE_PATIENCE.plusMillis(left))
+          send("PUT", path, body, key, ACQUIRE_TIMEOUT, ACQUIRE_PATIENCE.plusMillis(left))
               .orElseThrow(
                   () -> Failure.unavailable("no node can give the lock now: see `moot status`"))
               .answer();
@@ -72,7 +74,7 @@ public final class LockClient {
         throw Failure.of(
             ExitCode.PRECONDITION,
             "the lock is held by "
-                + Terminal.plain(answer.json().path("owner").asText())
+                + Terminal.plain(answer.json().path("owner").asText("an earlier waiter"))
                 + ": --wait says how long to wait for it");
       NodeProcess.rest(PAUSE);
     }

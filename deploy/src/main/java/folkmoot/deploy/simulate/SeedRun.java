@@ -73,7 +73,9 @@ public final class SeedRun {
         switch (asked.strategy()) {
           case "raft" -> raft(plan());
           case "pbft" -> pbft();
-          case "quorum" -> quorum();
+          case "quorum", "merge" -> quorum();
+          case "locks" -> groups(GroupsSimulation.Plan.withLockQueue());
+          case "alter" -> groups(GroupsSimulation.Plan.withAlteredKeyspaces());
           case "services" -> groups(GroupsSimulation.Plan.withServices());
           case "membership" -> groups(GroupsSimulation.Plan.withMembershipChanges());
           default -> plugin();
@@ -116,7 +118,8 @@ public final class SeedRun {
         throw Failure.usage("--nodes " + asked.nodes() + ": 3 or 5 with --strategy quorum");
       plan = plan.withNodes(Integer.parseInt(asked.nodes()));
     }
-    QuorumSimulation.Plan whole = plan.only(selection());
+    QuorumSimulation.Plan whole =
+        (asked.strategy().equals("merge") ? plan.withObjects() : plan).only(selection());
     return (seed, trace) -> QuorumSimulation.run(seed, whole, trace);
   }
 
@@ -135,7 +138,8 @@ public final class SeedRun {
   }
 
   private EngineSimulation.Plan planOfPlugin() {
-    List<String> hints = new ArrayList<>(List.of("raft, pbft, quorum, services or membership"));
+    List<String> hints =
+        new ArrayList<>(List.of("raft, pbft, quorum, merge, services, locks, membership or alter"));
     List<Plugin> plugins = Plugins.find(ConfigFactory.load(), hints::add).all();
     for (Plugin plugin : plugins) {
       for (EngineType type : plugin.types())

@@ -230,7 +230,17 @@ class DashboardIT {
           click(page, "Read");
           return page.textContent("#copies tr:has(th:text-is('all'))").contains("3 siblings");
         });
-    shows(page, "Key", "#copies", MARKUP);
+    page.fill("[name=key]", "<img");
+    click(page, "List keys with this prefix");
+    page.locator("[aria-label=items] button").click();
+    expect(page, "[name=key]").hasValue(MARKUP);
+    shows(page, "Key", "#copies", "3 siblings");
+    String lock = "{\"owner\":\"" + MARKUP + "\",\"ttlMs\":60000}";
+    assertThat(Http.send(cluster.port(1), "PUT", "/v1/locks/a?timeout=9000", lock).status())
+        .isEqualTo(200);
+    click(page, "Services");
+    click(page, "List");
+    shows(page, "Services", "#service-lists", MARKUP);
     shows(page, "Conflicts", "#conflict-rates", MARKUP);
     shows(page, "Latency", "#levels", "carts");
     click(page, "Logs");

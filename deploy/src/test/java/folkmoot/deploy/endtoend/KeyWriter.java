@@ -24,6 +24,7 @@ final class KeyWriter implements AutoCloseable {
   private final List<Integer> ports;
   private final List<Integer> acknowledged = new CopyOnWriteArrayList<>();
   private final List<String> violations = new CopyOnWriteArrayList<>();
+  private final List<String> failures = new CopyOnWriteArrayList<>();
   private final CompletableFuture<Void> running;
   private volatile boolean closed;
 
@@ -38,9 +39,10 @@ final class KeyWriter implements AutoCloseable {
   private void run() {
     Random random = new Random(keyspace.hashCode());
     for (int number = 1; !closed; number++) {
-      if (write(ports.get(random.nextInt(ports.size())), number)
-          .filter(HttpAnswer::ok)
-          .isPresent()) {
+      Optional<HttpAnswer> answer = write(ports.get(random.nextInt(ports.size())), number);
+      if (answer.filter(HttpAnswer::ok).isEmpty()) {
+        failures.add(answer.map(HttpAnswer::text).orElse("no answer"));
+      } else {
         acknowledged.add(number);
         int earlier = acknowledged.get(random.nextInt(acknowledged.size()));
         read(ports.get(random.nextInt(ports.size())), random.nextBoolean() ? number : earlier);
@@ -96,6 +98,10 @@ final class KeyWriter implements AutoCloseable {
       Poll.until(path(number) + " at " + port, PATIENCE, () -> read(port, number));
     }
     assertThat(violations).isEmpty();
+  }
+
+  List<String> failures() {
+    return failures;
   }
 
   @Override

@@ -85,7 +85,13 @@ class LoadTest {
         token,
         folder.resolve("loads"),
         new FileLoad.Settings(
-            List.of(node.as("node-1", folder)), false, 4, batchLines, patience, skipBad));
+            List.of(node.as("node-1", folder)),
+            false,
+            4,
+            batchLines,
+            patience,
+            skipBad,
+            Destination.DEFAULT));
   }
 
   private FileLoad.Result load() throws IOException {

@@ -14,6 +14,7 @@ public final class GroupLookup {
 
   /** Returns the groups that keep the keys of an operation. */
   public static List<Keyspace.Group> groups(Keyspace keyspace, Operation operation) {
+    if (operation instanceof Operation.Scan scan) return keyspace.groupsWith(scan.range().prefix());
     return keyspace.groups().size() == 1
         ? keyspace.groups()
         : keys(operation).stream().map(keyspace::groupOf).distinct().toList();
@@ -28,7 +29,7 @@ public final class GroupLookup {
             + groups.size()
             + " partitions of \""
             + keyspace.name()
-            + "\": an atomic request needs keys of one partition");
+            + "\": an atomic request needs keys of one partition. In a keyspace with \"partitionBy\":\"tag\", keys with the same {tag} share one");
   }
 
   private static Collection<String> keys(Operation operation) {
@@ -37,6 +38,7 @@ public final class GroupLookup {
     if (operation instanceof Operation.Conditional under) return List.of(under.write().key());
     if (operation instanceof Operation.Increment add) return List.of(add.key());
     if (operation instanceof Operation.Merge merge) return List.of(merge.key());
+    if (operation instanceof Operation.DeleteMerged delete) return List.of(delete.key());
     if (operation instanceof Operation.ReadMerged read) return List.of(read.key());
     if (operation instanceof Operation.EngineCall call) return List.of(call.key());
     if (operation instanceof Operation.PutAll all) return all.updates().keySet();

@@ -63,7 +63,10 @@ final class PartitionedScan {
     int keys = Math.min(range.limit(), 2 * range.limit() / groups + SPARE_KEYS);
     int bytes = Math.min(range.mostBytes(), 2 * (range.mostBytes() / groups) + SPARE_BYTES);
     return new Operation.Scan(
-        new ScanRange(range.prefix(), range.after(), keys, bytes), scan.level(), 0, scan.bound());
+        new ScanRange(range.prefix(), range.after(), keys, bytes, range.bounds()),
+        scan.level(),
+        0,
+        scan.bound());
   }
 
   /**
@@ -73,18 +76,19 @@ final class PartitionedScan {
   private Answer merge(ScanRange range) {
     List<ScanRange.Item> all = new ArrayList<>();
     SortedSet<String> nodes = new TreeSet<>();
-    SortedSet<String> ends = new TreeSet<>(BY_BYTES);
+    Comparator<String> order = range.reverse() ? BY_BYTES.reversed() : BY_BYTES;
+    SortedSet<String> ends = new TreeSet<>(order);
     for (ClientReply.Page page : pages) {
       all.addAll(page.items());
       nodes.add(page.served().nodeId());
       if (page.more()) ends.add(page.items().get(page.items().size() - 1).key());
     }
-    all.sort(Comparator.comparing(ScanRange.Item::key, BY_BYTES));
+    all.sort(Comparator.comparing(ScanRange.Item::key, order));
     List<ScanRange.Item> items = new ArrayList<>();
     long bytes = 0;
     for (ScanRange.Item item : all) {
       bytes += utf8(item.key()).length + item.value().length;
-      boolean isUnknown = !ends.isEmpty() && BY_BYTES.compare(item.key(), ends.first()) > 0;
+      boolean isUnknown = !ends.isEmpty() && order.compare(item.key(), ends.first()) > 0;
       boolean isFull =
           items.size() == range.limit() || (!items.isEmpty() && bytes > range.mostBytes());
       if (isUnknown || isFull) break;

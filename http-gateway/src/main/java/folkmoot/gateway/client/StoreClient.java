@@ -37,20 +37,20 @@ public record StoreClient(String self, ActorRef<Gateway.Command> gateway, Keyspa
    */
   public void execute(
       Keyspace keyspace, Operation operation, RequestOptions options, Consumer<Answer> answer) {
-    if (operation instanceof Operation.Scan scan && keyspace.groups().size() > 1) {
-      PartitionedScan merging = new PartitionedScan(scan, keyspace.groups().size(), answer);
-      for (Keyspace.Group group : keyspace.groups())
+    List<Keyspace.Group> groups = GroupLookup.groups(keyspace, operation);
+    if (operation instanceof Operation.Scan scan && groups.size() > 1) {
+      PartitionedScan merging = new PartitionedScan(scan, groups.size(), answer);
+      for (Keyspace.Group group : groups)
         submit(group.id(), merging.share(), options, merging::add);
       return;
     }
-    List<Keyspace.Group> groups = GroupLookup.groups(keyspace, operation);
     if (groups.size() == 1)
       submit(groups.get(0).id(), fitted(operation, groups.get(0)), options, answer);
     else answer.accept(new Answer.Replied(GroupLookup.refusal(keyspace, groups)));
   }
 
   /** A number of copies below a majority lets the leader answer before the commit. */
-  private static Operation fitted(Operation operation, Keyspace.Group group) {
+  static Operation fitted(Operation operation, Keyspace.Group group) {
     int members = Math.max(group.members().size(), group.settled().size());
     return operation instanceof Operation.Write write
             && write.concern() instanceof WriteConcern.Copies some

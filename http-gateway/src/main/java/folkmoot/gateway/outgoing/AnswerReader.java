@@ -2,12 +2,14 @@ package folkmoot.gateway.outgoing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import folkmoot.protocol.call.CallResult;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ProtocolException;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +27,7 @@ final class AnswerReader {
   private static final int MAX_HEAD_BYTES = 1 << 20;
   private static final int MAX_BODY_BYTES = 64 << 10;
 
-  /** The reader skips the rest of a longer line, and of a longer body. */
+  /** The reader skips the rest of a longer line. */
   private static final int KEPT_BYTES = 1024;
 
   private static final Pattern STATUS = Pattern.compile("(?s)HTTP/1\\.\\d +([1-9]\\d\\d)(\\s.*)?");
@@ -43,6 +45,7 @@ final class AnswerReader {
   private final Map<String, String> headers = new ConcurrentHashMap<>();
   private final ByteArrayOutputStream body = new ByteArrayOutputStream();
   private volatile int status;
+  private volatile boolean isWhole;
   private InputStream in = InputStream.nullInputStream();
   private int bytesLeft = MAX_HEAD_BYTES;
 
@@ -65,9 +68,26 @@ final class AnswerReader {
     while (status == 0) readHead();
     bytesLeft = MAX_BODY_BYTES;
     String length = headers.getOrDefault("content-length", "");
-    if (status == 101 || status == 204 || status == 304) return;
-    if (headers.containsKey("transfer-encoding")) readChunks();
-    else readBody(length.matches("\\d{1,9}") ? Integer.parseInt(length) : MAX_BODY_BYTES);
+    if (status == 101 || status == 204 || status == 304) readBody(0);
+    else if (headers.containsKey("transfer-encoding")) readChunks();
+    else if (length.matches("\\d{1,9}")) readBody(Integer.parseInt(length));
+    else readToEnd();
+    isWhole = true;
+  }
+
+  private void readToEnd() throws IOException {
+    try {
+      readBody(MAX_BODY_BYTES);
+    } catch (EOFException end) {
+      // Without a length, the connection ends the body.
+    }
+  }
+
+  /** Returns the body if all of it has come, and it is short UTF-8 text. */
+  Optional<String> wholeBody() {
+    if (!isWhole || body.size() > CallResult.MAX_ANSWER_BYTES) return Optional.empty();
+    return Optional.of(body.toString(UTF_8))
+        .filter(text -> Arrays.equals(text.getBytes(UTF_8), body.toByteArray()));
   }
 
   private void readHead() throws IOException {
@@ -99,7 +119,7 @@ final class AnswerReader {
   private void readBody(int bytes) throws IOException {
     for (int left = bytes; left > 0; left--) {
       int next = next();
-      if (body.size() < KEPT_BYTES) body.write(next);
+      if (body.size() <= CallResult.MAX_ANSWER_BYTES) body.write(next);
     }
   }
 

@@ -219,6 +219,11 @@ final class HttpCalls implements Participants {
               .map(
                   answer ->
                       AnswerRule.result(answer, participant.headers().values(), Instant.now()))
+              .map(
+                  told ->
+                      told instanceof CallResult.Succeeded && call.keepsAnswer()
+                          ? new CallResult.Succeeded(reader.wholeBody())
+                          : told)
               .orElse(new CallResult.Failed(cause, whyUnanswered, Duration.ZERO)));
     }
 

@@ -1,6 +1,9 @@
 package folkmoot.gateway.outgoing;
 
+import folkmoot.protocol.data.JsonValue;
 import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -30,6 +33,22 @@ public final class PathRule {
       return Optional.of(
           "escapes in a path are UTF-8, and stand for no control character and none of / \\ . % ; ? #");
     return Optional.empty();
+  }
+
+  /**
+   * Escapes a string or a number as one segment. Returns none if a server could read it as anything
+   * else.
+   */
+  public static Optional<String> segment(JsonValue value) {
+    String text =
+        value instanceof JsonValue.Text string
+            ? string.value()
+            : value instanceof JsonValue.Number ? value.text() : "";
+    String escaped =
+        URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20").replace("*", "%2A");
+    return text.isEmpty() || objection("/" + escaped).isPresent()
+        ? Optional.empty()
+        : Optional.of(escaped);
   }
 
   /** Returns the URL of a call, if its path is allowed and leaves origin and prefix unchanged. */

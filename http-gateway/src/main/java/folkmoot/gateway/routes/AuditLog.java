@@ -61,7 +61,8 @@ final class AuditLog {
     if (clearance.refusal().isPresent()) {
       refused("refused", request, route, clearance.refusal().get(), status);
     } else if (clearance.bearer().isPresent()
-        && route.right().role(request.method()).filter(AccessRole.ADMIN::equals).isPresent()) {
+        && (clearance.isAdministrative()
+            || route.right().role(request.method()).filter(AccessRole.ADMIN::equals).isPresent())) {
       // The path names the node, fault or saga. No route of administrators has a key.
       write("admin", request, route, status, "path=" + word(request.target().path()));
     }

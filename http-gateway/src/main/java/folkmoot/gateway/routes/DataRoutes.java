@@ -65,16 +65,15 @@ final class DataRoutes {
     this.offers = new Offers(directory.types());
     this.keys = new KeyRoute(settings, gateway, answers);
     this.batches = new BatchRoute(settings, gateway, answers);
-    this.scans = new ScanRoute(settings, gateway, answers);
+    this.scans = new ScanRoute(settings, gateway, answers, gate);
     this.increments = new IncrementRoute(settings, gateway, answers);
     this.replicas = new ReplicasRoute(settings, gateway, responses, answers);
     this.transactions = new TransactionRoute(settings, gateway, answers, gate);
     this.watches =
         new WatchRoute(
             shared.system(), settings, shared.behind(), responses, answers, shared.log());
-    this.merging =
-        new CrdtRoute(settings, gateway, responses, answers, replicas, watches, gate.catalog());
-    this.calls = new EngineCallRoute(settings, gateway, responses, answers);
+    this.merging = new CrdtRoute(settings, gateway, responses, answers, replicas, watches, gate);
+    this.calls = new EngineCallRoute(settings, gateway, responses, answers, gate);
   }
 
   CompletionStage<HttpResponse> serve(RequestInfo request, Body body, Route route)
@@ -119,15 +118,19 @@ final class DataRoutes {
     ReadLevel ofScans = ReadLevel.STRONG;
     if (request.keyspace().isPresent()) {
       EngineType type = offers.type(request.keyspace().get());
-      Feature feature = Offers.require(type, route, request.method());
-      if (type.calls().containsKey(feature))
+      boolean isPatch = route == Route.KEYSPACE_KEY && request.method().equals("PATCH");
+      if (isPatch && !type.offersPatch(request.keyspace().get().settings()))
+        throw BadRequest.bad(
+            "PATCH of a key needs a quorum keyspace with \"conflicts\":\"merge\"", "not_offered");
+      Feature feature = Offers.require(type, route, isPatch ? "PUT" : request.method());
+      if (type.calls().containsKey(feature) && !(route == Route.KEYS && request.writes()))
         return calls.serve(request, body, type, feature, Route.firstSegment(rest));
       if (type.features().contains(Feature.CRDT_OPERATION))
         return merging.serve(request, body, route, rest);
       if (!type.readLevels().contains(ofScans)) ofScans = ReadLevel.EVENTUAL;
     }
     return switch (route) {
-      case KEYS -> scans.serve(request.reading(), ofScans);
+      case KEYS -> scans.serve(request, ofScans);
       case BATCH -> batches.serve(request, body);
       case TRANSACTION -> transactions.serve(request, body);
       case WATCH -> watches.serve(request.reading());

@@ -104,10 +104,14 @@ final class Routes {
     Body text = request.writes() ? request.form().plain(body) : body;
     return switch (route) {
       case KEYSPACES -> keyspaces.all(request, text);
-      case KEYSPACE -> keyspaces.one(request, Route.after(Route.KEYSPACES_PREFIX, path));
+      case KEYSPACE -> keyspaces.one(request, text, Route.after(Route.KEYSPACES_PREFIX, path));
       case KEY, KEYSPACE_KEY, KEYS, INCREMENT, OPS, REPLICAS, BATCH, TRANSACTION, WATCH ->
           data.serve(request, text, route);
-      case LOCK,
+      case LOCKS,
+          LOCK_WATCH,
+          STREAMS,
+          CONSUMERS,
+          LOCK,
           LOCK_RENEWAL,
           STREAM_EVENTS,
           STREAM_SUBSCRIPTION,

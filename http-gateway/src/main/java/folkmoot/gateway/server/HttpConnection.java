@@ -1,5 +1,6 @@
 package folkmoot.gateway.server;
 
+import folkmoot.gateway.routes.common.RequestInfo;
 import io.netty.channel.Channel;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -91,6 +92,7 @@ final class HttpConnection implements Attributes.Attribute {
   private volatile CompletableFuture<HttpResponse> response = new CompletableFuture<>();
   private volatile AsyncCallback<Runnable> inStream;
   private volatile Logic logic;
+  private volatile boolean hasClientLeft;
 
   // All stages of a connection run in one actor, which alone uses the fields below.
 
@@ -143,7 +145,11 @@ final class HttpConnection implements Attributes.Attribute {
     isServing = true;
     hasPartOfHead = false;
     hasLongRequest = !request.entity().isStrict();
-    response = routes.apply(request).toCompletableFuture();
+    response =
+        routes
+            .apply(
+                request.addAttribute(RequestInfo.IS_CLOSED, () -> hasClientLeft || closed.isDone()))
+            .toCompletableFuture();
     return response;
   }
 
@@ -290,6 +296,7 @@ final class HttpConnection implements Attributes.Attribute {
 
       @Override
       public void onUpstreamFinish() {
+        hasClientLeft = true;
         endInput();
         if (isClosed(FROM_HTTP)) complete(TO_CLIENT);
       }

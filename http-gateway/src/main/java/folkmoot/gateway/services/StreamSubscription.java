@@ -34,8 +34,12 @@ public final class StreamSubscription {
   /** The subscriber is gone. */
   public record Close() implements Command {}
 
-  /** The next events in order; none if none has come. */
-  public record Batch(List<StreamEvent> events) {}
+  /**
+   * The next events in order; none if none has come.
+   *
+   * @param isCaughtUp this node had no further event
+   */
+  public record Batch(List<StreamEvent> events, boolean isCaughtUp) {}
 
   private record Scanned(Optional<ClientReply> reply, Consumer<ClientReply.Page> then)
       implements Command {}
@@ -64,6 +68,7 @@ public final class StreamSubscription {
   private long delivered;
   private long index;
   private boolean isBusy;
+  private boolean hasMore = true;
 
   private StreamSubscription(
       ActorContext<Command> context,
@@ -152,6 +157,7 @@ public final class StreamSubscription {
   }
 
   private void onPage(ClientReply.Page page) {
+    hasMore = page.more();
     if (page.items().isEmpty()) {
       isBusy = true;
       context.spawnAnonymous(
@@ -184,7 +190,8 @@ public final class StreamSubscription {
 
   private void deliver(List<StreamEvent> events) {
     timers.cancel(new Heartbeat());
-    subscriber.ifPresent(waiting -> waiting.tell(new Batch(events)));
+    subscriber.ifPresent(
+        waiting -> waiting.tell(new Batch(events, !hasMore && positions.isEmpty())));
     subscriber = Optional.empty();
   }
 }

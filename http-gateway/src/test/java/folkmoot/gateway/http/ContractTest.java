@@ -139,6 +139,7 @@ class ContractTest {
     increment();
     transaction();
     merging();
+    patch();
     keyspaces();
     nodes();
     disk();
@@ -209,6 +210,12 @@ class ContractTest {
     probe(door, "GET", SCAN, SCAN + "?prefix=scan-&limit=2", "");
     probe(door, "GET", SCAN, SCAN + "?prefix=scan-", "");
     probe(door, "GET", SCAN, SCAN + "?cursor=x", "");
+    probe(door, "GET", SCAN, SCAN + "?prefix=scan-&values=false", "");
+    probe(door, "DELETE", SCAN, SCAN + "?prefix=scan-", "");
+    probe(door, "DELETE", SCAN, SCAN, "");
+    probe(door, "DELETE", SCAN, elsewhere(SCAN) + "?prefix=a", "");
+    for (String trouble : new String[] {"!overloaded", "!unavailable", "!reused", "!unknown"})
+      probe(door, "DELETE", SCAN, SCAN + "?timeout=200&prefix=" + trouble, "");
     for (String trouble : new String[] {"!overloaded", "!unavailable", "!silence", "!seen-lost"})
       probe(door, "GET", SCAN, SCAN + "?timeout=200&prefix=" + trouble, "");
   }
@@ -268,6 +275,21 @@ class ContractTest {
     String watch = WATCH.replace("{keyspace}", "merging");
     for (String query : new String[] {"prefix=!slow", "from=1", "prefix=!too-many"})
       probe(door, "GET", WATCH, watch + "?" + query, "");
+  }
+
+  private void patch() {
+    door.send(
+        "POST", KEYSPACES, "{\"name\":\"fields\",\"strategy\":\"quorum\",\"conflicts\":\"merge\"}");
+    String at = V1_KEY.replace("{keyspace}", "fields");
+    for (String key : new String[] {"k", "!overloaded", "!unavailable", "!unknown"})
+      probe(door, "PATCH", V1_KEY, at.replace("{key}", key) + "?timeout=200", "{}");
+    probe(door, "PATCH", V1_KEY, at.replace("{key}", "k"), "{}" + " ".repeat(2000));
+    probe(door, "PATCH", V1_KEY, V1_KEY.replace("{key}", "k"), "{}");
+    probe(door, "PATCH", V1_KEY, elsewhere(V1_KEY), "{}");
+    for (String name :
+        new String[] {"fields", "fields?w=1", "nowhere", "moving", "unavailable", "unknown"})
+      probe(door, "PATCH", KEYSPACE, KEYSPACE.replace("{keyspace}", name), "{\"replicas\":2}");
+    door.send("DELETE", KEYSPACES + "/fields", "");
   }
 
   private static String merging(String key) {

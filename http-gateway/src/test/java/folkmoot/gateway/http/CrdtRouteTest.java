@@ -236,7 +236,7 @@ class CrdtRouteTest {
   void whatNeedsALogIsNotOffered() {
     String[][] requests = {
       {"PUT", "/keys/k", "1"},
-      {"DELETE", "/keys/k", ""},
+      {"DELETE", "/keys?prefix=k", ""},
       {"POST", "/keys/k/increment", ""},
       {"POST", "/batch", "{\"updates\":{\"k\":1}}"},
       {"POST", "/txn", "{\"then\":[]}"},

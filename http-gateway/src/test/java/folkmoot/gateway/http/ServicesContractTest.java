@@ -81,6 +81,7 @@ class ServicesContractTest {
     JsonNode token = probe(200, "PUT " + LOCK, "a", HOLDER).get("fencingToken");
     probe(409, "PUT " + LOCK, "a", HOLDER);
     probe(200, "GET " + LOCK, "a", "");
+    assertThat(probe(200, "GET /v1/locks", "", "").get("locks")).hasSize(1);
     for (int status : List.of(200, 409)) {
       probe(status, "POST " + LOCK + "/renew", "a", "{'ttlMs':9,'fencingToken':" + token + "}");
       probe(status, "DELETE " + LOCK + "?fencingToken=" + token, "a", "");
@@ -105,12 +106,15 @@ class ServicesContractTest {
     for (String query : List.of("?limit=1", "?consistency=bounded_staleness&max_lag=1"))
       assertThat(probe(200, "GET " + EVENTS + query, "s", "").get("events")).isNotEmpty();
     probe(200, "DELETE " + EVENTS + "?before=2", "s", "");
-    for (String path : List.of("/v1/streams/{id}/subscribe", "/v1/streams/subscribe")) {
-      HttpResponse<String> head = server.send("HEAD", path.replace("{id}", "s"), "");
+    for (String path :
+        List.of("/v1/streams/{id}/subscribe", "/v1/streams/subscribe", LOCK + "/watch")) {
+      HttpResponse<String> head = server.send("HEAD", path.replaceFirst("\\{\\w+}", "s"), "");
       assertThat(head.headers().firstValue("Content-Type")).contains("text/event-stream");
       seen.add("GET " + path + " " + head.statusCode());
     }
     probe(200, "PUT " + CONSUMER, "c", "{'position':1,'reset':false}");
+    for (String kind : List.of("streams", "consumers"))
+      assertThat(probe(200, "GET /v1/" + kind, "", "").get(kind)).hasSize(1);
     for (int status : List.of(200, 404))
       for (String method : List.of("GET ", "DELETE ")) probe(status, method + CONSUMER, "c", "");
   }

@@ -31,7 +31,8 @@ import java.util.TreeSet;
  * disks}, {@code level}, {@code keys} and {@code keyspaces}. A keyspace has its settings and, in
  * {@code placement}, the members of each partition as {@code [node id, disk id]}.
  *
- * <p>{@code formerNames} and a keyspace's {@code versionBase} are absent while they say nothing.
+ * <p>{@code formerNames} and a keyspace's {@code versionBase}, {@code sizing} and {@code next} are
+ * absent while they say nothing.
  *
  * <p>Later releases may add fields and strategies to this format. A node keeps fields that it does
  * not know: it writes a catalog on top of the one that it has read. Every release gives each
@@ -110,22 +111,27 @@ public final class CatalogCodec {
     long versionBase = keyspace.groups().get(0).versionBase();
     if (versionBase > 0) json.put("versionBase", versionBase);
     json.put("strategy", settings.strategy().toUpperCase(Locale.ROOT));
-    json.put("replicas", settings.replicas());
-    settings.concern().ifPresent(concern -> json.put("w", concern));
-    if (!settings.options().isEmpty()) {
-      ObjectNode options = json.putObject("options");
-      settings.options().forEach(options::put);
-    }
-    ArrayNode members = json.putArray("members");
-    settings.members().forEach(members::add);
+    write(settings, json);
     ArrayNode placement = json.putArray("placement");
     for (Keyspace.Group group : keyspace.groups())
       TopologyCodec.write(group.founders(), placement.addArray());
     return json;
   }
 
+  private static void write(KeyspaceSettings settings, ObjectNode json) {
+    json.put("replicas", settings.replicas());
+    settings.concern().ifPresent(concern -> json.put("w", concern));
+    if (!settings.options().isEmpty())
+      settings.options().forEach(json.withObjectProperty("options")::put);
+    settings.members().forEach(json.putArray("members")::add);
+  }
+
   private static ObjectNode withChanges(Keyspace keyspace, ObjectNode json) {
-    json.put("replicas", keyspace.settings().replicas());
+    write(keyspace.settings(), json);
+    json.remove(List.of("sizing", "next"));
+    if (keyspace.sizing() != Keyspace.Sizing.usualOf(keyspace.name()))
+      json.put("sizing", keyspace.sizing().name());
+    keyspace.next().ifPresent(next -> write(next, json.putObject("next")));
     for (Keyspace.Group group : keyspace.groups())
       if (group.revision() > 0)
         TopologyCodec.write(
@@ -193,18 +199,12 @@ public final class CatalogCodec {
   }
 
   private static Keyspace keyspace(JsonNode from) {
-    SortedSet<String> members = names(from.required("members"));
+
     List<SortedSet<Voter>> placement = new ArrayList<>();
     for (JsonNode partition : from.required("placement"))
       placement.add(TopologyCodec.voters(partition));
-    KeyspaceSettings settings =
-        new KeyspaceSettings(
-            from.required("strategy").asText().toLowerCase(Locale.ROOT),
-            from.required("replicas").asInt(),
-            placement.size(),
-            members,
-            Optional.ofNullable(from.get("w")).map(JsonNode::asText),
-            texts(from.path("options")));
+    String strategy = from.required("strategy").asText().toLowerCase(Locale.ROOT);
+    KeyspaceSettings settings = settings(from, strategy, placement.size());
     Keyspace created =
         Keyspace.of(
                 from.required("name").asText(),
@@ -218,6 +218,19 @@ public final class CatalogCodec {
         settings,
         created.groups().stream()
             .map(group -> TopologyCodec.changed(group, from.path("groups").path(group.id())))
-            .toList());
+            .toList(),
+        Keyspace.Sizing.valueOf(from.path("sizing").asText(created.sizing().name())),
+        Optional.ofNullable(from.get("next"))
+            .map(next -> settings(next, strategy, placement.size())));
+  }
+
+  private static KeyspaceSettings settings(JsonNode from, String strategy, int partitions) {
+    return new KeyspaceSettings(
+        strategy,
+        from.required("replicas").asInt(),
+        partitions,
+        names(from.required("members")),
+        Optional.ofNullable(from.get("w")).map(JsonNode::asText),
+        texts(from.path("options")));
   }
 }

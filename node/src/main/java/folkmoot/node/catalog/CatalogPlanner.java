@@ -69,6 +69,8 @@ record CatalogPlanner(
    */
   Plan plan(CatalogRequest request, Catalog catalog) {
     if (request instanceof CatalogRequest.Drop drop) return drop(drop.name(), catalog);
+    if (request instanceof CatalogRequest.Alter alter)
+      return new AlterPlanner(this, catalog).plan(alter.name(), alter.change());
     if (request instanceof CatalogRequest.Replace replace)
       return membership.replace(replace, catalog);
     if (request instanceof CatalogRequest.AddNode add) return membership.add(add.nodeId(), catalog);
@@ -107,7 +109,7 @@ record CatalogPlanner(
             .or(() -> catalog.check(settings));
     if (invalid.isPresent())
       return new Refuse(new CatalogReply.Refused(invalid.get().field(), invalid.get().reason()));
-    SortedSet<String> behind = below(type.level(), catalog);
+    SortedSet<String> behind = below(type.level(settings), catalog);
     if (!behind.isEmpty())
       return new AwaitNews(new CatalogReply.NotAllUpdated(type.strategy(), behind));
     List<SortedSet<Voter>> placement = type.place(name, settings, sites);
@@ -124,10 +126,20 @@ record CatalogPlanner(
     Optional<InvalidSetting> tooMany = copies.check(next, name);
     if (tooMany.isPresent())
       return new Refuse(new CatalogReply.Refused(tooMany.get().field(), tooMany.get().reason()));
+    boolean grows =
+        type.growsWithCluster()
+            && asked.settings().replicas() == KeyspaceSettings.USUAL
+            && settings.replicas() < Keyspace.Sizing.GROWN;
+    if (grows)
+      next =
+          next.with(
+              next.find(name)
+                  .orElseThrow()
+                  .with(settings, Keyspace.Sizing.GROWING, Optional.empty()));
     boolean hasVersions = type.exportKind().equals(Optional.of(ExportKind.SNAPSHOT));
     if (hasVersions && membership.placement().rule().wasUsed(catalog, name))
       next = withBase(next, name, clockBase);
-    return new Write(next.atLevel(type.level()).sealed(seals.get()));
+    return new Write(next.atLevel(type.level(settings)).sealed(seals.get()));
   }
 
   /** While a node lacks the level, the versions begin at 1, as in its release. */
@@ -167,7 +179,7 @@ record CatalogPlanner(
   }
 
   /** Returns the members that may not have reached a level. */
-  private SortedSet<String> below(int level, Catalog catalog) {
+  SortedSet<String> below(int level, Catalog catalog) {
     if (level <= catalog.level()) return new TreeSet<>();
     return membership
         .levels()

@@ -230,6 +230,13 @@ final class CatalogRequestHandler {
       String disk = known.catalog().disks().of(replace.nodeId()).orElseThrow();
       return end(new CatalogReply.Replaced(replace.nodeId(), disk));
     }
+    if (request instanceof CatalogRequest.Alter alter)
+      return end(
+          known
+              .catalog()
+              .find(alter.name())
+              .<CatalogReply>map(CatalogReply.Altered::new)
+              .orElse(new CatalogReply.NoKeyspace(alter.name())));
     if (request instanceof CatalogRequest.RecordKeys) return end(new CatalogReply.KeysRecorded());
     if (request instanceof CatalogRequest.RecordRecovery recovery)
       return end(new CatalogReply.Recovered(recovery.survivors()));

@@ -8,10 +8,12 @@ import folkmoot.crdt.update.Refusal;
 import folkmoot.crdt.update.ReplicatedType;
 import folkmoot.crdt.update.UpdateContext;
 import folkmoot.protocol.crdt.Copies;
+import folkmoot.protocol.merge.Update;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.apache.pekko.cluster.ddata.AbstractDeltaReplicatedData;
 import org.apache.pekko.cluster.ddata.ReplicatedDelta;
 
@@ -26,9 +28,11 @@ final class Batch {
   private final List<Bucket> above;
   private final BucketRules rules;
   private final UpdateContext at;
+  private final ToLongFunction<String> generations;
   private final List<Optional<UpdateResult>> updateResult = new ArrayList<>();
   private Bucket before;
   private Bucket after;
+  private List<String> changedKeys = List.of();
 
   /**
    * @param above the buckets on its path, as they are known
@@ -38,7 +42,9 @@ final class Batch {
       List<BucketWrite> writes,
       List<Bucket> above,
       BucketRules rules,
-      UpdateContext at) {
+      UpdateContext at,
+      ToLongFunction<String> generations) {
+    this.generations = generations;
     this.bucket = bucket;
     this.writes = List.copyOf(writes);
     this.above = List.copyOf(above);
@@ -61,12 +67,27 @@ final class Batch {
   private <T extends AbstractDeltaReplicatedData<T, T> & ReplicatedDelta> void run(
       ReplicatedType<T> type, Predicate<BucketWrite> belongsHere, Optional<Refusal> full) {
     BatchUpdate<T> batchUpdate =
-        new BatchUpdate<>(rules, bucket.name(), type, before, key -> joined(type, key, above));
+        new BatchUpdate<>(
+            rules,
+            bucket.name(),
+            type,
+            before,
+            key -> joined(type, key, generations.applyAsLong(key), above),
+            generations);
     for (BucketWrite write : writes) {
+      if (write.action() instanceof BucketWrite.Clear) {
+        updateResult.add(Optional.of(new UpdateResult.Cleared()));
+        continue;
+      }
+      if (write.action() instanceof BucketWrite.Count count
+          && count.generation() != generations.applyAsLong(write.key())) {
+        updateResult.add(Optional.of(new UpdateResult.Cleared()));
+        continue;
+      }
       Optional<Outcome<T>> outcome;
       if (!belongsHere.test(write)) outcome = Optional.empty();
       else if (full.isEmpty())
-        outcome = batchUpdate.edit(write.key(), value -> type.update(value, write.update(), at));
+        outcome = batchUpdate.edit(write.key(), value -> type.update(value, update(write), at));
       else
         outcome =
             Optional.of(
@@ -76,6 +97,17 @@ final class Batch {
       if (COLLECTIONS.contains(type)) shareIfLarge(write.key());
     }
     after = batchUpdate.after();
+    changedKeys = after.deltaData().map(delta -> delta.keysFrom("")).orElse(List.of());
+    // A deletion wins over the updates of its batch: they are concurrent with it.
+    for (BucketWrite write : writes)
+      if (write.action() instanceof BucketWrite.Clear clear)
+        after = after.cleared(write.key(), clear.generation());
+  }
+
+  private static Update update(BucketWrite write) {
+    return write.action() instanceof BucketWrite.Count count
+        ? new Update.Increment(count.chunks())
+        : ((BucketWrite.Apply) write.action()).update();
   }
 
   /**
@@ -93,11 +125,12 @@ final class Batch {
 
   private <T extends AbstractDeltaReplicatedData<T, T> & ReplicatedDelta> Outcome<T> withoutGrowth(
       ReplicatedType<T> type, T value, BucketWrite write, Refusal full) {
-    Outcome<T> outcome = type.update(value, write.update(), at);
+    Outcome<T> outcome = type.update(value, update(write), at);
     boolean grows =
         outcome instanceof Outcome.Made<T> made
             && made.value().deltaData().isPresent()
-            && (!before.has(write.key()) || type.grows(value, made.value()));
+            && (!before.has(write.key(), generations.applyAsLong(write.key()))
+                || type.grows(value, made.value()));
     return grows ? new Outcome.Refused<>(full) : outcome;
   }
 
@@ -106,9 +139,9 @@ final class Batch {
     return Math.max(0, after.heapBytes() - before.heapBytes());
   }
 
-  /** Returns the keys that it changes. */
+  /** Returns the keys that it updates. */
   List<String> changedKeys() {
-    return after.deltaData().map(delta -> delta.keysFrom("")).orElse(List.of());
+    return changedKeys;
   }
 
   /** Made of what there is of the bucket by now. Called by the replicator, on its own thread. */
@@ -127,10 +160,10 @@ final class Batch {
 
   /** What these buckets together have of a key. */
   static <T extends AbstractDeltaReplicatedData<T, T> & ReplicatedDelta> Optional<T> joined(
-      ReplicatedType<T> type, String key, List<Bucket> of) {
+      ReplicatedType<T> type, String key, long generation, List<Bucket> of) {
     Optional<T> all = Optional.empty();
     for (Bucket bucket : of) {
-      Optional<T> more = bucket.value(type, key);
+      Optional<T> more = bucket.value(type, key, generation);
       if (more.isPresent()) all = Optional.of(all.map(more.get()::mergeData).orElse(more.get()));
     }
     return all;

@@ -18,13 +18,45 @@ record BucketWrite(
     String group,
     String key,
     String type,
-    Update update,
+    Action action,
     Copies copies,
     Duration timeLeft,
     Then then) {
 
+  /** Says what is done to the key. */
+  sealed interface Action {}
+
+  /** Updates the value of the present generation. */
+  record Apply(Update update) implements Action {}
+
+  /** Counts more chunks of a text, unless that was deleted meanwhile. */
+  record Count(int chunks, long generation) implements Action {}
+
+  /** Drops what one bucket has of the key from before a generation. */
+  record Clear(BucketState bucket, long generation) implements Action {}
+
   static Duration leastTimeLeft(List<BucketWrite> writes) {
     return writes.stream().map(BucketWrite::timeLeft).min(Duration::compareTo).orElseThrow();
+  }
+
+  /** Returns a listener that counts the write as one of several. */
+  static Then counted(PendingAcks pendingAcks) {
+    return new Then() {
+      @Override
+      public void done(UpdateResult updateResult) {
+        pendingAcks.good();
+      }
+
+      @Override
+      public void unknown(UpdateResult updateResult, String why) {
+        pendingAcks.trouble(why);
+      }
+
+      @Override
+      public void undone(String why) {
+        pendingAcks.trouble(why);
+      }
+    };
   }
 
   /** What follows: one of these is called, once. */

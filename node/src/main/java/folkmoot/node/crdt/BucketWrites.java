@@ -96,6 +96,7 @@ final class BucketWrites {
   }
 
   private BucketState target(BucketWrite write, boolean isFull) {
+    if (write.action() instanceof BucketWrite.Clear clear) return clear.bucket();
     BucketState changing = unwritten.get(new KeyId(write.group(), write.type(), write.key()));
     if (changing != null) return changing;
     return isFull ? buckets.holder(write) : buckets.leaf(write);
@@ -276,7 +277,14 @@ final class BucketWrites {
             : Bucket.empty(bucket.name().held());
     buckets.hear(bucket, before);
     List<Bucket> above = buckets.above(bucket).stream().map(BucketState::latest).toList();
-    Batch batch = new Batch(bucket, writes, above, rules, now.get());
+    Batch batch =
+        new Batch(
+            bucket,
+            writes,
+            above,
+            rules,
+            now.get(),
+            key -> buckets.generation(bucket.name().group(), key));
     boolean isFull = isFull(bucket.name().type());
     try {
       batch.run(

@@ -56,6 +56,8 @@ final class Buckets {
 
     /** Buckets of which nothing was heard yet. */
     int unknown;
+
+    boolean hasDeletions;
   }
 
   Buckets(
@@ -132,6 +134,7 @@ final class Buckets {
       ReplicatedType<?> used = ReplicatedType.named(type).orElseThrow();
       kept.get(bucket.name().group()).used.put(type, used);
     }
+    if (after.hasGenerations()) kept.get(bucket.name().group()).hasDeletions = true;
     bytes += after.bytes() - before.bytes();
     meters.holds(filled, bytes);
     if (after.isSplit() && !before.isSplit()) {
@@ -218,8 +221,38 @@ final class Buckets {
 
   /** Whether there is anything under this key as one of the type. */
   boolean has(String group, ReplicatedType<?> type, String key) {
-    for (Bucket bucket : buckets(path(group, type, key))) if (bucket.has(key)) return true;
+    long generation = generation(group, key);
+    for (Bucket bucket : buckets(path(group, type, key)))
+      if (bucket.has(key, generation)) return true;
     return false;
+  }
+
+  /** Tells whether this node knows that keys of the group are deleted now and then. */
+  boolean hasDeletions(String group) {
+    return kept.containsKey(group) && kept.get(group).hasDeletions;
+  }
+
+  /** Returns the highest generation of the key. Only values of that generation count. */
+  long generation(String group, String key) {
+    if (!hasDeletions(group)) return 0;
+    long generation = 0;
+    for (BucketState bucket : holders(group, key))
+      generation = Math.max(generation, bucket.latest().generation(key));
+    return generation;
+  }
+
+  /** Returns the buckets of all types that have a value or a marker of the key. */
+  List<BucketState> holders(String group, String key) {
+    List<BucketState> holders = new ArrayList<>();
+    if (!kept.containsKey(group)) return holders;
+    for (ReplicatedType<?> type : kept.get(group).used.values())
+      for (BucketName name : path(group, type, key))
+        if (bucket(name).latest().has(key)) holders.add(bucket(name));
+    return holders;
+  }
+
+  BucketState root(String group, ReplicatedType<?> type) {
+    return bucket(BucketName.root(group, type.name()));
   }
 
   /** The types of which there is something under this key, by their names. */
@@ -268,7 +301,8 @@ final class Buckets {
    */
   <T extends AbstractDeltaReplicatedData<T, T> & ReplicatedDelta> Optional<T> value(
       String group, ReplicatedType<?> type, ReplicatedType<T> keptAs, String key) {
-    return Batch.joined(keptAs, key, buckets(rules.reading().of(path(group, type, key))));
+    return Batch.joined(
+        keptAs, key, generation(group, key), buckets(rules.reading().of(path(group, type, key))));
   }
 
   /**
@@ -305,16 +339,20 @@ final class Buckets {
               if (trouble.isPresent()) then.accept(trouble);
               else readMore(group, key, copies, patience, asked, then);
             });
-    for (BucketState bucket : more) {
-      quorums.get(
-          bucket.key(),
+    for (BucketState bucket : more)
+      read(
+          bucket,
           copies,
           patience,
-          response -> {
-            if (got(bucket, response)) pendingAcks.good();
+          isRead -> {
+            if (isRead) pendingAcks.good();
             else pendingAcks.trouble(notRead());
           });
-    }
+  }
+
+  /** Asks so many nodes for one bucket, and tells whether they have answered. */
+  void read(BucketState bucket, Copies copies, Duration patience, Consumer<Boolean> then) {
+    quorums.get(bucket.key(), copies, patience, response -> then.accept(got(bucket, response)));
   }
 
   String notRead() {

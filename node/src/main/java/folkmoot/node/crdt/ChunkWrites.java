@@ -5,7 +5,6 @@ import folkmoot.crdt.ReplicaId;
 import folkmoot.crdt.text.TextDocument;
 import folkmoot.crdt.update.ReplicatedType;
 import folkmoot.protocol.crdt.Copies;
-import folkmoot.protocol.merge.Update;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -63,7 +62,7 @@ final class ChunkWrites {
       List<TextDocument> all,
       int change) {
     private ChunkName name(int index) {
-      return new ChunkName(document.group(), document.name(), by, index);
+      return new ChunkName(document.group(), document.name(), document.generation(), by, index);
     }
   }
 
@@ -107,7 +106,8 @@ final class ChunkWrites {
         new BucketWrite.Then() {
           @Override
           public void done(UpdateResult updateResult) {
-            keep(written, then);
+            if (updateResult instanceof UpdateResult.Cleared) then.undone(Deletions.MEANWHILE);
+            else keep(written, then);
           }
 
           @Override
@@ -129,7 +129,7 @@ final class ChunkWrites {
             document.group(),
             document.name(),
             ReplicatedType.TEXT.name(),
-            new Update.Increment(more),
+            new BucketWrite.Count(more, document.generation()),
             copies,
             written.like().timeLeft(),
             then));
@@ -178,7 +178,7 @@ final class ChunkWrites {
           before -> chunk.changedFrom(copies.isLocal() ? before : TextDocument.EMPTY),
           response -> onSpread(pendingAcks, response));
     }
-    if (tellsCount) count(written, 0, written.like().copies(), counted(pendingAcks));
+    if (tellsCount) count(written, 0, written.like().copies(), BucketWrite.counted(pendingAcks));
   }
 
   /** An edit shows only with the text before it, which fewer nodes may have. */
@@ -191,7 +191,8 @@ final class ChunkWrites {
               ? written.all().subList(0, written.first())
               : document.text().parts(author);
       for (int i = 0; i < chunks.size(); i++) {
-        ChunkName name = new ChunkName(document.group(), document.name(), author, i);
+        ChunkName name =
+            new ChunkName(document.group(), document.name(), document.generation(), author, i);
         if (!document.wasSent(name, chunks.get(i), written.like().copies()))
           earlier.put(name, chunks.get(i));
       }
@@ -220,24 +221,5 @@ final class ChunkWrites {
     if (response instanceof UpdateTimeout) meters.timedOut();
     if (response instanceof UpdateSuccess) pendingAcks.good();
     else pendingAcks.trouble(BucketWrites.MAY_SPREAD);
-  }
-
-  private static BucketWrite.Then counted(PendingAcks pendingAcks) {
-    return new BucketWrite.Then() {
-      @Override
-      public void done(UpdateResult updateResult) {
-        pendingAcks.good();
-      }
-
-      @Override
-      public void unknown(UpdateResult updateResult, String why) {
-        pendingAcks.trouble(why);
-      }
-
-      @Override
-      public void undone(String why) {
-        pendingAcks.trouble(why);
-      }
-    };
   }
 }

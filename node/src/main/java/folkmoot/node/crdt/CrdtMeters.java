@@ -93,6 +93,7 @@ final class CrdtMeters {
   private static String outcome(ClientReply reply) {
     boolean isDone =
         reply instanceof ClientReply.Merged
+            || reply instanceof ClientReply.Written
             || reply instanceof ClientReply.MergedPage
             || reply instanceof ClientReply.Inspected;
     if (isDone) return "done";

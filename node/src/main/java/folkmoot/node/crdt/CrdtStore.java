@@ -4,6 +4,7 @@ import folkmoot.crdt.bucket.Bucket;
 import folkmoot.crdt.bucket.BucketName;
 import folkmoot.crdt.bucket.BucketRules;
 import folkmoot.crdt.text.TextDocument;
+import folkmoot.crdt.update.ReplicatedType;
 import folkmoot.crdt.update.UpdateContext;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.time.Clock;
@@ -133,6 +134,7 @@ public final class CrdtStore {
   private final Buckets buckets;
   private final Documents documents;
   private final Updates updates;
+  private final Deletions deletions;
   private final Reads reads;
   private final WatchRegistry watches;
   private final org.apache.pekko.actor.typed.ActorRef<DiskAssignments> assignments;
@@ -144,6 +146,10 @@ public final class CrdtStore {
   private final CrdtGroups groups;
   private final QuorumRequests quorums;
   private final GroupMoves moves;
+
+  /** A text may have been deleted, and its chunks not yet. */
+  private boolean hasDeletedTexts;
+
   private Optional<String> damage = Optional.empty();
 
   private CrdtStore(
@@ -200,7 +206,14 @@ public final class CrdtStore {
             settings.openTexts(),
             this::onChunkRead);
     ValueReader valueReader = new ValueReader(buckets, documents);
-    this.updates = new Updates(buckets, writes, documents, valueReader);
+    this.deletions =
+        new Deletions(
+            distributed,
+            buckets,
+            writes,
+            dependencies.clock(),
+            (later, delay) -> timers.startSingleTimer(later, delay));
+    this.updates = new Updates(buckets, writes, documents, valueReader, deletions);
     this.reads = new Reads(distributed, buckets, documents, valueReader);
     this.watches =
         new WatchRegistry(
@@ -311,6 +324,7 @@ public final class CrdtStore {
         .onMessage(Tick.class, same(tick -> onTick()))
         .onMessage(TellBudget.class, same(tell -> tellBudget()))
         .onMessage(QuorumRequests.Expired.class, same(quorums::onExpired))
+        .onMessage(Deletions.Later.class, same(later -> later.step().run()))
         .onMessage(Engine.SetGroups.class, this::onSetGroups)
         .onMessage(Engine.Report.class, this::onReport)
         .onMessage(Engine.DeleteGroups.class, this::onDeleteGroups)
@@ -404,7 +418,16 @@ public final class CrdtStore {
     quorums.onTick();
     moves.onTick();
     freeDropped();
+    if (hasDeletedTexts) freeDeletedTexts();
     meters.show(memory);
+  }
+
+  /** Each node deletes the chunks that it has, so those of a late author go, too. */
+  private void freeDeletedTexts() {
+    hasDeletedTexts = documents.closeDeleted();
+    for (String name : dependencies.disk().names(id -> true))
+      if (ChunkName.isDeleted(name, buckets::generation))
+        distributed.delete(new ReplicatorClient.Named<>(name));
   }
 
   /**
@@ -442,6 +465,7 @@ public final class CrdtStore {
       else each.unavailable(LEAVING);
     }
     watches.drop(group);
+    deletions.drop(group);
     documents.drop(group);
     buckets.drop(group);
     closed.add(group);
@@ -474,8 +498,20 @@ public final class CrdtStore {
   }
 
   private void onBucketHeard(BucketName bucket, Bucket before, Bucket after) {
+    if (before != after && after.hasGenerations())
+      hasDeletedTexts |= endsText(bucket.group(), before, after);
     documents.counted(bucket);
     watches.heard(bucket, before, after);
+  }
+
+  private boolean endsText(String group, Bucket before, Bucket after) {
+    return after.changedSince(before).keySet().stream()
+        .anyMatch(
+            key ->
+                after.generation(key) > before.generation(key)
+                    && buckets.holders(group, key).stream()
+                        .anyMatch(
+                            holder -> holder.name().type().equals(ReplicatedType.TEXT.name())));
   }
 
   private void onChunkRead(String id, TextDocument chunk) {
@@ -511,6 +547,10 @@ public final class CrdtStore {
           .tell(new ClientReply.Overloaded(request.requestId(), "crdt_requests", 1000));
     } else if (request.operation() instanceof Operation.Merge merge) {
       pending(request, merge.breadth()).ifPresent(each -> updates.make(each, merge));
+    } else if (request.operation() instanceof Operation.DeleteMerged delete) {
+      int members = groups.rule(request.group()).group().members().size();
+      pending(request, delete.breadth())
+          .ifPresent(each -> deletions.delete(each, delete.key(), members));
     } else if (request.operation() instanceof Operation.ReadMerged read) {
       pending(request, read.breadth()).ifPresent(each -> reads.read(each, read.key()));
     } else if (request.operation() instanceof Operation.ScanMerged scan) {

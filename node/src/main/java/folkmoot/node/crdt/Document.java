@@ -23,6 +23,7 @@ final class Document {
 
   private final String group;
   private final String name;
+  private final long generation;
   private final Map<ChunkName, Key<TextDocument>> chunks = new HashMap<>();
   private final Map<ChunkName, Sent> sent = new HashMap<>();
   private final Map<Copies, Map<ReplicaId, BigInteger>> counted = new HashMap<>();
@@ -34,13 +35,18 @@ final class Document {
   private int unheard;
   private boolean busy;
 
-  Document(String group, String name) {
+  Document(String group, String name, long generation) {
+    this.generation = generation;
     this.group = group;
     this.name = name;
   }
 
   String group() {
     return group;
+  }
+
+  long generation() {
+    return generation;
   }
 
   String name() {

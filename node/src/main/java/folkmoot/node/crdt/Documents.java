@@ -34,7 +34,7 @@ final class Documents {
 
   private static final ReplicatedType<TextDocument> TEXT = ReplicatedType.TEXT;
 
-  private record Id(String group, String name) {}
+  private record Id(String group, String name, long generation) {}
 
   private final ReplicatorClient replicator;
   private final QuorumRequests quorums;
@@ -76,15 +76,28 @@ final class Documents {
 
   /** Calls it as soon as all is known here that this node has of the text. */
   void whenOpen(String group, String name, Consumer<Document> then) {
-    Document document = open.computeIfAbsent(new Id(group, name), id -> new Document(group, name));
+    Document document =
+        open.computeIfAbsent(
+            new Id(group, name, buckets.generation(group, name)),
+            id -> new Document(group, name, id.generation()));
     listen(document);
     if (document.isOpen()) then.accept(document);
-    else document.whenOpen(() -> then.accept(document));
+    else
+      document.whenOpen(
+          () -> {
+            if (isDeleted(document)) whenOpen(group, name, then);
+            else then.accept(document);
+          });
     closeOldest();
+  }
+
+  private boolean isDeleted(Document document) {
+    return document.generation() < buckets.generation(document.group(), document.name());
   }
 
   /** Asks for every chunk that is not known yet. */
   private void listen(Document document) {
+    if (isDeleted(document)) return;
     for (ChunkName chunk : chunks(document.group(), document.name())) {
       if (document.chunks().containsKey(chunk)) continue;
       Key<TextDocument> key = new ReplicatorClient.Named<>(chunk.id());
@@ -99,12 +112,13 @@ final class Documents {
   /** Those of a text, as far as they are counted here; none if there is no such text. */
   List<ChunkName> chunks(String group, String name) {
     List<ChunkName> chunks = new ArrayList<>();
+    long generation = buckets.generation(group, name);
     writes
         .counts(group, name)
         .forEach(
             (author, count) -> {
               for (int i = 0; i < count.intValue(); i++) {
-                chunks.add(new ChunkName(group, name, author, i));
+                chunks.add(new ChunkName(group, name, generation, author, i));
               }
             });
     return chunks;
@@ -150,6 +164,18 @@ final class Documents {
       forget(document);
       bytes -= document.heapBytes();
     }
+  }
+
+  /** Frees the memory of deleted texts, and tells whether one of them is still in use. */
+  boolean closeDeleted() {
+    List<Document> deleted = open.values().stream().filter(this::isDeleted).toList();
+    List<Document> unused =
+        deleted.stream()
+            .filter(document -> document.isIdle() && !document.isAwaited() && document.isOpen())
+            .toList();
+    unused.forEach(this::forget);
+    open.values().removeAll(unused);
+    return unused.size() < deleted.size();
   }
 
   private void forget(Document document) {
@@ -229,6 +255,11 @@ final class Documents {
   }
 
   private void make(Document document, List<Document.Edit> edits) {
+    if (isDeleted(document)) {
+      edits.forEach(edit -> edit.then().undone(Deletions.MEANWHILE));
+      end(document);
+      return;
+    }
     UpdateContext at = now.get();
     TextDocument after = document.text();
     List<Outcome<TextDocument>> outcomes = new ArrayList<>();

@@ -1,49 +1,89 @@
 package folkmoot.node.crdt;
 
 import folkmoot.crdt.bucket.Bucket;
+import folkmoot.protocol.data.ScanRange;
 import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * The keys of many buckets as one, in the order of their characters. Each bucket has its own in
- * that order, so that whoever wants a few looks at one key of each and at those.
+ * Merges the keys of many buckets, in the order of their characters. Each bucket has its own in
+ * that order, so a page costs one key of each bucket beside its own keys.
  */
 final class KeysInOrder {
-  private record Next(String key, Iterator<String> behind) implements Comparable<Next> {
-    @Override
-    public int compareTo(Next other) {
-      return key.compareTo(other.key);
+  /** Points at one of the keys of a bucket. */
+  private record Next(List<String> keys, int at) {
+    String key() {
+      return keys.get(at);
     }
   }
 
   private KeysInOrder() {}
 
+  /** Returns the first keys of a range, and one more if there is one. */
+  static List<String> of(List<Bucket> buckets, ScanRange range, Predicate<String> exists) {
+    ScanRange.Bounds bounds = range.bounds().orElse(ScanRange.Bounds.NONE);
+    String start = range.reverse() ? range.prefix() : range.from();
+    Optional<String> to =
+        Stream.of(bounds.to(), range.after().filter(key -> range.reverse()))
+            .flatMap(Optional::stream)
+            .min(Comparator.naturalOrder());
+    return of(
+        buckets,
+        range.prefix(),
+        Collections.max(List.of(start, bounds.from())),
+        to,
+        range.reverse(),
+        range.limit() + 1,
+        exists);
+  }
+
   /**
-   * The first ones.
+   * Returns the first keys with a prefix.
    *
-   * @param prefix with which all begin
-   * @param from no key before this one, which has the prefix or is it
-   * @param most of them
+   * @param from the least key; it is not below the prefix
    */
   static List<String> of(List<Bucket> buckets, String prefix, String from, int most) {
-    PriorityQueue<Next> queue = new PriorityQueue<>();
-    for (Bucket bucket : buckets) add(bucket.keysFrom(from).iterator(), prefix, queue);
+    return of(buckets, prefix, from, Optional.empty(), false, most, key -> true);
+  }
+
+  private static List<String> of(
+      List<Bucket> buckets,
+      String prefix,
+      String from,
+      Optional<String> to,
+      boolean reverse,
+      int most,
+      Predicate<String> exists) {
+    Comparator<Next> order = Comparator.comparing(Next::key);
+    PriorityQueue<Next> queue = new PriorityQueue<>(reverse ? order.reversed() : order);
+    for (Bucket bucket : buckets) {
+      List<String> keys =
+          takeWhile(
+              bucket.keysFrom(from),
+              key -> key.startsWith(prefix) && (to.isEmpty() || key.compareTo(to.get()) < 0));
+      if (!keys.isEmpty()) queue.add(new Next(keys, reverse ? keys.size() - 1 : 0));
+    }
     List<String> keys = new ArrayList<>();
     while (!queue.isEmpty() && keys.size() < most) {
       Next next = queue.remove();
-      // Several buckets may have one: those of its path, and of its types.
-      boolean isNew = keys.isEmpty() || !keys.get(keys.size() - 1).equals(next.key());
-      if (isNew) keys.add(next.key());
-      add(next.behind(), prefix, queue);
+      // Several buckets may have a key: those of its path, and of its types.
+      if ((keys.isEmpty() || !keys.get(keys.size() - 1).equals(next.key()))
+          && exists.test(next.key())) keys.add(next.key());
+      int at = next.at() + (reverse ? -1 : 1);
+      if (at >= 0 && at < next.keys().size()) queue.add(new Next(next.keys(), at));
     }
     return keys;
   }
 
-  private static void add(Iterator<String> behind, String prefix, PriorityQueue<Next> queue) {
-    if (!behind.hasNext()) return;
-    String key = behind.next();
-    if (key.startsWith(prefix)) queue.add(new Next(key, behind));
+  private static List<String> takeWhile(List<String> sorted, Predicate<String> isWanted) {
+    int end =
+        -1 - Collections.binarySearch(sorted, "", (key, unused) -> isWanted.test(key) ? -1 : 1);
+    return sorted.subList(0, end);
   }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Keys in their order, and what each is.
@@ -30,10 +31,10 @@ record Page(List<MergedKey> keys, boolean more) {
   static void read(
       List<Bucket> buckets,
       ScanRange range,
+      Predicate<String> exists,
       BiConsumer<String, Consumer<List<Other>>> shows,
       Consumer<Page> then) {
-    Deque<String> found =
-        new ArrayDeque<>(KeysInOrder.of(buckets, range.prefix(), range.from(), range.limit() + 1));
+    Deque<String> found = new ArrayDeque<>(KeysInOrder.of(buckets, range, exists));
     PageReader.Keys keys =
         new PageReader.Keys() {
           @Override

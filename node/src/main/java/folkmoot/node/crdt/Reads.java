@@ -94,6 +94,9 @@ final class Reads {
                     Page.read(
                         buckets.latest(asked.group()),
                         range,
+                        key ->
+                            !buckets.hasDeletions(asked.group())
+                                || !buckets.types(asked.group(), key).isEmpty(),
                         (key, then) -> valueReader.all(asked.group(), key, then),
                         page ->
                             asked.answer(

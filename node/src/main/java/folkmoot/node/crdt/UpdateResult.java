@@ -12,6 +12,9 @@ sealed interface UpdateResult {
   /** It was made, and the value is this now. */
   record Made(Shown value) implements UpdateResult {}
 
+  /** The generation of the write is over, or was ended by it. */
+  record Cleared() implements UpdateResult {}
+
   record Refused(Refusal why) implements UpdateResult {}
 
   static <T extends AbstractDeltaReplicatedData<T, T> & ReplicatedDelta> UpdateResult of(

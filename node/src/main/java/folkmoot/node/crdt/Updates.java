@@ -5,6 +5,7 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** What clients change. */
 final class Updates {
@@ -12,9 +13,16 @@ final class Updates {
   private final BucketWrites writes;
   private final Documents documents;
   private final ValueReader valueReader;
+  private final Deletions deletions;
   private final TypeClaims begun = new TypeClaims();
 
-  Updates(Buckets buckets, BucketWrites writes, Documents documents, ValueReader valueReader) {
+  Updates(
+      Buckets buckets,
+      BucketWrites writes,
+      Documents documents,
+      ValueReader valueReader,
+      Deletions deletions) {
+    this.deletions = deletions;
     this.buckets = buckets;
     this.writes = writes;
     this.documents = documents;
@@ -23,17 +31,33 @@ final class Updates {
 
   /** Makes an update, or refuses it, and answers. */
   void make(Pending asked, Operation.Merge merge) {
-    buckets.whenKnown(asked.group(), merge.key(), () -> makeKnown(asked, merge));
+    if (asked.copies().isLocal()) {
+      buckets.whenKnown(asked.group(), merge.key(), () -> makeKnown(asked, merge, Runnable::run));
+    } else if (buckets.hasDeletions(asked.group())) {
+      deletions.learn(
+          asked,
+          merge.key(),
+          trouble ->
+              trouble.ifPresentOrElse(
+                  asked::unavailable, () -> makeKnown(asked, merge, Runnable::run)));
+    } else {
+      Consumer<Runnable> confirmation = deletions.guard(asked, merge.key());
+      buckets.whenKnown(asked.group(), merge.key(), () -> makeKnown(asked, merge, confirmation));
+    }
   }
 
-  private void makeKnown(Pending asked, Operation.Merge merge) {
+  /**
+   * @param confirmation runs the answer to an update that was made, or gives another
+   */
+  private void makeKnown(Pending asked, Operation.Merge merge, Consumer<Runnable> confirmation) {
     ReplicatedType.refusal(conflictingType(asked.group(), merge), merge.type())
         .ifPresentOrElse(
             why -> asked.refuse(why),
             () -> {
               begun.begin(asked.group(), merge.key(), merge.type());
-              if (merge.type().equals(ReplicatedType.TEXT.name())) edit(asked, merge);
-              else update(asked, merge);
+              if (merge.type().equals(ReplicatedType.TEXT.name()))
+                edit(asked, merge, told(asked, merge, confirmation));
+              else update(asked, merge, told(asked, merge, confirmation));
             });
   }
 
@@ -48,36 +72,36 @@ final class Updates {
                 && !buckets.types(group, merge.key()).contains(merge.type()));
   }
 
-  private void update(Pending asked, Operation.Merge merge) {
+  private void update(Pending asked, Operation.Merge merge, BucketWrite.Then then) {
     writes.write(
         new BucketWrite(
             asked.group(),
             merge.key(),
             merge.type(),
-            merge.update(),
+            new BucketWrite.Apply(merge.update()),
             asked.copies(),
             asked.timeLeft(),
-            told(asked, merge)));
+            then));
   }
 
-  private void edit(Pending asked, Operation.Merge merge) {
+  private void edit(Pending asked, Operation.Merge merge, BucketWrite.Then then) {
     documents.whenOpen(
         asked.group(),
         merge.key(),
         document ->
             documents.write(
                 document,
-                new Document.Edit(
-                    merge.update(), asked.copies(), asked.timeLeft(), told(asked, merge))));
+                new Document.Edit(merge.update(), asked.copies(), asked.timeLeft(), then)));
   }
 
-  private BucketWrite.Then told(Pending asked, Operation.Merge merge) {
+  private BucketWrite.Then told(
+      Pending asked, Operation.Merge merge, Consumer<Runnable> confirmation) {
     return new BucketWrite.Then() {
       @Override
       public void done(UpdateResult updateResult) {
         begun.end(asked.group(), merge.key());
         if (updateResult instanceof UpdateResult.Refused refused) asked.refuse(refused.why());
-        else made(asked, merge, (UpdateResult.Made) updateResult);
+        else confirmation.accept(() -> made(asked, merge, (UpdateResult.Made) updateResult));
       }
 
       @Override

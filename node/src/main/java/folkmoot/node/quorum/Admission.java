@@ -1,6 +1,8 @@
 package folkmoot.node.quorum;
 
 import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.quorum.FieldRule;
+import folkmoot.protocol.quorum.KeyState;
 import folkmoot.protocol.quorum.KeyState.Siblings;
 import folkmoot.protocol.quorum.QuorumRules;
 import folkmoot.protocol.quorum.Writer;
@@ -73,7 +75,7 @@ final class Admission {
     if (isDiskPaused(nowNanos))
       return Optional.of(new ClientReply.DiskFull(asked.id(), answers.served()));
     if (!rules.skew().mayTime(ahead.values())) return Optional.of(answers.skewed(asked));
-    return partition.told(asked.key()) instanceof Siblings siblings
+    return partition.told(asked.key()).at(answers.wallMicros()) instanceof Siblings siblings
             && asked.context().isPresent()
             && isTooMuch(siblings, asked)
         ? Optional.of(
@@ -84,6 +86,41 @@ final class Admission {
                     + " context of that answer",
                 answers.served()))
         : Optional.empty();
+  }
+
+  static void requireObject(KeyRequest asked) throws KeyRequest.Refused {
+    if (asked.value().isPresent()
+        && FieldRule.parse(asked.value().get())
+            .filter(fields -> fields.size() <= FieldRule.MAX_FIELDS)
+            .isEmpty())
+      throw new KeyRequest.Refused(
+          "invalid_value",
+          "A value of this keyspace must be a JSON object with at most "
+              + FieldRule.MAX_FIELDS
+              + " fields");
+  }
+
+  /**
+   * Refuses a write that lets an object grow too far. One with a context is a merge, and may go
+   * further.
+   */
+  static void requireRoom(KeyRequest asked, Partition.Changed changed) throws KeyRequest.Refused {
+    if (!(changed.after().orElseThrow() instanceof KeyState.Fields after)) return;
+    SortedMap<String, byte[]> shown = after.shown();
+    SortedMap<String, byte[]> before =
+        changed.before().map(state -> ((KeyState.Fields) state).shown()).orElseGet(TreeMap::new);
+    int most = asked.context().isPresent() ? FieldRule.MAX_MERGED_FIELDS : FieldRule.MAX_FIELDS;
+    if (shown.size() > Math.max(most, before.size())
+        || bytes(shown) > Math.max(MOST_SIBLING_BYTES, bytes(before)))
+      throw new KeyRequest.Refused(
+          "invalid_value",
+          "The object would have more than " + most + " fields or 4 MiB: remove some fields first");
+  }
+
+  private static long bytes(SortedMap<String, byte[]> fields) {
+    return fields.entrySet().stream()
+        .mapToLong(field -> field.getKey().length() + field.getValue().length)
+        .sum();
   }
 
   private static boolean isTooMuch(Siblings siblings, KeyRequest asked) {

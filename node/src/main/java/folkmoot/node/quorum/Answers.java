@@ -7,8 +7,8 @@ import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.quorum.Dot;
+import folkmoot.protocol.quorum.FieldRule;
 import folkmoot.protocol.quorum.KeyState;
-import folkmoot.protocol.quorum.KeyState.Latest;
 import folkmoot.protocol.quorum.KeyState.Siblings;
 import folkmoot.protocol.quorum.ReadContext;
 import folkmoot.protocol.quorum.Version;
@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 
 /** Writes the answers to clients. */
 final class Answers {
@@ -30,10 +31,16 @@ final class Answers {
 
   private final Served served;
   private final ContextTokens contexts;
+  private final LongSupplier clock;
 
-  Answers(String self, ContextTokens contexts) {
+  Answers(String self, ContextTokens contexts, LongSupplier wallMicros) {
+    this.clock = wallMicros;
     this.served = new Served(self, Role.PEER, Optional.empty());
     this.contexts = contexts;
+  }
+
+  long wallMicros() {
+    return clock.getAsLong();
   }
 
   Served served() {
@@ -53,11 +60,12 @@ final class Answers {
    *
    * @param timeMicros the latest that the coordinator has seen
    */
-  ClientReply read(KeyRequest asked, KeyState state, long timeMicros) {
-    SortedMap<Dot, Version> versions = versions(state);
+  ClientReply read(KeyRequest asked, KeyState stored, long timeMicros) {
+    KeyState state = stored.at(wallMicros());
+    SortedMap<Dot, Version> versions = state.values();
     long latest =
         versions.values().stream().mapToLong(Version::timeMicros).reduce(timeMicros, Math::max);
-    Optional<ReadContext> context = Optional.of(new ReadContext(past(state), latest));
+    Optional<ReadContext> context = Optional.of(context(state, latest));
     if (versions.isEmpty())
       return json(
           asked,
@@ -73,17 +81,15 @@ final class Answers {
     return json(asked, 200, body, context);
   }
 
+  private static ReadContext context(KeyState state, long timeMicros) {
+    return state instanceof KeyState.Fields fields
+        ? new ReadContext(fields.known(), timeMicros, FieldRule.hashes(fields.shown()))
+        : new ReadContext(past(state), timeMicros);
+  }
+
   private static VersionVector past(KeyState state) {
     if (state instanceof Siblings siblings) return siblings.past();
     return state instanceof KeyState.Nothing nothing ? nothing.seen() : VersionVector.EMPTY;
-  }
-
-  private static SortedMap<Dot, Version> versions(KeyState state) {
-    if (state instanceof Siblings siblings) return siblings.distinct();
-    SortedMap<Dot, Version> versions = new TreeMap<>();
-    if (state instanceof Latest latest)
-      latest.version().ifPresent(version -> versions.put(latest.dot(), version));
-    return versions;
   }
 
   private static void write(SortedMap<Dot, Version> versions, JsonWriter body) {
@@ -92,16 +98,25 @@ final class Answers {
       body.raw("value", version.value())
           .field("conflict", false)
           .field("version", version.timeMicros());
+      withExpiry(version, body);
       return;
     }
     body.raw("siblings", list(versions.values())).field("conflict", true);
     List<JsonWriter> writes = new ArrayList<>();
     for (Map.Entry<Dot, Version> each : versions.entrySet())
       writes.add(
-          new JsonWriter(60)
-              .field("node", each.getKey().writer().nodeId())
-              .field("time", each.getValue().timeMicros()));
+          withExpiry(
+              each.getValue(),
+              new JsonWriter(60)
+                  .field("node", each.getKey().writer().nodeId())
+                  .field("time", each.getValue().timeMicros())));
     body.objects("versions", writes);
+  }
+
+  private static JsonWriter withExpiry(Version version, JsonWriter body) {
+    return version.expiresMicros() == Version.NEVER
+        ? body
+        : body.field("expiresAt", version.expiresMicros() / 1000);
   }
 
   private static byte[] list(Collection<Version> versions) {
@@ -121,7 +136,7 @@ final class Answers {
    */
   ClientReply written(
       KeyRequest asked, KeyState after, long timeMicros, Collection<String> copies) {
-    int versions = versions(after).size();
+    int versions = after.values().size();
     boolean isConflict = versions > (asked.value().isPresent() ? 1 : 0);
     JsonWriter body =
         new JsonWriter(200)
@@ -132,8 +147,22 @@ final class Answers {
             .list("copies", copies);
     // Its client has not read the siblings, and a context would let it replace them.
     Optional<ReadContext> context =
-        isConflict ? Optional.empty() : Optional.of(new ReadContext(past(after), timeMicros));
+        isConflict || hasUnreadFields(asked, after)
+            ? Optional.empty()
+            : Optional.of(context(after, timeMicros));
     return json(asked, 200, body, context);
+  }
+
+  private static boolean hasUnreadFields(KeyRequest asked, KeyState after) {
+    return after instanceof KeyState.Fields fields
+        && (asked.isPatch()
+            || !FieldRule.hashes(fields.shown())
+                .equals(
+                    asked
+                        .value()
+                        .flatMap(FieldRule::parse)
+                        .map(FieldRule::hashes)
+                        .orElse(List.of())));
   }
 
   ClientReply writeUnknown(KeyRequest asked, String reason, Collection<String> copies) {
@@ -208,13 +237,18 @@ final class Answers {
     return json(asked, 200, body, Optional.empty());
   }
 
-  private static JsonWriter replica(String node, Optional<KeyState> state) {
+  private JsonWriter replica(String node, Optional<KeyState> state) {
     JsonWriter body = new JsonWriter(200).field("node", node).field("reachable", state.isPresent());
-    SortedMap<Dot, Version> versions = state.map(Answers::versions).orElseGet(TreeMap::new);
+    SortedMap<Dot, Version> versions =
+        state.map(stored -> stored.at(wallMicros()).values()).orElseGet(TreeMap::new);
     body.field("found", !versions.isEmpty());
     if (versions.isEmpty()) body.field("value", null).field("version", null);
     else write(versions, body);
-    List<String> writes = versions.keySet().stream().map(Dot::toString).toList();
+    List<String> writes =
+        (state.orElse(null) instanceof KeyState.Fields fields && !versions.isEmpty()
+                ? fields.writes()
+                : versions)
+            .keySet().stream().map(Dot::toString).toList();
     body.list("writes", writes);
     return state.isPresent() ? body.field("hash", hash(writes)) : body.field("hash", null);
   }

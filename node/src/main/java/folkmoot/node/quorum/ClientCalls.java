@@ -6,6 +6,7 @@ import folkmoot.protocol.client.NodeStatus;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.engine.EngineType;
+import folkmoot.protocol.quorum.ConflictPolicy;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -23,6 +24,7 @@ final class ClientCalls {
   private final WriteCoordinator writes;
   private final ReadCoordinator reads;
   private final CatchUp catchUp;
+  private KeyRequest.Levels levels;
 
   ClientCalls(
       ReplicaDependencies dependencies,
@@ -41,6 +43,11 @@ final class ClientCalls {
     this.writes = writes;
     this.reads = reads;
     this.catchUp = catchUp;
+    this.levels = dependencies.levels();
+  }
+
+  void setLevels(KeyRequest.Levels defaults) {
+    levels = defaults;
   }
 
   void execute(ClientRequest request) {
@@ -89,7 +96,8 @@ final class ClientCalls {
       refuse(request, "not_offered", "A scan of a quorum keyspace offers eventual only");
       return;
     }
-    PartitionReader.Found found = partition.reader().scan(scan.range());
+    PartitionReader.Found found =
+        partition.reader().scan(scan.range(), dependencies.clock().wallMicros());
     request
         .replyTo()
         .tell(
@@ -114,7 +122,7 @@ final class ClientCalls {
       KeyRequest asked =
           KeyRequest.of(
               request,
-              dependencies.levels(),
+              levels,
               members.count(),
               dependencies.contexts(),
               deadline(now, request.timeLeft()));
@@ -141,19 +149,26 @@ final class ClientCalls {
     else dependencies.redirect().accept(asked.request());
   }
 
-  private void write(KeyRequest asked) {
-    Partition.Coordinated write =
-        partition.write(
-            asked.key(), asked.value(), asked.context(), dependencies.clock().wallMicros());
+  private void write(KeyRequest asked) throws KeyRequest.Refused {
+    if (dependencies.policy() == ConflictPolicy.MERGE) Admission.requireObject(asked);
+    Partition.Coordinated write = partition.prepare(asked, dependencies.clock().wallMicros());
+    Admission.requireRoom(asked, write.changed());
+    partition.write(asked.key(), write);
     dependencies.observer().coordinated(write.dot(), asked.key(), write.timeMicros());
     dependencies.conflicts().written(asked, write.changed());
     writes.begin(asked, write);
   }
 
   private NodeStatus status(long requestId, int keys) {
-    KeyRequest.Levels levels = dependencies.levels();
     int needed =
         Math.max(levels.read().least(members.count()), levels.write().least(members.count()));
-    return ReplicaStatus.of(requestId, partition, members, coordinates(), needed, keys);
+    return ReplicaStatus.of(
+        requestId,
+        partition,
+        members,
+        coordinates(),
+        needed,
+        keys,
+        dependencies.clock().wallMicros());
   }
 }

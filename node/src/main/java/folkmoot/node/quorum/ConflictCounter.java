@@ -8,6 +8,7 @@ import folkmoot.protocol.quorum.Dot;
 import folkmoot.protocol.quorum.KeyState;
 import folkmoot.protocol.quorum.KeyState.Latest;
 import folkmoot.protocol.quorum.KeyState.Siblings;
+import folkmoot.protocol.quorum.ReadContext;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -59,7 +60,9 @@ final class ConflictCounter {
       withoutContext.add(1);
       if (before > 1) unread.add(before);
     }
-    boolean isConflict = after > (isPut ? 1 : 0);
+    boolean isConflict =
+        after > (isPut ? 1 : 0)
+            || request.context().filter(read -> replacesUnread(changed, read)).isPresent();
     if (isConflict) (isPut ? atPuts : atDeletes).add(1);
     monitor.tell(
         new ConflictMonitor.Seen(
@@ -76,9 +79,31 @@ final class ConflictCounter {
     writes.add(1);
     boolean isConflict =
         versions(changed.after()) > Math.max(1, versions(changed.before()))
-            || isLost(changed.before(), change.state());
+            || isLost(changed.before(), change.state())
+            || contested(changed.after()) > contested(changed.before());
     if (isConflict) betweenCopies.add(1);
     monitor.tell(new ConflictMonitor.Seen(keyspace, "merge", change.key(), isConflict, false));
+  }
+
+  /** Counts the fields that have several values, of which readers see the latest. */
+  private static long contested(Optional<KeyState> state) {
+    return state.orElse(null) instanceof KeyState.Fields object
+        ? object.fields().values().stream().filter(field -> field.distinct().size() > 1).count()
+        : 0;
+  }
+
+  /** Tells whether a write has set a field whose value its client had not read. */
+  private static boolean replacesUnread(Partition.Changed changed, ReadContext read) {
+    if (!(changed.before().orElse(null) instanceof KeyState.Fields before
+        && changed.after().orElseThrow() instanceof KeyState.Fields after)) return false;
+    return before.shown().keySet().stream()
+        .anyMatch(
+            name ->
+                before.field(name).versions().keySet().stream()
+                    .anyMatch(
+                        dot ->
+                            !read.past().covers(dot)
+                                && !after.field(name).versions().containsKey(dot)));
   }
 
   private static int versions(Optional<KeyState> state) {

@@ -6,6 +6,7 @@ import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
 import folkmoot.protocol.quorum.KeyStateCodec;
 import folkmoot.protocol.quorum.ReadContext;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -16,6 +17,9 @@ final class ContextTokens {
   /** That of session tokens is 1. */
   private static final int VERSION = 2;
 
+  /** This version ends with the hashes of fields. */
+  private static final int WITH_FIELDS = 3;
+
   private final String group;
   private final KeyspaceCache keyspaces;
 
@@ -25,8 +29,12 @@ final class ContextTokens {
   }
 
   String seal(String key, ReadContext context) {
-    ByteWriter content = new ByteWriter().code(VERSION).number(context.timeMicros());
+    ByteWriter content =
+        new ByteWriter()
+            .code(context.fields().isEmpty() ? VERSION : WITH_FIELDS)
+            .number(context.timeMicros());
     KeyStateCodec.write(context.past(), content);
+    if (!context.fields().isEmpty()) content.list(context.fields(), content::bits);
     return seal().seal(content.toBytes(), about(key));
   }
 
@@ -37,15 +45,19 @@ final class ContextTokens {
   }
 
   static Optional<ReadContext> read(byte[] content) {
-    if (content.length == 0 || content[0] != VERSION) return Optional.empty();
+    if (content.length == 0 || (content[0] != VERSION && content[0] != WITH_FIELDS))
+      return Optional.empty();
     try {
       return Optional.of(
           ByteReader.readAll(
               content,
               from -> {
-                from.code();
+                int version = from.code();
                 long timeMicros = from.number();
-                return new ReadContext(KeyStateCodec.readVector(from), timeMicros);
+                return new ReadContext(
+                    KeyStateCodec.readVector(from),
+                    timeMicros,
+                    version == VERSION ? List.of() : from.list(from::bits));
               }));
     } catch (IllegalArgumentException malformed) {
       return Optional.empty();

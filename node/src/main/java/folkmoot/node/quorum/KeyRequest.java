@@ -1,10 +1,17 @@
 package folkmoot.node.quorum;
 
+import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.engine.Feature;
+import folkmoot.protocol.engine.quorum.QuorumStrategy;
+import folkmoot.protocol.quorum.Dot;
 import folkmoot.protocol.quorum.Level;
 import folkmoot.protocol.quorum.ReadContext;
+import folkmoot.protocol.quorum.Version;
+import folkmoot.protocol.quorum.Write;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -15,6 +22,7 @@ import java.util.SortedMap;
  * @param level that its client or its keyspace wants
  * @param value to be written; empty for a read or to delete the key
  * @param context that the client has sent
+ * @param ttlMillis the lifetime of the value; 0 for none
  * @param deadlineNanos when the client must be told what is known
  */
 record KeyRequest(
@@ -23,10 +31,15 @@ record KeyRequest(
     Level level,
     Optional<byte[]> value,
     Optional<ReadContext> context,
+    long ttlMillis,
     long deadlineNanos) {
 
   /** The levels of requests that name none. */
-  record Levels(Level read, Level write) {}
+  record Levels(Level read, Level write) {
+    static Levels of(KeyspaceSettings settings) {
+      return new Levels(QuorumStrategy.readLevel(settings), QuorumStrategy.writeLevel(settings));
+    }
+  }
 
   /** A request that cannot be met, however often it is sent. */
   static final class Refused extends Exception {
@@ -70,9 +83,34 @@ record KeyRequest(
       level =
           level(given, List.of("consistency", "r"), "unknown_level", members).orElse(levels.read());
     }
-    boolean isPut = call.verb().equals(Feature.PUT.label());
+    boolean isPut = List.of(Feature.PUT.label(), EngineType.PATCH).contains(call.verb());
     Optional<byte[]> value = isPut ? Optional.of(call.body()) : Optional.empty();
-    return new KeyRequest(request, call.key(), level, value, context, deadlineNanos);
+    return new KeyRequest(
+        request, call.key(), level, value, context, ttl(given.get("ttl")), deadlineNanos);
+  }
+
+  private static long ttl(String text) throws Refused {
+    if (text == null) return 0;
+    long millis = text.matches("[0-9]{1,12}") ? Long.parseLong(text) : 0;
+    if (millis < 1 || millis > Transaction.MAX_TTL_MILLIS)
+      throw new Refused(
+          "invalid_ttl", "ttl must be milliseconds from 1 to " + Transaction.MAX_TTL_MILLIS);
+    return millis;
+  }
+
+  boolean isPatch() {
+    return ((Operation.EngineCall) request.operation()).verb().equals(EngineType.PATCH);
+  }
+
+  Write toWrite(Dot dot, long timeMicros, long wallMicros) {
+    return new Write(
+        dot,
+        timeMicros,
+        value,
+        context,
+        isPatch(),
+        wallMicros,
+        ttlMillis == 0 ? Version.NEVER : wallMicros + 1000 * ttlMillis);
   }
 
   private static Optional<Level> level(

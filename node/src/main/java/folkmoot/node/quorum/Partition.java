@@ -61,6 +61,7 @@ final class Partition {
     private final SortedMap<Dot, String> writes = new TreeMap<>();
     private final SortedMap<String, List<Dot>> own = new TreeMap<>();
     private final List<Row> old = new ArrayList<>();
+    private final List<Row> expiries = new ArrayList<>();
   }
 
   private final Rows rows;
@@ -134,25 +135,40 @@ final class Partition {
 
   // ---- changes
 
-  /**
-   * Makes a write that this node coordinates.
-   *
-   * @param value empty to delete the key
-   */
-  Coordinated write(
-      String key, Optional<byte[]> value, Optional<ReadContext> context, long wallMicros) {
-    long read = context.map(ReadContext::timeMicros).orElse(0L);
-    long time = rules.time().next(wallMicros, now.timeMicros(), read);
-    Dot dot = new Dot(now.writer(), now.count() + 1);
+  /** Returns what a write that this node coordinates would do. It changes nothing. */
+  Coordinated prepare(KeyRequest asked, long wallMicros) {
+    long read = asked.context().map(ReadContext::timeMicros).orElse(0L);
+    return prepare(
+        asked.key(),
+        asked.toWrite(
+            nextDot(), rules.time().next(wallMicros, now.timeMicros(), read), wallMicros));
+  }
+
+  private Dot nextDot() {
+    return new Dot(now.writer(), now.count() + 1);
+  }
+
+  private Coordinated prepare(String key, Write write) {
     Optional<KeyState> before = state(key);
-    Write write = new Write(dot, time, value, context);
-    KeyState after = rules.write().apply(policy, before, now.seen(), write);
-    now = now.withCount(dot.count(), time);
-    set(key, before, Optional.of(after));
+    KeyState after =
+        policy == ConflictPolicy.MERGE
+            ? rules.fields().apply(before, now.seen(), write)
+            : rules
+                .write()
+                .apply(
+                    policy, before.map(state -> state.at(write.wallMicros())), now.seen(), write);
+    return new Coordinated(
+        write.dot(), write.timeMicros(), new Changed(before, Optional.of(after), true));
+  }
+
+  /** Makes the write that was prepared last. */
+  void write(String key, Coordinated write) {
+    Dot dot = write.dot();
+    now = now.withCount(dot.count(), write.timeMicros());
+    set(key, write.changed().before(), write.changed().after());
     next.writes.put(dot, key);
     see(List.of(dot));
     next.own.computeIfAbsent(key, first -> new ArrayList<>()).add(dot);
-    return new Coordinated(dot, time, new Changed(before, Optional.of(after), true));
   }
 
   /** Takes over what another member has told. */
@@ -191,6 +207,14 @@ final class Partition {
     } else if (other instanceof Latest latest) {
       dots.add(latest.dot());
       pass(latest.timeMicros());
+    } else if (other instanceof KeyState.Fields fields) {
+      fields
+          .writes()
+          .forEach(
+              (dot, version) -> {
+                dots.add(dot);
+                pass(version.timeMicros());
+              });
     }
     List<Dot> unseen = dots.stream().filter(dot -> !now.seen().has(dot)).distinct().toList();
     unseen.forEach(dot -> next.writes.put(dot, key));
@@ -231,6 +255,13 @@ final class Partition {
 
   private void set(String key, Optional<KeyState> before, Optional<KeyState> after) {
     next.states.put(key, after);
+    long expired = before.map(KeyState::expiresMicros).orElse(Version.NEVER);
+    long expires = after.map(KeyState::expiresMicros).orElse(Version.NEVER);
+    if (expired != expires) {
+      // Later rows of a batch replace earlier ones.
+      if (expired != Version.NEVER) next.expiries.add(rows.expiry(expired, key, false));
+      if (expires != Version.NEVER) next.expiries.add(rows.expiry(expires, key, true));
+    }
     boolean wasDeleted = before.filter(KeyState::isDeleted).isPresent();
     boolean isDeleted = after.filter(KeyState::isDeleted).isPresent();
     if (wasDeleted != isDeleted) next.deletions.put(key, isDeleted);
@@ -272,6 +303,7 @@ final class Partition {
   /** Takes all changes that are not on their way to the disk. */
   Batch take() {
     List<Row> all = new ArrayList<>(next.old);
+    all.addAll(next.expiries);
     next.states.forEach((key, state) -> all.add(rows.state(key, state)));
     next.deletions.forEach((key, isDeleted) -> all.add(rows.deleted(key, isDeleted)));
     joined(next.writes).forEach(writes -> all.add(rows.writes(writes)));
@@ -318,6 +350,33 @@ final class Partition {
   }
 
   // ---- what nobody needs any more
+
+  /**
+   * Removes the versions that had expired at a time which all members have passed.
+   *
+   * <p>An object is deleted by a write, since a later change of one field would keep all others
+   * alive at the copies that have not removed them yet.
+   *
+   * @param observer is told these writes; empty if another member makes them
+   */
+  void removeExpired(long passedMicros, Optional<QuorumObserver> observer) {
+    if (policy == ConflictPolicy.MERGE && observer.isEmpty()) return;
+    for (String key : reader.expired(passedMicros, MOST_OLD)) {
+      Optional<KeyState> state =
+          state(key).filter(present -> present.expiresMicros() <= passedMicros);
+      if (state.isEmpty()) continue;
+      if (policy == ConflictPolicy.MERGE) {
+        Coordinated deletion =
+            prepare(
+                key,
+                new Write(nextDot(), now.timeMicros() + 1, Optional.empty(), Optional.empty()));
+        write(key, deletion);
+        observer.orElseThrow().coordinated(deletion.dot(), key, deletion.timeMicros());
+      } else {
+        set(key, state, Optional.of(state.get().at(passedMicros)));
+      }
+    }
+  }
 
   /** Forgets deletions, and the keys of writes, that all members know of. */
   void forgetOld(Reports reports) {

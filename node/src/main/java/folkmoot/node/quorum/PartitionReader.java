@@ -6,14 +6,13 @@ import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.quorum.Change;
 import folkmoot.protocol.quorum.Dot;
 import folkmoot.protocol.quorum.KeyState;
-import folkmoot.protocol.quorum.KeyState.Latest;
 import folkmoot.protocol.quorum.KeyState.Nothing;
-import folkmoot.protocol.quorum.KeyState.Siblings;
 import folkmoot.protocol.quorum.KeyStateCodec;
 import folkmoot.protocol.quorum.SeenWrites;
 import folkmoot.protocol.quorum.Version;
 import folkmoot.protocol.quorum.Writer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +20,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** Reads what the disk has of a partition. */
 final class PartitionReader {
@@ -46,31 +46,33 @@ final class PartitionReader {
   record Found(List<ScanRange.Item> items, boolean hasMore) {}
 
   /** Reads keys that have a value; of siblings the latest one. */
-  Found scan(ScanRange range) {
+  Found scan(ScanRange range, long wallMicros) {
     List<ScanRange.Item> items = new ArrayList<>();
     boolean[] hasMore = {false};
     int[] room = {range.mostBytes()};
-    store.forEach(
-        rows.state(range.from()),
-        rows.endOfStates(),
+    Predicate<Row> each =
         row -> {
-          String key = rows.nameIn(row);
-          if (!key.startsWith(range.prefix())) return false;
-          Optional<Version> version = latest(KeyStateCodec.decode(row.value().orElseThrow()));
+          Optional<Version> version =
+              KeyStateCodec.decode(row.value().orElseThrow())
+                  .at(wallMicros)
+                  .values()
+                  .values()
+                  .stream()
+                  .max(Comparator.comparingLong(Version::timeMicros));
           if (version.isEmpty()) return true;
-          room[0] -= row.key().length + version.get().value().length;
-          hasMore[0] = items.size() == range.limit() || room[0] < 0 && !items.isEmpty();
-          if (hasMore[0]) return false;
-          items.add(new ScanRange.Item(key, version.get().timeMicros(), version.get().value()));
-          return true;
-        });
+          byte[] value =
+              range.content() == ScanRange.Content.KEYS ? new byte[0] : version.get().value();
+          room[0] -= row.key().length + value.length;
+          hasMore[0] = items.size() == range.limit() || (room[0] < 0 && !items.isEmpty());
+          return !hasMore[0]
+              && items.add(new ScanRange.Item(rows.nameIn(row), version.get().timeMicros(), value));
+        };
+    byte[] lower = rows.state(range.lower());
+    byte[] upper = rows.state(range.upper());
+    if (Arrays.compareUnsigned(lower, upper) >= 0) return new Found(items, false);
+    if (range.reverse()) store.forEachDescending(lower, upper, each);
+    else store.forEach(lower, upper, each);
     return new Found(items, hasMore[0]);
-  }
-
-  private static Optional<Version> latest(KeyState state) {
-    if (state instanceof Latest latest) return latest.version();
-    return ((Siblings) state)
-        .versions().values().stream().max(Comparator.comparingLong(Version::timeMicros));
   }
 
   // ---- other members
@@ -206,6 +208,16 @@ final class PartitionReader {
           return isOld && old.size() < most;
         });
     return old;
+  }
+
+  /** Returns some keys with a version that has expired at this time. */
+  List<String> expired(long micros, int most) {
+    List<String> keys = new ArrayList<>();
+    store.forEach(
+        rows.expiries(0),
+        rows.expiries(Math.max(0, micros) + 1),
+        row -> keys.add(rows.nameInExpiry(row)) && keys.size() < most);
+    return keys;
   }
 
   /** Some deleted keys, from this one on. */

@@ -156,7 +156,10 @@ final class QuorumGroups {
     String id = group.id();
     if (storages.putIfAbsent(id, group.storageOn(engine.self())) == null)
       replicas.put(id, start(group, wanted.settings().get(id), roster));
-    if (replicas.containsKey(id)) replicas.get(id).tell(new QuorumReplica.Learn(roster));
+    if (replicas.containsKey(id))
+      replicas
+          .get(id)
+          .tell(new QuorumReplica.Learn(roster, KeyRequest.Levels.of(wanted.settings().get(id))));
   }
 
   private Roster roster(Keyspace.Group group) {
@@ -185,8 +188,7 @@ final class QuorumGroups {
             group.storageOn(engine.self()),
             engine.incarnation(),
             QuorumStrategy.policy(settings),
-            new KeyRequest.Levels(
-                QuorumStrategy.readLevel(settings), QuorumStrategy.writeLevel(settings)),
+            KeyRequest.Levels.of(settings),
             Progress.begin(writer(group), roster, isFounder, dependencies.rules().fill()),
             dependencies.store().get(),
             disk(),

@@ -30,8 +30,11 @@ import folkmoot.protocol.quorum.Writer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -49,7 +52,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * <tr><td>Execute</td><td>QuorumGroups</td><td>a client wants something</td></tr>
  * <tr><td>Received</td><td>Transport</td><td>another member says something</td></tr>
  * <tr><td>DiskSaid</td><td>QuorumDisk</td><td>a batch is durable, or was refused</td></tr>
- * <tr><td>Learn</td><td>QuorumGroups</td><td>the members of the partition</td></tr>
+ * <tr><td>Learn</td><td>QuorumGroups</td><td>the members and the default levels</td></tr>
  * <tr><td>PeerDown</td><td>QuorumGroups</td><td>the process of a node has ended</td></tr>
  * <tr><td>Describe</td><td>QuorumGroups</td><td>the monitor wants a report</td></tr>
  * <tr><td>Close</td><td>QuorumGroups</td><td>the partition was dropped or has left</td></tr>
@@ -80,7 +83,7 @@ final class QuorumReplica {
   /** The monitor asks for the state of this replica. */
   record Describe(ActorRef<EngineReport> replyTo) implements Command {}
 
-  record Learn(Roster roster) implements Command {}
+  record Learn(Roster roster, KeyRequest.Levels levels) implements Command {}
 
   record PeerDown(String nodeId) implements Command {}
 
@@ -109,6 +112,9 @@ final class QuorumReplica {
 
   private final Admission admission;
   private final ClockOffsets clocks = new ClockOffsets();
+
+  /** The latest that each other member has reported of its clock. */
+  private final SortedMap<String, Long> walls = new TreeMap<>();
 
   private Reports reports;
   private long numbers;
@@ -151,7 +157,7 @@ final class QuorumReplica {
             dependencies.group(), self, roster, dependencies.transport(), dependencies.observer());
     this.members =
         new Members(self.nodeId(), roster, rules, dependencies.datacenters(), dependencies.heard());
-    Answers answers = new Answers(self.nodeId(), dependencies.contexts());
+    Answers answers = new Answers(self.nodeId(), dependencies.contexts(), this::wallMicros);
     this.admission = new Admission(partition, members, answers, rules);
     this.writes = new WriteCoordinator(peers, members, answers, () -> ++numbers);
     this.reads =
@@ -210,7 +216,7 @@ final class QuorumReplica {
         .onMessage(Execute.class, execute -> onExecute(execute.request()))
         .onMessage(Received.class, received -> onReceived(received.message()))
         .onMessage(DiskSaid.class, said -> onDisk(said.event()))
-        .onMessage(Learn.class, learn -> onLearn(learn.roster()))
+        .onMessage(Learn.class, this::onLearn)
         .onMessage(PeerDown.class, down -> onPeerDown(down.nodeId()))
         .onMessage(Describe.class, this::onDescribe)
         .onMessage(Close.class, close -> onClose())
@@ -352,6 +358,7 @@ final class QuorumReplica {
       throw new LostDataException(
           "others have writes of this disk that it does not know: it is an older copy");
     reports = reports.with(have.report());
+    walls.put(sender.nodeId(), have.wallMicros());
     catchUp.heard(have);
     moves.heard(have);
     if (members.counts(sender, have.isComplete())) writes.reported(sender, have.report().seen());
@@ -359,9 +366,10 @@ final class QuorumReplica {
 
   // ---- who is a member
 
-  private Behavior<Command> onLearn(Roster roster) {
-    announced = roster;
-    partition.learn(roster);
+  private Behavior<Command> onLearn(Learn learn) {
+    clients.setLevels(learn.levels());
+    announced = learn.roster();
+    partition.learn(announced);
     flush();
     return Behaviors.same();
   }
@@ -371,6 +379,7 @@ final class QuorumReplica {
     members.locate();
     reports = Reports.of(partition.durable().roster());
     admission.forget();
+    walls.clear();
     catchUp.forget();
     report();
     if (isMoving()) timers.startSingleTimer(Timer.MOVE, MOVE);
@@ -416,7 +425,8 @@ final class QuorumReplica {
     // A later roster may have a member that still needs a deletion.
     if (!members.areOutdated()) partition.forgetOld(reports);
     boolean isQuiet =
-        reported == partition.durable()
+        !removeExpired()
+            && reported == partition.durable()
             && partition.now().deleted() == 0
             && partition.now().isComplete()
             && reports.isComplete()
@@ -429,6 +439,24 @@ final class QuorumReplica {
     }
     flush();
     return Behaviors.same();
+  }
+
+  /** Returns true while expired versions are left. */
+  private boolean removeExpired() {
+    walls.put(self.nodeId(), wallMicros());
+    Roster roster = partition.durable().roster();
+    if (members.areOutdated() || !walls.keySet().containsAll(roster.members().keySet()))
+      return false;
+    long passed = rules.lifetime().passed(walls.values());
+    if (partition.reader().expired(passed, 1).isEmpty()) return false;
+    // A write from before the end may have renewed a key, so all such writes must be here.
+    partition.pass(passed);
+    boolean deletes =
+        clients.coordinates() && self.nodeId().equals(Collections.min(roster.coordinators()));
+    partition.removeExpired(
+        Math.min(passed, reports.reachedByAll()),
+        Optional.of(dependencies.observer()).filter(observer -> deletes));
+    return true;
   }
 
   private long wallMicros() {

@@ -192,6 +192,8 @@ final class ReadCoordinator {
   private static boolean isSame(KeyState state, KeyState merged) {
     if (state instanceof Nothing nothing && merged instanceof Siblings siblings)
       return siblings.isDeleted() && nothing.seen().covers(siblings.past());
+    if (state instanceof Nothing nothing && merged instanceof KeyState.Fields fields)
+      return fields.isDeleted() && nothing.seen().covers(fields.reach());
     if (state instanceof Nothing nothing && merged instanceof Latest latest)
       return latest.isDeleted() && nothing.seen().covers(latest.dot());
     return merged instanceof Nothing

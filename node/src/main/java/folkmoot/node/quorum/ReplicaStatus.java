@@ -17,13 +17,19 @@ final class ReplicaStatus {
    * @param keys that the status names
    */
   static NodeStatus of(
-      long requestId, Partition partition, Members members, boolean serves, int needed, int keys) {
+      long requestId,
+      Partition partition,
+      Members members,
+      boolean serves,
+      int needed,
+      int keys,
+      long wallMicros) {
     Progress durable = partition.durable();
     List<String> firstKeys = new ArrayList<>();
     if (keys > 0)
       partition
           .reader()
-          .scan(new ScanRange("", Optional.empty(), keys, Integer.MAX_VALUE))
+          .scan(new ScanRange("", Optional.empty(), keys, Integer.MAX_VALUE), wallMicros)
           .items()
           .forEach(item -> firstKeys.add(item.key()));
     return new NodeStatus(

@@ -24,7 +24,8 @@ import java.util.TreeSet;
  *   <li>{@code p}: the {@link Progress};
  *   <li>{@code s}, key: the state of a key;
  *   <li>{@code d}, key: the key is deleted, and that is kept;
- *   <li>{@code w}, writer, count: the keys of consecutive writes, the last of which has this count.
+ *   <li>{@code w}, writer, count: the keys of consecutive writes, the last of which has this count;
+ *   <li>{@code x}, time, key: a version of the key expires then.
  * </ul>
  */
 final class Rows {
@@ -87,6 +88,10 @@ final class Rows {
     return key('s', bytes(key));
   }
 
+  byte[] state(byte[] key) {
+    return key('s', key);
+  }
+
   Row state(String key, Optional<KeyState> state) {
     return new Row(state(key), state.map(KeyStateCodec::encode));
   }
@@ -101,6 +106,21 @@ final class Rows {
 
   byte[] deleted(String key) {
     return key('d', bytes(key));
+  }
+
+  Row expiry(long micros, String key, boolean isSet) {
+    return new Row(
+        join(expiries(micros), bytes(key)), isSet ? Optional.of(NOTHING) : Optional.empty());
+  }
+
+  /** Returns the first key of the rows of this time of expiry. */
+  byte[] expiries(long micros) {
+    return key('x', ByteBuffer.allocate(Long.BYTES).putLong(micros).array());
+  }
+
+  String nameInExpiry(Row row) {
+    int start = group.length + 1 + Long.BYTES;
+    return new String(row.key(), start, row.key().length - start, StandardCharsets.UTF_8);
   }
 
   byte[] endOfDeleted() {

@@ -93,6 +93,10 @@ final class WriteCoordinator {
   }
 
   private static int size(KeyState state) {
+    if (state instanceof KeyState.Fields fields)
+      return fields.fields().entrySet().stream()
+          .mapToInt(field -> field.getKey().length() + size(field.getValue()))
+          .sum();
     if (state instanceof KeyState.Siblings siblings)
       return siblings.versions().values().stream().mapToInt(each -> each.value().length).sum();
     return state instanceof KeyState.Latest latest

@@ -6,6 +6,7 @@ import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.lock.LockRule;
 import folkmoot.protocol.saga.Attempts;
 import folkmoot.protocol.saga.Saga;
@@ -13,6 +14,7 @@ import folkmoot.protocol.saga.SagaCodec;
 import folkmoot.protocol.saga.SagaStep;
 import folkmoot.protocol.saga.SagaStore;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -120,7 +122,7 @@ final class SagaExecution {
           dependencies.rules().states().abort(saga, attempts.explain("the deadline has passed")),
           this::attempt);
     ActorRef<Command> self = context.getSelf();
-    StepAttempt attempt = new StepAttempt(saga, steps.get(saga.step()), attempts, dependencies);
+    StepAttempt attempt = new StepAttempt(saga, steps, attempts, dependencies);
     if (attempt.isCall()) scheduler.tell(new SagaScheduler.Calling(id, true));
     attempt.run(result -> self.tell(new Attempted(result)));
     return Behaviors.receive(Command.class)
@@ -141,6 +143,14 @@ final class SagaExecution {
     CallResult result = dependencies.rules().states().interpret(saga, step, attempts, told);
     attempts = attempts.after(told);
     Saga next = dependencies.rules().states().after(saga, step, result);
+    if (result instanceof CallResult.Succeeded success
+        && step.keepsResult()
+        && saga.state() == Saga.State.RUNNING) {
+      // If this write fails, the steps are read again with the record.
+      steps = new ArrayList<>(steps);
+      steps.set(saga.step(), step.withResult(StepInputs.resultOf(success).orElseThrow()));
+      return write(dependencies.rules().store().update(next, version, steps), next, this::attempt);
+    }
     if (next.state() != saga.state() || next.step() != saga.step())
       return write(next, this::attempt);
     return next.equals(saga) ? waitAfter(result) : write(next, () -> waitAfter(result));
@@ -161,8 +171,12 @@ final class SagaExecution {
   }
 
   private Behavior<Command> write(Saga next, Supplier<Behavior<Command>> then) {
+    return write(dependencies.rules().store().update(next, version), next, then);
+  }
+
+  private Behavior<Command> write(Transaction update, Saga next, Supplier<Behavior<Command>> then) {
     return ask(
-        ServiceClient.write(dependencies.rules().store().update(next, version)),
+        ServiceClient.write(update),
         reply -> {
           if (!(reply instanceof ClientReply.Ran ran)) return tryLater();
           if (!ran.succeeded()) return readRecord();

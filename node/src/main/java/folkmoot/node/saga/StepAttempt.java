@@ -18,11 +18,17 @@ import java.util.function.Consumer;
 
 /** Makes one attempt at the action or the compensation that a saga names. */
 record StepAttempt(
-    Saga saga, SagaStep step, Attempts before, SagaCoordinator.Dependencies dependencies) {
+    Saga saga, List<SagaStep> steps, Attempts before, SagaCoordinator.Dependencies dependencies) {
   private static final Transaction NOTHING = new Transaction(List.of(), List.of(), List.of(), 0);
 
+  private SagaStep step() {
+    return steps.get(saga.step());
+  }
+
   private Optional<SagaStep.Task> task() {
-    return saga.state() == Saga.State.RUNNING ? Optional.of(step.action()) : step.compensation();
+    return saga.state() == Saga.State.RUNNING
+        ? Optional.of(step().action())
+        : step().compensation();
   }
 
   boolean isCall() {
@@ -33,6 +39,27 @@ record StepAttempt(
   void run(Consumer<CallResult> result) {
     Optional<SagaStep.Task> task = task();
     if (task.isPresent() && task.get() instanceof SagaStep.Call call) {
+      call(call, result);
+    } else if (task.isPresent()) {
+      transact((SagaStep.Txn) task.get(), result);
+    } else if (step().action() instanceof SagaStep.Txn action && obstacle(action).isEmpty()) {
+      // There is nothing to undo, but the action must not arrive after the saga has ended.
+      transact(new SagaStep.Txn(action.group(), NOTHING), result);
+    } else {
+      result.accept(new CallResult.Succeeded());
+    }
+  }
+
+  private void call(SagaStep.Call stored, Consumer<CallResult> result) {
+    boolean isCompensation = saga.state() != Saga.State.RUNNING;
+    boolean keepsAnswer = step().keepsResult() && !isCompensation;
+    StepInputs inputs = StepInputs.of(steps);
+    if (isCompensation && inputs.wasNeverSent((SagaStep.Call) step().action())) {
+      result.accept(new CallResult.Succeeded());
+      return;
+    }
+    try {
+      SagaStep.Call call = inputs.fill(stored, isCompensation);
       dependencies
           .participants()
           .call(
@@ -43,17 +70,23 @@ record StepAttempt(
                   call.body(),
                   dependencies.rules().states().idempotencyKey(saga),
                   saga.stepKey(),
-                  step.timeout(),
-                  dependencies.rules().states().isRepetition(before)),
-              result);
-    } else if (task.isPresent()) {
-      transact((SagaStep.Txn) task.get(), result);
-    } else if (step.action() instanceof SagaStep.Txn action && obstacle(action).isEmpty()) {
-      // There is nothing to undo, but the action must not arrive after the saga has ended.
-      transact(new SagaStep.Txn(action.group(), NOTHING), result);
-    } else {
-      result.accept(new CallResult.Succeeded());
+                  step().timeout(),
+                  dependencies.rules().states().isRepetition(before),
+                  keepsAnswer),
+              told -> result.accept(keepsAnswer ? requireResult(told) : told));
+    } catch (StepInputs.Unusable unusable) {
+      result.accept(new CallResult.Rejected(unusable.getMessage()));
     }
+  }
+
+  /** The body may have been cut off, so the call is repeated. */
+  private static CallResult requireResult(CallResult told) {
+    return told instanceof CallResult.Succeeded success && StepInputs.resultOf(success).isEmpty()
+        ? new CallResult.Failed(
+            CallResult.Cause.ERROR,
+            "the answer is no JSON of at most 8 KiB, so it cannot be kept",
+            Duration.ZERO)
+        : told;
   }
 
   private Optional<String> obstacle(SagaStep.Txn txn) {
@@ -77,7 +110,7 @@ record StepAttempt(
         .submit(
             txn.group(),
             write,
-            step.timeout(),
+            step().timeout(),
             reply -> result.accept(resultOf(txn, reply.orElse(null))));
   }
 

@@ -18,6 +18,11 @@ public record GuardedRowStore(RowStore rows, BooleanSupplier hasRoom) implements
   }
 
   @Override
+  public void forEachDescending(byte[] from, byte[] to, Predicate<Row> each) {
+    rows.forEachDescending(from, to, each);
+  }
+
+  @Override
   public void write(List<Row> written) {
     if (!hasRoom.getAsBoolean() && written.stream().anyMatch(row -> row.value().isPresent()))
       throw StoreFailedException.forWantOfRoom("the disk is full up to its reserve", null);

@@ -74,19 +74,25 @@ final class PersistentTree {
     return new PersistentTree(remove(root, key));
   }
 
-  /** The records from a key on; it holds this tree, which does not change. */
+  /** Returns the records from a key on. The cursor holds this tree, which does not change. */
   RecordCursor from(byte[] key) {
-    return new Cursor(root, key);
+    return new Cursor(root, key, false);
+  }
+
+  RecordCursor downFrom(byte[] key) {
+    return new Cursor(root, key, true);
   }
 
   private static final class Cursor implements RecordCursor {
-    /** What is still to come: each node after all of its left side. */
+    /** What is still to come: each node after all of its earlier side. */
     private final Deque<Node> ahead = new ArrayDeque<>();
 
     private final Node root;
+    private final boolean descends;
     private Node at;
 
-    Cursor(Node root, byte[] from) {
+    Cursor(Node root, byte[] from, boolean descends) {
+      this.descends = descends;
       this.root = root;
       seek(from);
     }
@@ -96,17 +102,26 @@ final class PersistentTree {
       ahead.clear();
       Node node = root;
       while (node != null) {
-        boolean comes = Arrays.compareUnsigned(node.key, from) >= 0;
+        int order = Arrays.compareUnsigned(node.key, from);
+        boolean comes = descends ? order <= 0 : order >= 0;
         if (comes) ahead.push(node);
-        node = comes ? node.left : node.right;
+        node = comes ? earlier(node) : later(node);
       }
+    }
+
+    private Node earlier(Node node) {
+      return descends ? node.right : node.left;
+    }
+
+    private Node later(Node node) {
+      return descends ? node.left : node.right;
     }
 
     @Override
     public boolean next() {
       if (ahead.isEmpty()) return false;
       at = ahead.pop();
-      for (Node node = at.right; node != null; node = node.left) ahead.push(node);
+      for (Node node = later(at); node != null; node = earlier(node)) ahead.push(node);
       return true;
     }
 

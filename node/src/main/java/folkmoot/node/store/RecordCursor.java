@@ -1,8 +1,8 @@
 package folkmoot.node.store;
 
 /**
- * Goes over records in the order of their keys' bytes, over a state that does not change meanwhile.
- * Begins before the first one; closed by whoever has it.
+ * Goes over records in ascending or descending order of their keys' bytes, over a state that does
+ * not change meanwhile. Begins before the first one; closed by whoever has it.
  */
 interface RecordCursor extends AutoCloseable {
   /**
@@ -12,7 +12,7 @@ interface RecordCursor extends AutoCloseable {
    */
   boolean next();
 
-  /** Goes before the first record at or after this key, in the same state. */
+  /** Goes before the first record at or beyond this key, in the same state. */
   void seek(byte[] from);
 
   /** The key of the record it is at; not to be changed. */

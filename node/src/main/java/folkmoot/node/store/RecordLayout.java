@@ -123,7 +123,10 @@ final class RecordLayout {
   }
 
   static byte[] userKey(String key) {
-    byte[] text = key.getBytes(StandardCharsets.UTF_8);
+    return userKey(key.getBytes(StandardCharsets.UTF_8));
+  }
+
+  static byte[] userKey(byte[] text) {
     byte[] stored = new byte[1 + text.length];
     stored[0] = USER;
     System.arraycopy(text, 0, stored, 1, text.length);

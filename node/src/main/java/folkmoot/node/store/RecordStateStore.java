@@ -12,6 +12,7 @@ import folkmoot.protocol.watch.HistoryBounds;
 import folkmoot.protocol.watch.Position;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +51,9 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
 
   /** The content from a key on. */
   abstract RecordCursor from(byte[] key);
+
+  /** Returns the records up to a key, in descending order. */
+  abstract RecordCursor downFrom(byte[] key);
 
   /** Returns the share of this group in the {@link IdempotencyKeys} that the heap may hold. */
   abstract int idempotencyKeysInHeap();
@@ -200,20 +204,36 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
   public final Page scan(ScanRange range) {
     checkOpen();
     List<ScanRange.Item> items = new ArrayList<>();
-    byte[] prefix = RecordLayout.userKey(range.prefix());
+    byte[] lower = RecordLayout.userKey(range.lower());
+    byte[] upper = RecordLayout.userKey(range.upper());
     long bytes = 0;
-    try (RecordCursor records = from(RecordLayout.userKey(range.from()))) {
-      while (records.next() && RecordLayout.startsWith(records.key(), prefix)) {
-        if (!isAlive(records.value())) continue;
+    try (RecordCursor records = range.reverse() ? downFrom(upper) : from(lower)) {
+      while (records.next()) {
+        byte[] key = records.key();
+        if (range.reverse() && Arrays.equals(key, upper)) continue;
+        if (Arrays.compareUnsigned(key, lower) < 0 || Arrays.compareUnsigned(key, upper) >= 0)
+          break;
+        byte[] record = records.value();
+        if (!isAlive(record)) continue;
         if (items.size() == range.limit()) return new Page(items, true);
-        Versioned found = withBase(records.value());
-        bytes += records.key().length - 1 + found.value().length;
+        ScanRange.Item item = item(key, record, range.content());
+        bytes += key.length - 1 + item.value().length;
         if (bytes > range.mostBytes() && !items.isEmpty()) return new Page(items, true);
-        String key = RecordLayout.userKeyText(records.key());
-        items.add(new ScanRange.Item(key, found.version(), found.value()));
+        items.add(item);
       }
     }
     return new Page(items, false);
+  }
+
+  private ScanRange.Item item(byte[] key, byte[] record, ScanRange.Content content) {
+    long until = RecordLayout.until(record);
+    return new ScanRange.Item(
+        RecordLayout.userKeyText(key),
+        versionBase() + RecordLayout.version(record),
+        content == ScanRange.Content.KEYS ? new byte[0] : RecordLayout.versioned(record).value(),
+        content == ScanRange.Content.VALUES_AND_EXPIRY && until != RecordLayout.NEVER
+            ? Optional.of(until)
+            : Optional.empty());
   }
 
   @Override

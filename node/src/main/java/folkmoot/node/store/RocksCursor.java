@@ -6,23 +6,27 @@ import org.rocksdb.RocksIterator;
 /** The records of a column family as they were when its iterator was made. */
 final class RocksCursor implements RecordCursor {
   private final RocksIterator records;
+  private final boolean descends;
   private boolean begun;
 
   /** Takes the iterator over, and closes it. */
-  RocksCursor(RocksIterator records, byte[] from) {
+  RocksCursor(RocksIterator records, byte[] from, boolean descends) {
     this.records = records;
-    records.seek(from);
+    this.descends = descends;
+    seek(from);
   }
 
   @Override
   public void seek(byte[] from) {
-    records.seek(from);
+    if (descends) records.seekForPrev(from);
+    else records.seek(from);
     begun = false;
   }
 
   @Override
   public boolean next() {
-    if (begun) records.next();
+    if (begun && descends) records.prev();
+    else if (begun) records.next();
     begun = true;
     if (records.isValid()) return true;
     try {

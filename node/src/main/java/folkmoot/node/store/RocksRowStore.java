@@ -32,9 +32,19 @@ public final class RocksRowStore implements RowStore {
 
   @Override
   public void forEach(byte[] from, byte[] to, Predicate<Row> each) {
+    read(from, to, false, each);
+  }
+
+  @Override
+  public void forEachDescending(byte[] from, byte[] to, Predicate<Row> each) {
+    read(from, to, true, each);
+  }
+
+  private void read(byte[] from, byte[] to, boolean descends, Predicate<Row> each) {
     try {
       rocks.forEach(
           new SyncedRocks.Range(from, to),
+          descends,
           row -> each.test(new Row(row.key(), Optional.of(row.value()))));
     } catch (RocksDBException failed) {
       throw unreadable(failed);

@@ -4,6 +4,7 @@ import folkmoot.node.store.RecordLayout.Progress;
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.store.StateRules;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -203,9 +204,17 @@ final class RocksStateStore extends RecordStateStore {
   @Override
   RecordCursor from(byte[] key) {
     RocksIterator records = database.newIterator(family, scanning);
-    RocksCursor stored = new RocksCursor(records, empty.skip(key));
+    RocksCursor stored = new RocksCursor(records, empty.skip(key), false);
     if (own.garbage().tombstones() >= MANY_TOMBSTONES) rememberGap(key, records);
     return buffer.over(stored, key);
+  }
+
+  @Override
+  RecordCursor downFrom(byte[] key) {
+    return buffer.over(
+        new RocksCursor(database.newIterator(family, scanning), key, true),
+        key,
+        (one, other) -> Arrays.compareUnsigned(other, one));
   }
 
   private void rememberGap(byte[] from, RocksIterator sought) {

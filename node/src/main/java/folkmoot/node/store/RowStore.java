@@ -1,6 +1,8 @@
 package folkmoot.node.store;
 
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -40,6 +42,13 @@ public interface RowStore extends AutoCloseable {
    * @param each returns false to end
    */
   void forEach(byte[] from, byte[] to, Predicate<Row> each);
+
+  /** Reads the same rows as {@link #forEach}, the last one first. */
+  default void forEachDescending(byte[] from, byte[] to, Predicate<Row> each) {
+    Deque<Row> rows = new ArrayDeque<>();
+    forEach(from, to, rows::offerFirst);
+    for (Row row : rows) if (!each.test(row)) return;
+  }
 
   /** Writes all of it, or nothing; durable when this returns. */
   void write(List<Row> rows);

@@ -200,7 +200,15 @@ public final class SortedMapStateStore extends RecordStateStore {
 
   @Override
   RecordCursor from(byte[] key) {
-    RecordCursor records = state.records().from(key);
+    return sound(state.records().from(key));
+  }
+
+  @Override
+  RecordCursor downFrom(byte[] key) {
+    return sound(state.records().downFrom(key));
+  }
+
+  private RecordCursor sound(RecordCursor records) {
     return medium.rotten == null ? records : new SoundRecords(records);
   }
 

@@ -138,14 +138,24 @@ public final class SyncedRocks implements AutoCloseable {
    * @param each returns false to end
    */
   public void forEach(Range range, Predicate<Row> each) throws RocksDBException {
+    forEach(range, false, each);
+  }
+
+  void forEach(Range range, boolean descends, Predicate<Row> each) throws RocksDBException {
     use.readLock().lock();
     try {
       requireOpen();
-      try (Slice end = new Slice(range.to());
-          ReadOptions options = new ReadOptions().setIterateUpperBound(end);
+      try (Slice start = new Slice(range.from());
+          Slice end = new Slice(range.to());
+          ReadOptions options =
+              new ReadOptions().setIterateLowerBound(start).setIterateUpperBound(end);
           RocksIterator at = database.newIterator(options)) {
-        at.seek(range.from());
-        while (at.isValid() && each.test(new Row(at.key(), at.value()))) at.next();
+        if (descends) at.seekToLast();
+        else at.seek(range.from());
+        while (at.isValid() && each.test(new Row(at.key(), at.value()))) {
+          if (descends) at.prev();
+          else at.next();
+        }
         at.status();
       }
     } finally {

@@ -2,6 +2,7 @@ package folkmoot.node.store;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -62,7 +63,12 @@ final class WriteBuffer {
 
   /** Returns the stored records from a key on, with the changes that this buffer has now. */
   RecordCursor over(RecordCursor stored, byte[] from) {
-    TreeMap<byte[], Optional<byte[]>> changes = new TreeMap<>(Arrays::compareUnsigned);
+    return over(stored, from, Arrays::compareUnsigned);
+  }
+
+  /** Does the same for a cursor with another order. */
+  RecordCursor over(RecordCursor stored, byte[] from, Comparator<byte[]> order) {
+    TreeMap<byte[], Optional<byte[]>> changes = new TreeMap<>(order);
     records.forEach((key, value) -> changes.put(key.array(), value));
     return changes.isEmpty() ? stored : new Merged(stored, changes, from);
   }
@@ -109,7 +115,7 @@ final class WriteBuffer {
     /** Is negative if the stored record comes first, and positive if the change does. */
     private int compare() {
       if (nextChange == null) return -1;
-      return storedKey == null ? 1 : Arrays.compareUnsigned(storedKey, nextChange.getKey());
+      return storedKey == null ? 1 : changes.comparator().compare(storedKey, nextChange.getKey());
     }
 
     @Override

@@ -25,7 +25,7 @@ class WatchedTextsTest {
   @Test
   void a_chunk_that_another_node_sends_once_more_is_no_news() {
     TestKit replicator = new TestKit(system);
-    ChunkName name = new ChunkName("group", "note", AUTHOR, 0);
+    ChunkName name = new ChunkName("group", "note", 0, AUTHOR, 0);
     List<String> news = new ArrayList<>();
     WatchedTexts texts =
         new WatchedTexts(

@@ -311,6 +311,7 @@ final class WireSamples {
         merge(new Update.Insert(3, "\ud83c\udfb6"), new Breadth.Local()),
         merge(new Update.Delete(3, 1), new Breadth.Local()),
         new Operation.ReadMerged("schlüssel", new Breadth.Nodes(3)),
+        new Operation.DeleteMerged("schlüssel", new Breadth.All()),
         new Operation.ScanMerged(new ScanRange("ä", Optional.of("äb"), 100, 1 << 20)),
         new Operation.Inspect("ä"),
         new Operation.EngineCall(

@@ -38,7 +38,9 @@ public final class RestoreRule {
         task(stored.action(), groups),
         stored.compensation().map(task -> task(task, groups)),
         stored.timeout(),
-        stored.retries());
+        stored.retries(),
+        stored.keepsResult(),
+        stored.result());
   }
 
   /**

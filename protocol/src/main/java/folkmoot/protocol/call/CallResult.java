@@ -5,7 +5,17 @@ import java.util.Optional;
 
 /** What became of one attempt of an action or a compensation. */
 public sealed interface CallResult {
-  record Succeeded() implements CallResult {}
+  /** The most bytes of an answer that is kept. */
+  int MAX_ANSWER_BYTES = 8 << 10;
+
+  /**
+   * @param answer its whole body, if the request has asked for it and it is not too long
+   */
+  record Succeeded(Optional<String> answer) implements CallResult {
+    public Succeeded() {
+      this(Optional.empty());
+    }
+  }
 
   /**
    * It will never succeed.

@@ -14,8 +14,42 @@ import java.util.TreeSet;
  *
  * @param number that of no other keyspace, before or after
  * @param groups one a partition
+ * @param sizing how its number of replicas follows the nodes
+ * @param next its settings once the present moves have ended; they differ only in their levels
  */
-public record Keyspace(String name, long number, KeyspaceSettings settings, List<Group> groups) {
+public record Keyspace(
+    String name,
+    long number,
+    KeyspaceSettings settings,
+    List<Group> groups,
+    Sizing sizing,
+    Optional<KeyspaceSettings> next) {
+  /** Says how the number of replicas follows the nodes that may keep the keyspace. */
+  public enum Sizing {
+    FIXED,
+    /** It rises when nodes are added, up to three. */
+    GROWING,
+    EVERY_NODE;
+
+    public static final int GROWN = 3;
+
+    /** Returns that of a keyspace whose catalog entry names none. */
+    public static Sizing usualOf(String name) {
+      return name.equals(DEFAULT) || name.equals(SERVICES) ? EVERY_NODE : FIXED;
+    }
+
+    public int replicas(int present, int nodes) {
+      return switch (this) {
+        case FIXED -> present;
+        case GROWING -> Math.max(present, Math.min(GROWN, nodes));
+        case EVERY_NODE -> nodes;
+      };
+    }
+  }
+
+  /** Earlier releases assume that settings never change. */
+  public static final int ALTER_LEVEL = 9;
+
   /** The Raft group in whose data the catalog is. */
   public static final String SYSTEM = "system";
 
@@ -33,6 +67,15 @@ public record Keyspace(String name, long number, KeyspaceSettings settings, List
         name,
         settings.partitions(),
         groups.size());
+  }
+
+  /** Creates one that was never altered. */
+  public Keyspace(String name, long number, KeyspaceSettings settings, List<Group> groups) {
+    this(name, number, settings, groups, Sizing.usualOf(name), Optional.empty());
+  }
+
+  public Keyspace with(KeyspaceSettings now, Sizing other, Optional<KeyspaceSettings> later) {
+    return new Keyspace(name, number, now, groups, other, later);
   }
 
   /**
@@ -178,7 +221,9 @@ public record Keyspace(String name, long number, KeyspaceSettings settings, List
                         group.founders(),
                         Optional.empty(),
                         versionBase))
-            .toList());
+            .toList(),
+        sizing,
+        next);
   }
 
   /** Returns this keyspace with another revision of one of its groups. */
@@ -187,7 +232,9 @@ public record Keyspace(String name, long number, KeyspaceSettings settings, List
         name,
         number,
         settings,
-        groups.stream().map(group -> group.id().equals(changed.id()) ? changed : group).toList());
+        groups.stream().map(group -> group.id().equals(changed.id()) ? changed : group).toList(),
+        sizing,
+        next);
   }
 
   /**
@@ -224,7 +271,12 @@ public record Keyspace(String name, long number, KeyspaceSettings settings, List
   /** The group that keeps this key. */
   public Group groupOf(String key) {
     if (groups.size() == 1) return groups.get(0);
-    return groups.get((int) Long.remainderUnsigned(Hash64.of(key), groups.size()));
+    return groups.get(Partitioning.of(settings).partitionOf(key, groups.size()));
+  }
+
+  /** Returns the groups that may keep keys with this prefix. */
+  public List<Group> groupsWith(String prefix) {
+    return Partitioning.of(settings).tagOf(prefix).isPresent() ? List.of(groupOf(prefix)) : groups;
   }
 
   /** The group of this id, if it is one of this keyspace. */

@@ -45,6 +45,11 @@ public record KeyspaceSettings(
     return new KeyspaceSettings(strategy, chosen, partitions, members, concern, options);
   }
 
+  /** Returns the same with these options. */
+  public KeyspaceSettings withOptions(SortedMap<String, String> chosen) {
+    return new KeyspaceSettings(strategy, replicas, partitions, members, concern, chosen);
+  }
+
   /** With this write concern. */
   public KeyspaceSettings withConcern(String chosen) {
     return new KeyspaceSettings(

@@ -21,6 +21,9 @@ public sealed interface CatalogReply {
   /** It is created, and every group of it serves. */
   record Created(Keyspace keyspace) implements CatalogReply {}
 
+  /** The catalog has the new settings, and this node knows of it. */
+  record Altered(Keyspace keyspace) implements CatalogReply {}
+
   /** It is no more. */
   record Dropped(String name) implements CatalogReply {}
 

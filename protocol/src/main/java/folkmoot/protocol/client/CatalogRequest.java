@@ -1,5 +1,6 @@
 package folkmoot.protocol.client;
 
+import folkmoot.protocol.catalog.KeyspaceChange;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import java.time.Duration;
 import java.util.List;
@@ -23,6 +24,11 @@ public sealed interface CatalogRequest {
   /** Create a keyspace; answered when it serves. */
   record Create(
       String name, KeyspaceSettings settings, Duration timeLeft, ActorRef<CatalogReply> replyTo)
+      implements CatalogRequest {}
+
+  /** Changes a keyspace. It is answered by {@code Altered} before the copies have moved. */
+  record Alter(
+      String name, KeyspaceChange change, Duration timeLeft, ActorRef<CatalogReply> replyTo)
       implements CatalogRequest {}
 
   /** Drop a keyspace with all that is in it. */

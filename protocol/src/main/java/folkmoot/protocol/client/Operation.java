@@ -32,6 +32,7 @@ import java.util.TreeMap;
   @JsonSubTypes.Type(value = Operation.Rebase.class, name = "rebase"),
   @JsonSubTypes.Type(value = Operation.OpenSession.class, name = "open-session"),
   @JsonSubTypes.Type(value = Operation.Merge.class, name = "merge"),
+  @JsonSubTypes.Type(value = Operation.DeleteMerged.class, name = "delete-merged"),
   @JsonSubTypes.Type(value = Operation.ReadMerged.class, name = "read-merged"),
   @JsonSubTypes.Type(value = Operation.ScanMerged.class, name = "scan-merged"),
   @JsonSubTypes.Type(value = Operation.Inspect.class, name = "inspect"),
@@ -42,7 +43,7 @@ public sealed interface Operation {
   /** True of what may have changed something once it was sent, whatever becomes of its answer. */
   @JsonIgnore
   default boolean changes() {
-    return this instanceof Write || this instanceof Merge;
+    return this instanceof Write || this instanceof Merge || this instanceof DeleteMerged;
   }
 
   /** An operation that changes nothing, and is served by one replica. */
@@ -213,6 +214,13 @@ public sealed interface Operation {
    * @param breadth how many nodes must have it before the answer
    */
   record Merge(String key, String type, Update update, Breadth breadth) implements Operation {}
+
+  /**
+   * Deletes a key of a CRDT keyspace, at the node that is asked. It needs format level 9.
+   *
+   * @param breadth how many nodes must have the deletion before the answer
+   */
+  record DeleteMerged(String key, Breadth breadth) implements Operation {}
 
   /**
    * Reads a value that merges, at the node that is asked.

@@ -6,6 +6,7 @@ import folkmoot.protocol.catalog.InvalidSetting;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.catalog.NodeLocation;
+import folkmoot.protocol.catalog.Partitioning;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.QuorumSize;
 import folkmoot.protocol.client.ReadLevel;
@@ -28,6 +29,9 @@ public interface EngineType {
   /** Asks an engine that {@link #reportsConflicts} how far the copies of a group are. */
   String COPIES = "copies";
 
+  /** The verb of a call whose body is a JSON Merge Patch. */
+  String PATCH = "patch";
+
   /** The name of the strategy in the HTTP contract and in the catalog: lower case. */
   String strategy();
 
@@ -36,6 +40,28 @@ public interface EngineType {
    * be created.
    */
   int level();
+
+  /** Returns the level that all nodes need for a keyspace with these settings. */
+  default int level(KeyspaceSettings settings) {
+    return Partitioning.of(settings) == Partitioning.TAG
+        ? Math.max(level(), Partitioning.TAG_LEVEL)
+        : level();
+  }
+
+  /** Returns the level that all nodes need before they are sent this call. */
+  default int level(Operation.EngineCall call) {
+    return level();
+  }
+
+  /** Tells whether a PATCH of a key reaches the engine, as a put with the verb {@link #PATCH}. */
+  default boolean offersPatch(KeyspaceSettings settings) {
+    return false;
+  }
+
+  /** Tells whether its scans obey {@link ScanRange#bounds}. Otherwise the gateway refuses them. */
+  default boolean scansRanges() {
+    return false;
+  }
 
   /** The settings that only keyspaces of this strategy have. */
   default SortedSet<String> options() {
@@ -148,6 +174,21 @@ public interface EngineType {
   /** Returns how its copies follow a change of the nodes. */
   default Mobility mobility() {
     return Mobility.FIXED;
+  }
+
+  /**
+   * Returns the settings that can change later: {@code replicas}, {@code members}, {@code w}, or
+   * options.
+   */
+  default List<String> alterable() {
+    return List.of();
+  }
+
+  /**
+   * Tells whether a keyspace whose creator has named no replicas grows to three with the cluster.
+   */
+  default boolean growsWithCluster() {
+    return false;
   }
 
   /** Returns the fewest copies with which a group can serve. No node is removed below that. */

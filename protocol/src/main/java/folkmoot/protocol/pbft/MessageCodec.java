@@ -60,6 +60,7 @@ public final class MessageCodec {
   private static final int WRITE = 1;
   private static final int READ = 2;
   private static final int SCAN = 3;
+  private static final int BOUNDED_SCAN = 4;
 
   private static final int WRITTEN = 1;
   private static final int FOUND = 2;
@@ -305,10 +306,27 @@ public final class MessageCodec {
       into.code(READ).text(read.key());
     } else {
       ScanRange range = ((ClientOperation.Scan) operation).range();
-      into.code(SCAN).text(range.prefix()).flag(range.after().isPresent());
+      into.code(range.bounds().isPresent() ? BOUNDED_SCAN : SCAN)
+          .text(range.prefix())
+          .flag(range.after().isPresent());
       range.after().ifPresent(into::text);
       into.number(range.limit()).number(range.mostBytes());
+      range.bounds().ifPresent(bounds -> write(bounds, into));
     }
+  }
+
+  private static void write(ScanRange.Bounds bounds, ByteWriter into) {
+    into.text(bounds.from()).flag(bounds.to().isPresent());
+    bounds.to().ifPresent(into::text);
+    into.flag(bounds.reverse()).code(bounds.content().ordinal());
+  }
+
+  private static ScanRange.Bounds readBounds(ByteReader from) {
+    return new ScanRange.Bounds(
+        from.text(),
+        from.flag() ? Optional.of(from.text()) : Optional.empty(),
+        from.flag(),
+        from.oneOf(ScanRange.Content.values()));
   }
 
   private static ClientOperation readOperation(ByteReader from) {
@@ -316,13 +334,14 @@ public final class MessageCodec {
     return switch (kind) {
       case WRITE -> new ClientOperation.Write(from.block());
       case READ -> new ClientOperation.Read(from.text());
-      case SCAN ->
+      case SCAN, BOUNDED_SCAN ->
           new ClientOperation.Scan(
               new ScanRange(
                   from.text(),
                   from.flag() ? Optional.of(from.text()) : Optional.empty(),
                   from.smallNumber(),
-                  from.smallNumber()));
+                  from.smallNumber(),
+                  kind == SCAN ? Optional.empty() : Optional.of(readBounds(from))));
       default -> throw new IllegalArgumentException("an operation of kind " + kind);
     };
   }

@@ -6,8 +6,10 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.catalog.NodeEntry;
 import folkmoot.protocol.catalog.NodeKey;
+import folkmoot.protocol.catalog.NodeLocation;
 import folkmoot.protocol.catalog.PlannedMove;
 import folkmoot.protocol.catalog.Topology;
+import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.engine.Mobility;
 import folkmoot.protocol.membership.DiskAssignments;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
@@ -56,6 +59,22 @@ public record PlacementRule(EngineTypes types, CatalogRule rule, int moves) {
         .filter(target -> isLost(target, existing))
         .map(Target::group)
         .toList();
+  }
+
+  /**
+   * Returns the groups of a keyspace that must move, and lack a live majority before or afterwards.
+   *
+   * @param heard the disks that answer
+   */
+  public SortedSet<String> withoutMajority(
+      Catalog catalog, String keyspace, SortedSet<Voter> heard) {
+    SortedSet<String> groups = new TreeSet<>();
+    for (Target target : Target.all(catalog, types))
+      if (Keyspace.nameOf(target.group().id()).equals(keyspace)
+          && !target.isReached()
+          && !(target.canMove(target.group().settled(), heard)
+              && target.canMove(target.disks(), heard))) groups.add(target.group().id());
+    return groups;
   }
 
   /** A group with a leader needs a quorum of its copies to move. Others move with what is left. */
@@ -111,7 +130,9 @@ public record PlacementRule(EngineTypes types, CatalogRule rule, int moves) {
       group = withLost(group, lost);
       if (!group.equals(target.group())) next = next.with(group);
     }
-    return withoutEmptyNodes(withReplicas(next));
+    SortedSet<String> moving = new TreeSet<>();
+    targets.forEach(target -> moving.add(Keyspace.nameOf(target.group().id())));
+    return withoutEmptyNodes(withSettings(next, moving));
   }
 
   /** {@code system} is first. Groups that lose a copy follow, those with the fewest left first. */
@@ -196,16 +217,27 @@ public record PlacementRule(EngineTypes types, CatalogRule rule, int moves) {
         : group;
   }
 
-  /** A keyspace that is on every node has as many replicas as there are nodes. */
-  private Catalog withReplicas(Catalog catalog) {
+  /** Records the replicas that follow the nodes, and the levels that have waited for the moves. */
+  private Catalog withSettings(Catalog catalog, SortedSet<String> moving) {
+    SortedSet<NodeLocation> sites = catalog.topology().orElseThrow().sites();
     Catalog next = catalog;
     for (Keyspace keyspace : catalog.keyspaces().values()) {
-      if (types.of(keyspace).filter(type -> Target.isOnEveryNode(keyspace, type)).isEmpty())
-        continue;
-      KeyspaceSettings settings =
-          keyspace.settings().withReplicas(keyspace.groups().get(0).settled().size());
-      next =
-          next.with(new Keyspace(keyspace.name(), keyspace.number(), settings, keyspace.groups()));
+      Optional<EngineType> type = types.of(keyspace);
+      if (type.isEmpty()) continue;
+      int replicas =
+          Target.sizing(keyspace, type.get()) == Keyspace.Sizing.EVERY_NODE
+              ? keyspace.groups().get(0).settled().size()
+              : Target.replicas(keyspace, type.get(), sites);
+      Optional<KeyspaceSettings> later =
+          keyspace.next().filter(levels -> moving.contains(keyspace.name()));
+      KeyspaceSettings now =
+          later.isPresent() ? keyspace.settings() : keyspace.next().orElse(keyspace.settings());
+      Keyspace changed =
+          keyspace.with(
+              now.withReplicas(replicas),
+              keyspace.sizing(),
+              later.map(levels -> levels.withReplicas(replicas)));
+      if (!changed.equals(keyspace)) next = next.with(changed);
     }
     return next;
   }

@@ -2,6 +2,7 @@ package folkmoot.protocol.placement;
 
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.KeyspaceRule;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.catalog.NodeLocation;
 import folkmoot.protocol.catalog.Topology;
@@ -36,9 +37,7 @@ record Target(
           types.of(keyspace).filter(each -> each.mobility() != Mobility.FIXED);
       if (type.isEmpty()) continue;
       KeyspaceSettings settings =
-          isOnEveryNode(keyspace, type.get())
-              ? keyspace.settings().withReplicas(sites.size())
-              : keyspace.settings();
+          keyspace.settings().withReplicas(replicas(keyspace, type.get(), sites));
       List<SortedSet<Voter>> placement = type.get().place(keyspace.name(), settings, sites);
       for (int partition = 0; partition < placement.size(); partition++)
         targets.add(
@@ -48,10 +47,13 @@ record Target(
     return targets;
   }
 
-  static boolean isOnEveryNode(Keyspace keyspace, EngineType type) {
-    return keyspace.name().equals(Keyspace.DEFAULT)
-        || keyspace.name().equals(Keyspace.SERVICES)
-        || type.mobility() == Mobility.EVERY_DISK;
+  static Keyspace.Sizing sizing(Keyspace keyspace, EngineType type) {
+    return type.mobility() == Mobility.EVERY_DISK ? Keyspace.Sizing.EVERY_NODE : keyspace.sizing();
+  }
+
+  static int replicas(Keyspace keyspace, EngineType type, SortedSet<NodeLocation> sites) {
+    int nodes = KeyspaceRule.eligible(keyspace.settings(), sites).size();
+    return sizing(keyspace, type).replicas(keyspace.settings().replicas(), Math.max(1, nodes));
   }
 
   /** Chooses an odd number of voters, over all datacenters. Present voters are preferred. */

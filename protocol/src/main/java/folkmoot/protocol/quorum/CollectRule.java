@@ -16,9 +16,10 @@ public interface CollectRule {
     return (deleted, reports) -> {
       if (!reports.isComplete()) return false;
       if (deleted instanceof Latest latest) return latest.timeMicros() < reports.reachedByAll();
-      return ((Siblings) deleted)
-          .past().counts().entrySet().stream()
-              .allMatch(each -> reports.haveAll(each.getKey(), each.getValue()));
+      VersionVector past =
+          deleted instanceof KeyState.Fields fields ? fields.reach() : ((Siblings) deleted).past();
+      return past.counts().entrySet().stream()
+          .allMatch(each -> reports.haveAll(each.getKey(), each.getValue()));
     };
   }
 }

@@ -5,5 +5,8 @@ public enum ConflictPolicy {
   /** All are kept until a client replaces them. */
   SIBLINGS,
   /** The latest one is kept: last write wins. */
-  LWW
+  LWW,
+
+  /** Values are JSON objects, and the latest write of each field is kept. */
+  MERGE
 }

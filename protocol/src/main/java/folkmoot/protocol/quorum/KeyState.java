@@ -14,6 +14,36 @@ public sealed interface KeyState {
   /** Whether clients see no value. The state of a deleted key stays until all members have it. */
   boolean isDeleted();
 
+  /** Returns the values that clients see: one for each sibling. */
+  default SortedMap<Dot, Version> values() {
+    if (this instanceof Siblings siblings) return siblings.distinct();
+    SortedMap<Dot, Version> values = new TreeMap<>();
+    if (this instanceof Latest latest)
+      latest.version().ifPresent(version -> values.put(latest.dot(), version));
+    if (this instanceof Fields fields)
+      new Siblings(fields.writes(), fields.past())
+          .latest()
+          .ifPresent(
+              latest ->
+                  values.put(
+                      latest.getKey(),
+                      new Version(
+                          latest.getValue().timeMicros(),
+                          FieldRule.object(fields.shown()),
+                          expiresMicros())));
+    return values;
+  }
+
+  /** Returns the earliest time at which {@link #at} differs from this state. */
+  default long expiresMicros() {
+    return Version.NEVER;
+  }
+
+  /** Returns this state without the versions that have expired. They stay replaced. */
+  default KeyState at(long wallMicros) {
+    return this;
+  }
+
   /**
    * For the policy {@link ConflictPolicy#SIBLINGS}: the versions that no write has replaced.
    *
@@ -46,6 +76,103 @@ public sealed interface KeyState {
     public boolean isDeleted() {
       return versions.isEmpty();
     }
+
+    /** Returns the latest version; equal times are decided the same way everywhere. */
+    public Optional<Map.Entry<Dot, Version>> latest() {
+      return versions.entrySet().stream()
+          .max(
+              Comparator.<Map.Entry<Dot, Version>>comparingLong(
+                      each -> each.getValue().timeMicros())
+                  .thenComparing(Map.Entry::getKey));
+    }
+
+    @Override
+    public long expiresMicros() {
+      return versions.values().stream()
+          .mapToLong(Version::expiresMicros)
+          .min()
+          .orElse(Version.NEVER);
+    }
+
+    @Override
+    public Siblings at(long wallMicros) {
+      if (expiresMicros() > wallMicros) return this;
+      SortedMap<Dot, Version> left = new TreeMap<>(versions);
+      left.values().removeIf(version -> version.isExpiredAt(wallMicros));
+      return new Siblings(left, past);
+    }
+  }
+
+  /**
+   * For the policy {@link ConflictPolicy#MERGE}: each field has its own versions and its own past.
+   *
+   * @param fields by their names as JSON strings, and {@link #WHOLE}
+   * @param past of each field that is not listed; such a field has no versions
+   */
+  record Fields(SortedMap<String, Siblings> fields, VersionVector past) implements KeyState {
+    /** Every put sets this hidden field. It has the lifetime, and makes {} a value. */
+    public static final String WHOLE = "";
+
+    public Fields {
+      SortedMap<String, Siblings> listed = new TreeMap<>(fields);
+      listed.values().removeIf(field -> field.isDeleted() && field.past().equals(past));
+      fields = Collections.unmodifiableSortedMap(listed);
+    }
+
+    /** Returns a state without versions. */
+    public static Fields empty(VersionVector past) {
+      return new Fields(new TreeMap<>(), past);
+    }
+
+    public Siblings field(String name) {
+      Siblings listed = fields.get(name);
+      return listed == null ? new Siblings(new TreeMap<>(), past) : listed;
+    }
+
+    /** Returns the writes whose effect on every field this state has. A reader knows these. */
+    public VersionVector known() {
+      return fields.values().stream().map(Siblings::past).reduce(past, VersionVector::meet);
+    }
+
+    /** Returns the writes that any field knows of. */
+    public VersionVector reach() {
+      return fields.values().stream().map(Siblings::past).reduce(past, VersionVector::with);
+    }
+
+    /** Returns a version of each write that has one in some field. */
+    public SortedMap<Dot, Version> writes() {
+      SortedMap<Dot, Version> writes = new TreeMap<>();
+      fields.values().forEach(field -> writes.putAll(field.versions()));
+      return writes;
+    }
+
+    /** Returns the latest value of each field, as JSON. */
+    public SortedMap<String, byte[]> shown() {
+      SortedMap<String, byte[]> shown = new TreeMap<>();
+      fields.forEach(
+          (name, field) ->
+              field.latest().ifPresent(latest -> shown.put(name, latest.getValue().value())));
+      shown.remove(WHOLE);
+      return shown;
+    }
+
+    @Override
+    public boolean isDeleted() {
+      return fields.values().stream().allMatch(Siblings::isDeleted);
+    }
+
+    @Override
+    public long expiresMicros() {
+      return field(WHOLE)
+          .latest()
+          .map(latest -> latest.getValue().expiresMicros())
+          .orElse(Version.NEVER);
+    }
+
+    @Override
+    public Fields at(long wallMicros) {
+      return expiresMicros() > wallMicros ? this : empty(reach());
+    }
   }
 
   /**
@@ -63,6 +190,18 @@ public sealed interface KeyState {
     @Override
     public boolean isDeleted() {
       return version.isEmpty();
+    }
+
+    @Override
+    public long expiresMicros() {
+      return version.map(Version::expiresMicros).orElse(Version.NEVER);
+    }
+
+    @Override
+    public Latest at(long wallMicros) {
+      return expiresMicros() > wallMicros
+          ? this
+          : new Latest(timeMicros, dot, replaced, Optional.empty());
     }
 
     @Override

@@ -2,6 +2,7 @@ package folkmoot.protocol.quorum;
 
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
+import folkmoot.protocol.quorum.KeyState.Fields;
 import folkmoot.protocol.quorum.KeyState.Latest;
 import folkmoot.protocol.quorum.KeyState.Nothing;
 import folkmoot.protocol.quorum.KeyState.Siblings;
@@ -12,12 +13,17 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /** The bytes of a {@link KeyState}, on disks and between nodes. */
 public final class KeyStateCodec {
   private static final int SIBLINGS = 1;
   private static final int LATEST = 2;
   private static final int NOTHING = 3;
+  private static final int FIELDS = 4;
+
+  /** Goes before the kind of a state whose versions each end with their time of expiry. */
+  private static final int EXPIRING = 5;
 
   private KeyStateCodec() {}
 
@@ -46,6 +52,11 @@ public final class KeyStateCodec {
     } else if (state instanceof Latest latest) {
       into.code(LATEST);
       write(latest.dot(), into);
+    } else if (state instanceof Fields fields) {
+      write(
+          fields,
+          field -> into.list(List.copyOf(field.versions().keySet()), dot -> write(dot, into)),
+          into);
     } else {
       into.code(NOTHING);
     }
@@ -53,14 +64,13 @@ public final class KeyStateCodec {
   }
 
   static void write(KeyState state, ByteWriter into) {
+    boolean expires =
+        state instanceof Fields fields
+            ? fields.field(Fields.WHOLE).expiresMicros() != Version.NEVER
+            : state.expiresMicros() != Version.NEVER;
+    if (expires) into.code(EXPIRING);
     if (state instanceof Siblings siblings) {
-      into.code(SIBLINGS)
-          .list(
-              List.copyOf(siblings.versions().entrySet()),
-              version -> {
-                write(version.getKey(), into);
-                write(version.getValue(), into);
-              });
+      write(siblings.versions(), expires, into.code(SIBLINGS));
       write(siblings.past(), into);
     } else if (state instanceof Latest latest) {
       into.code(LATEST).number(latest.timeMicros());
@@ -68,37 +78,82 @@ public final class KeyStateCodec {
       into.flag(latest.replaced().isPresent());
       latest.replaced().ifPresent(dot -> write(dot, into));
       into.flag(latest.version().isPresent());
-      latest.version().ifPresent(version -> into.block(version.value()));
+      latest.version().ifPresent(version -> writeValue(version, expires, into));
+    } else if (state instanceof Fields fields) {
+      write(fields, field -> write(field.versions(), expires, into), into);
     } else {
-      into.code(NOTHING);
-      write(((Nothing) state).seen(), into);
+      write(((Nothing) state).seen(), into.code(NOTHING));
     }
   }
 
+  /** Most fields have the past of the key, which is written once. */
+  private static void write(Fields state, Consumer<Siblings> versions, ByteWriter into) {
+    write(state.past(), into.code(FIELDS));
+    into.list(
+        List.copyOf(state.fields().entrySet()),
+        field -> {
+          into.text(field.getKey());
+          versions.accept(field.getValue());
+          boolean hasOwnPast = !field.getValue().past().equals(state.past());
+          into.flag(hasOwnPast);
+          if (hasOwnPast) write(field.getValue().past(), into);
+        });
+  }
+
+  private static void write(SortedMap<Dot, Version> versions, boolean expires, ByteWriter into) {
+    into.list(
+        List.copyOf(versions.entrySet()),
+        version -> {
+          write(version.getKey(), into);
+          writeValue(version.getValue(), expires, into.number(version.getValue().timeMicros()));
+        });
+  }
+
+  private static void writeValue(Version version, boolean expires, ByteWriter into) {
+    into.block(version.value());
+    if (expires) into.bits(version.expiresMicros());
+  }
+
   static KeyState read(ByteReader from) {
-    int kind = from.code();
+    int first = from.code();
+    boolean expires = first == EXPIRING;
+    int kind = expires ? from.code() : first;
     return switch (kind) {
-      case SIBLINGS -> {
-        SortedMap<Dot, Version> versions = new TreeMap<>();
-        from.list(() -> Map.entry(readDot(from), new Version(from.number(), from.block())))
-            .forEach(version -> versions.put(version.getKey(), version.getValue()));
-        yield new Siblings(versions, readVector(from));
-      }
+      case SIBLINGS -> new Siblings(readVersions(expires, from), readVector(from));
       case LATEST -> {
         long timeMicros = from.number();
         Dot dot = readDot(from);
         Optional<Dot> replaced = from.flag() ? Optional.of(readDot(from)) : Optional.empty();
         Optional<Version> version =
-            from.flag() ? Optional.of(new Version(timeMicros, from.block())) : Optional.empty();
+            from.flag() ? Optional.of(readValue(timeMicros, expires, from)) : Optional.empty();
         yield new Latest(timeMicros, dot, replaced, version);
+      }
+      case FIELDS -> {
+        VersionVector past = readVector(from);
+        SortedMap<String, Siblings> fields = new TreeMap<>();
+        from.list(
+                () ->
+                    Map.entry(
+                        from.text(),
+                        new Siblings(
+                            readVersions(expires, from), from.flag() ? readVector(from) : past)))
+            .forEach(field -> fields.put(field.getKey(), field.getValue()));
+        yield new Fields(fields, past);
       }
       case NOTHING -> new Nothing(readVector(from));
       default -> throw new IllegalArgumentException("unknown kind of state: " + kind);
     };
   }
 
-  private static void write(Version version, ByteWriter into) {
-    into.number(version.timeMicros()).block(version.value());
+  private static SortedMap<Dot, Version> readVersions(boolean expires, ByteReader from) {
+    SortedMap<Dot, Version> versions = new TreeMap<>();
+    from.list(() -> Map.entry(readDot(from), readValue(from.number(), expires, from)))
+        .forEach(version -> versions.put(version.getKey(), version.getValue()));
+    return versions;
+  }
+
+  private static Version readValue(long timeMicros, boolean expires, ByteReader from) {
+    return new Version(timeMicros, from.block(), expires ? from.bits() : Version.NEVER);
   }
 
   public static void write(Writer writer, ByteWriter into) {

@@ -1,5 +1,6 @@
 package folkmoot.protocol.quorum;
 
+import folkmoot.protocol.quorum.KeyState.Fields;
 import folkmoot.protocol.quorum.KeyState.Latest;
 import folkmoot.protocol.quorum.KeyState.Nothing;
 import folkmoot.protocol.quorum.KeyState.Siblings;
@@ -22,6 +23,14 @@ public interface MergeRule {
     return (own, other, seen) -> {
       KeyState mine = own.orElseGet(() -> new Nothing(VersionVector.EMPTY));
       if (mine instanceof Latest || other instanceof Latest) return latest(mine, other, seen);
+      if (mine instanceof Fields || other instanceof Fields) {
+        Fields merged = fields(fields(mine), fields(other), seen);
+        boolean isOld =
+            own.isEmpty()
+                && merged.isDeleted()
+                && (other instanceof Nothing || seen.prefix().covers(merged.reach()));
+        return isOld ? Optional.empty() : Optional.of(merged);
+      }
       Siblings merged = siblings(siblings(mine), siblings(other), seen);
       boolean isOld =
           own.isEmpty()
@@ -39,6 +48,17 @@ public interface MergeRule {
     Latest own = (Latest) mine;
     boolean isReplaced = !own.isDeleted() && ((Nothing) other).seen().covers(own.dot());
     return isReplaced ? Optional.empty() : Optional.of(own);
+  }
+
+  private static Fields fields(KeyState state) {
+    return state instanceof Nothing nothing ? Fields.empty(nothing.seen()) : (Fields) state;
+  }
+
+  private static Fields fields(Fields mine, Fields theirs, SeenWrites seen) {
+    SortedMap<String, Siblings> fields = new TreeMap<>(mine.fields());
+    fields.putAll(theirs.fields());
+    fields.replaceAll((name, either) -> siblings(mine.field(name), theirs.field(name), seen));
+    return new Fields(fields, mine.past().with(theirs.past()));
   }
 
   private static Siblings siblings(KeyState state) {

@@ -18,7 +18,9 @@ public record QuorumRules(
     DurabilityRule durability,
     JointRule joint,
     HandoverRule handover,
-    FillRule fill) {
+    FillRule fill,
+    FieldRule fields,
+    LifetimeRule lifetime) {
 
   public static QuorumRules standard() {
     return new QuorumRules(
@@ -36,7 +38,9 @@ public record QuorumRules(
         DurabilityRule.strict(),
         JointRule.oldThenBoth(),
         HandoverRule.toMajority(),
-        FillRule.fromSettledMembers());
+        FillRule.fromSettledMembers(),
+        FieldRule.STANDARD,
+        LifetimeRule.bySlowestClock());
   }
 
   /**

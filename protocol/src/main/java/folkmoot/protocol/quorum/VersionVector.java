@@ -36,4 +36,12 @@ public record VersionVector(SortedMap<Writer, Long> counts) {
     other.counts.forEach((writer, count) -> next.merge(writer, count, Math::max));
     return new VersionVector(next);
   }
+
+  /** Returns the writes that both cover. */
+  public VersionVector meet(VersionVector other) {
+    SortedMap<Writer, Long> next = new TreeMap<>(counts);
+    next.keySet().retainAll(other.counts.keySet());
+    next.replaceAll((writer, count) -> Math.min(count, other.counts.get(writer)));
+    return new VersionVector(next);
+  }
 }

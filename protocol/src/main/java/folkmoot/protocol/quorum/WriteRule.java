@@ -19,7 +19,7 @@ public interface WriteRule {
   static WriteRule exact() {
     return (policy, own, seen, write) -> {
       Optional<Version> version =
-          write.value().map(value -> new Version(write.timeMicros(), value));
+          write.value().map(value -> new Version(write.timeMicros(), value, write.expiresMicros()));
       if (policy == ConflictPolicy.LWW) {
         Optional<Dot> replaced = own.map(state -> ((Latest) state).dot());
         return new Latest(write.timeMicros(), write.dot(), replaced, version);

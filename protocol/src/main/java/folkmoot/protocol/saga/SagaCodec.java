@@ -7,7 +7,10 @@ import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.store.StoreCommandCodec;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Encodes the record and the steps of a saga: a version byte, then their fields in order, as a
@@ -15,6 +18,11 @@ import java.util.Optional;
  */
 public final class SagaCodec {
   private static final int VERSION = 1;
+
+  /**
+   * In this version of the steps, each call ends with its inputs, and each step with its result.
+   */
+  private static final int WITH_RESULTS = 2;
 
   private SagaCodec() {}
 
@@ -33,7 +41,7 @@ public final class SagaCodec {
   }
 
   public static Saga saga(byte[] bytes) {
-    return ByteReader.readAll(bytes, from -> saga(checked(from)));
+    return ByteReader.readAll(bytes, from -> saga(checked(from, VERSION)));
   }
 
   private static Saga saga(ByteReader from) {
@@ -58,18 +66,20 @@ public final class SagaCodec {
   }
 
   public static byte[] encode(List<SagaStep> steps) {
-    ByteWriter into = new ByteWriter().code(VERSION);
-    return into.list(steps, step -> write(step, into)).toBytes();
+    boolean hasResults = steps.stream().anyMatch(SagaStep::keepsResult);
+    ByteWriter into = new ByteWriter().code(hasResults ? WITH_RESULTS : VERSION);
+    return into.list(steps, step -> write(step, hasResults, into)).toBytes();
   }
 
-  private static void write(SagaStep step, ByteWriter into) {
-    write(step.action(), into.text(step.name()));
+  private static void write(SagaStep step, boolean hasResults, ByteWriter into) {
+    write(step.action(), hasResults, into.text(step.name()));
     into.flag(step.compensation().isPresent());
-    step.compensation().ifPresent(task -> write(task, into));
+    step.compensation().ifPresent(task -> write(task, hasResults, into));
     into.number(step.timeout().toMillis()).number(step.retries());
+    if (hasResults) into.flag(step.keepsResult()).text(step.result().orElse(""));
   }
 
-  private static void write(SagaStep.Task task, ByteWriter into) {
+  private static void write(SagaStep.Task task, boolean hasResults, ByteWriter into) {
     if (task instanceof SagaStep.Txn txn)
       into.flag(true)
           .text(txn.group())
@@ -80,32 +90,55 @@ public final class SagaCodec {
           .text(call.method())
           .text(call.path())
           .block(call.body());
+    if (task instanceof SagaStep.Call call && hasResults)
+      into.list(
+          List.copyOf(call.inputs().entrySet()),
+          input -> into.text(input.getKey()).text(input.getValue()));
   }
 
   public static List<SagaStep> steps(byte[] bytes) {
-    return ByteReader.readAll(bytes, from -> checked(from).list(() -> step(from)));
+    boolean hasResults = bytes.length > 0 && bytes[0] == WITH_RESULTS;
+    return ByteReader.readAll(
+        bytes,
+        from ->
+            checked(from, hasResults ? WITH_RESULTS : VERSION).list(() -> step(from, hasResults)));
   }
 
-  private static SagaStep step(ByteReader from) {
+  private static SagaStep step(ByteReader from, boolean hasResults) {
     return new SagaStep(
         from.text(),
-        task(from),
-        from.flag() ? Optional.of(task(from)) : Optional.empty(),
+        task(from, hasResults),
+        from.flag() ? Optional.of(task(from, hasResults)) : Optional.empty(),
         Duration.ofMillis(from.number()),
-        from.smallNumber());
+        from.smallNumber(),
+        hasResults && from.flag(),
+        Optional.of(hasResults ? from.text() : "").filter(json -> !json.isEmpty()));
   }
 
-  private static SagaStep.Task task(ByteReader from) {
-    if (!from.flag()) return new SagaStep.Call(from.text(), from.text(), from.text(), from.block());
+  private static SortedMap<String, String> inputs(ByteReader from) {
+    SortedMap<String, String> inputs = new TreeMap<>();
+    from.list(() -> Map.entry(from.text(), from.text()))
+        .forEach(input -> inputs.put(input.getKey(), input.getValue()));
+    return inputs;
+  }
+
+  private static SagaStep.Task task(ByteReader from, boolean hasResults) {
+    if (!from.flag())
+      return new SagaStep.Call(
+          from.text(),
+          from.text(),
+          from.text(),
+          from.block(),
+          hasResults ? inputs(from) : new TreeMap<>());
     String group = from.text();
     if (StoreCommandCodec.decode(from.block()) instanceof StoreCommand.Transact command)
       return new SagaStep.Txn(group, command.transaction());
     throw new IllegalArgumentException("a step has a command that is no transaction");
   }
 
-  private static ByteReader checked(ByteReader from) {
+  private static ByteReader checked(ByteReader from, int expected) {
     int version = from.code();
-    if (version != VERSION) throw new IllegalArgumentException("a saga of version " + version);
+    if (version != expected) throw new IllegalArgumentException("a saga of version " + version);
     return from;
   }
 }

@@ -2,20 +2,44 @@ package folkmoot.protocol.saga;
 
 import folkmoot.protocol.data.Transaction;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * One step of a saga. Its action and its compensation are both calls, or both transactions on one
  * group: the receiver must see both to order them.
  *
  * @param retries how often a failed action is repeated
+ * @param keepsResult true if the answer to its action is stored
+ * @param result that answer as JSON, once the action has succeeded
  */
 public record SagaStep(
-    String name, Task action, Optional<Task> compensation, Duration timeout, int retries) {
+    String name,
+    Task action,
+    Optional<Task> compensation,
+    Duration timeout,
+    int retries,
+    boolean keepsResult,
+    Optional<String> result) {
+  /** Earlier releases cannot read results and inputs. */
+  public static final int RESULTS_LEVEL = 9;
+
   public SagaStep {
     if (compensation.isPresent() && !groupOf(action).equals(groupOf(compensation.get())))
       throw new IllegalArgumentException(
           "the compensation of " + name + " has another receiver than its action");
+  }
+
+  /** Creates one that keeps no result. */
+  public SagaStep(
+      String name, Task action, Optional<Task> compensation, Duration timeout, int retries) {
+    this(name, action, compensation, timeout, retries, false, Optional.empty());
+  }
+
+  public SagaStep withResult(String json) {
+    return new SagaStep(
+        name, action, compensation, timeout, retries, keepsResult, Optional.of(json));
   }
 
   private static Optional<String> groupOf(Task task) {
@@ -28,6 +52,18 @@ public record SagaStep(
   /** A transaction on a keyspace of this cluster, without {@code else} and without reads. */
   public record Txn(String group, Transaction transaction) implements Task {}
 
-  /** A request to a participant; {@code body} is JSON, or has no bytes. */
-  public record Call(String participant, String method, String path, byte[] body) implements Task {}
+  /**
+   * A request to a participant.
+   *
+   * @param body JSON, or no bytes
+   * @param inputs JSON Pointers into the results, by the names that they have in the path and the
+   *     body
+   */
+  public record Call(
+      String participant, String method, String path, byte[] body, SortedMap<String, String> inputs)
+      implements Task {
+    public Call(String participant, String method, String path, byte[] body) {
+      this(participant, method, path, body, Collections.emptySortedMap());
+    }
+  }
 }

@@ -7,6 +7,7 @@ import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,7 +21,7 @@ public interface SagaStore {
   /** The prefix of a copy of each record whose saga is not finished. */
   String UNFINISHED = "o/";
 
-  /** The prefix of the steps, which are written once. */
+  /** The prefix of the steps, which are written again only to keep a result. */
   String STEPS = "d/";
 
   /** The key of the number of unfinished sagas. */
@@ -65,6 +66,15 @@ public interface SagaStore {
             : List.of(new Step.Put(SAGAS + id, record), new Step.Put(UNFINISHED + id, record));
     return new Transaction(
         List.of(Comparison.ofVersion(SAGAS + id, Relation.EQ, version)), steps, List.of(), 0);
+  }
+
+  /** Does the same, and stores the steps with a new result in the same write. */
+  default Transaction update(Saga next, long version, List<SagaStep> steps) {
+    Transaction update = update(next, version);
+    List<Step> all =
+        new ArrayList<>(List.of(new Step.Put(STEPS + next.id(), SagaCodec.encode(steps))));
+    all.addAll(update.then());
+    return new Transaction(update.compare(), all, update.otherwise(), update.mostResultBytes());
   }
 
   /** Returns the next page of the sagas that a new coordinator must take up. */

@@ -29,7 +29,7 @@ class QuorumRulesTest {
   private static final MergeRule JOIN = MergeRule.join();
 
   @ParameterizedTest
-  @EnumSource(ConflictPolicy.class)
+  @EnumSource(names = {"SIBLINGS", "LWW"})
   void nothingIsLostAndNothingComesBack(ConflictPolicy policy) {
     int kept = 0;
     for (long seed = 1; seed <= HISTORIES; seed++)

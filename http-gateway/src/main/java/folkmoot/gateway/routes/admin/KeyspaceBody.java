@@ -4,9 +4,12 @@ import folkmoot.gateway.json.InvalidJson;
 import folkmoot.gateway.json.JsonReader;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.WholeNumber;
+import folkmoot.protocol.catalog.KeyspaceChange;
 import folkmoot.protocol.catalog.KeyspaceSettings;
+import folkmoot.protocol.catalog.Partitioning;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.engine.EngineTypes;
+import folkmoot.protocol.engine.quorum.QuorumStrategy;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -24,6 +27,9 @@ import java.util.stream.Stream;
 public final class KeyspaceBody {
   private static final List<String> FIELDS =
       List.of("name", "strategy", "replicas", "partitions", "members", "w");
+
+  private static final List<String> PERMANENT =
+      List.of("name", "strategy", "partitions", Partitioning.OPTION, QuorumStrategy.POLICY);
 
   /** More than any cluster has. */
   private static final int MOST_COUNT = 999_999;
@@ -47,11 +53,21 @@ public final class KeyspaceBody {
    * @throws BadRequest if {@code text} is no JSON, or a field is unknown or not of its form
    */
   public static Wanted parse(byte[] text, int maxDepth, EngineTypes types) throws BadRequest {
+    return of(text, maxDepth, types).wanted();
+  }
+
+  /** Reads the body of a PATCH. */
+  static KeyspaceChange parseChange(byte[] text, int maxDepth, EngineTypes types)
+      throws BadRequest {
+    return of(text, maxDepth, types).change();
+  }
+
+  private static KeyspaceBody of(byte[] text, int maxDepth, EngineTypes types) throws BadRequest {
     try {
       JsonReader.requireValue(text, maxDepth);
       KeyspaceBody body = new KeyspaceBody(text, new JsonReader(text, maxDepth), types);
       body.read();
-      return body.wanted();
+      return body;
     } catch (InvalidJson invalid) {
       throw BadRequest.invalidJson(invalid);
     }
@@ -126,6 +142,25 @@ public final class KeyspaceBody {
     return new Wanted(given.get("name"), settings);
   }
 
+  private KeyspaceChange change() throws BadRequest {
+    for (String field : PERMANENT)
+      if (given.containsKey(field))
+        throw wrong(
+            field,
+            "cannot change: create another keyspace, and fill it with `moot restore` or `moot load`");
+    if (given.isEmpty()
+        || !given.keySet().stream().allMatch(name -> FIELDS.contains(name) || isOption(name)))
+      throw BadRequest.bad(
+          "A change has one or more of these fields: replicas, members, w, r", "invalid_keyspace");
+    SortedMap<String, String> options = new TreeMap<>(given);
+    options.keySet().removeAll(FIELDS);
+    return new KeyspaceChange(
+        given.containsKey("replicas") ? Optional.of(count("replicas", 0)) : Optional.empty(),
+        given.containsKey("members") ? Optional.of(members) : Optional.empty(),
+        concern(),
+        options);
+  }
+
   private EngineType type() throws BadRequest {
     String strategy = given.getOrDefault("strategy", types.names().get(0));
     return types
@@ -145,15 +180,21 @@ public final class KeyspaceBody {
   }
 
   private Optional<String> concern(EngineType type) throws BadRequest {
-    String given = this.given.get("w");
-    if (given == null) return Optional.empty();
     try {
-      OptionalLong copies = given.isEmpty() ? OptionalLong.empty() : WholeNumber.of(given);
-      String size = copies.isPresent() ? Long.toString(copies.getAsLong()) : given;
-      return Optional.of(type.concern(size));
+      return concern().map(type::concern);
     } catch (IllegalArgumentException malformed) {
       throw wrong("w", malformed.getMessage());
     }
+  }
+
+  private Optional<String> concern() {
+    return Optional.ofNullable(given.get("w"))
+        .map(
+            concern -> {
+              OptionalLong copies =
+                  concern.isEmpty() ? OptionalLong.empty() : WholeNumber.of(concern);
+              return copies.isPresent() ? Long.toString(copies.getAsLong()) : concern;
+            });
   }
 
   private int count(String field, int absent) throws BadRequest {

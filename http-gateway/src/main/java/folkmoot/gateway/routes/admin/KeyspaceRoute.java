@@ -13,7 +13,9 @@ import folkmoot.gateway.routes.common.Route;
 import folkmoot.gateway.routes.common.StoreCalls;
 import folkmoot.protocol.access.AccessRole;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.KeyspaceChange;
 import folkmoot.protocol.catalog.KeyspaceSettings;
+import folkmoot.protocol.catalog.Partitioning;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.ClientReply;
@@ -32,7 +34,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
-/** The keyspaces themselves: list, create, describe, drop. */
+/** The keyspaces themselves: list, create, describe, alter, drop. */
 public final class KeyspaceRoute {
   private static final int MOST_BYTES = 64 * 1024;
   private static final Duration GLANCE = Duration.ofSeconds(1);
@@ -87,8 +89,9 @@ public final class KeyspaceRoute {
     };
   }
 
-  /** One of them: GET, DELETE. */
-  public CompletionStage<HttpResponse> one(RequestInfo request, String rawName) throws BadRequest {
+  /** One of them: GET, PATCH, DELETE. */
+  public CompletionStage<HttpResponse> one(RequestInfo request, Body body, String rawName)
+      throws BadRequest {
     String name = PercentDecoding.decode(rawName);
     Duration timeout = catalog.timeout(request, "a keyspace");
     return switch (request.method()) {
@@ -96,6 +99,14 @@ public final class KeyspaceRoute {
           catalog
               .consult(timeout, to -> new CatalogRequest.Show(Optional.of(name), timeout, to))
               .thenCompose(reply -> described(request, reply));
+      case "PATCH" -> {
+        KeyspaceChange change =
+            KeyspaceBody.parseChange(
+                body.bytes(MOST_BYTES, "Keyspace"), settings.limits().maxJsonDepth(), types);
+        yield catalog
+            .ask(timeout, to -> new CatalogRequest.Alter(name, change, timeout, to))
+            .thenApply(reply -> answer(request, reply));
+      }
       case "DELETE" ->
           catalog
               .ask(timeout, to -> new CatalogRequest.Drop(name, timeout, to))
@@ -126,6 +137,8 @@ public final class KeyspaceRoute {
   private HttpResponse answer(RequestInfo request, CatalogReply reply) {
     if (reply instanceof CatalogReply.Created created)
       return responses.json(request, 201, settings(created.keyspace()));
+    if (reply instanceof CatalogReply.Altered altered)
+      return responses.json(request, 202, settings(altered.keyspace()));
     if (reply instanceof CatalogReply.Dropped dropped)
       return responses.json(
           request, 200, new JsonWriter(60).field("success", true).field("name", dropped.name()));
@@ -160,7 +173,7 @@ public final class KeyspaceRoute {
           Responses.error(
                   String.format(
                       Locale.ROOT,
-                      "The strategy \"%s\" needs a newer release on %s: update them first",
+                      "The strategy \"%s\" with these settings needs a newer release on %s: update them first",
                       behind.strategy(),
                       String.join(", ", behind.nodes())),
                   "not_all_updated")
@@ -195,6 +208,17 @@ public final class KeyspaceRoute {
             .list("members", settings.members())
             .field("w", guarantees.concern());
     settings.options().forEach(body::field);
+    if (type.filter(known -> known.options().contains(Partitioning.OPTION)).isPresent()
+        && !settings.options().containsKey(Partitioning.OPTION))
+      body.field(Partitioning.OPTION, Partitioning.KEY.label());
+    keyspace
+        .next()
+        .ifPresent(
+            next -> {
+              body.begin("next").field("w", next.concern().orElse(null));
+              next.options().forEach(body::field);
+              body.end();
+            });
     return body.field("promises", guarantees.sentence())
         .field("canLoseNodes", guarantees.canLoseNodes())
         .field("writesSurviveNodes", guarantees.writesSurviveNodes())

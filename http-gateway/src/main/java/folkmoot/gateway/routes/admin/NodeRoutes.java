@@ -11,6 +11,7 @@ import folkmoot.protocol.Release;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.DiskRoom;
 import folkmoot.protocol.client.NodeStatus;
+import folkmoot.protocol.client.Role;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -45,13 +46,16 @@ public final class NodeRoutes {
   }
 
   public CompletionStage<HttpResponse> status(RequestInfo request) {
-    int keys = request.clearance().mayRead(Keyspace.DEFAULT) ? KEYS_SHOWN : 0;
+    int keys =
+        request.clearance().mayRead(Keyspace.DEFAULT) && keepsDefault(request) ? KEYS_SHOWN : 0;
     return gateway
         .describe(request, group(request), false, keys, settings.waits().defaultTimeout())
         .thenApply(
             answer ->
                 status(answer)
-                    .map(status -> responses.json(request, 200, shown(status)))
+                    .map(
+                        status ->
+                            responses.json(request, 200, shown(status, keepsDefault(request))))
                     .orElseGet(() -> answers.failure(request, answer)));
   }
 
@@ -72,12 +76,28 @@ public final class NodeRoutes {
         .thenApply(this::reasonAgainst);
   }
 
-  /** The first group of the keyspace {@code default} stands for the node. */
-  private static String group(RequestInfo request) {
+  /**
+   * The group of {@code default} stands for the node. Without a copy of it, that of the catalog
+   * does.
+   */
+  private String group(RequestInfo request) {
+    if (!keepsDefault(request)) return Keyspace.SYSTEM;
     return request
         .keyspace()
         .map(keyspace -> keyspace.groups().get(0).id())
         .orElse(Keyspace.DEFAULT);
+  }
+
+  /** A new node counts as a keeper while it waits for its copy of a keyspace of all nodes. */
+  private boolean keepsDefault(RequestInfo request) {
+    return request
+        .keyspace()
+        .map(
+            keyspace ->
+                keyspace.groups().get(0).settledNodes().contains(responses.self())
+                    || (keyspace.sizing() == Keyspace.Sizing.EVERY_NODE
+                        && keyspace.settings().members().isEmpty()))
+        .orElse(true);
   }
 
   private HttpResponse ready(RequestInfo request, Optional<String> against) {
@@ -105,14 +125,15 @@ public final class NodeRoutes {
         : Optional.empty();
   }
 
-  private JsonWriter shown(NodeStatus status) {
+  private JsonWriter shown(NodeStatus status, boolean keepsDefault) {
     JsonWriter body =
         new JsonWriter(1024)
             .field("nodeId", status.nodeId())
-            .field("role", status.role().label())
+            .field("keepsDefault", keepsDefault)
+            .field("role", (keepsDefault ? status.role() : Role.LEARNER).label())
             .field("term", status.term())
-            .field("leaderId", status.leaderId().orElse(null))
-            .field("totalKeys", status.totalKeys())
+            .field("leaderId", status.leaderId().filter(leader -> keepsDefault).orElse(null))
+            .field("totalKeys", keepsDefault ? status.totalKeys() : 0)
             .list("keys", status.firstKeys())
             .begin("config")
             .field("writeQuorum", settings.quorums().write().among(status.voters()))

@@ -7,11 +7,14 @@ import folkmoot.gateway.routes.common.CrdtBody;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.backup.ExportRequest;
+import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.data.Counters;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.engine.Feature;
+import folkmoot.protocol.engine.quorum.QuorumStrategy;
 import folkmoot.protocol.merge.Breadth;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -165,7 +168,29 @@ final class CopiesExport {
         fields.containsKey("value")
             ? List.of(fields.get("value"))
             : JsonParts.items(fields.get("siblings"));
-    values.forEach(value -> records.add(new BackupRecord(key, value)));
+    List<Map<String, byte[]>> versions =
+        fields.containsKey("value")
+            ? List.of(fields)
+            : JsonParts.items(fields.get("versions")).stream().map(JsonParts::fields).toList();
+    for (int i = 0; i < values.size(); i++) {
+      byte[] end = versions.get(i).get("expiresAt");
+      for (byte[] part : parts(values.get(i)))
+        records.add(new BackupRecord(key, "", part, end == null ? 0 : Counters.decode(end)));
+    }
+  }
+
+  /** A merged object may exceed what one put takes. Its parts merge again in a restore. */
+  private List<byte[]> parts(byte[] value) {
+    KeyspaceSettings settings = request.keyspace().settings();
+    if (request
+        .shared()
+        .behind()
+        .keyspaces()
+        .types()
+        .of(request.keyspace())
+        .filter(type -> type.offersPatch(settings))
+        .isEmpty()) return List.of(value);
+    return QuorumStrategy.patches(value, request.shared().settings().limits().maxValueBytes());
   }
 
   private static CompletionStage<List<Answer>> all(

@@ -12,6 +12,7 @@ import java.util.Optional;
  */
 public final class Clearance {
   private boolean isUnrestricted;
+  private boolean isAdministrative;
   private Optional<Bearer> bearer = Optional.empty();
   private Optional<String> keyspace = Optional.empty();
   private Optional<AccessRefusal> refusal = Optional.empty();
@@ -43,6 +44,11 @@ public final class Clearance {
     return refusal;
   }
 
+  /** Tells whether the request has needed the role {@code admin}. */
+  public boolean isAdministrative() {
+    return isAdministrative;
+  }
+
   public boolean mayRead(String name) {
     return has(AccessRole.READ, name);
   }
@@ -54,6 +60,7 @@ public final class Clearance {
   /** Refuses the request unless it has the role in a keyspace, which need not exist. */
   public void require(AccessRole role, String name) throws BadRequest {
     keyspace = Optional.of(name);
+    isAdministrative |= role == AccessRole.ADMIN;
     if (has(role, name)) return;
     throw forbidden(
         role,

@@ -7,7 +7,7 @@ import org.apache.pekko.http.javadsl.model.HttpHeader;
 /** What every answer bears, the server's own refusals included. */
 public final class CommonHeaders {
   /** The methods of all routes together. */
-  public static final String METHODS = "GET, HEAD, PUT, POST, DELETE, OPTIONS";
+  public static final String METHODS = "GET, HEAD, PUT, POST, PATCH, DELETE, OPTIONS";
 
   private static final String EXPOSED =
       "ETag, Retry-After, Idempotent-Replay, X-Request-Id, X-Served-By, X-Leader-Id, X-Effective-Consistency,"

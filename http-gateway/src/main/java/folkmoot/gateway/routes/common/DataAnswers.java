@@ -3,6 +3,7 @@ package folkmoot.gateway.routes.common;
 import static folkmoot.gateway.routes.common.Responses.header;
 
 import folkmoot.gateway.Answer;
+import folkmoot.gateway.client.RangeDeletion;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientReply.Served;
@@ -129,6 +130,19 @@ public final class DataAnswers {
         ? Preconditions.failed(
             responses, request, key, undone.version(), served(request, answer, undone))
         : failure(request, answer);
+  }
+
+  /** An error would hide that other partitions have deleted keys, so the next request gets it. */
+  public HttpResponse deleteRange(RequestInfo request, RangeDeletion.Result result) {
+    if (result.failure().isPresent() && result.deleted() == 0)
+      return failure(request, result.failure().get());
+    List<HttpHeader> served = new ArrayList<>(List.of(header("X-Served-By", responses.self())));
+    tokens.header(result.seen()).ifPresent(served::add);
+    return responses.json(
+        request,
+        200,
+        new JsonWriter(40).field("deleted", result.deleted()).field("more", result.more()),
+        served);
   }
 
   public HttpResponse batch(RequestInfo request, Answer answer) {

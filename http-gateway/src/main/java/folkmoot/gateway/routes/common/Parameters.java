@@ -54,7 +54,8 @@ public record Parameters(
         case "max_staleness" -> maxStaleness = Optional.of(Bounds.millis(parameter.getValue()));
         case "max_lag" -> maxLag = Optional.of(Bounds.entries(parameter.getValue()));
         case "region" -> region = Optional.of(Regions.parse(parameter.getValue()));
-        default -> timeout = timeout(parameter.getValue(), waits.maxTimeout());
+        case "timeout" -> timeout = timeout(parameter.getValue(), waits.maxTimeout());
+        default -> {} // The caller reads it.
       }
     }
     return new Parameters(level, concern, ttl, maxStaleness, maxLag, region, timeout);

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import org.apache.pekko.http.javadsl.model.AttributeKey;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -29,6 +31,7 @@ import org.apache.pekko.http.javadsl.model.headers.RawRequestURI;
  * @param address of the client, if the server tells it
  * @param clearance what it may do
  * @param headers the value of any header, by its name in lower case
+ * @param isClosed tells whether the client has closed its connection
  * @param keyspace that it is about, once that is known
  */
 public record RequestInfo(
@@ -46,7 +49,12 @@ public record RequestInfo(
     Optional<InetAddress> address,
     Clearance clearance,
     Function<String, Optional<String>> headers,
+    BooleanSupplier isClosed,
     Optional<Keyspace> keyspace) {
+  /** The server gives each request this attribute. */
+  public static final AttributeKey<BooleanSupplier> IS_CLOSED =
+      AttributeKey.create("is-closed", BooleanSupplier.class);
+
   /** Headers that only some keyspaces take. The others refuse them. */
   static final List<String> NOT_OFFERED = List.of("X-Causal-Context");
 
@@ -113,6 +121,7 @@ public record RequestInfo(
         request.getAttribute(AttributeKeys.remoteAddress).flatMap(RemoteAddress::getAddress),
         new Clearance(),
         name -> request.getHeader(name).map(HttpHeader::value),
+        request.getAttribute(IS_CLOSED).orElse(() -> false),
         Optional.empty());
   }
 
@@ -147,6 +156,7 @@ public record RequestInfo(
         address,
         clearance,
         headers,
+        isClosed,
         about);
   }
 
@@ -162,7 +172,10 @@ public record RequestInfo(
   }
 
   static boolean writes(String method) {
-    return method.equals("PUT") || method.equals("DELETE") || method.equals("POST");
+    return method.equals("PUT")
+        || method.equals("DELETE")
+        || method.equals("POST")
+        || method.equals("PATCH");
   }
 
   /** Refuses headers that ask for what is not there; says whether another node may be asked. */

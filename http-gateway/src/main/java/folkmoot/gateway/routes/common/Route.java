@@ -11,18 +11,22 @@ public enum Route {
   STATUS("/status", "GET, HEAD, OPTIONS", Right.ANY_TOKEN),
   KEY("/key/{key}", "GET, HEAD, PUT, DELETE, OPTIONS", Right.DATA),
   KEYSPACE_KEY(
-      "/v1/keyspaces/{keyspace}/keys/{key}", "GET, HEAD, PUT, DELETE, OPTIONS", Right.DATA),
-  KEYS("/v1/keyspaces/{keyspace}/keys", "GET, HEAD, OPTIONS", Right.DATA),
+      "/v1/keyspaces/{keyspace}/keys/{key}", "GET, HEAD, PUT, PATCH, DELETE, OPTIONS", Right.DATA),
+  KEYS("/v1/keyspaces/{keyspace}/keys", "GET, HEAD, DELETE, OPTIONS", Right.DATA),
   INCREMENT("/v1/keyspaces/{keyspace}/keys/{key}/increment", "POST, OPTIONS", Right.DATA),
   OPS("/v1/keyspaces/{keyspace}/keys/{key}/ops", "POST, OPTIONS", Right.DATA),
   REPLICAS("/v1/keyspaces/{keyspace}/keys/{key}/replicas", "GET, HEAD, OPTIONS", Right.DATA),
   BATCH("/v1/keyspaces/{keyspace}/batch", "POST, OPTIONS", Right.DATA),
   TRANSACTION("/v1/keyspaces/{keyspace}/txn", "POST, OPTIONS", Right.DATA),
   KEYSPACES("/v1/keyspaces", "GET, HEAD, POST, OPTIONS", Right.KEYSPACE_CREATION),
-  KEYSPACE("/v1/keyspaces/{keyspace}", "GET, HEAD, DELETE, OPTIONS", Right.KEYSPACE_ADMIN),
+  KEYSPACE("/v1/keyspaces/{keyspace}", "GET, HEAD, PATCH, DELETE, OPTIONS", Right.KEYSPACE_ADMIN),
   WATCH("/v1/keyspaces/{keyspace}/watch", "GET, HEAD, OPTIONS", Right.DATA),
   EXPORT("/v1/keyspaces/{keyspace}/export", "GET, HEAD, OPTIONS", Right.DATA),
   IMPORT("/v1/keyspaces/{keyspace}/import", "POST, OPTIONS", Right.KEYSPACE_ADMIN),
+  LOCKS("/v1/locks", "GET, HEAD, OPTIONS", Right.DATA),
+  LOCK_WATCH("/v1/locks/{name}/watch", "GET, HEAD, OPTIONS", Right.DATA),
+  STREAMS("/v1/streams", "GET, HEAD, OPTIONS", Right.DATA),
+  CONSUMERS("/v1/consumers", "GET, HEAD, OPTIONS", Right.DATA),
   LOCK("/v1/locks/{name}", "GET, HEAD, PUT, DELETE, OPTIONS", Right.DATA),
   LOCK_RENEWAL("/v1/locks/{name}/renew", "POST, OPTIONS", Right.DATA),
   STREAM_EVENTS("/v1/streams/{id}/events", "GET, HEAD, POST, DELETE, OPTIONS", Right.DATA),
@@ -111,7 +115,11 @@ public enum Route {
 
   private boolean isService() {
     return switch (this) {
-      case LOCK,
+      case LOCKS,
+          LOCK_WATCH,
+          STREAMS,
+          CONSUMERS,
+          LOCK,
           LOCK_RENEWAL,
           STREAM_EVENTS,
           STREAM_SUBSCRIPTION,
@@ -128,7 +136,10 @@ public enum Route {
 
   /** Tells whether the answer is a stream of changes or of events of streams. */
   public boolean followsData() {
-    return this == WATCH || this == STREAM_SUBSCRIPTION || this == SUBSCRIPTION;
+    return this == WATCH
+        || this == LOCK_WATCH
+        || this == STREAM_SUBSCRIPTION
+        || this == SUBSCRIPTION;
   }
 
   /** Tells whether the route is answered also on a connection beyond the limit. */
@@ -146,7 +157,17 @@ public enum Route {
     return switch (this) {
       case NODES, NODE, DISK, RECOVERY, FAULTS, FAULT, RUNBOOK, EXPORT, IMPORT -> true;
       case SAGAS, SAGA, SAGA_CANCEL, SAGA_RESOLVE -> true;
-      case LOCK, LOCK_RENEWAL, STREAM_EVENTS, STREAM_SUBSCRIPTION, SUBSCRIPTION, CONSUMER -> false;
+      case LOCKS,
+          LOCK_WATCH,
+          STREAMS,
+          CONSUMERS,
+          LOCK,
+          LOCK_RENEWAL,
+          STREAM_EVENTS,
+          STREAM_SUBSCRIPTION,
+          SUBSCRIPTION,
+          CONSUMER ->
+          false;
       case STATUS,
           KEY,
           KEYSPACE_KEY,
@@ -211,6 +232,9 @@ public enum Route {
       case "/openapi.yaml" -> CONTRACT;
       case "/v1/streams/subscribe" -> SUBSCRIPTION;
       case "/v1/sagas" -> SAGAS;
+      case "/v1/locks" -> LOCKS;
+      case "/v1/streams" -> STREAMS;
+      case "/v1/consumers" -> CONSUMERS;
       default -> ofService(path);
     };
   }
@@ -221,6 +245,7 @@ public enum Route {
     segments[3] = "*";
     return switch (String.join("/", segments)) {
       case "/v1/locks/*" -> LOCK;
+      case "/v1/locks/*/watch" -> LOCK_WATCH;
       case "/v1/locks/*/renew" -> LOCK_RENEWAL;
       case "/v1/streams/*/events" -> STREAM_EVENTS;
       case "/v1/streams/*/subscribe" -> STREAM_SUBSCRIPTION;

@@ -1,6 +1,7 @@
 package folkmoot.gateway.routes.common;
 
 import folkmoot.gateway.GatewaySettings;
+import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.client.Bound;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
@@ -20,6 +21,10 @@ public record ScanQuery(
   private static final List<String> KNOWN =
       List.of(
           "prefix",
+          "from",
+          "to",
+          "reverse",
+          "values",
           "limit",
           "cursor",
           "consistency",
@@ -34,7 +39,7 @@ public record ScanQuery(
   public static ScanQuery of(Target target, GatewaySettings settings, ReadLevel defaultLevel)
       throws BadRequest {
     GatewaySettings.Scans limits = settings.limits().scans();
-    String prefix = "";
+    String prefix = RangeQuery.prefix(target);
     int limit = limits.defaultKeys();
     Optional<String> after = Optional.empty();
     ReadLevel level = defaultLevel;
@@ -46,7 +51,7 @@ public record ScanQuery(
       Parameters.requireKnown(parameter.getKey(), KNOWN);
       String value = parameter.getValue();
       switch (parameter.getKey()) {
-        case "prefix" -> prefix = value.isEmpty() ? value : Keys.require(value);
+        case "prefix", "from", "to", "reverse", "values" -> {}
         case "limit" -> limit = limit(value, limits.maxKeys());
         case "cursor" -> after = Optional.of(Cursors.read(value));
         case "consistency" -> level = Levels.parse(value);
@@ -57,7 +62,9 @@ public record ScanQuery(
       }
     }
     if (after.isPresent() && !after.get().startsWith(prefix)) throw Cursors.refused();
-    ScanRange range = new ScanRange(prefix, after, limit, limits.maxBytes());
+    ScanRange range =
+        new ScanRange(prefix, after, limit, limits.maxBytes())
+            .within(RangeQuery.bounds(target, ExportKind.SNAPSHOT));
     return new ScanQuery(range, level, Bounds.of(level, maxStaleness, maxLag), region, timeout);
   }
 

@@ -25,6 +25,13 @@ public record ServiceQuery(Map<String, String> values) {
     return Optional.ofNullable(values.get(name));
   }
 
+  public boolean flag(String name, boolean otherwise) throws BadRequest {
+    String text = text(name).orElse(Boolean.toString(otherwise));
+    if (!text.equals("true") && !text.equals("false"))
+      throw BadRequest.bad("The parameter " + name + " must be true or false", "invalid_parameter");
+    return text.equals("true");
+  }
+
   public long number(String name, long least, long most) throws BadRequest {
     long number =
         text(name).filter(text -> text.matches("[0-9]{1,18}")).map(Long::parseLong).orElse(-1L);

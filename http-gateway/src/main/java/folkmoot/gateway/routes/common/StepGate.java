@@ -1,10 +1,12 @@
 package folkmoot.gateway.routes.common;
 
 import folkmoot.gateway.KeyspaceCache;
+import folkmoot.protocol.Release;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
+import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import java.time.Duration;
 import java.util.Optional;
@@ -48,6 +50,24 @@ public record StepGate(KeyspaceCache keyspaces, CatalogAsker catalog, Responses 
                 reply instanceof CatalogReply.Shown
                     ? then.respond(reply, request, responses)
                     : CompletableFuture.completedFuture(refusal(request, reply)));
+  }
+
+  /** Sends a request at once if the catalog has the level, and else as {@link #passAt}. */
+  public CompletionStage<HttpResponse> require(
+      int level, RequestInfo request, Duration timeout, Continuation<RequestInfo> then)
+      throws BadRequest {
+    return level <= keyspaces.catalog().map(Catalog::level).orElse(Release.FIRST_LEVEL)
+        ? then.apply(request)
+        : passAt(level, request, timeout, raised -> then.apply(request));
+  }
+
+  /** Sends a scan once all nodes can obey its bounds. */
+  public CompletionStage<HttpResponse> require(
+      ScanRange range, RequestInfo request, Duration timeout, Continuation<RequestInfo> then)
+      throws BadRequest {
+    return range.bounds().isEmpty()
+        ? then.apply(request)
+        : require(ScanRange.BOUNDS_LEVEL, request, timeout, then);
   }
 
   private HttpResponse refusal(RequestInfo request, CatalogReply reply) {

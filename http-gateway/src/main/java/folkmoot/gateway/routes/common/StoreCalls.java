@@ -1,11 +1,14 @@
 package folkmoot.gateway.routes.common;
 
 import folkmoot.gateway.Answer;
+import folkmoot.gateway.client.RangeDeletion;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.WriteConcern;
+import folkmoot.protocol.data.ScanRange;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -30,6 +33,25 @@ public record StoreCalls(StoreClient store, SessionTokens tokens, Regions region
         options(request, asked.timeout())
             .withKey(key)
             .withDefaultConcern(asked.concern().isEmpty()));
+  }
+
+  /** Gives half of the time to the scans, and half to the writes. */
+  public CompletionStage<RangeDeletion.Result> deleteRange(
+      RequestInfo request,
+      String prefix,
+      ScanRange.Bounds bounds,
+      WriteConcern concern,
+      Parameters asked,
+      Optional<IdempotencyKey> key)
+      throws BadRequest {
+    CompletableFuture<RangeDeletion.Result> result = new CompletableFuture<>();
+    RequestOptions options =
+        options(request, asked.timeout().dividedBy(2))
+            .withKey(key)
+            .withDefaultConcern(asked.concern().isEmpty());
+    new RangeDeletion(store, concern, options, result::complete)
+        .start(request.keyspace().orElseThrow(), prefix, bounds);
+    return result;
   }
 
   /** Does an operation of an engine without a log, such as a CRDT update. */
@@ -65,7 +87,7 @@ public record StoreCalls(StoreClient store, SessionTokens tokens, Regions region
     return ask(answer -> store.submit(group, operation, options, answer));
   }
 
-  private RequestOptions options(RequestInfo request, Duration timeout) throws BadRequest {
+  public RequestOptions options(RequestInfo request, Duration timeout) throws BadRequest {
     return RequestOptions.of(timeout, request.mayForward(), request.requestId())
         .withToken(tokens.of(request));
   }

@@ -4,6 +4,7 @@ import static folkmoot.gateway.routes.common.Responses.header;
 
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.GatewaySettings;
+import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.CatalogAsker;
@@ -15,6 +16,7 @@ import folkmoot.gateway.routes.common.PercentDecoding;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.Route;
+import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.gateway.routes.common.StoreCalls;
 import folkmoot.gateway.routes.data.WatchRoute;
 import folkmoot.gateway.routes.monitor.ReplicasRoute;
@@ -45,6 +47,7 @@ public final class CrdtRoute {
   private final ReplicasRoute replicas;
   private final WatchRoute watches;
   private final CatalogAsker catalog;
+  private final StepGate gate;
 
   public CrdtRoute(
       GatewaySettings settings,
@@ -53,15 +56,16 @@ public final class CrdtRoute {
       DataAnswers answers,
       ReplicasRoute replicas,
       WatchRoute watches,
-      CatalogAsker catalog) {
+      StepGate gate) {
     this.settings = settings;
     this.gateway = gateway;
     this.responses = responses;
     this.answers = answers;
-    this.scans = new CrdtScanRoute(settings, gateway, responses, answers);
+    this.scans = new CrdtScanRoute(settings, gateway, responses, answers, gate);
     this.replicas = replicas;
     this.watches = watches;
-    this.catalog = catalog;
+    this.catalog = gate.catalog();
+    this.gate = gate;
   }
 
   /**
@@ -73,7 +77,7 @@ public final class CrdtRoute {
       RequestInfo request, Body body, Route route, String rest) throws BadRequest {
     return switch (route) {
       case OPS -> update(request, body, rest.substring(0, rest.indexOf('/')));
-      case KEYSPACE_KEY -> read(request, rest);
+      case KEYSPACE_KEY -> request.writes() ? delete(request, rest) : read(request, rest);
       case KEYS -> {
         requireNoHeaders(request);
         yield scans.serve(request);
@@ -143,6 +147,22 @@ public final class CrdtRoute {
         .thenApply(answer -> answer(request, key, asked.breadth(), answer));
   }
 
+  private CompletionStage<HttpResponse> delete(RequestInfo request, String rawKey)
+      throws BadRequest {
+    String key = Keys.require(PercentDecoding.decode(rawKey));
+    CrdtQuery asked = CrdtQuery.ofUpdate(request.target(), members(request), settings.waits());
+    requireNoHeaders(request);
+    Operation delete = new Operation.DeleteMerged(key, asked.breadth());
+    return gate.require(
+        CrdtStrategy.DELETION_LEVEL,
+        request,
+        asked.timeout(),
+        passed ->
+            gateway
+                .toEngine(passed, delete, asked.timeout())
+                .thenApply(answer -> answer(passed, key, asked.breadth(), answer)));
+  }
+
   private static int members(RequestInfo request) {
     return request.keyspace().orElseThrow().groups().get(0).members().size();
   }
@@ -160,6 +180,15 @@ public final class CrdtRoute {
     if (replied.reply() instanceof ClientReply.Merged merged)
       return responses.json(
           request, 200, CrdtBody.written(key, merged), served(merged.served(), breadth));
+    if (replied.reply() instanceof ClientReply.Written deleted)
+      return responses.json(
+          request,
+          200,
+          new JsonWriter(key.length() + 60)
+              .field("success", true)
+              .field("key", key)
+              .field("nodes", deleted.copies()),
+          served(deleted.served(), breadth));
     if (replied.reply() instanceof ClientReply.Absent absent)
       return answers.absent(request, key, served(absent.served(), breadth));
     return answers.failure(request, answer);

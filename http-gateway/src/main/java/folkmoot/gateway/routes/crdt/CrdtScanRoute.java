@@ -9,13 +9,15 @@ import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.CrdtBody;
 import folkmoot.gateway.routes.common.Cursors;
 import folkmoot.gateway.routes.common.DataAnswers;
-import folkmoot.gateway.routes.common.Keys;
 import folkmoot.gateway.routes.common.Parameters;
+import folkmoot.gateway.routes.common.RangeQuery;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.ScanQuery;
+import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.gateway.routes.common.StoreCalls;
 import folkmoot.gateway.routes.common.Target;
+import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.MergedKey;
 import folkmoot.protocol.client.Operation;
@@ -32,16 +34,23 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 /** Values that merge in the order of their keys, as this node has them, a page at a time: GET. */
 final class CrdtScanRoute {
   private static final List<String> KNOWN =
-      List.of("prefix", "limit", "cursor", "consistency", "timeout");
+      List.of(
+          "prefix", "from", "to", "reverse", "values", "limit", "cursor", "consistency", "timeout");
   private static final List<String> LEVELS = List.of("local", "eventual (local)");
 
   private final GatewaySettings settings;
   private final StoreCalls gateway;
   private final Responses responses;
   private final DataAnswers answers;
+  private final StepGate gate;
 
   CrdtScanRoute(
-      GatewaySettings settings, StoreCalls gateway, Responses responses, DataAnswers answers) {
+      GatewaySettings settings,
+      StoreCalls gateway,
+      Responses responses,
+      DataAnswers answers,
+      StepGate gate) {
+    this.gate = gate;
     this.settings = settings;
     this.gateway = gateway;
     this.responses = responses;
@@ -52,6 +61,10 @@ final class CrdtScanRoute {
 
   CompletionStage<HttpResponse> serve(RequestInfo request) throws BadRequest {
     Query asked = query(request.target());
+    return gate.require(asked.range(), request, asked.timeout(), allowed -> scan(request, asked));
+  }
+
+  private CompletionStage<HttpResponse> scan(RequestInfo request, Query asked) throws BadRequest {
     return gateway
         .toEngine(request, new Operation.ScanMerged(asked.range()), asked.timeout())
         .thenApply(
@@ -61,7 +74,7 @@ final class CrdtScanRoute {
                     ? responses.json(
                         request,
                         200,
-                        written(page),
+                        written(page, asked.range().content()),
                         List.of(
                             header("X-Served-By", page.served().nodeId()),
                             header("X-Effective-Consistency", "local")))
@@ -70,7 +83,7 @@ final class CrdtScanRoute {
 
   private Query query(Target target) throws BadRequest {
     GatewaySettings.Scans limits = settings.limits().scans();
-    String prefix = "";
+    String prefix = RangeQuery.prefix(target);
     int limit = limits.defaultKeys();
     Optional<String> after = Optional.empty();
     Duration timeout = settings.waits().defaultTimeout();
@@ -80,7 +93,7 @@ final class CrdtScanRoute {
         throw BadRequest.unknown("parameter \"" + name + "\"", "unknown_parameter", KNOWN);
       String value = parameter.getValue();
       switch (name) {
-        case "prefix" -> prefix = value.isEmpty() ? value : Keys.require(value);
+        case "prefix", "from", "to", "reverse", "values" -> {}
         case "limit" -> limit = ScanQuery.limit(value, limits.maxKeys());
         case "cursor" -> after = Optional.of(Cursors.read(value));
         case "consistency" -> requireLocal(value);
@@ -88,7 +101,10 @@ final class CrdtScanRoute {
       }
     }
     if (after.isPresent() && !after.get().startsWith(prefix)) throw Cursors.refused();
-    return new Query(new ScanRange(prefix, after, limit, limits.maxBytes()), timeout);
+    return new Query(
+        new ScanRange(prefix, after, limit, limits.maxBytes())
+            .within(RangeQuery.bounds(target, ExportKind.CRDT)),
+        timeout);
   }
 
   private static void requireLocal(String level) throws BadRequest {
@@ -97,12 +113,15 @@ final class CrdtScanRoute {
         "Consistency level \"" + level + "\" of a scan", CrdtStrategy.CRDT.strategy(), LEVELS);
   }
 
-  private static JsonWriter written(ClientReply.MergedPage page) {
+  private static JsonWriter written(ClientReply.MergedPage page, ScanRange.Content content) {
     List<JsonWriter> items = new ArrayList<>(page.items().size());
     int bytes = 0;
     for (MergedKey key : page.items()) {
       bytes += key.size();
-      items.add(CrdtBody.written(key));
+      items.add(
+          content == ScanRange.Content.KEYS
+              ? new JsonWriter(80).field("key", key.key()).field("type", key.type())
+              : CrdtBody.written(key));
     }
     String last = page.more() ? Cursors.written(page.items().get(items.size() - 1).key()) : null;
     return new JsonWriter(bytes + 200)

@@ -8,12 +8,14 @@ import folkmoot.gateway.json.InvalidJson;
 import folkmoot.gateway.json.JsonReader;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
+import folkmoot.gateway.routes.common.Continuation;
 import folkmoot.gateway.routes.common.DataAnswers;
 import folkmoot.gateway.routes.common.Keys;
 import folkmoot.gateway.routes.common.Parameters;
 import folkmoot.gateway.routes.common.PercentDecoding;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
+import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.gateway.routes.common.StoreCalls;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
@@ -45,9 +47,15 @@ public final class EngineCallRoute {
   private final StoreCalls gateway;
   private final Responses responses;
   private final DataAnswers answers;
+  private final StepGate gate;
 
   public EngineCallRoute(
-      GatewaySettings settings, StoreCalls gateway, Responses responses, DataAnswers answers) {
+      GatewaySettings settings,
+      StoreCalls gateway,
+      Responses responses,
+      DataAnswers answers,
+      StepGate gate) {
+    this.gate = gate;
     this.settings = settings;
     this.gateway = gateway;
     this.responses = responses;
@@ -90,12 +98,18 @@ public final class EngineCallRoute {
     boolean writes = request.writes();
     Operation.EngineCall call =
         new Operation.EngineCall(
-            feature.label(),
+            request.method().equals("PATCH") ? EngineType.PATCH : feature.label(),
             Keys.require(PercentDecoding.decode(rawKey)),
             parameters,
             writes ? value(body, feature) : new byte[0],
             writes);
-    return gateway.toEngine(request, call, timeout).thenApply(answer -> answer(request, answer));
+    Duration limit = timeout;
+    Continuation<RequestInfo> send =
+        ready ->
+            gateway.toEngine(request, call, limit).thenApply(answer -> answer(request, answer));
+    return type.level(call) > type.level()
+        ? gate.require(type.level(call), request, limit, send)
+        : send.apply(request);
   }
 
   /** Names of headers have a hyphen, and those of parameters have none. */

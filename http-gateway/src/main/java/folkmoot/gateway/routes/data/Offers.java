@@ -34,6 +34,10 @@ public final class Offers {
 
   /** The feature that a request needs, if the engine offers it. */
   public static Feature require(EngineType type, Route route, String method) throws BadRequest {
+    // A deletion of a range is a scan and a transaction.
+    boolean deletesRange = route == Route.KEYS && method.equals("DELETE");
+    if (deletesRange && type.features().containsAll(List.of(Feature.SCAN, Feature.TRANSACTION)))
+      return Feature.TRANSACTION;
     for (Feature feature : Feature.values()) {
       boolean isAsked = route(feature) == route && method(feature).equals(method);
       if (isAsked && type.features().contains(feature)) return feature;

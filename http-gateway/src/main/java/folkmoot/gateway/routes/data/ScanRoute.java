@@ -4,38 +4,81 @@ import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.DataAnswers;
 import folkmoot.gateway.routes.common.Idempotency;
+import folkmoot.gateway.routes.common.Parameters;
+import folkmoot.gateway.routes.common.RangeQuery;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.ScanQuery;
+import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.gateway.routes.common.StoreCalls;
+import folkmoot.protocol.ByteWriter;
+import folkmoot.protocol.backup.ExportKind;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.client.WriteConcern;
+import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.engine.EngineType;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
-/** Keys in their order, a page at a time: GET. */
-public final class ScanRoute {
-  private final GatewaySettings settings;
-  private final StoreCalls gateway;
-  private final DataAnswers answers;
-
-  public ScanRoute(GatewaySettings settings, StoreCalls gateway, DataAnswers answers) {
-    this.settings = settings;
-    this.gateway = gateway;
-    this.answers = answers;
-  }
+/** Reads or deletes a range of keys, a page at a time. */
+public record ScanRoute(
+    GatewaySettings settings, StoreCalls gateway, DataAnswers answers, StepGate gate) {
+  private static final List<String> OF_DELETION = List.of("prefix", "from", "to", "w", "timeout");
 
   /**
-   * Serves one page.
-   *
    * @param defaultLevel of a scan that names none
    */
   public CompletionStage<HttpResponse> serve(RequestInfo request, ReadLevel defaultLevel)
       throws BadRequest {
-    ScanQuery asked = ScanQuery.of(request.target(), settings, defaultLevel);
+    if (request.method().equals("DELETE")) return delete(request);
+    ScanQuery asked = ScanQuery.of(request.reading().target(), settings, defaultLevel);
     Idempotency.requireNone(request);
     request.conditions().requireNone();
-    return gateway
-        .read(request, asked.operation(), asked.region(), asked.timeout())
-        .thenApply(answer -> answers.scan(request, asked, answer))
-        .thenApply(response -> gateway.regions().told(asked.region(), response));
+    if (asked.range().bounds().isPresent()) requireRanges(request);
+    return gate.require(
+        asked.range(),
+        request,
+        asked.timeout(),
+        allowed ->
+            gateway
+                .read(request, asked.operation(), asked.region(), asked.timeout())
+                .thenApply(answer -> answers.scan(request, asked, answer))
+                .thenApply(response -> gateway.regions().told(asked.region(), response)));
+  }
+
+  private void requireRanges(RequestInfo request) throws BadRequest {
+    Keyspace keyspace =
+        request
+            .keyspace()
+            .orElseThrow(
+                () -> new BadRequest(503, "The catalog is not known here yet", "unavailable"));
+    if (gate.keyspaces().types().of(keyspace).filter(EngineType::scansRanges).isEmpty())
+      throw BadRequest.notOfferedBy("A range of keys", keyspace.settings().strategy(), List.of());
+  }
+
+  private CompletionStage<HttpResponse> delete(RequestInfo request) throws BadRequest {
+    requireRanges(request);
+    Parameters asked = Parameters.of(request.target(), OF_DELETION, settings.waits());
+    request.conditions().requireNone();
+    String prefix = RangeQuery.prefix(request.target());
+    ScanRange.Bounds bounds = RangeQuery.bounds(request.target(), ExportKind.SNAPSHOT);
+    if (prefix.isEmpty() && bounds.equals(ScanRange.Bounds.NONE))
+      throw BadRequest.bad(
+          "A deletion of keys needs prefix, from or to; to delete all, drop the keyspace",
+          "invalid_range");
+    byte[] range = new ByteWriter().text(bounds.from()).text(bounds.to().orElse("")).toBytes();
+    Optional<IdempotencyKey> key = Idempotency.of(request, "range", prefix, range);
+    WriteConcern concern = asked.concern(request.keyspace(), settings.quorums());
+    return gate.require(
+        ScanRange.BOUNDS_LEVEL,
+        request,
+        asked.timeout(),
+        allowed ->
+            gateway
+                .deleteRange(request, prefix, bounds, concern, asked, key)
+                .thenApply(result -> answers.deleteRange(request, result)));
   }
 }

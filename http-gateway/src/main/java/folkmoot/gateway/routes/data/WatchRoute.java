@@ -86,7 +86,8 @@ public final class WatchRoute {
         new EventIds(
             keyspaces.seal().map(SessionTokenSigner::mark).orElseThrow(WatchRoute::notKnown));
     SortedMap<String, SortedSet<String>> groups = new TreeMap<>();
-    keyspace.groups().forEach(group -> groups.put(group.id(), group.nodes()));
+    String prefix = exchange.target().parameters().getOrDefault("prefix", "");
+    keyspace.groupsWith(prefix).forEach(group -> groups.put(group.id(), group.nodes()));
     WatchQuery query = WatchQuery.of(exchange, groups.keySet(), ids, settings);
     Idempotency.requireNone(exchange);
     exchange.conditions().requireNone();

@@ -42,6 +42,18 @@ final class KeyPoller {
     return request.isOlderThan(wait) || leaving.get().isPresent();
   }
 
+  /** Tells whether the client has closed its connection, or this node stops. */
+  boolean isAbandoned(ServiceRequest request) {
+    return request.info().isClosed().getAsBoolean() || leaving.get().isPresent();
+  }
+
+  /** Lets a request wait if a place is free. */
+  CompletionStage<HttpResponse> admit(
+      ServiceRequest request, Supplier<CompletionStage<HttpResponse>> waiting) {
+    if (!places.tryAcquire()) return request.busy("waiting_requests");
+    return waiting.get().whenComplete((response, failure) -> places.release());
+  }
+
   /**
    * Goes on when the key seems to be absent or to have the awaited value, or when the wait is over.
    * The replica may lag, so this is only a hint.

@@ -1,5 +1,6 @@
 package folkmoot.gateway.routes.services;
 
+import folkmoot.gateway.Answer;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
@@ -7,20 +8,29 @@ import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.JsonFields;
 import folkmoot.gateway.routes.common.Names;
 import folkmoot.gateway.routes.common.Responses;
+import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.ServiceQuery;
+import folkmoot.gateway.services.LockWaiter;
+import folkmoot.gateway.services.ServiceClient;
 import folkmoot.protocol.ByteWriter;
+import folkmoot.protocol.access.AccessRole;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.data.Counters;
-import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.data.StepResult;
 import folkmoot.protocol.lock.LockRule;
+import folkmoot.protocol.lock.QueueRule;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /**
- * Takes, shows, renews and releases locks.
+ * Takes, renews and releases locks.
  *
  * <p>The {@code Idempotency-Key} of a request that takes a lock is kept in the lock itself. The
  * keyspace would remember the first answer to a key, and would repeat "held" when the lock is long
@@ -50,9 +60,11 @@ public final class LockRoute {
     }
   }
 
+  private final RouteDependencies shared;
   private final KeyPoller poller;
 
-  LockRoute(KeyPoller poller) {
+  LockRoute(RouteDependencies shared, KeyPoller poller) {
+    this.shared = shared;
     this.poller = poller;
   }
 
@@ -61,7 +73,7 @@ public final class LockRoute {
     return switch (request.info().method()) {
       case "PUT" -> acquire(request, name, body);
       case "DELETE" -> release(request, name);
-      default -> show(request, name);
+      default -> LockList.show(request, name);
     };
   }
 
@@ -101,35 +113,94 @@ public final class LockRoute {
   private CompletionStage<HttpResponse> attempt(
       ServiceRequest request, String name, LockHolder wanted, Lease lease, Duration wait)
       throws BadRequest {
-    Transaction acquire = LockRule.STANDARD.acquire(name, wanted.encode(), lease.storedMillis());
     return request.write(
-        withTokenOfHolder(acquire),
+        QueueRule.STANDARD.acquireAlone(name, wanted.encode(), lease.storedMillis()),
         Optional.empty(),
         ran -> {
-          JsonWriter granted = lease.granted(LockRule.token(ran.results()));
-          if (ran.succeeded()) return request.answer(200, granted);
-          LockHolder holder = LockHolder.decode(ran.results().get(0).value());
-          if (wanted.sharesKeyWith(holder))
-            return request.replay(wanted.key().equals(holder.key()), 200, granted);
-          if (poller.isOver(request, wait))
-            return request.answer(
-                409, holder.writeTo(Responses.error("The lock is held", "lock_held")));
-          return poller.await(
+          boolean isFinal =
+              ran.succeeded()
+                  || holder(ran)
+                      .filter(holder -> wait.isZero() || wanted.sharesKeyWith(holder))
+                      .isPresent();
+          if (isFinal) return answer(request, wanted, lease, ran);
+          LockWaiter.Request waiting =
+              new LockWaiter.Request(
+                  name,
+                  wanted
+                      .key()
+                      .map(key -> new UUID(key.name().high(), key.name().low()))
+                      .orElseGet(UUID::randomUUID)
+                      .toString(),
+                  wanted.encode(),
+                  lease.storedMillis(),
+                  value -> wanted.sharesKeyWith(LockHolder.decode(value)),
+                  wait,
+                  wanted.key().isPresent(),
+                  () -> poller.isAbandoned(request),
+                  request.options());
+          return poller.admit(
               request,
-              LockRule.key(name),
-              value -> wanted.sharesKeyWith(LockHolder.decode(value)),
-              wait,
-              woken -> attempt(woken, name, wanted, lease, wait));
+              () ->
+                  request.after(
+                      queue(waiting, ran.seen().index()),
+                      last ->
+                          last.isEmpty()
+                              ? heldBy(request, name)
+                              : request.replied(
+                                  CompletableFuture.completedFuture(last.get()),
+                                  reply ->
+                                      answer(request, wanted, lease, (ClientReply.Ran) reply))));
         });
   }
 
-  /** Lets the results tell the token also if the lock is held. */
-  private static Transaction withTokenOfHolder(Transaction acquire) {
-    return new Transaction(
-        acquire.compare(),
-        acquire.then(),
-        List.of(acquire.otherwise().get(0), new Transaction.Step.Get(LockRule.GENERATION)),
-        acquire.mostResultBytes());
+  private CompletionStage<Optional<Answer>> queue(LockWaiter.Request waiting, long index) {
+    CompletableFuture<Optional<Answer>> last = new CompletableFuture<>();
+    ServiceClient client =
+        new ServiceClient(shared.behind().store(), shared.behind().watches()::tell);
+    shared
+        .system()
+        .systemActorOf(
+            LockWaiter.create(client, QueueRule.STANDARD, waiting, index, last::complete),
+            "lock-waiter-" + UUID.randomUUID(),
+            Props.empty());
+    return last;
+  }
+
+  private static Optional<LockHolder> holder(ClientReply.Ran refused) {
+    return Optional.of(refused.results().get(0))
+        .filter(StepResult::found)
+        .map(lock -> LockHolder.decode(lock.value()));
+  }
+
+  private static CompletionStage<HttpResponse> answer(
+      ServiceRequest request, LockHolder wanted, Lease lease, ClientReply.Ran ran) {
+    JsonWriter granted = lease.granted(LockRule.token(ran.results()));
+    if (ran.succeeded()) return request.answer(200, granted);
+    Optional<LockHolder> holder = holder(ran);
+    return holder.filter(wanted::sharesKeyWith).isPresent()
+        ? request.replay(wanted.key().equals(holder.get().key()), 200, granted)
+        : held(request, holder);
+  }
+
+  private static CompletionStage<HttpResponse> heldBy(ServiceRequest request, String name)
+      throws BadRequest {
+    return request.read(
+        LockRule.key(name),
+        ReadLevel.EVENTUAL,
+        found -> held(request, found.map(lock -> LockHolder.decode(lock.value()))));
+  }
+
+  private static CompletionStage<HttpResponse> held(
+      ServiceRequest request, Optional<LockHolder> holder) {
+    return request.answer(
+        409,
+        holder
+            .map(known -> known.writeTo(Responses.error("The lock is held", "lock_held")))
+            .orElseGet(
+                () ->
+                    Responses.error("The lock is kept for a waiter that came earlier", "lock_held")
+                        .field("owner", null)
+                        .field("data", null)));
   }
 
   CompletionStage<HttpResponse> renew(ServiceRequest request, String name, Body body)
@@ -147,7 +218,8 @@ public final class LockRoute {
 
   private static CompletionStage<HttpResponse> release(ServiceRequest request, String name)
       throws BadRequest {
-    request.query().allow(TOKEN);
+    request.query().allow(TOKEN, "force");
+    if (request.query().flag("force", false)) return force(request, name);
     long token = request.query().number(TOKEN, 1, ServiceQuery.MAX_NUMBER);
     return request.write(
         LockRule.STANDARD.release(name, token),
@@ -158,19 +230,19 @@ public final class LockRoute {
                 : lost(request));
   }
 
-  private static CompletionStage<HttpResponse> show(ServiceRequest request, String name)
+  private static CompletionStage<HttpResponse> force(ServiceRequest request, String name)
       throws BadRequest {
-    request.query().allow();
-    return request.read(
-        LockRule.key(name),
-        ReadLevel.STRONG,
-        found ->
-            found.isEmpty()
-                ? request.answer(404, Responses.error("Nobody holds this lock", "lock_not_held"))
-                : request.answer(
-                    200,
-                    LockHolder.decode(found.get().value())
-                        .writeTo(new JsonWriter(100).field("name", name))));
+    request.query().allow("force");
+    request.info().clearance().require(AccessRole.ADMIN, Keyspace.SERVICES);
+    return request.write(
+        QueueRule.STANDARD.force(name),
+        Idempotency.of(request.info(), "force", name, new byte[0]),
+        ran ->
+            request.answer(
+                200,
+                new JsonWriter(40)
+                    .field("success", true)
+                    .field("wasHeld", ran.results().get(0).found())));
   }
 
   private static CompletionStage<HttpResponse> lost(ServiceRequest request) {

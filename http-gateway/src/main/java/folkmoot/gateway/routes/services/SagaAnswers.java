@@ -2,6 +2,8 @@ package folkmoot.gateway.routes.services;
 
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.protocol.saga.Saga;
+import folkmoot.protocol.saga.SagaStep;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Writes sagas as clients see them. */
@@ -24,9 +26,16 @@ final class SagaAnswers {
         .objects("notes", saga.notes().stream().map(SagaAnswers::note).toList());
   }
 
-  /** Adds the names of its steps. */
-  static JsonWriter whole(Saga saga, List<String> steps) {
-    return summary(saga).field("stepName", steps.get(saga.step())).list("steps", steps);
+  /** Adds the names and the results of its steps. */
+  static JsonWriter whole(Saga saga, List<SagaStep> steps) {
+    JsonWriter body =
+        summary(saga)
+            .field("stepName", steps.get(saga.step()).name())
+            .list("steps", steps.stream().map(SagaStep::name).toList())
+            .begin("results");
+    for (SagaStep step : steps)
+      step.result().ifPresent(json -> body.raw(step.name(), json.getBytes(StandardCharsets.UTF_8)));
+    return body.end();
   }
 
   private static JsonWriter note(Saga.Note note) {

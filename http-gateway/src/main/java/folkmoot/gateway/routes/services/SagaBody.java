@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * Reads the request that creates a saga, and refuses steps that could never run or are not allowed.
@@ -50,16 +51,35 @@ record SagaBody(GatewaySettings settings, KeyspaceCache keyspaces, Clearance cle
     long deadline = saga.number("deadlineMs", 1, MAX_DEADLINE_MILLIS, DEFAULT_DEADLINE_MILLIS);
     List<SagaStep> steps = new ArrayList<>();
     for (JsonFields step :
-        saga.objects("steps", MAX_STEPS, "name", "action", "compensation", "timeoutMs", "retries"))
-      steps.add(step(step));
+        saga.objects(
+            "steps",
+            MAX_STEPS,
+            "name",
+            "action",
+            "compensation",
+            "timeoutMs",
+            "retries",
+            "keepResult")) steps.add(step(step, steps));
     return new Definition(name, deadline, steps);
   }
 
-  private SagaStep step(JsonFields step) throws BadRequest {
+  private SagaStep step(JsonFields step, List<SagaStep> earlier) throws BadRequest {
     String name = step.line("name", Names.MAX_BYTES);
-    SagaStep.Task action = task(step, "action");
+    boolean keepsResult = step.flag("keepResult");
+    List<String> kept = earlier.stream().filter(SagaStep::keepsResult).map(SagaStep::name).toList();
+    if (keepsResult && kept.contains(name))
+      throw step.wrong("name", "must differ from that of each other step with keepResult");
+    SagaStep.Task action = task(step, "action", new SagaInputs(kept, Optional.empty()));
+    if (keepsResult && action instanceof SagaStep.Txn)
+      throw step.wrong("keepResult", "is only for calls: a repeated transaction has no answer");
     Optional<SagaStep.Task> compensation =
-        step.has("compensation") ? Optional.of(task(step, "compensation")) : Optional.empty();
+        step.has("compensation")
+            ? Optional.of(
+                task(
+                    step,
+                    "compensation",
+                    new SagaInputs(kept, Optional.of(name).filter(own -> keepsResult))))
+            : Optional.empty();
     if (compensation.isPresent() && !group(action).equals(group(compensation.get())))
       throw step.wrong("must have two calls, or two transactions on one partition of one keyspace");
     return new SagaStep(
@@ -67,34 +87,39 @@ record SagaBody(GatewaySettings settings, KeyspaceCache keyspaces, Clearance cle
         action,
         compensation,
         Duration.ofMillis(step.number("timeoutMs", 1, MAX_TIMEOUT_MILLIS, DEFAULT_TIMEOUT_MILLIS)),
-        (int) step.number("retries", 0, MAX_RETRIES, DEFAULT_RETRIES));
+        (int) step.number("retries", 0, MAX_RETRIES, DEFAULT_RETRIES),
+        keepsResult,
+        Optional.empty());
   }
 
   private static Optional<String> group(SagaStep.Task task) {
     return task instanceof SagaStep.Txn txn ? Optional.of(txn.group()) : Optional.empty();
   }
 
-  private SagaStep.Task task(JsonFields step, String name) throws BadRequest {
+  private SagaStep.Task task(JsonFields step, String name, SagaInputs inputs) throws BadRequest {
     JsonFields task = step.object(name, "txn", "call");
     if (task.has("txn") == task.has("call")) throw task.wrong("must have either txn or call");
     return task.has("txn")
         ? txn(task.object("txn", "keyspace", "compare", "then"))
-        : call(task.object("call", "participant", "method", "path", "body"));
+        : call(task.object("call", "participant", "method", "path", "body", "inputs"), inputs);
   }
 
-  private SagaStep.Call call(JsonFields call) throws BadRequest {
+  private SagaStep.Call call(JsonFields call, SagaInputs allowed) throws BadRequest {
     String participant = call.line("participant", Names.MAX_BYTES);
     String method =
         call.has("method") ? call.choice("method", "POST", "PUT", "PATCH", "DELETE") : "POST";
     String path = call.string("path");
-    Optional<String> objection = PathRule.objection(path);
+    SortedMap<String, String> inputs = allowed.read(call);
+    String example = path;
+    for (String input : inputs.keySet()) example = example.replace("{" + input + "}", "x");
+    Optional<String> objection = PathRule.objection(example);
     if (objection.isPresent()) throw call.wrong("path", "is not allowed: " + objection.get());
     if (!settings.participants().containsKey(participant))
       throw BadRequest.unknown(
           "participant \"" + participant + "\" (the setting folkmoot.participants names them)",
           "unknown_participant",
           List.copyOf(settings.participants().keySet()));
-    return new SagaStep.Call(participant, method, path, call.raw("body", ""));
+    return new SagaStep.Call(participant, method, path, call.raw("body", ""), inputs);
   }
 
   private SagaStep.Txn txn(JsonFields txn) throws BadRequest {

@@ -17,6 +17,7 @@ import folkmoot.protocol.data.StepResult;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.saga.Saga;
 import folkmoot.protocol.saga.SagaCodec;
+import folkmoot.protocol.saga.SagaStep;
 import folkmoot.protocol.saga.SagaStore;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,6 +66,13 @@ final class SagaRoute {
       throws BadRequest {
     SagaBody.Definition asked =
         new SagaBody(settings, keyspaces, request.info().clearance()).parse(text);
+    return asked.steps().stream().anyMatch(SagaStep::keepsResult)
+        ? request.atLevel(SagaStep.RESULTS_LEVEL, allowed -> store(request, text, asked))
+        : store(request, text, asked);
+  }
+
+  private CompletionStage<HttpResponse> store(
+      ServiceRequest request, byte[] text, SagaBody.Definition asked) throws BadRequest {
     String id =
         Idempotency.of(request.info(), "sagas", "", text)
             .map(key -> new UUID(key.name().high(), key.name().low()))

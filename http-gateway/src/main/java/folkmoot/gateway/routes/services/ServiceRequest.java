@@ -2,6 +2,7 @@ package folkmoot.gateway.routes.services;
 
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.KeyspaceCache;
+import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Continuation;
@@ -115,6 +116,16 @@ final class ServiceRequest {
         info, true, timeout, catalog -> then.apply(catalog.find(Keyspace.SERVICES).orElseThrow()));
   }
 
+  /** Goes on once all nodes can read the forms of this level. */
+  CompletionStage<HttpResponse> atLevel(int level, Continuation<RequestInfo> then)
+      throws BadRequest {
+    return gate.require(level, info, timeout, then);
+  }
+
+  RequestOptions options() throws BadRequest {
+    return shared.submitter().options(info, timeout);
+  }
+
   /** Runs a transaction, and awaits a majority. */
   CompletionStage<HttpResponse> write(
       Transaction transaction, Optional<IdempotencyKey> key, Continuation<ClientReply.Ran> then)
@@ -132,7 +143,7 @@ final class ServiceRequest {
                 reply -> then.apply((ClientReply.Ran) reply)));
   }
 
-  private CompletionStage<HttpResponse> replied(
+  CompletionStage<HttpResponse> replied(
       CompletionStage<Answer> asked, Continuation<ClientReply> then) {
     return after(
         asked,

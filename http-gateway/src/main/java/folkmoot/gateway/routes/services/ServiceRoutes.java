@@ -1,5 +1,6 @@
 package folkmoot.gateway.routes.services;
 
+import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.Idempotency;
@@ -9,6 +10,7 @@ import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Route;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.StepGate;
+import folkmoot.protocol.stream.StreamKeys;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -32,9 +34,9 @@ public final class ServiceRoutes {
     this.shared = shared;
     this.gate = gate;
     KeyPoller poller = new KeyPoller(shared, leaving);
-    this.locks = new LockRoute(poller);
+    this.locks = new LockRoute(shared, poller);
     this.streams = new StreamRoute(shared.settings().limits());
-    this.subscriptions = new SubscriptionRoute(shared, leaving);
+    this.subscriptions = new SubscriptionRoute(new ServiceEvents(shared, leaving));
     this.sagas = new SagaRoute(shared.settings(), shared.behind().keyspaces(), poller);
   }
 
@@ -46,7 +48,16 @@ public final class ServiceRoutes {
     info.mayForward();
     if (!info.writes()) Idempotency.requireNone(info);
     ServiceRequest request = new ServiceRequest(shared, gate, info);
+    GatewaySettings.Scans scans = shared.settings().limits().scans();
     return switch (route) {
+      case LOCKS -> LockList.list(request, scans);
+      case LOCK_WATCH -> subscriptions.watchLock(request, name(info));
+      case STREAMS ->
+          NameList.of(request.query(), scans)
+              .counters(request, StreamKeys.version(""), "streams", "id", "version");
+      case CONSUMERS ->
+          NameList.of(request.query(), scans)
+              .counters(request, StreamKeys.consumer(""), "consumers", "name", "position");
       case LOCK -> locks.serve(request, name(info), body);
       case LOCK_RENEWAL -> locks.renew(request, name(info), body);
       case STREAM_EVENTS -> streams.serve(request, name(info), body);

@@ -20,32 +20,30 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
  * Holds a saga as a strong read has found it.
  *
  * @param version of its record
- * @param definitions its steps
  */
-record StoredSaga(Saga saga, long version, List<SagaStep> definitions) {
-  /** Returns the names of its steps. */
-  List<String> steps() {
-    return definitions.stream().map(SagaStep::name).toList();
-  }
+record StoredSaga(Saga saga, long version, List<SagaStep> steps) {
 
   /** Refuses a request that may not write to all keyspaces of the steps. */
   void requireWritable(Clearance clearance) throws BadRequest {
-    for (SagaStep step : definitions)
+    for (SagaStep step : steps)
       if (step.action() instanceof SagaStep.Txn txn)
         clearance.require(AccessRole.WRITE, Keyspace.nameOf(txn.group()));
   }
 
-  /** Goes on with the saga, or answers that there is none. */
+  /**
+   * Goes on with the saga, or answers that there is none. Its steps have all results that its
+   * record implies.
+   */
   static CompletionStage<HttpResponse> read(
       ServiceRequest request, String id, Continuation<StoredSaga> then) throws BadRequest {
     return find(
         request,
-        SagaStore.STEPS + id,
-        steps ->
+        SagaStore.SAGAS + id,
+        found ->
             find(
                 request,
-                SagaStore.SAGAS + id,
-                found ->
+                SagaStore.STEPS + id,
+                steps ->
                     then.apply(
                         new StoredSaga(
                             SagaCodec.saga(found.value()),

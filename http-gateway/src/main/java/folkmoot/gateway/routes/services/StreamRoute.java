@@ -9,6 +9,7 @@ import folkmoot.gateway.routes.common.JsonFields;
 import folkmoot.gateway.routes.common.Names;
 import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.ServiceQuery;
+import folkmoot.protocol.Release;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
@@ -51,13 +52,16 @@ final class StreamRoute {
   }
 
   static JsonWriter written(StreamEvent event) {
-    return new JsonWriter(event.data().length + 160)
-        .field("stream", event.stream())
-        .field("version", event.version())
-        .field("position", event.position())
-        .field("type", event.type())
-        .raw("data", event.data())
-        .field("at", event.atMillis());
+    JsonWriter body =
+        new JsonWriter(event.data().length + 160)
+            .field("stream", event.stream())
+            .field("version", event.version())
+            .field("position", event.position())
+            .field("type", event.type())
+            .raw("data", event.data())
+            .field("at", event.atMillis());
+    if (!event.id().isEmpty()) body.field("id", event.id());
+    return event.metadata().length == 0 ? body : body.raw("metadata", event.metadata());
   }
 
   private CompletionStage<HttpResponse> append(ServiceRequest request, String stream, Body body)
@@ -67,13 +71,31 @@ final class StreamRoute {
     JsonFields fields = request.fields(text, "invalid_events", EXPECTED, "events");
     Optional<Long> expected = expected(fields);
     List<byte[]> events = new ArrayList<>();
-    for (JsonFields event : fields.objects("events", MAX_EVENTS, "type", "data")) {
+    int level = Release.FIRST_LEVEL;
+    for (JsonFields event :
+        fields.objects("events", MAX_EVENTS, "type", "data", "id", "metadata")) {
+      if (event.has("id") || event.has("metadata")) level = StreamEvent.METADATA_LEVEL;
       String type = event.line("type", Names.MAX_BYTES);
       if (type.contains(","))
         throw event.wrong(
             "type", "must have no comma, which separates the types of a subscription");
-      events.add(StreamEvent.proposed(type, event.raw("data", "null")));
+      events.add(
+          StreamEvent.proposed(
+              type,
+              event.raw("data", "null"),
+              event.has("id") ? event.line("id", Names.MAX_BYTES) : "",
+              event.raw("metadata", "")));
     }
+    return request.atLevel(level, allowed -> store(request, stream, expected, events, text));
+  }
+
+  private static CompletionStage<HttpResponse> store(
+      ServiceRequest request,
+      String stream,
+      Optional<Long> expected,
+      List<byte[]> events,
+      byte[] text)
+      throws BadRequest {
     return request.write(
         StreamRule.STANDARD.append(stream, expected, events),
         Idempotency.of(request.info(), "events", stream, text),
@@ -112,30 +134,49 @@ final class StreamRoute {
   private CompletionStage<HttpResponse> read(ServiceRequest request, String stream)
       throws BadRequest {
     ServiceQuery query = request.query();
-    query.allow("from", "limit", "consistency", "max_staleness", "max_lag");
-    ScanRange range = range(stream, query.after(), query.limit(limits.scans()));
+    query.allow("from", "limit", "reverse", "consistency", "max_staleness", "max_lag");
+    int limit = query.limit(limits.scans());
+    if (!query.flag("reverse", false))
+      return read(request, stream, range(stream, query.after(), limit));
+    ScanRange newest =
+        range(
+                stream,
+                query.number("from", 1, ServiceQuery.MAX_NUMBER, ServiceQuery.MAX_NUMBER) + 1,
+                limit)
+            .within(new ScanRange.Bounds("", Optional.empty(), true, ScanRange.Content.VALUES));
+    return request.atLevel(ScanRange.BOUNDS_LEVEL, allowed -> read(request, stream, newest));
+  }
+
+  private static CompletionStage<HttpResponse> read(
+      ServiceRequest request, String stream, ScanRange range) throws BadRequest {
+    ServiceQuery query = request.query();
     return request.read(
         new Operation.Read(StreamKeys.version(stream), query.level(), 0, query.bound()),
         ClientReply.Found.class,
         counter -> {
-          if (counter.isEmpty()) return request.answer(200, page(0, List.of(), false));
+          if (counter.isEmpty()) return request.answer(200, page(0, List.of(), false, false));
           long version = Counters.decode(counter.get().value());
           long index = Math.min(counter.get().version(), counter.get().seen().index());
           return request.read(
               new Operation.Scan(range, query.level(), index, query.bound()),
               ClientReply.Page.class,
               found ->
-                  request.answer(200, page(version, events(found), found.orElseThrow().more())));
+                  request.answer(
+                      200,
+                      page(version, events(found), found.orElseThrow().more(), range.reverse())));
         });
   }
 
-  private static JsonWriter page(long version, List<StreamEvent> events, boolean hasMore) {
+  private static JsonWriter page(
+      long version, List<StreamEvent> events, boolean hasMore, boolean reverse) {
     long last = events.isEmpty() ? 0 : events.get(events.size() - 1).version();
     JsonWriter body =
         new JsonWriter(1024)
-            .field("version", Math.max(version, last))
+            .field(
+                "version",
+                events.stream().mapToLong(StreamEvent::version).reduce(version, Math::max))
             .objects("events", events.stream().map(StreamRoute::written).toList());
-    return hasMore ? body.field("next", last + 1) : body.field("next", null);
+    return hasMore ? body.field("next", reverse ? last - 1 : last + 1) : body.field("next", null);
   }
 
   /** Deletes one page after the other, until all are gone or the time is over. */

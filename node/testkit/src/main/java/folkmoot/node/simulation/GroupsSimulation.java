@@ -42,6 +42,15 @@ public final class GroupsSimulation extends SimulationDriver {
   private static final RaftSettings.Snapshots LITTLE_LOG =
       new RaftSettings.Snapshots(0, 1, 1024, 256, 1, 2, Duration.ofSeconds(2));
 
+  /** Names a further workload. */
+  public enum Extra {
+    NONE,
+    /** Users wait in the queue of a lock. */
+    QUEUE,
+    /** The replicas of keyspaces are changed. */
+    ALTER
+  }
+
   /**
    * What is run.
    *
@@ -61,25 +70,34 @@ public final class GroupsSimulation extends SimulationDriver {
       MembershipRules membership,
       RemovalRule removal,
       boolean hasServices,
-      ServiceRules services) {
+      ServiceRules services,
+      Extra extra) {
 
     /** By the rules of the papers. */
     public static Plan usual() {
-      return of(6, Duration.ofSeconds(8), false, false);
+      return of(6, Duration.ofSeconds(8), false, false, Extra.NONE);
     }
 
     /** The same, while nodes are added, removed and wiped. */
     public static Plan withMembershipChanges() {
-      return of(3, Duration.ofSeconds(12), true, false);
+      return of(3, Duration.ofSeconds(12), true, false, Extra.NONE);
     }
 
     /** The same, with users of locks, streams and sagas. */
     public static Plan withServices() {
-      return of(1, Duration.ofSeconds(10), false, true);
+      return of(1, Duration.ofSeconds(10), false, true, Extra.NONE);
+    }
+
+    public static Plan withLockQueue() {
+      return of(1, Duration.ofSeconds(10), false, true, Extra.QUEUE);
+    }
+
+    public static Plan withAlteredKeyspaces() {
+      return of(3, Duration.ofSeconds(10), false, false, Extra.ALTER);
     }
 
     private static Plan of(
-        int clients, Duration faulty, boolean changesNodes, boolean hasServices) {
+        int clients, Duration faulty, boolean changesNodes, boolean hasServices, Extra extra) {
       return new Plan(
           clients,
           faulty,
@@ -91,7 +109,8 @@ public final class GroupsSimulation extends SimulationDriver {
           MembershipRules.PAPER,
           RemovalRule.STRICT,
           hasServices,
-          ServiceRules.STANDARD);
+          ServiceRules.STANDARD,
+          extra);
     }
   }
 
@@ -124,7 +143,8 @@ public final class GroupsSimulation extends SimulationDriver {
             new PlacementSettings(
                 1 + random.nextInt(3),
                 random.nextBoolean() ? 2048 : 1 << 20,
-                scene.map(any -> Duration.ofSeconds(1))),
+                Optional.of(Duration.ofSeconds(1))
+                    .filter(any -> plan.changesNodes() || plan.extra() == Extra.ALTER)),
             plan.hasServices()
                 ? Optional.of(new SimulatedServices(plan.services()))
                 : Optional.empty(),
@@ -168,7 +188,12 @@ public final class GroupsSimulation extends SimulationDriver {
   void disturb() {
     for (int client = 1; client <= plan.clients(); client++)
       start(new KeyspaceClient(cluster, client, groups));
-    start(new CatalogClient(cluster, groups));
+    if (plan.extra() == Extra.ALTER) {
+      // The limit on damaged disks counts on copies that stay where they are.
+      cluster.spareDisks();
+      catalogs.onStep(faults::onStep);
+    }
+    start(new CatalogClient(cluster, groups, plan.extra() == Extra.ALTER));
     faults.begin(invariants.find(Keyspace.SYSTEM).orElseThrow());
     operator = scene.map(this::startOperator);
     hosting
@@ -176,8 +201,8 @@ public final class GroupsSimulation extends SimulationDriver {
         .ifPresent(
             services ->
                 services.begin(
-                    new ServicesWorld(
-                        world, cluster, catalogs, invariants, lots.of("services", 0))));
+                    new ServicesWorld(world, cluster, catalogs, invariants, lots.of("services", 0)),
+                    plan.extra() == Extra.QUEUE));
     go(plan.faulty());
   }
 
@@ -198,6 +223,7 @@ public final class GroupsSimulation extends SimulationDriver {
             await(
                 () ->
                     each.isDone() ? settled.unfinished() : List.of("the operator has no answer")));
+    if (plan.extra() == Extra.ALTER) await(settled::unfinished);
     hosting.services().ifPresent(services -> await(services::unfinished));
     settled.beginQuiet();
     go(QUIET);
@@ -257,7 +283,12 @@ public final class GroupsSimulation extends SimulationDriver {
 
   /** Three nodes keep all groups; of five nodes each keeps some. */
   private static Conditions draw(SeededRandom seededRandom, Plan plan) {
-    int nodes = !plan.changesNodes() && seededRandom.of("nodes", 0).nextInt(3) > 0 ? 3 : 5;
+    int nodes =
+        !plan.changesNodes()
+                && plan.extra() != Extra.ALTER
+                && seededRandom.of("nodes", 0).nextInt(3) > 0
+            ? 3
+            : 5;
     Simulation.Plan alike =
         new Simulation.Plan(
             plan.clients(),

@@ -1,7 +1,9 @@
 package folkmoot.node.simulation;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -19,6 +21,7 @@ final class LateFrames {
 
   private final Random chance;
   private final SortedMap<String, Deque<Runnable>> kept = new TreeMap<>();
+  private final List<Runnable> last = new ArrayList<>();
   private int oneIn = Integer.MAX_VALUE;
   private int came;
 
@@ -35,10 +38,17 @@ final class LateFrames {
     oneIn = SHARES[chance.nextInt(SHARES.length)];
   }
 
-  /** From now on nothing is kept back, and what was is lost. */
+  /** From now on nothing is kept back, and the kept frames come only by {@link #releaseLast}. */
   void end() {
     oneIn = Integer.MAX_VALUE;
+    kept.values().forEach(last::addAll);
     kept.clear();
+  }
+
+  /** Delivers the frames that were still kept when all was healed. */
+  void releaseLast() {
+    last.forEach(Runnable::run);
+    last.clear();
   }
 
   /**

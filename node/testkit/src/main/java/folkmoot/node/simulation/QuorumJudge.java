@@ -3,6 +3,7 @@ package folkmoot.node.simulation;
 import folkmoot.node.quorum.QuorumObserver;
 import folkmoot.protocol.quorum.Change;
 import folkmoot.protocol.quorum.Dot;
+import folkmoot.protocol.quorum.KeyState;
 import folkmoot.protocol.quorum.KeyState.Latest;
 import folkmoot.protocol.quorum.KeyState.Siblings;
 import folkmoot.protocol.quorum.QuorumMessage;
@@ -49,6 +50,7 @@ final class QuorumJudge implements QuorumObserver {
   private void tell(Change change) {
     SortedSet<Dot> dots = new TreeSet<>(change.dots());
     if (change.state() instanceof Siblings siblings) dots.addAll(siblings.versions().keySet());
+    if (change.state() instanceof KeyState.Fields fields) dots.addAll(fields.writes().keySet());
     if (change.state() instanceof Latest latest) dots.add(latest.dot());
     for (Dot dot : dots) {
       String write = made.get(dot);

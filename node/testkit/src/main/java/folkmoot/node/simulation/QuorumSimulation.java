@@ -1,5 +1,6 @@
 package folkmoot.node.simulation;
 
+import folkmoot.protocol.data.JsonValue;
 import folkmoot.protocol.quorum.ConflictPolicy;
 import folkmoot.protocol.quorum.Dot;
 import folkmoot.protocol.quorum.KeyState;
@@ -36,19 +37,23 @@ public final class QuorumSimulation extends SimulationDriver {
   /** How long all members must then be quiet, and forget what was deleted. */
   private static final Duration HEALED = Duration.ofSeconds(50);
 
+  private static final Duration AFTER_LATE_FRAMES = Duration.ofSeconds(5);
+
   /**
    * What is run.
    *
    * @param nodes 3 to 5; empty for what the seed draws
    * @param faulty how long faults happen
    * @param moves whether copies move; empty for what the seed draws
+   * @param hasObjects true for the users of fields and lifetimes
    */
   public record Plan(
       OptionalInt nodes,
       Duration faulty,
       Selection selection,
       QuorumRules rules,
-      Optional<Boolean> moves) {
+      Optional<Boolean> moves,
+      boolean hasObjects) {
     public static Plan usual() {
       return of(Duration.ofSeconds(80));
     }
@@ -62,27 +67,32 @@ public final class QuorumSimulation extends SimulationDriver {
           virtual.minus(HEALED),
           Selection.ALL,
           QuorumRules.standard(),
-          Optional.empty());
+          Optional.empty(),
+          false);
     }
 
     /** The same with so many nodes. */
     public Plan withNodes(int count) {
-      return new Plan(OptionalInt.of(count), faulty, selection, rules, moves);
+      return new Plan(OptionalInt.of(count), faulty, selection, rules, moves, hasObjects);
     }
 
     /** The same, and only these faults happen. */
     public Plan only(Selection selected) {
-      return new Plan(nodes, faulty, selected, rules, moves);
+      return new Plan(nodes, faulty, selected, rules, moves, hasObjects);
     }
 
     /** The same with moves on every seed, or on none. */
     public Plan withMoves(boolean always) {
-      return new Plan(nodes, faulty, selection, rules, Optional.of(always));
+      return new Plan(nodes, faulty, selection, rules, Optional.of(always), hasObjects);
+    }
+
+    public Plan withObjects() {
+      return new Plan(nodes, faulty, selection, rules, moves, true);
     }
 
     /** The same by other rules. */
     public Plan by(QuorumRules others) {
-      return new Plan(nodes, faulty, selection, others, moves);
+      return new Plan(nodes, faulty, selection, others, moves, hasObjects);
     }
   }
 
@@ -93,6 +103,8 @@ public final class QuorumSimulation extends SimulationDriver {
   private final QuorumFaults faults;
   private final Optional<QuorumOperator> operator;
   private final QuorumUser.World users;
+  private final FieldHistory fields = new FieldHistory(log);
+  private final boolean merges;
 
   private QuorumSimulation(long seed, Plan plan, Optional<Consumer<String>> trace) {
     super(seed, trace);
@@ -100,14 +112,16 @@ public final class QuorumSimulation extends SimulationDriver {
     Random random = lots.of("conditions", 0);
     int nodes = plan.nodes().orElse(random.nextInt(4) == 3 ? 5 : 3);
     ConflictPolicy policy =
-        List.of(ConflictPolicy.values()).get(random.nextInt(ConflictPolicy.values().length));
+        List.of(ConflictPolicy.SIBLINGS, ConflictPolicy.LWW).get(random.nextInt(2));
+    if (plan.hasObjects() && seed % 4 != 0) policy = ConflictPolicy.MERGE;
+    merges = policy == ConflictPolicy.MERGE;
     boolean losesDisks = random.nextInt(3) == 0;
     int keys = new int[] {1, 2, 6, 20}[random.nextInt(4)];
     int userPause = new int[] {20, 200, 1000}[random.nextInt(3)];
     Random ofMoves = lots.of("moves", 0);
     boolean moves = plan.moves().orElse(ofMoves.nextBoolean());
     QuorumUser.SafeLevels levels =
-        moves && !losesDisks
+        moves && !losesDisks && !plan.hasObjects()
             ? QuorumUser.SafeLevels.draw(ofMoves)
             : QuorumUser.SafeLevels.MAJORITIES;
     boolean hasRealCatalog = !moves && !losesDisks && lots.of("real catalog", 0).nextBoolean();
@@ -179,7 +193,11 @@ public final class QuorumSimulation extends SimulationDriver {
 
   @Override
   void disturb() {
-    for (int user = 1; user <= USERS; user++) start(new QuorumUser(cluster, user, users));
+    for (int user = 1; user <= USERS; user++)
+      start(
+          plan.hasObjects()
+              ? new ObjectUser(cluster, user, users, fields, merges)
+              : new QuorumUser(cluster, user, users));
     faults.begin();
     operator.ifPresent(QuorumOperator::begin);
     go(plan.faulty());
@@ -187,7 +205,10 @@ public final class QuorumSimulation extends SimulationDriver {
 
   @Override
   void settle() {
-    go(HEALED);
+    go(HEALED.minus(AFTER_LATE_FRAMES));
+    // These bring values whose deletion all members have forgotten by now.
+    world.network().stragglers().releaseLast();
+    go(AFTER_LATE_FRAMES);
     if (log.none())
       log.check(
           cluster.group().move().isEmpty(),
@@ -219,6 +240,21 @@ public final class QuorumSimulation extends SimulationDriver {
           if (state.isDeleted()) deleted.add(key);
         });
     log.check(deleted.isEmpty(), "collection: the deletions of %s are kept", deleted);
+    first.forEach(
+        (key, state) -> {
+          log.check(
+              state.expiresMicros() == Version.NEVER,
+              "collection: %s has expired and is kept",
+              key);
+          if (plan.hasObjects())
+            state
+                .values()
+                .values()
+                .forEach(
+                    version ->
+                        fields.judge(
+                            key, JsonValue.parse(version.value()).orElseThrow(), nowNanos()));
+        });
     for (String key : writes.keys()) {
       SortedMap<Dot, Version> versions = versions(first.get(key));
       List<Integer> values = versions.values().stream().map(QuorumSimulation::number).toList();
@@ -244,7 +280,11 @@ public final class QuorumSimulation extends SimulationDriver {
     SortedMap<String, Object> shown = new TreeMap<>();
     content.forEach(
         (key, state) ->
-            shown.put(key, state instanceof Siblings siblings ? siblings.versions() : state));
+            shown.put(
+                key,
+                state instanceof Siblings siblings
+                    ? siblings.versions()
+                    : state instanceof KeyState.Fields ? state.values() : state));
     return shown;
   }
 }

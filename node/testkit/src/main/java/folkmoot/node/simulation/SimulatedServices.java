@@ -6,6 +6,7 @@ import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.call.Participants;
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -25,13 +26,15 @@ final class SimulatedServices implements Participants {
   private LockJudge locks;
   private StreamJudge streams;
   private SimulatedParticipant participant;
+  private Optional<QueueJudge> queue = Optional.empty();
   private boolean hasBegun;
 
   SimulatedServices(ServiceRules rules) {
     this.rules = rules;
   }
 
-  void begin(ServicesWorld world) {
+  void begin(ServicesWorld world, boolean hasQueue) {
+    if (hasQueue) queue = Optional.of(new QueueJudge(world, rules.queues()));
     sagas = new SagaJudge(world, rules.sagas());
     starvation = new StarvationJudge(world, rules.sagas());
     locks = new LockJudge(world, rules.locks());
@@ -44,6 +47,7 @@ final class SimulatedServices implements Participants {
           starvation.begin();
           locks.begin();
           streams.begin();
+          queue.ifPresent(QueueJudge::begin);
         });
   }
 
@@ -57,7 +61,11 @@ final class SimulatedServices implements Participants {
   List<String> unfinished() {
     if (!hasBegun) return List.of("the services are not enabled");
     return Stream.of(
-            sagas.unfinished(), starvation.unfinished(), locks.unfinished(), streams.unfinished())
+            sagas.unfinished(),
+            starvation.unfinished(),
+            locks.unfinished(),
+            streams.unfinished(),
+            queue.map(QueueJudge::unfinished).orElse(List.of()))
         .flatMap(List::stream)
         .toList();
   }
@@ -66,5 +74,6 @@ final class SimulatedServices implements Participants {
     sagas.judge();
     locks.judge();
     streams.judge();
+    queue.ifPresent(QueueJudge::judge);
   }
 }

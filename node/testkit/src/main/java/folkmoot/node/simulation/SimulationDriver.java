@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 
 /**
  * Runs one seed: starts the cluster and the clients, lets faults happen, heals them, waits, and
- * judges. A new workload extends this class and {@link ClientLoop}.
+ * judges. A new workload extends {@link ClientLoop}; a new engine also extends this class.
  */
 abstract class SimulationDriver {
   /** What the clients have done, for the report. */

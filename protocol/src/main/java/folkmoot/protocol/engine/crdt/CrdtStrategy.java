@@ -29,6 +29,9 @@ public enum CrdtStrategy implements EngineType {
   /** The catalog has this level before a set or map takes the compact form. */
   public static final int COMPACT_LEVEL = 7;
 
+  /** From this level on, keys can be deleted. */
+  public static final int DELETION_LEVEL = 9;
+
   /**
    * The reason of a refusal ends with this if the update needs {@link #COMPACT_LEVEL}. Its code is
    * {@code too_large}, which older gateways know. Nodes compare this text, so it never changes.
@@ -41,6 +44,7 @@ public enum CrdtStrategy implements EngineType {
           new TreeSet<>(
               EnumSet.of(
                   Feature.READ,
+                  Feature.DELETE,
                   Feature.CRDT_OPERATION,
                   Feature.SCAN,
                   Feature.REPLICAS,
@@ -86,6 +90,11 @@ public enum CrdtStrategy implements EngineType {
   public List<SortedSet<Voter>> place(
       String keyspace, KeyspaceSettings settings, SortedSet<NodeLocation> sites) {
     return KeyspaceRule.placeOnRing(keyspace, settings, sites);
+  }
+
+  @Override
+  public boolean scansRanges() {
+    return true;
   }
 
   @Override

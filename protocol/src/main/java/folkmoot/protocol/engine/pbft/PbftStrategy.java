@@ -104,6 +104,11 @@ public enum PbftStrategy implements EngineType {
   }
 
   @Override
+  public boolean scansRanges() {
+    return true;
+  }
+
+  @Override
   public SortedSet<Feature> features() {
     return FEATURES;
   }
@@ -148,6 +153,11 @@ public enum PbftStrategy implements EngineType {
   @Override
   public boolean replacesLeaderOnRequest() {
     return true;
+  }
+
+  @Override
+  public List<String> alterable() {
+    return List.of("members");
   }
 
   @Override

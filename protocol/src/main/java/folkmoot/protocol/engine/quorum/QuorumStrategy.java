@@ -5,6 +5,7 @@ import folkmoot.protocol.catalog.InvalidSetting;
 import folkmoot.protocol.catalog.KeyspaceRule;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.catalog.NodeLocation;
+import folkmoot.protocol.catalog.Partitioning;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.QuorumSize;
 import folkmoot.protocol.client.ReadLevel;
@@ -16,13 +17,17 @@ import folkmoot.protocol.engine.Quorums;
 import folkmoot.protocol.engine.Reach;
 import folkmoot.protocol.quorum.ConflictPolicy;
 import folkmoot.protocol.quorum.CountRule;
+import folkmoot.protocol.quorum.FieldRule;
 import folkmoot.protocol.quorum.Level;
 import folkmoot.protocol.quorum.Placement;
 import folkmoot.protocol.raft.Voter;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -50,6 +55,9 @@ public enum QuorumStrategy implements EngineType {
   /** The level of the first release that has these strategies. */
   private static final int LEVEL = 3;
 
+  /** The level of the policy {@code merge}, and of lifetimes. */
+  private static final int FIELDS_LEVEL = 9;
+
   private static final int USUAL_REPLICAS = 3;
 
   private static final SortedMap<Feature, SortedSet<String>> CALLS = calls(CONTEXT);
@@ -67,7 +75,7 @@ public enum QuorumStrategy implements EngineType {
   private static SortedMap<Feature, SortedSet<String>> calls(String context) {
     SortedMap<Feature, SortedSet<String>> calls = new TreeMap<>();
     calls.put(Feature.READ, new TreeSet<>(List.of("consistency", READ_LEVEL)));
-    calls.put(Feature.PUT, new TreeSet<>(List.of("w", context)));
+    calls.put(Feature.PUT, new TreeSet<>(List.of("w", "ttl", context)));
     calls.put(Feature.DELETE, new TreeSet<>(List.of("w", context)));
     calls.put(Feature.REPLICAS, new TreeSet<>());
     return Collections.unmodifiableSortedMap(calls);
@@ -104,8 +112,45 @@ public enum QuorumStrategy implements EngineType {
   }
 
   @Override
+  public int level(KeyspaceSettings settings) {
+    return policy(settings) == ConflictPolicy.MERGE
+        ? FIELDS_LEVEL
+        : EngineType.super.level(settings);
+  }
+
+  @Override
+  public int level(Operation.EngineCall call) {
+    return call.parameters().containsKey("ttl") ? FIELDS_LEVEL : LEVEL;
+  }
+
+  /** Divides a merged object into the patches that make it, each within the limits of a request. */
+  public static List<byte[]> patches(byte[] value, int maxBytes) {
+    List<byte[]> parts = new ArrayList<>();
+    SortedMap<String, byte[]> part = new TreeMap<>();
+    long bytes = 0;
+    for (Map.Entry<String, byte[]> field : FieldRule.parse(value).orElseThrow().entrySet()) {
+      int size =
+          field.getKey().getBytes(StandardCharsets.UTF_8).length + field.getValue().length + 2;
+      if (part.size() == FieldRule.MAX_FIELDS || (!part.isEmpty() && bytes + size >= maxBytes)) {
+        parts.add(FieldRule.object(part));
+        part.clear();
+        bytes = 0;
+      }
+      part.put(field.getKey(), field.getValue());
+      bytes += size;
+    }
+    parts.add(FieldRule.object(part));
+    return parts;
+  }
+
+  @Override
+  public boolean offersPatch(KeyspaceSettings settings) {
+    return policy(settings) == ConflictPolicy.MERGE;
+  }
+
+  @Override
   public SortedSet<String> options() {
-    return new TreeSet<>(List.of(READ_LEVEL, POLICY));
+    return new TreeSet<>(List.of(READ_LEVEL, POLICY, Partitioning.OPTION));
   }
 
   @Override
@@ -117,7 +162,7 @@ public enum QuorumStrategy implements EngineType {
   public KeyspaceSettings complete(KeyspaceSettings settings, SortedSet<NodeLocation> sites) {
     int nodes = KeyspaceRule.eligible(settings, sites).size();
     int usual = this == MULTI_MASTER ? nodes : Math.min(USUAL_REPLICAS, nodes);
-    SortedMap<String, String> options = new TreeMap<>(settings.options());
+    SortedMap<String, String> options = Partitioning.withoutDefault(settings.options());
     options.putIfAbsent(READ_LEVEL, usualLevel);
     options.putIfAbsent(POLICY, label(usualPolicy));
     return new KeyspaceSettings(
@@ -141,7 +186,8 @@ public enum QuorumStrategy implements EngineType {
         .or(() -> range("partitions", settings.partitions(), KeyspaceRule.MAX_PARTITIONS))
         .or(() -> level("w", settings.concern().orElseThrow(), settings.replicas()))
         .or(() -> level(READ_LEVEL, settings.options().get(READ_LEVEL), settings.replicas()))
-        .or(() -> policy(settings.options().get(POLICY)));
+        .or(() -> policy(settings.options().get(POLICY)))
+        .or(() -> Partitioning.check(settings));
   }
 
   private static Optional<InvalidSetting> range(String field, int number, int most) {
@@ -166,7 +212,7 @@ public enum QuorumStrategy implements EngineType {
     List<String> all = Arrays.stream(ConflictPolicy.values()).map(QuorumStrategy::label).toList();
     return all.contains(text)
         ? Optional.empty()
-        : invalid(POLICY, "is " + String.join(" or ", all));
+        : invalid(POLICY, "is one of " + String.join(", ", all));
   }
 
   private static Optional<InvalidSetting> invalid(String field, String reason) {
@@ -177,6 +223,16 @@ public enum QuorumStrategy implements EngineType {
   public List<SortedSet<Voter>> place(
       String keyspace, KeyspaceSettings settings, SortedSet<NodeLocation> sites) {
     return KeyspaceRule.placeOnRing(keyspace, settings, sites);
+  }
+
+  @Override
+  public List<String> alterable() {
+    return List.of("replicas", "members", "w", READ_LEVEL);
+  }
+
+  @Override
+  public boolean growsWithCluster() {
+    return this == QUORUM;
   }
 
   @Override
@@ -194,6 +250,11 @@ public enum QuorumStrategy implements EngineType {
   @Override
   public boolean canMove(KeyspaceSettings settings, int copies, int answering) {
     return answering > copies / 2 || copies == 2 && answering == 1;
+  }
+
+  @Override
+  public boolean scansRanges() {
+    return true;
   }
 
   @Override
@@ -243,9 +304,13 @@ public enum QuorumStrategy implements EngineType {
             ? "a read sees every write that was answered before it"
             : "stale reads possible";
     String conflicts =
-        policy(settings) == ConflictPolicy.LWW
-            ? "of writes that did not know of each other the latest is kept"
-            : "writes that did not know of each other are all kept until a client replaces them";
+        switch (policy(settings)) {
+          case LWW -> "of writes that did not know of each other the latest is kept";
+          case SIBLINGS ->
+              "writes that did not know of each other are all kept until a client replaces them";
+          case MERGE ->
+              "writes that did not know of each other are merged, and the latest of each field is kept";
+        };
     return new Guarantees(
         writeLevel(settings).label(),
         String.format(

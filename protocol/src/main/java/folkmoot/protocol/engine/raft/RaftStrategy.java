@@ -6,6 +6,7 @@ import folkmoot.protocol.catalog.InvalidSetting;
 import folkmoot.protocol.catalog.KeyspaceRule;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.catalog.NodeLocation;
+import folkmoot.protocol.catalog.Partitioning;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.QuorumSize;
 import folkmoot.protocol.client.ReadLevel;
@@ -49,11 +50,19 @@ public enum RaftStrategy implements EngineType {
   }
 
   @Override
+  public SortedSet<String> options() {
+    return new TreeSet<>(List.of(Partitioning.OPTION));
+  }
+
+  @Override
   public KeyspaceSettings complete(KeyspaceSettings settings, SortedSet<NodeLocation> sites) {
     int nodes = KeyspaceRule.eligible(settings, sites).size();
     int usual = this == SINGLE ? 1 : Math.min(USUAL_REPLICAS, nodes);
     KeyspaceSettings complete =
-        settings.replicas() == KeyspaceSettings.USUAL ? settings.withReplicas(usual) : settings;
+        settings
+            .withReplicas(
+                settings.replicas() == KeyspaceSettings.USUAL ? usual : settings.replicas())
+            .withOptions(Partitioning.withoutDefault(settings.options()));
     boolean awaitsLeader = this == PRIMARY_REPLICA && settings.concern().isEmpty();
     return awaitsLeader ? complete.withConcern(LEADER_ALONE) : complete;
   }
@@ -76,7 +85,7 @@ public enum RaftStrategy implements EngineType {
           "w",
           String.format(
               Locale.ROOT, "is at most %s: so many copies there are", settings.replicas()));
-    return Optional.empty();
+    return Partitioning.check(settings);
   }
 
   /** A concern that is a name is never more than there are copies. */
@@ -92,6 +101,11 @@ public enum RaftStrategy implements EngineType {
   public List<SortedSet<Voter>> place(
       String keyspace, KeyspaceSettings settings, SortedSet<NodeLocation> sites) {
     return KeyspaceRule.placeOnRing(keyspace, settings, sites);
+  }
+
+  @Override
+  public boolean scansRanges() {
+    return true;
   }
 
   @Override
@@ -123,6 +137,16 @@ public enum RaftStrategy implements EngineType {
     int awaited =
         settings.concern().map(QuorumSize::parse).orElse(byDefault).among(settings.replicas());
     return Quorums.of(Math.max(majority, Math.min(awaited, settings.replicas())), majority);
+  }
+
+  @Override
+  public List<String> alterable() {
+    return List.of("replicas", "members", "w");
+  }
+
+  @Override
+  public boolean growsWithCluster() {
+    return this != SINGLE;
   }
 
   @Override

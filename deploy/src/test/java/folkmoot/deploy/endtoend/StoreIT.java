@@ -1,0 +1,157 @@
+package folkmoot.deploy.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import folkmoot.deploy.client.KeyPath;
+import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Grows a cluster from one node to five, and uses the commands for ranges, copies and backups. */
+@Tag("long")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class StoreIT {
+  @RegisterExtension static final LocalClusterExtension cluster = LocalClusterExtension.forNodes(5);
+
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final int KEYS = 2500;
+
+  private static Said moot(String line) {
+    Said said = cluster.moot(line.split(" "));
+    assertThat(said.code()).as(said.toString()).isZero();
+    return said;
+  }
+
+  private static JsonNode keyspace(String name) {
+    return Http.get(cluster.port(1), "/v1/keyspaces/" + name).json();
+  }
+
+  @Test
+  @Order(1)
+  void keyspacesWithoutReplicasGrowWithTheCluster() {
+    moot("up -n 1");
+    moot("keyspace create grows");
+    moot("keyspace create raft --replicas 1 --partitions 2");
+    moot("keyspace create quorum --strategy quorum --replicas 1");
+    moot("put a 1 --keyspace grows");
+
+    for (int node = 2; node < 5; node++) moot("node add --timeout 100");
+
+    assertThat(moot("node add --timeout 100").out())
+        .contains("quorum", "raft")
+        .doesNotContain("grows");
+    assertThat(keyspace("grows").path("replicas").asInt()).isEqualTo(3);
+    assertThat(keyspace("raft").path("replicas").asInt()).isOne();
+    assertThat(moot("get a --keyspace grows").out()).startsWith("1");
+  }
+
+  @Test
+  @Order(2)
+  void replicasChangeUnderLoadAndNoWriteFails() {
+    List<Integer> ports = IntStream.rangeClosed(1, 5).mapToObj(cluster::port).toList();
+    for (String name : List.of("raft", "quorum")) {
+      KeyWriter writer = new KeyWriter(name, name, ports);
+      try (writer) {
+        for (int replicas : List.of(3, 5, 3)) {
+          writer.awaitMoreWrites();
+          moot("keyspace alter " + name + " --timeout 100 --replicas " + replicas);
+          assertThat(keyspace(name).path("canLoseNodes").asInt()).isEqualTo(replicas / 2);
+        }
+        writer.awaitMoreWrites();
+      }
+      writer.assertNothingLost(ports);
+      assertThat(writer.failures()).as(name).isEmpty();
+    }
+    Said refused = cluster.moot("keyspace", "alter", "raft", "--replicas", "6");
+    assertThat(refused.code()).isEqualTo(2);
+    assertThat(refused.err()).contains("replicas");
+  }
+
+  @Test
+  @Order(3)
+  void rangesAreLoadedScannedWatchedAndDeleted() throws IOException {
+    moot("keyspace create shop --partitions 2 --partition-by tag");
+    Path file = cluster.file("keys.ndjson");
+    Files.write(
+        file,
+        IntStream.range(0, KEYS)
+            .mapToObj(n -> "{\"key\":\"k%04d\",\"value\":%d}".formatted(n, n))
+            .toList());
+    moot("load --keyspace shop " + file);
+
+    assertThat(moot("scan --keyspace shop --keys-only").lines()).hasSize(KEYS).isSorted();
+    assertThat(moot("scan --keyspace shop --from k0010 --to k0012 --reverse").lines())
+        .containsExactly("k0011\t11", "k0010\t10");
+
+    assertThat(moot("delete --keyspace shop --from k0002").out())
+        .contains("deleted " + (KEYS - 2) + " keys");
+    moot("put watched 1");
+    String index =
+        Http.get(cluster.port(2), "/v1/keyspaces/default/keys").json().path("index").asText();
+    moot("delete --prefix watch");
+    assertThat(moot("watch --prefix watch --limit 1 --after " + index).lines())
+        .containsExactly("delete	watched");
+    assertThat(cluster.moot("delete", "--keyspace", "shop").code()).isEqualTo(2);
+  }
+
+  @Test
+  @Order(4)
+  void aBackupKeepsFieldsAndLifetimesAndFillsOtherPartitions() {
+    moot("keyspace create users --strategy quorum --conflicts merge");
+    String ann = KeyPath.ofKeyspace("users", "ann");
+    assertThat(Http.put(cluster.port(1), ann + "?w=all", "{\"email\":\"a\"}").ok()).isTrue();
+    assertThat(Http.send(cluster.port(2), "PATCH", ann + "?ttl=3600000", "{\"phone\":1}").ok())
+        .isTrue();
+    long end = Http.get(cluster.port(3), ann).json().path("expiresAt").asLong();
+    Path backup = cluster.file("backup");
+    moot("backup " + backup);
+    for (String name : List.of("users", "shop", "raft", "quorum", "grows"))
+      moot("keyspace drop " + name);
+    moot("keyspace create shop --partitions 5");
+
+    moot("restore " + backup);
+
+    assertThat(moot("scan --keyspace shop").lines()).containsExactly("k0000\t0", "k0001\t1");
+    JsonNode restored = Http.get(cluster.port(4), ann).json();
+    assertThat(restored.path("value")).hasToString("{\"email\":\"a\",\"phone\":1}");
+    assertThat(restored.path("expiresAt").asLong()).isCloseTo(end, within(PATIENCE.toMillis()));
+  }
+
+  @Test
+  @Order(5)
+  void aDeletedCrdtKeyTakesAnotherType() {
+    moot("keyspace create likes --strategy crdt");
+    moot("crdt likes post g_counter increment 3 --w all");
+
+    moot("delete post --keyspace likes --w all");
+
+    assertThat(Http.get(cluster.port(4), KeyPath.ofKeyspace("likes", "post")).status())
+        .isEqualTo(404);
+    assertThat(moot("scan --keyspace likes").out()).isEmpty();
+    moot("crdt likes post flag enable");
+  }
+
+  @Test
+  @Order(6)
+  void aNodeWithoutACopyOfDefaultIsReadyAndServes() {
+    moot("keyspace alter default --members n1,n2,n3 --replicas 3 --timeout 100");
+    moot("restart n5");
+
+    assertThat(Http.status(cluster.port(5)).orElseThrow().path("keepsDefault").asBoolean(true))
+        .isFalse();
+    assertThat(Http.put(cluster.port(5), "/key/a", "1").ok()).isTrue();
+    moot("status");
+  }
+}

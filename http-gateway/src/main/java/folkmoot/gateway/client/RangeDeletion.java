@@ -1,0 +1,121 @@
+package folkmoot.gateway.client;
+
+import folkmoot.gateway.Answer;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.client.Role;
+import folkmoot.protocol.client.WriteConcern;
+import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.data.StepResult;
+import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.token.SessionToken;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Deletes the keys of a range. In each partition it reads the first keys, and deletes those in one
+ * transaction. A key that is created between the two stays.
+ */
+public final class RangeDeletion {
+  private static final int MAX_KEYS = 1000;
+
+  /** The keys must fit into one PBFT request. */
+  private static final int MAX_KEY_BYTES = 192 << 10;
+
+  /**
+   * @param more the range may have further keys
+   * @param failure of a partition; one whose outcome is unknown goes first
+   */
+  public record Result(long deleted, boolean more, SessionToken seen, Optional<Answer> failure) {}
+
+  private final StoreClient store;
+  private final WriteConcern concern;
+  private final RequestOptions options;
+  private final Consumer<Result> caller;
+  private final SortedSet<String> open = new TreeSet<>();
+  private long deleted;
+  private boolean more;
+  private SessionToken seen = SessionToken.EMPTY;
+  private Optional<Answer> failure = Optional.empty();
+
+  /** The scans and the transactions each have the timeout of the options. */
+  public RangeDeletion(
+      StoreClient store, WriteConcern concern, RequestOptions options, Consumer<Result> caller) {
+    this.store = store;
+    this.concern = concern;
+    this.options = options;
+    this.caller = caller;
+  }
+
+  /** Calls back once, on the thread of the gateway. */
+  public void start(Keyspace keyspace, String prefix, ScanRange.Bounds bounds) {
+    ScanRange range =
+        new ScanRange(prefix, Optional.empty(), MAX_KEYS, MAX_KEY_BYTES)
+            .within(bounds.with(ScanRange.Content.KEYS));
+    List<Keyspace.Group> groups = keyspace.groupsWith(prefix);
+    groups.forEach(group -> open.add(group.id()));
+    for (Keyspace.Group group : groups)
+      store.submit(
+          group.id(),
+          new Operation.Scan(range, ReadLevel.STRONG),
+          options.withKey(Optional.empty()),
+          answer -> onScanned(group, answer));
+  }
+
+  private void onScanned(Keyspace.Group group, Answer answer) {
+    if (!(answer.clientReply().orElse(null) instanceof ClientReply.Page page)) {
+      failure =
+          failure.or(
+              () ->
+                  Optional.of(
+                      answer instanceof Answer.Timeout ? new Answer.NoLeader(nobody()) : answer));
+      end(group, true);
+    } else if (page.items().isEmpty() && options.key().isEmpty()) {
+      seen = seen.and(((Answer.Replied) answer).seen());
+      end(group, false);
+    } else {
+      // Also an empty transaction makes the log remember the idempotency key.
+      List<Transaction.Step> steps =
+          page.items().stream()
+              .<Transaction.Step>map(item -> new Transaction.Step.Delete(item.key()))
+              .toList();
+      Operation delete =
+          new Operation.Transact(new Transaction(List.of(), steps, List.of(), 0), concern);
+      store.submit(
+          group.id(),
+          StoreClient.fitted(delete, group),
+          options,
+          done -> onDeleted(group, page, done));
+    }
+  }
+
+  private ClientReply.Served nobody() {
+    return new ClientReply.Served(store.self(), Role.LEARNER, Optional.empty());
+  }
+
+  private void onDeleted(Keyspace.Group group, ClientReply.Page page, Answer answer) {
+    if (answer.clientReply().orElse(null) instanceof ClientReply.Ran ran) {
+      deleted += ran.results().stream().filter(StepResult::found).count();
+      seen = seen.and(((Answer.Replied) answer).seen());
+      // A repeated request gets its first answer, and has not deleted this page.
+      end(group, page.more() || (ran.firstLeader().isPresent() && !page.items().isEmpty()));
+      return;
+    }
+    boolean isUnknown =
+        answer instanceof Answer.Timeout
+            || answer.clientReply().filter(reply -> !reply.nothingApplied()).isPresent();
+    if (isUnknown || failure.isEmpty()) failure = Optional.of(answer);
+    end(group, true);
+  }
+
+  private void end(Keyspace.Group group, boolean hasMore) {
+    more |= hasMore;
+    open.remove(group.id());
+    if (open.isEmpty()) caller.accept(new Result(deleted, more, seen, failure));
+  }
+}

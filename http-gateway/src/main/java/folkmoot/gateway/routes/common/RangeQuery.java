@@ -1,0 +1,37 @@
+package folkmoot.gateway.routes.common;
+
+import folkmoot.protocol.backup.ExportKind;
+import folkmoot.protocol.data.ScanRange;
+import java.util.Optional;
+
+/** Reads the parameters that choose a range of keys. */
+public final class RangeQuery {
+
+  private RangeQuery() {}
+
+  /** Returns empty text if there is none. */
+  public static String prefix(Target target) throws BadRequest {
+    return key(target, "prefix").orElse("");
+  }
+
+  /**
+   * @param order of the keys in this keyspace
+   */
+  public static ScanRange.Bounds bounds(Target target, ExportKind order) throws BadRequest {
+    String from = key(target, "from").orElse("");
+    Optional<String> to = key(target, "to");
+    if (to.isPresent() && order.compare(from, to.get()) > 0)
+      throw BadRequest.bad("from must not come after to, also with reverse=true", "invalid_range");
+    ServiceQuery query = new ServiceQuery(target.parameters());
+    return new ScanRange.Bounds(
+        from,
+        to,
+        query.flag("reverse", false),
+        query.flag("values", true) ? ScanRange.Content.VALUES : ScanRange.Content.KEYS);
+  }
+
+  private static Optional<String> key(Target target, String name) throws BadRequest {
+    String value = target.parameters().getOrDefault(name, "");
+    return value.isEmpty() ? Optional.empty() : Optional.of(Keys.require(value));
+  }
+}

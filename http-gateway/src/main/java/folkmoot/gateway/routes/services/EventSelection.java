@@ -1,0 +1,78 @@
+package folkmoot.gateway.routes.services;
+
+import folkmoot.gateway.json.JsonWriter;
+import folkmoot.gateway.routes.common.EventStream;
+import folkmoot.gateway.services.StreamSubscription;
+import folkmoot.protocol.stream.StreamEvent;
+import java.util.Optional;
+import java.util.SortedSet;
+import org.apache.pekko.util.ByteString;
+import org.apache.pekko.util.ByteStringBuilder;
+
+/** Writes the events that one subscriber wants, and tells it how far it is. */
+final class EventSelection {
+  private final Optional<String> stream;
+  private final SortedSet<String> types;
+
+  /** The number of the last event that was passed. */
+  private long passed;
+
+  /** The number of the last event that existed at the beginning. */
+  private long lastAtStart;
+
+  private boolean hasCaughtUp;
+
+  /** No stream stands for all streams, and no type for all types. */
+  EventSelection(Optional<String> stream, SortedSet<String> types) {
+    this.stream = stream;
+    this.types = types;
+  }
+
+  Optional<String> stream() {
+    return stream;
+  }
+
+  ByteString begin(long after, long last) {
+    passed = after;
+    lastAtStart = last;
+    JsonWriter first = progress(after >= last);
+    return EventStream.written(
+        Long.toString(after),
+        "progress",
+        after > last ? first.field("ahead", true).field("last", last) : first);
+  }
+
+  ByteString written(StreamSubscription.Batch batch) {
+    if (batch.events().isEmpty()) {
+      JsonWriter progress = progress(batch.isCaughtUp());
+      if (batch.isCaughtUp() && passed < lastAtStart) {
+        passed = lastAtStart;
+        progress.field("oldest", passed + 1);
+      }
+      return EventStream.written("", "progress", progress);
+    }
+    ByteStringBuilder all = ByteString.createBuilder();
+    for (StreamEvent event : batch.events()) {
+      long number = stream.isPresent() ? event.version() : event.position();
+      if (number > passed + 1)
+        all.append(EventStream.written("", "progress", progress(false).field("oldest", number)));
+      passed = number;
+      if (wants(event))
+        all.append(EventStream.written(Long.toString(number), "event", StreamRoute.written(event)));
+    }
+    if (!wants(batch.events().get(batch.events().size() - 1))
+        || (batch.isCaughtUp() && !hasCaughtUp))
+      all.append(
+          EventStream.written(Long.toString(passed), "progress", progress(batch.isCaughtUp())));
+    return all.result();
+  }
+
+  private JsonWriter progress(boolean isCaughtUp) {
+    hasCaughtUp = isCaughtUp;
+    return new JsonWriter(60).field("caughtUp", isCaughtUp);
+  }
+
+  private boolean wants(StreamEvent event) {
+    return types.isEmpty() || types.contains(event.type());
+  }
+}

@@ -1,0 +1,126 @@
+package folkmoot.gateway.routes.services;
+
+import folkmoot.gateway.json.JsonWriter;
+import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.Continuation;
+import folkmoot.gateway.routes.common.EventStream;
+import folkmoot.gateway.routes.common.Responses;
+import folkmoot.gateway.routes.common.RouteDependencies;
+import folkmoot.gateway.routes.data.WatchRoute;
+import folkmoot.gateway.services.ServiceClient;
+import folkmoot.protocol.catalog.Keyspace;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.javadsl.AskPattern;
+import org.apache.pekko.http.javadsl.model.HttpEntities;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
+
+/**
+ * Sends what an actor reads as Server-Sent Events. The actor lives only while the server reads the
+ * body of the response: that of a HEAD request, or of a client that has left, may never be read.
+ */
+final class ServiceEvents {
+  private static final String LIMIT = "subscriptions";
+  private static final Duration SILENCE = Duration.ofMinutes(2);
+  private static final Duration STOP_CHECK = Duration.ofMillis(200);
+
+  /**
+   * Describes the actor of one response.
+   *
+   * @param next asks it for a batch
+   * @param written renders the batches in their order
+   */
+  record Feed<C, B>(
+      Function<ServiceClient, Behavior<C>> actor,
+      Function<ActorRef<B>, C> next,
+      C close,
+      Function<B, ByteString> written) {}
+
+  private final RouteDependencies shared;
+  private final Supplier<Optional<String>> leaving;
+  private final Semaphore places;
+
+  ServiceEvents(RouteDependencies shared, Supplier<Optional<String>> leaving) {
+    this.shared = shared;
+    this.leaving = leaving;
+    this.places = new Semaphore(shared.settings().server().maxConnections() / 8);
+  }
+
+  /** Goes on if a place is free, and creates the keyspace of the services. */
+  CompletionStage<HttpResponse> admit(ServiceRequest request, Continuation<Keyspace> then)
+      throws BadRequest {
+    return places.availablePermits() == 0 ? request.busy(LIMIT) : request.withServices(then);
+  }
+
+  CompletionStage<HttpResponse> respond(ServiceRequest request, ByteString first, Feed<?, ?> feed) {
+    // A plain concat would start the actor also for a body that is only discarded.
+    Source<ByteString, ?> events =
+        Source.single(EventStream.RETRY.concat(first))
+            .concatLazy(Source.lazySource(() -> follow(feed)));
+    Responses responses = shared.responses();
+    return CompletableFuture.completedFuture(
+        responses.streamed(
+            request.info(),
+            HttpEntities.create(WatchRoute.EVENTS, events),
+            List.of(
+                Responses.header("X-Served-By", responses.self()),
+                Responses.header("X-Accel-Buffering", "no"))));
+  }
+
+  private <C, B> Source<ByteString, NotUsed> follow(Feed<C, B> feed) {
+    // Requests that arrive together may all have seen the last free place.
+    if (!places.tryAcquire()) return end("busy");
+    ServiceClient client =
+        new ServiceClient(shared.behind().store(), shared.behind().watches()::tell);
+    ActorRef<C> actor =
+        shared
+            .system()
+            .systemActorOf(
+                feed.actor().apply(client), "subscription-" + UUID.randomUUID(), Props.empty());
+    return Source.repeat(actor)
+        .mapAsync(
+            1,
+            same ->
+                AskPattern.<C, B>ask(
+                    actor, feed.next()::apply, SILENCE, shared.system().scheduler()))
+        .map(feed.written()::apply)
+        .merge(silenceUntilStop(), true)
+        .watchTermination(
+            (started, done) -> {
+              done.whenComplete(
+                  (ended, failure) -> {
+                    places.release();
+                    actor.tell(feed.close());
+                  });
+              return started;
+            })
+        .concat(end("stopping"))
+        .recoverWithRetries(1, TimeoutException.class, () -> end("busy"));
+  }
+
+  /** Returns a source without elements that ends when the node begins to stop. */
+  private Source<ByteString, ?> silenceUntilStop() {
+    return Source.tick(STOP_CHECK, STOP_CHECK, ByteString.emptyByteString())
+        .takeWhile(tick -> leaving.get().isEmpty())
+        .filter(tick -> false);
+  }
+
+  private static Source<ByteString, NotUsed> end(String reason) {
+    return Source.single(
+        EventStream.written("", "end", new JsonWriter(30).field("reason", reason)));
+  }
+}

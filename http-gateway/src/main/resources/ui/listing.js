@@ -1,0 +1,46 @@
+// Shows a list that a node serves a page at a time.
+import { html, nothing } from './lit-html.js';
+import { send } from './api.js';
+import { update } from './redraw.js';
+import { foldedCommands, problem, table } from './widgets.js';
+
+/**
+ * @typedef {object} Listing  Says how a list is read and shown.
+ * @property {string} path  with a query
+ * @property {string} field  the field of an answer that has the items
+ * @property {string[]} headings
+ * @property {(item: any) => any[]} row
+ *
+ * @typedef {{listing: Listing, call: import('./api.js').Call, items: any[], cursor: ?string, error: string}} Page
+ */
+
+const PAGE_ITEMS = 25;
+
+/**
+ * Reads a page into `state.page`. A late answer does not replace that of a newer request.
+ * @param {{page: ?Page}} state
+ * @param {string} node
+ * @param {Listing} listing
+ */
+export async function loadPage(state, node, listing, cursor = '') {
+  const after = cursor && `&cursor=${encodeURIComponent(cursor)}`;
+  const call = { node, path: `${listing.path}&limit=${PAGE_ITEMS}${after}` };
+  const page = { listing, call, items: null, cursor: null, error: '' };
+  update(state, { page });
+  const answer = await send(call);
+  update(page, { items: answer.json?.[listing.field] ?? [], cursor: answer.json?.cursor, error: answer.error });
+}
+
+/**
+ * @param {{page: ?Page}} state
+ * @param {string} node
+ */
+export function shownPage(state, node) {
+  if (!state.page) return nothing;
+  const { listing, call, items, cursor, error } = state.page;
+  if (!items) return html`<p class="muted">Reading…</p>`;
+  const none = html`<p class="muted">${cursor ? 'This page is empty.' : 'There are none.'}</p>`;
+  return html`${error ? problem(error) : items.length ? table(listing.field, listing.headings, items.map(listing.row)) : none}
+  ${cursor ? html`<button @click=${() => loadPage(state, node, listing, cursor)}>Next page</button>` : nothing}
+  ${foldedCommands(call)}`;
+}

@@ -1,0 +1,279 @@
+package folkmoot.node;
+
+import static folkmoot.node.JsonCalls.json;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Uses ranges, tags, fields, lifetimes and changes of keyspaces over HTTP, on five nodes. */
+@Tag("slow")
+@Tag("long")
+@Timeout(180)
+class KeyspaceRoutesTest {
+  private static final String CONTEXT = "X-Causal-Context";
+  private static LocalNodes nodes;
+  private static JsonCalls http;
+
+  @BeforeAll
+  static void start(@TempDir Path folder) throws IOException {
+    nodes = new LocalNodes(5, folder);
+    http = new JsonCalls(nodes, 1);
+  }
+
+  @AfterAll
+  static void stop() throws IOException {
+    nodes.close();
+  }
+
+  /** Follows the cursors, with two keys a page. */
+  private static String keys(String keyspace, String query) {
+    List<String> keys = new ArrayList<>();
+    String cursor = "";
+    do {
+      JsonNode page =
+          http.get(
+              keyspace + "/keys?limit=2&" + query + (cursor.isEmpty() ? "" : "&cursor=" + cursor));
+      keys.addAll(page.get("items").findValuesAsText("key"));
+      cursor = page.get("cursor").asText("");
+    } while (!cursor.isEmpty());
+    return String.join(" ", keys);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"raft", "quorum", "pbft", "crdt"})
+  void scansAndDeletesRanges(String strategy) {
+    boolean hasLog = strategy.equals("raft") || strategy.equals("pbft");
+    String path =
+        http.create(
+            "ranges-" + strategy,
+            "'strategy':'"
+                + strategy
+                + "'"
+                + (strategy.equals("raft") || strategy.equals("quorum") ? ",'partitions':3" : ""));
+    for (String key : List.of("a", "b", "b1", "b2", "b%C3%A9", "c", "d"))
+      if (strategy.equals("crdt"))
+        http.send(200, "POST " + path + "/keys/" + key + "/ops", "{'type':'flag','op':'enable'}");
+      else http.send(200, "PUT " + path + "/keys/" + key + (hasLog ? "" : "?w=all"), "1");
+    assertThat(keys(path, "from=b&to=d")).isEqualTo("b b1 b2 bé c");
+    assertThat(keys(path, "from=b&to=d&reverse=true")).isEqualTo("c bé b2 b1 b");
+    assertThat(keys(path, "prefix=b&reverse=true")).isEqualTo("bé b2 b1 b");
+    assertThat(keys(path, "prefix=b&from=a&to=b2")).isEqualTo("b b1");
+    assertThat(keys(path, "prefix=b&from=c") + keys(path, "from=b&to=b&reverse=true")).isEmpty();
+    assertThat(http.get(path + "/keys?values=false").at("/items/0").has("value")).isFalse();
+    http.refused(400, "invalid_range", "GET " + path + "/keys?from=b&to=a", "");
+    http.refused(400, "invalid_parameter", "GET " + path + "/keys?reverse=1", "");
+    http.refused(
+        400, hasLog ? "invalid_range" : "not_offered", "DELETE " + path + "/keys?prefix=", "");
+    if (!hasLog) return;
+    String delete = "DELETE " + path + "/keys?prefix=b";
+    assertThat(http.send(200, delete, "", "Idempotency-Key", "once"))
+        .isEqualTo(json("{'deleted':4,'more':false}"));
+    http.send(200, "PUT " + path + "/keys/b3", "1");
+    assertThat(http.send(200, delete, "", "Idempotency-Key", "once").get("deleted").asInt())
+        .isEqualTo(4);
+    assertThat(keys(path, "to=d")).isEqualTo("a b3 c");
+  }
+
+  @Test
+  void aDeletionTakesAThousandKeysAndWatchersSeeEach() throws IOException {
+    String path = http.create("many", "'partitions':1");
+    http.send(
+        200,
+        "POST " + path + "/batch",
+        IntStream.range(1000, 2000)
+            .mapToObj(key -> "'k" + key + "':0")
+            .collect(Collectors.joining(",", "{'updates':{", "}}")));
+    http.send(200, "PUT " + path + "/keys/k2000", "0");
+    try (Socket watch =
+        http.open(
+            "GET "
+                + path
+                + "/watch?prefix=k1999&from="
+                + http.get(path + "/keys?limit=1").get("index"),
+            "")) {
+      assertThat(http.send(200, "DELETE " + path + "/keys?from=k", ""))
+          .isEqualTo(json("{'deleted':1000,'more':true}"));
+      assertThat(http.send(200, "DELETE " + path + "/keys?from=k", ""))
+          .isEqualTo(json("{'deleted':1,'more':false}"));
+      Iterator<String> events = JsonCalls.events(watch);
+      assertThat(
+              Stream.generate(events::next)
+                  .filter(event -> !event.startsWith("progress"))
+                  .findFirst()
+                  .orElseThrow())
+          .startsWith("delete ")
+          .contains("'key':'k1999'");
+    }
+  }
+
+  @Test
+  void keysWithOneTagShareAPartition() {
+    String batch =
+        IntStream.range(0, 20)
+            .mapToObj(key -> "'{ann}" + key + "':0")
+            .collect(Collectors.joining(",", "{'updates':{", "}}"));
+    String plain = http.create("untagged", "'partitions':4");
+    assertThat(http.get(plain).get("partitionBy").asText()).isEqualTo("key");
+    assertThat(http.refused(400, "cross_group", "POST " + plain + "/batch", batch))
+        .contains("partitionBy");
+    String path = http.create("tagged", "'partitions':4,'partitionBy':'tag'");
+    http.send(200, "POST " + path + "/batch", batch);
+    http.refused(400, "cross_group", "POST " + path + "/batch", batch.replace("{ann}", "{}{ann}"));
+    JsonNode page = http.get(path + "/keys?prefix={ann}");
+    assertThat(page.get("items")).hasSize(20);
+    assertThat(page.get("index").isNumber()).as("one partition has answered").isTrue();
+    assertThat(http.get(path + "/keys?prefix={an").get("items")).hasSize(20);
+    assertThat(
+            http.refused(
+                400, "invalid_keyspace", "POST /v1/keyspaces", "{'name':'x','partitionBy':'hash'}"))
+        .contains("key or tag");
+  }
+
+  @Test
+  void objectsMergeByField() {
+    String key = http.create("profiles", "'strategy':'quorum','conflicts':'merge'") + "/keys/ann";
+    http.send(200, "PUT " + key, "{'email':'a','phone':1,'old':true}");
+    String context = http.exchange("GET " + key, "").headers().firstValue(CONTEXT).orElseThrow();
+    http.at(2).send(200, "PUT " + key, "{'email':'b','phone':1}", CONTEXT, context);
+    http.at(3)
+        .send(200, "PUT " + key + "?w=all", "{'email':'a','phone':2,'old':true}", CONTEXT, context);
+    http.at(4)
+        .send(
+            200,
+            "PATCH " + key,
+            "{'city':{'name':'Oslo'}}",
+            "Content-Type",
+            "application/merge-patch+json");
+    assertThat(http.get(key).get("value"))
+        .isEqualTo(json("{'email':'b','phone':2,'city':{'name':'Oslo'}}"));
+    http.refused(400, "invalid_value", "PUT " + key, "[1]");
+    http.refused(
+        400,
+        "invalid_value",
+        "PATCH " + key,
+        IntStream.range(0, 127)
+            .mapToObj(field -> "'" + field + "':0")
+            .collect(Collectors.joining(",", "{", "}")));
+    http.refused(400, "not_offered", "PATCH /v1/keyspaces/default/keys/a", "{}");
+    http.send(
+        200,
+        "DELETE " + key,
+        "",
+        CONTEXT,
+        http.exchange("GET " + key, "").headers().firstValue(CONTEXT).orElseThrow());
+    http.send(404, "GET " + key, "");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"lww", "siblings", "merge"})
+  void aValueExpiresAndUncoversNothing(String policy) {
+    String path =
+        http.create(
+            "brief-" + policy, "'strategy':'quorum','w':'all','conflicts':'" + policy + "'");
+    http.send(200, "PUT " + path + "/keys/a", "{'old':1}");
+    http.send(200, "PUT " + path + "/keys/b?ttl=600000", "{}");
+    http.send(200, "PUT " + path + "/keys/a?ttl=1", "{'old':1,'new':2}");
+    LocalNodes.await(
+        "the expiry", () -> http.exchange("GET " + path + "/keys/a", "").statusCode() == 404);
+    assertThat(keys(path, "prefix=")).isEqualTo("b");
+    assertThat(http.get(path + "/keys/b").get("expiresAt").asLong())
+        .isGreaterThan(System.currentTimeMillis());
+    assertThat(http.exchange("GET " + path + "/export?partition=0", "").body())
+        .contains("\"value\":{},\"expiresAt\":");
+    http.refused(400, "invalid_ttl", "PUT " + path + "/keys/a?ttl=0", "{}");
+  }
+
+  private static void awaitCopies(String path, int copies) {
+    LocalNodes.await(
+        copies + " copies",
+        () -> http.get("/v1/cluster/nodes").get("moves").isEmpty() && !http.get(path).has("next"));
+    assertThat(http.get(path).get("groups"))
+        .allSatisfy(group -> assertThat(group.get("members")).hasSize(copies));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"raft", "quorum"})
+  void replicasChangeUnderLoadWithoutAFailedWrite(String strategy) {
+    String path =
+        http.create(
+            "altered-" + strategy, "'strategy':'" + strategy + "','replicas':1,'partitions':2");
+    AtomicBoolean isOver = new AtomicBoolean();
+    CompletableFuture<Integer> writer =
+        CompletableFuture.supplyAsync(
+            () -> {
+              int count = 0;
+              for (; !isOver.get(); count++) {
+                http.at(count % 5).send(200, "PUT " + path + "/keys/k" + count, "1");
+                http.at((count + 1) % 5).get(path + "/keys/k" + count);
+              }
+              return count;
+            });
+    try {
+      for (int replicas : List.of(3, 5, 3)) {
+        http.send(202, "PATCH " + path, "{'replicas':" + replicas + "}");
+        awaitCopies(path, replicas);
+        assertThat(http.get(path).get("canLoseNodes").asInt()).isEqualTo(replicas / 2);
+      }
+    } finally {
+      isOver.set(true);
+    }
+    assertThat(writer.join()).isPositive();
+    for (int key = 0; key < writer.join(); key++) http.get(path + "/keys/k" + key);
+  }
+
+  @Test
+  void newLevelsCountWhenTheCopiesAreThere() {
+    String path = http.create("levels", "'strategy':'quorum','replicas':1");
+    JsonNode accepted = http.send(202, "PATCH " + path, "{'replicas':3,'w':3,'r':'one'}");
+    assertThat(accepted.get("w").asText() + " " + accepted.at("/next/w").asText())
+        .isEqualTo("quorum three");
+    awaitCopies(path, 3);
+    LocalNodes.await(
+        "the new level",
+        () -> http.send(200, "PUT " + path + "/keys/a", "1").get("copies").size() == 3);
+    assertThat(http.refused(400, "invalid_keyspace", "PATCH " + path, "{'replicas':2}"))
+        .startsWith("w: is at most 2");
+    assertThat(http.refused(400, "invalid_keyspace", "PATCH " + path, "{'replicas':6}"))
+        .isEqualTo("replicas: is 1 to 5");
+    assertThat(http.refused(400, "invalid_keyspace", "PATCH " + path, "{'partitions':2}"))
+        .contains("moot restore");
+    http.refused(400, "invalid_keyspace", "PATCH " + path, "{}");
+    http.refused(400, "invalid_keyspace", "PATCH /v1/keyspaces/default", "{'r':'one'}");
+    http.refused(404, "keyspace_not_found", "PATCH /v1/keyspaces/nothing", "{'w':1}");
+  }
+
+  @Test
+  void nodesWithoutACopyOfDefaultAndOfTheServicesServeBoth() throws IOException {
+    http.send(200, "PUT /key/kept", "1");
+    http.send(200, "PUT /v1/locks/kept", "{'owner':'ann','ttlMs':600000}");
+    for (String name : List.of("default", "_services")) {
+      http.send(202, "PATCH /v1/keyspaces/" + name, "{'members':['node-1','node-2','node-3']}");
+      awaitCopies("/v1/keyspaces/" + name, 3);
+    }
+    nodes.restart(4);
+    JsonCalls outsider = http.at(4);
+    assertThat(outsider.get("/status").get("keepsDefault").asBoolean()).isFalse();
+    outsider.get("/key/kept");
+    outsider.refused(
+        409, "lock_held", "PUT /v1/locks/kept", "{'owner':'bob','ttlMs':1,'waitMs':100}");
+  }
+}
