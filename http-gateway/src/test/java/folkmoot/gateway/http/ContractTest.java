@@ -214,7 +214,8 @@ class ContractTest {
     probe(door, "DELETE", SCAN, SCAN + "?prefix=scan-", "");
     probe(door, "DELETE", SCAN, SCAN, "");
     probe(door, "DELETE", SCAN, elsewhere(SCAN) + "?prefix=a", "");
-    for (String trouble : new String[] {"!overloaded", "!unavailable", "!reused", "!unknown"})
+    door.send("POST", TXN.replace("{keyspace}", "default"), "{\"then\":[{\"get\":{\"key\":\"a\"}},{\"put\":{\"key\":\"!unknown\",\"value\":1}}]}");
+for (String trouble : new String[] {"!overloaded", "!unavailable", "!reused", "!unknow"})
       probe(door, "DELETE", SCAN, SCAN + "?timeout=200&prefix=" + trouble, "");
     for (String trouble : new String[] {"!overloaded", "!unavailable", "!silence", "!seen-lost"})
       probe(door, "GET", SCAN, SCAN + "?timeout=200&prefix=" + trouble, "");

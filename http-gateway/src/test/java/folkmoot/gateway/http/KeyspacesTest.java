@@ -162,7 +162,7 @@ class KeyspacesTest {
         "{'name':'x','strategy':'later'}; unknown_strategy; offered: raft",
         "{'name':'x','strategy':'pbft'}; invalid_keyspace; replicas: is 4 for a",
         "{'name':'x','strategy':'crdt','replicas':2}; invalid_keyspace; replicas:",
-        "{'name':'x','r':2}; invalid_keyspace; Unknown field",
+        "{'name':'x','q':2}; invalid_keyspace; Unknown field",
         "{'name':'x','w':4}; invalid_keyspace; w: is at most 3",
         "{'name':'x','w':0}; invalid_keyspace; w: is majority",
         "{'name':'x','w':null}; invalid_keyspace; w: is majority",
