@@ -709,6 +709,43 @@ paths:
         "429": { $ref: "#/components/responses/Busy" }
         "503": { $ref: "#/components/responses/Unserved" }
         "504": { description: No answer before the deadline. }
+  /v1/keyspaces/{keyspace}/verify:
+    parameters:
+      - $ref: "#/components/parameters/keyspace"
+      - $ref: "#/components/parameters/timeout"
+    post:
+      summary: Compare all copies of a keyspace with a log, and rebuild one that differs from all others.
+      description: The timeout is for each step. The whole request may take minutes.
+      operationId: verifyKeyspace
+      responses:
+        "200":
+          description: All partitions were compared.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [keyspace, equal, groups]
+                properties:
+                  keyspace: { type: string }
+                  equal: { type: boolean, description: True if all copies have answered and agree. }
+                  groups:
+                    type: array
+                    items:
+                      type: object
+                      required: [group, index, equal, hashes, rebuilding]
+                      properties:
+                        group: { type: string }
+                        index: { type: integer, format: int64 }
+                        equal: { type: boolean }
+                        hashes: { type: object, additionalProperties: { type: [string, "null"] }, description: By node; null without an answer. }
+                        rebuilding: { type: [string, "null"], description: The node that was told to rebuild its state. }
+        "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/OtherPage" }
+        "404": { $ref: "#/components/responses/NoKeyspace" }
+        "429": { $ref: "#/components/responses/Busy" }
+        "503": { $ref: "#/components/responses/Unserved" }
+        "504": { $ref: "#/components/responses/Unknown" }
   /v1/keyspaces/{keyspace}/import:
     parameters:
       - $ref: "#/components/parameters/keyspace"
@@ -2720,7 +2757,7 @@ components:
         - metrics
         - canLoseMoreNodes
       properties:
-        keepsDefault: { type: boolean, description: "False if the node has no copy of the keyspace default; term and indices are then those of the catalog." }
+        keepsDefault: { type: boolean, description: "Only there, and false, if the node has no copy of the keyspace default; term and indices are then those of the catalog." }
         nodeId: { type: string }
         role: { $ref: "#/components/schemas/Role" }
         term: { type: integer, format: int64 }

@@ -145,6 +145,9 @@ public final class FakeEngine {
               () ->
                   Optional.of(
                       new ClientReply.EngineAnswer(id, 200, new TreeMap<>(), COPIED, self)));
+    if (request.operation() instanceof Operation.Checkpoint)
+      return trouble(id, Keyspace.nameOf(request.group()).replace("export-", "!"))
+          .orElse(Optional.of(new Written(id, 1, 2, 0, self)));
     if (request.operation() instanceof Operation.OpenSession)
       return Optional.of(new Written(id, 1, 2, 0, self));
 

@@ -7,9 +7,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.KeyPath;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.MethodOrderer;
@@ -18,6 +20,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.rocksdb.ColumnFamilyDescriptor;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
 
 /** Grows a cluster from one node to five, and uses the commands for ranges, copies and backups. */
 @Tag("long")
@@ -145,6 +153,62 @@ class StoreIT {
 
   @Test
   @Order(6)
+  void aChangedValueWithAValidChecksumIsFoundAndRepaired() throws RocksDBException {
+    for (String name : List.of("raft", "quorum", "shop")) moot("keyspace drop " + name);
+    moot("keyspace create ledger --strategy pbft");
+    moot("put a 1 --keyspace ledger");
+    moot("put balance 100 --w all");
+    assertThat(moot("verify").lines())
+        .contains("default: all copies are equal", "ledger: all copies are equal");
+    assertThat(cluster.moot("verify", "likes").code()).isEqualTo(2);
+    moot("down");
+    changeLastDigit(cluster.cluster().node("n2").data().resolve("state"), "balance");
+    moot("up --timeout 120");
+    String local = "/key/balance?consistency=eventual";
+    Poll.untilAsserted(
+        PATIENCE,
+        () ->
+            assertThat(Http.get(cluster.port(2), local).json().path("value").asInt())
+                .isEqualTo(109));
+
+    assertThat(moot("verify default").out())
+        .contains("the copy of node-2 differs, and is being rebuilt");
+
+    Poll.untilAsserted(
+        PATIENCE.multipliedBy(2),
+        () ->
+            assertThat(cluster.moot("verify").out())
+                .contains("default: all copies are equal", "ledger: all copies are equal"));
+    assertThat(Http.get(cluster.port(2), local).json().path("value").asInt()).isEqualTo(100);
+  }
+
+  private static void changeLastDigit(Path state, String key) throws RocksDBException {
+    byte[] stored = ("\1" + key).getBytes(StandardCharsets.UTF_8);
+    List<ColumnFamilyHandle> families = new ArrayList<>();
+    try (Options options = new Options();
+        RocksDB database =
+            RocksDB.open(
+                state.toString(),
+                RocksDB.listColumnFamilies(options, state.toString()).stream()
+                    .map(ColumnFamilyDescriptor::new)
+                    .toList(),
+                families)) {
+      for (ColumnFamilyHandle family : families) {
+        byte[] value = database.get(family, stored);
+        if (value != null) {
+          value[value.length - 1] = '9';
+          database.put(family, stored, value);
+          try (FlushOptions flush = new FlushOptions()) {
+            database.flush(flush, family);
+          }
+        }
+        family.close();
+      }
+    }
+  }
+
+  @Test
+  @Order(7)
   void aNodeWithoutACopyOfDefaultIsReadyAndServes() {
     moot("keyspace alter default --members n1,n2,n3 --replicas 3 --timeout 100");
     moot("restart n5");

@@ -124,6 +124,7 @@ final class Routes {
           services.serve(request, text, route);
       case EXPORT -> backups.export(request.reading());
       case IMPORT -> backups.load(request, text);
+      case VERIFY -> backups.verify(request);
       case CONFLICTS -> conflicts.serve(request.reading());
       case CLUSTER -> monitor.cluster(request.reading());
       case ALERTS -> monitor.alerts(request.reading());

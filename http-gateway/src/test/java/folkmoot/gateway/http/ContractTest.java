@@ -44,6 +44,7 @@ class ContractTest {
   private static final String DISK = "/v1/cluster/nodes/{id}/disk";
   private static final String EXPORT = "/v1/keyspaces/{keyspace}/export";
   private static final String IMPORT = "/v1/keyspaces/{keyspace}/import";
+  private static final String VERIFY = "/v1/keyspaces/{keyspace}/verify";
   private static final String BATCH = "/v1/keyspaces/{keyspace}/batch";
 
   /**
@@ -214,8 +215,11 @@ class ContractTest {
     probe(door, "DELETE", SCAN, SCAN + "?prefix=scan-", "");
     probe(door, "DELETE", SCAN, SCAN, "");
     probe(door, "DELETE", SCAN, elsewhere(SCAN) + "?prefix=a", "");
-    door.send("POST", TXN.replace("{keyspace}", "default"), "{\"then\":[{\"get\":{\"key\":\"a\"}},{\"put\":{\"key\":\"!unknown\",\"value\":1}}]}");
-for (String trouble : new String[] {"!overloaded", "!unavailable", "!reused", "!unknow"})
+    door.send(
+        "POST",
+        TXN.replace("{keyspace}", "default"),
+        "{\"then\":[{\"get\":{\"key\":\"a\"}},{\"put\":{\"key\":\"!unknown\",\"value\":1}}]}");
+    for (String trouble : new String[] {"!overloaded", "!unavailable", "!reused", "!unknow"})
       probe(door, "DELETE", SCAN, SCAN + "?timeout=200&prefix=" + trouble, "");
     for (String trouble : new String[] {"!overloaded", "!unavailable", "!silence", "!seen-lost"})
       probe(door, "GET", SCAN, SCAN + "?timeout=200&prefix=" + trouble, "");
@@ -321,6 +325,15 @@ for (String trouble : new String[] {"!overloaded", "!unavailable", "!reused", "!
           EXPORT.replace("{keyspace}", "export-" + trouble) + "?timeout=200",
           "");
     }
+    for (String name :
+        new String[] {
+          "default",
+          "merging",
+          "nowhere",
+          "export-overloaded",
+          "export-unavailable",
+          "export-silence"
+        }) probe(door, "POST", VERIFY, VERIFY.replace("{keyspace}", name) + "?timeout=200", "");
     // This keyspace answers as a release without exports does.
     probe(door, "GET", EXPORT, EXPORT, "");
     probe(door, "GET", EXPORT, EXPORT + "?partition=1", "");

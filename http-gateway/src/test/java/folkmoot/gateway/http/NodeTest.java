@@ -112,13 +112,13 @@ class NodeTest {
       delimiter = '|',
       value = {
         "/key/a                         | GET, HEAD, PUT, DELETE, OPTIONS",
-        "/v1/keyspaces/default/keys/a   | GET, HEAD, PUT, DELETE, OPTIONS",
+        "/v1/keyspaces/default/keys/a   | GET, HEAD, PUT, PATCH, DELETE, OPTIONS",
         "/v1/keyspaces/x/batch          | POST, OPTIONS",
         "/v1/cluster/nodes/x/disk       | PUT, OPTIONS",
         "/v1/faults                     | GET, HEAD, POST, DELETE, OPTIONS",
         "/v1/faults/x                   | GET, HEAD, DELETE, OPTIONS",
         "/status                        | GET, HEAD, OPTIONS",
-        "/nowhere                       | GET, HEAD, PUT, POST, DELETE, OPTIONS"
+        "/nowhere                       | GET, HEAD, PUT, POST, PATCH, DELETE, OPTIONS"
       })
   void optionsTellsWhatIsThereOnAnyPath(String path, String methods) {
     try (GatewayServerFixture door =

@@ -4,6 +4,7 @@ import folkmoot.node.statemachine.StateMachineRef;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogTerms;
 import folkmoot.protocol.raft.RaftRules;
+import folkmoot.protocol.store.StoreCommandCodec;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -79,7 +80,8 @@ final class Applier {
     while (!suspended && !reading && handedIndex < limit && mayHand()) {
       reading = true;
       long ofRun = run;
-      log.read(handedIndex + 1, limit, batchBytes, entries -> hand(ofRun, entries));
+      log.read(
+          handedIndex + 1, limit, batchBytes, entries -> hand(ofRun, throughCheckpoint(entries)));
     }
   }
 
@@ -105,6 +107,14 @@ final class Applier {
     handedIndex = index;
     appliedIndex = index;
     reads.become(applied);
+  }
+
+  /** A batch ends at a checkpoint, since the state machine opens a snapshot there. */
+  private static List<LogEntry> throughCheckpoint(List<LogEntry> entries) {
+    for (int i = 0; i < entries.size() - 1; i++)
+      if (StoreCommandCodec.checkpoint(entries.get(i).command()).isPresent())
+        return entries.subList(0, i + 1);
+    return entries;
   }
 
   private void hand(long ofRun, List<LogEntry> entries) {

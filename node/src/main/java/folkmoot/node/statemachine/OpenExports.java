@@ -2,6 +2,7 @@ package folkmoot.node.statemachine;
 
 import folkmoot.node.store.StateSnapshot;
 import folkmoot.node.store.StateStore;
+import folkmoot.node.store.StoreFailedException;
 import folkmoot.protocol.backup.ExportPage;
 import folkmoot.protocol.backup.ExportRequest;
 import java.time.Duration;
@@ -9,14 +10,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
-/** Keeps the snapshots that backups read. They hold files of the store, but no data on the heap. */
+/**
+ * Keeps the snapshots that backups and verifications read. They hold files of the store, but no
+ * data on the heap.
+ */
 final class OpenExports {
   static final int MOST = 4;
   static final Duration PATIENCE = Duration.ofSeconds(30);
 
+  private record Open(StateSnapshot snapshot, long logTime) {}
+
   private final StateStore store;
   private final TimerScheduler<StateMachine.Command> timers;
-  private final SortedMap<Long, StateSnapshot> open = new TreeMap<>();
+  private final SortedMap<Long, Open> open = new TreeMap<>();
 
   OpenExports(StateStore store, TimerScheduler<StateMachine.Command> timers) {
     this.store = store;
@@ -28,21 +34,37 @@ final class OpenExports {
       close(request.id());
       return ExportPage.empty(ExportPage.Status.READ, request.index());
     }
-    if (request.isFirst() && !open.containsKey(request.id())) {
-      if (open.size() == MOST) return ExportPage.empty(ExportPage.Status.BUSY, 0);
-      open.put(request.id(), store.snapshot());
-    }
-    StateSnapshot snapshot = open.get(request.id());
+    if (request.isFirst() && !open(request.id()))
+      return ExportPage.empty(ExportPage.Status.BUSY, 0);
+    Open found = open.get(request.id());
     // A late repetition of the first request may have opened another state under this id.
-    if (snapshot == null || !request.isFirst() && snapshot.point().index() != request.index())
+    if (found == null || !request.isFirst() && found.snapshot().point().index() != request.index())
       return ExportPage.empty(ExportPage.Status.LOST, 0);
     timers.startSingleTimer(new StateMachine.ExportIdle(request.id()), PATIENCE);
-    return snapshot.export(request.from(), store.logTime());
+    return switch (request.purpose()) {
+      case EXPORT -> found.snapshot().export(request.from(), store.logTime());
+      case HASH -> found.snapshot().hash(request.from(), found.logTime());
+      case DISCARD ->
+          throw StoreFailedException.forDamage(
+              "a copy differs from those of the other nodes at index " + request.index(), null);
+    };
+  }
+
+  /**
+   * Opens a snapshot of the present state, unless the id has one. Returns false if too many are
+   * open.
+   */
+  boolean open(long id) {
+    if (open.containsKey(id)) return true;
+    if (open.size() == MOST) return false;
+    open.put(id, new Open(store.snapshot(), store.logTime()));
+    timers.startSingleTimer(new StateMachine.ExportIdle(id), PATIENCE);
+    return true;
   }
 
   void close(long id) {
     timers.cancel(new StateMachine.ExportIdle(id));
-    StateSnapshot snapshot = open.remove(id);
-    if (snapshot != null) snapshot.close();
+    Open found = open.remove(id);
+    if (found != null) found.snapshot().close();
   }
 }

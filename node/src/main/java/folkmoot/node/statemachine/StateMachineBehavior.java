@@ -191,6 +191,9 @@ final class StateMachineBehavior {
     reader.answerWaiting();
     reporter.changed(formedBefore);
     store.afterApply();
+    if (!entries.isEmpty())
+      StoreCommandCodec.checkpoint(entries.get(entries.size() - 1).command())
+          .ifPresent(exports::open);
     flusher.applied(entries, announced);
     return Behaviors.same();
   }

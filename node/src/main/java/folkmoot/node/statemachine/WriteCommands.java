@@ -44,6 +44,8 @@ public record WriteCommands(
     if (write instanceof Operation.PutAll all) return new StoreCommand.PutAll(all.updates());
     if (write instanceof Operation.Conditional when)
       return new StoreCommand.When(when.condition(), (StoreCommand.Single) change(when.write()));
+    if (write instanceof Operation.Checkpoint checkpoint)
+      return new StoreCommand.Checkpoint(checkpoint.id());
     if (write instanceof Operation.Rebase rebase) return new StoreCommand.Rebase(rebase.base());
     if (write instanceof Operation.Increment add)
       return new StoreCommand.Increment(add.key(), add.by());

@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
 
 /** Reads what a backup keeps of a state: the keys of users, then the markers of saga steps. */
 final class ExportReader {
@@ -19,8 +21,23 @@ final class ExportReader {
 
   /** See {@link StateSnapshot#export}. */
   static ExportPage page(RecordCursor records, long index, String from, long logTime) {
-    byte[] start = HexFormat.of().parseHex(from);
     List<BackupRecord> page = new ArrayList<>();
+    String next = walk(records, from, logTime, (key, stored) -> page.add(record(key, stored)));
+    return new ExportPage(ExportPage.Status.READ, index, next, page);
+  }
+
+  /** Hashes keys, versions, expiry times and values. The hashes of all pages are to be added. */
+  static ExportPage hash(RecordCursor records, long index, String from, long logTime) {
+    LongAdder sum = new LongAdder();
+    String next =
+        walk(records, from, logTime, (key, stored) -> sum.add(ContentHash.of(key, stored)));
+    return ExportPage.ofHash(index, next, sum.sum());
+  }
+
+  /** Visits the records of one page that have not expired, and returns where the next begins. */
+  private static String walk(
+      RecordCursor records, String from, long logTime, BiConsumer<byte[], byte[]> visitor) {
+    byte[] start = HexFormat.of().parseHex(from);
     int visited = 0;
     long bytes = 0;
     for (byte[] prefix : List.of(RecordLayout.FIRST_USER_KEY, MARKERS)) {
@@ -32,13 +49,12 @@ final class ExportReader {
         bytes += key.length + stored.length;
         if (visited == ExportRequest.PAGE_RECORDS
             || visited > 0 && bytes > ExportRequest.PAGE_BYTES)
-          return new ExportPage(ExportPage.Status.READ, index, HexFormat.of().formatHex(key), page);
+          return HexFormat.of().formatHex(key);
         visited++;
-        BackupRecord record = record(key, stored);
-        if (!record.isExpiredAt(logTime)) page.add(record);
+        if (RecordLayout.until(stored) > logTime) visitor.accept(key, stored);
       }
     }
-    return new ExportPage(ExportPage.Status.READ, index, ExportRequest.END, page);
+    return ExportRequest.END;
   }
 
   private static BackupRecord record(byte[] key, byte[] stored) {

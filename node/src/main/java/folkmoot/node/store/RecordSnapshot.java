@@ -61,6 +61,13 @@ final class RecordSnapshot implements StateSnapshot {
         : ExportReader.page(records, point.index(), from, logTime);
   }
 
+  @Override
+  public synchronized ExportPage hash(String from, long logTime) {
+    return closed
+        ? ExportPage.empty(ExportPage.Status.LOST, 0)
+        : ExportReader.hash(records, point.index(), from, logTime);
+  }
+
   private boolean hasMore() {
     if (next.hasRemaining()) return true;
     if (ended) return false;

@@ -123,6 +123,7 @@ final class StateBatch {
     if (change instanceof StoreCommand.When when) return add(when, index);
     if (change instanceof StoreCommand.After after) return add(after, index);
     if (change instanceof StoreCommand.Increment add) return add(add, index);
+    if (change instanceof StoreCommand.Checkpoint) return Outcome.nothing(index);
     if (change instanceof StoreCommand.Rebase rebase) return add(rebase, index);
     return new TransactionRun(rules, this, index)
         .run(((StoreCommand.Transact) change).transaction());

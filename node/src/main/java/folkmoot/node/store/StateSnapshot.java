@@ -30,6 +30,11 @@ public interface StateSnapshot extends AutoCloseable {
    */
   ExportPage export(String from, long logTime);
 
+  /** Returns the same page as {@link #export}, but in place of its records their hash. */
+  default ExportPage hash(String from, long logTime) {
+    return ExportPage.empty(ExportPage.Status.LOST, 0);
+  }
+
   @Override
   void close();
 }

@@ -3,6 +3,7 @@ package folkmoot.protocol.backup;
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
 import folkmoot.protocol.data.ScanRange;
+import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
@@ -24,6 +25,17 @@ public record ExportPage(Status status, long index, String next, List<BackupReco
 
   public static ExportPage empty(Status status, long index) {
     return new ExportPage(status, index, ExportRequest.END, List.of());
+  }
+
+  /** Returns a page whose only record is a hash. */
+  public static ExportPage ofHash(long index, String next, long hash) {
+    byte[] bytes = ByteBuffer.allocate(Long.BYTES).putLong(hash).array();
+    return new ExportPage(
+        Status.READ, index, next, List.of(new BackupRecord("hash", "", bytes, 0)));
+  }
+
+  public long hash() {
+    return ByteBuffer.wrap(records.get(0).value()).getLong();
   }
 
   public ScanRange.Item asItem() {

@@ -2,6 +2,7 @@ package folkmoot.protocol.backup;
 
 import folkmoot.protocol.data.ScanRange;
 import java.util.HexFormat;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,16 +20,36 @@ import java.util.regex.Pattern;
  * @param index of the last entry in the snapshot; 0 in the first request
  * @param from where the page begins, in hexadecimal; empty in the first request
  */
-public record ExportRequest(long id, long index, String from) {
+public record ExportRequest(long id, long index, String from, Purpose purpose) {
+  /** Says what a replica does with its snapshot. The last two need {@link #VERIFY_LEVEL}. */
+  public enum Purpose {
+    EXPORT,
+    HASH,
+    /** The snapshot differs from that of all other copies, so the node must rebuild its state. */
+    DISCARD;
+
+    private String prefix() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  public static final int VERIFY_LEVEL = 9;
+
+  /** Stands before the first record of a snapshot that is open. */
+  public static final String START = "00";
+
   /** Follows all records. The request for this position closes the snapshot. */
   public static final String END = "ff";
 
   public static final int PAGE_RECORDS = 4096;
   public static final int PAGE_BYTES = 256 << 10;
 
-  private static final String PREFIX = "export";
   private static final Pattern TEXT =
       Pattern.compile("~([0-9a-f]{16})-([0-9]{1,18})-([0-9a-f]{0,2048})");
+
+  public ExportRequest(long id, long index, String from) {
+    this(id, index, from, Purpose.EXPORT);
+  }
 
   public static ExportRequest first(long id) {
     return new ExportRequest(id, 0, "");
@@ -57,12 +78,18 @@ public record ExportRequest(long id, long index, String from) {
   }
 
   public ScanRange asScan() {
-    return new ScanRange(PREFIX, Optional.of(text()), 1, PAGE_BYTES);
+    return new ScanRange(purpose.prefix(), Optional.of(text()), 1, PAGE_BYTES);
   }
 
   /** Returns nothing for a scan of keys. */
   public static Optional<ExportRequest> of(ScanRange range) {
-    boolean fits = range.prefix().equals(PREFIX) && range.mostBytes() >= PAGE_BYTES;
-    return fits ? range.after().flatMap(ExportRequest::parse) : Optional.empty();
+    if (range.mostBytes() < PAGE_BYTES) return Optional.empty();
+    for (Purpose purpose : Purpose.values())
+      if (range.prefix().equals(purpose.prefix()))
+        return range
+            .after()
+            .flatMap(ExportRequest::parse)
+            .map(asked -> new ExportRequest(asked.id, asked.index, asked.from, purpose));
+    return Optional.empty();
   }
 }

@@ -29,6 +29,7 @@ import java.util.TreeMap;
   @JsonSubTypes.Type(value = Operation.Conditional.class, name = "conditional"),
   @JsonSubTypes.Type(value = Operation.Increment.class, name = "increment"),
   @JsonSubTypes.Type(value = Operation.Transact.class, name = "transact"),
+  @JsonSubTypes.Type(value = Operation.Checkpoint.class, name = "checkpoint"),
   @JsonSubTypes.Type(value = Operation.Rebase.class, name = "rebase"),
   @JsonSubTypes.Type(value = Operation.OpenSession.class, name = "open-session"),
   @JsonSubTypes.Type(value = Operation.Merge.class, name = "merge"),
@@ -203,6 +204,14 @@ public sealed interface Operation {
     @Override
     public Rebase awaiting(WriteConcern other) {
       return new Rebase(base, other);
+    }
+  }
+
+  /** Makes each copy of a Raft group open a snapshot under this id, at the same index. */
+  record Checkpoint(long id, WriteConcern concern) implements Write {
+    @Override
+    public Checkpoint awaiting(WriteConcern other) {
+      return new Checkpoint(id, other);
     }
   }
 

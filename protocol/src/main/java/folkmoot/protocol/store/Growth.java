@@ -18,7 +18,8 @@ public final class Growth {
       return Stream.concat(
               transact.transaction().then().stream(), transact.transaction().otherwise().stream())
           .anyMatch(Growth::addsData);
-    return bare instanceof StoreCommand.Change && !(bare instanceof StoreCommand.Delete);
+    return bare instanceof StoreCommand.Change
+        && !(bare instanceof StoreCommand.Delete || bare instanceof StoreCommand.Checkpoint);
   }
 
   private static boolean addsData(Step step) {
@@ -32,7 +33,7 @@ public final class Growth {
     return bare(command) instanceof StoreCommand.Put put ? Optional.of(put) : Optional.empty();
   }
 
-  private static StoreCommand bare(StoreCommand command) {
+  static StoreCommand bare(StoreCommand command) {
     if (command instanceof StoreCommand.Once once) return bare(once.change());
     if (command instanceof StoreCommand.After after) return bare(after.change());
     return command instanceof StoreCommand.When when ? when.change() : command;

@@ -57,6 +57,9 @@ public sealed interface StoreCommand {
   /** Adds to one key, whose value is a whole number. */
   record Increment(String key, long by) implements Change {}
 
+  /** Changes nothing. Each copy opens a snapshot here, so that their states can be compared. */
+  record Checkpoint(long id) implements Change {}
+
   /** Raises the base of all versions to this one at least, see {@link VersionRule}. */
   record Rebase(long base) implements Change {
     public Rebase {

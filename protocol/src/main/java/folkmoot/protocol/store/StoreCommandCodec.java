@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -45,11 +46,22 @@ public final class StoreCommandCodec {
   private static final byte OPEN_OWNED_SESSION = 15;
   private static final byte CONFIGURE = 16;
   private static final byte REBASE = 17;
+  private static final byte CHECKPOINT = 18;
 
   private static final int HAS_TURN = 1;
   private static final int HAS_KEY = 2;
 
   private StoreCommandCodec() {}
+
+  /** Returns the id of a checkpoint. Nearly all other commands are told apart by one byte. */
+  public static OptionalLong checkpoint(byte[] command) {
+    int tag = command.length - Long.BYTES - 1;
+    return tag > 0
+            && command[tag] == CHECKPOINT
+            && Growth.bare(decode(command)) instanceof StoreCommand.Checkpoint checkpoint
+        ? OptionalLong.of(checkpoint.id())
+        : OptionalLong.empty();
+  }
 
   public static byte[] encode(StoreCommand command) {
     ByteBuffer into = ByteBuffer.allocate(2 + size(command));
@@ -82,7 +94,8 @@ public final class StoreCommandCodec {
       return PreconditionCodec.size(when.condition()) + 1 + size(when.change());
     if (command instanceof StoreCommand.After after)
       return SessionTokenCodec.size(after.seen()) + 1 + size(after.change());
-    if (command instanceof StoreCommand.Rebase) return Long.BYTES;
+    if (command instanceof StoreCommand.Rebase || command instanceof StoreCommand.Checkpoint)
+      return Long.BYTES;
     if (command instanceof StoreCommand.Increment add) return 12 + utf8Length(add.key());
     if (command instanceof StoreCommand.Transact all)
       return TransactionCodec.size(all.transaction());
@@ -151,6 +164,8 @@ public final class StoreCommandCodec {
     } else if (command instanceof StoreCommand.Increment add) {
       block(into.put(INCREMENT), utf8(add.key()));
       into.putLong(add.by());
+    } else if (command instanceof StoreCommand.Checkpoint checkpoint) {
+      into.put(CHECKPOINT).putLong(checkpoint.id());
     } else if (command instanceof StoreCommand.Rebase rebase) {
       into.put(REBASE).putLong(rebase.base());
     } else if (command instanceof StoreCommand.Transact all) {
@@ -270,6 +285,7 @@ public final class StoreCommandCodec {
           new StoreCommand.When(PreconditionCodec.read(from), readSingle(from.get(), from));
       case AFTER ->
           new StoreCommand.After(SessionTokenCodec.read(from), readChange(from.get(), from));
+      case CHECKPOINT -> new StoreCommand.Checkpoint(from.getLong());
       case REBASE -> new StoreCommand.Rebase(from.getLong());
       case INCREMENT -> new StoreCommand.Increment(text(from), from.getLong());
       case TRANSACT -> new StoreCommand.Transact(TransactionCodec.read(from));

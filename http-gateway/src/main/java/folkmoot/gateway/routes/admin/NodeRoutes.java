@@ -129,7 +129,6 @@ public final class NodeRoutes {
     JsonWriter body =
         new JsonWriter(1024)
             .field("nodeId", status.nodeId())
-            .field("keepsDefault", keepsDefault)
             .field("role", (keepsDefault ? status.role() : Role.LEARNER).label())
             .field("term", status.term())
             .field("leaderId", status.leaderId().filter(leader -> keepsDefault).orElse(null))
@@ -150,6 +149,7 @@ public final class NodeRoutes {
             .field("release", Release.CURRENT.name())
             .field("level", Release.CURRENT.level());
     metrics(body, status);
+    if (!keepsDefault) body.field("keepsDefault", false);
     return body.field("canLoseMoreNodes", status.canLoseMoreNodes());
   }
 

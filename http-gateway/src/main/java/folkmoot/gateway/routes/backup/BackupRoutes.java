@@ -31,12 +31,14 @@ public final class BackupRoutes {
   private final KeyspaceRoute keyspaces;
   private final StepGate gate;
   private final ExportMeters meters;
+  private final VerifyRoute verifications;
   private final Semaphore pages = new Semaphore(MOST_PAGES);
 
   public BackupRoutes(RouteDependencies shared, KeyspaceRoute keyspaces, StepGate gate) {
     this.shared = shared;
     this.keyspaces = keyspaces;
     this.gate = gate;
+    this.verifications = new VerifyRoute(shared, gate);
     this.meters = new ExportMeters(shared.behind().meters(), gate.keyspaces());
   }
 
@@ -98,6 +100,15 @@ public final class BackupRoutes {
         request,
         keyspace ->
             new ImportRoute(PartitionRequest.of(shared, request, keyspace)).renewVersions(gate));
+  }
+
+  /** Compares the copies of a keyspace. */
+  public CompletionStage<HttpResponse> verify(RequestInfo request) throws BadRequest {
+    if (!request.method().equals("POST")) throw BadRequest.method(Route.VERIFY.methods());
+    ServiceQuery query = new ServiceQuery(request.target().parameters());
+    query.allow();
+    Duration timeout = query.timeout(shared.settings().waits());
+    return withKeyspace(request, keyspace -> verifications.serve(request, keyspace, timeout));
   }
 
   private CompletionStage<HttpResponse> withKeyspace(

@@ -23,6 +23,7 @@ public enum Route {
   WATCH("/v1/keyspaces/{keyspace}/watch", "GET, HEAD, OPTIONS", Right.DATA),
   EXPORT("/v1/keyspaces/{keyspace}/export", "GET, HEAD, OPTIONS", Right.DATA),
   IMPORT("/v1/keyspaces/{keyspace}/import", "POST, OPTIONS", Right.KEYSPACE_ADMIN),
+  VERIFY("/v1/keyspaces/{keyspace}/verify", "POST, OPTIONS", Right.KEYSPACE_ADMIN),
   LOCKS("/v1/locks", "GET, HEAD, OPTIONS", Right.DATA),
   LOCK_WATCH("/v1/locks/{name}/watch", "GET, HEAD, OPTIONS", Right.DATA),
   STREAMS("/v1/streams", "GET, HEAD, OPTIONS", Right.DATA),
@@ -149,13 +150,13 @@ public enum Route {
 
   /** Tells whether a request may ask to wait, by {@code waitMs}. */
   public boolean mayWait() {
-    return this == LOCK || this == SAGA;
+    return this == LOCK || this == SAGA || this == VERIFY;
   }
 
   /** True of what operates the cluster, which not every web page may do. */
   boolean operatesCluster() {
     return switch (this) {
-      case NODES, NODE, DISK, RECOVERY, FAULTS, FAULT, RUNBOOK, EXPORT, IMPORT -> true;
+      case NODES, NODE, DISK, RECOVERY, FAULTS, FAULT, RUNBOOK, EXPORT, IMPORT, VERIFY -> true;
       case SAGAS, SAGA, SAGA_CANCEL, SAGA_RESOLVE -> true;
       case LOCKS,
           LOCK_WATCH,
@@ -269,6 +270,7 @@ public enum Route {
       case "/watch" -> WATCH;
       case "/export" -> EXPORT;
       case "/import" -> IMPORT;
+      case "/verify" -> VERIFY;
       default -> OTHER;
     };
   }
