@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -98,7 +99,8 @@ class ServiceRoutesTest {
     assertThat(send(200, "PUT " + lock, body, KEY, "take")).isEqualTo(taken);
     refused(409, "idempotency_key_reused", "PUT " + lock, body.replace("ann", "bob"), KEY, "take");
     refused(409, "lock_held", "PUT " + lock, body.replace("}", ",'waitMs':300}"));
-    assertThat(get(lock)).isEqualTo(json("{'name':'a/b','owner':'ann','data':[1]}"));
+    assertThat(((ObjectNode) get(lock)).retain("name", "owner", "data", "waiters"))
+        .isEqualTo(json("{'name':'a/b','owner':'ann','data':[1],'waiters':0}"));
     String renewal = "{'ttlMs':600000,'fencingToken':" + token + "}";
     assertThat(send(200, "POST " + lock + "/renew", renewal)).isEqualTo(json(renewal));
     refused(409, "lock_lost", "DELETE " + lock + "?fencingToken=" + (token + 1), "");
@@ -168,7 +170,7 @@ class ServiceRoutesTest {
     refused(409, "ahead_of_stream", "GET /v1/streams/subscribe?consumer=far", "");
     try (BufferedReader waiting = subscribe("short/subscribe?from=3", "")) {
       assertThat(waiting.lines().filter(line -> line.startsWith("data:")).findFirst())
-          .contains("data: {\"ahead\":true,\"last\":1}");
+          .contains("data: {\"caughtUp\":true,\"ahead\":true,\"last\":1}");
       append("short", "paid");
       append("short", "sent");
       assertThat(next(waiting)).isEqualTo("3 sent");

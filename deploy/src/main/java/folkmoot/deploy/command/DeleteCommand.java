@@ -1,6 +1,7 @@
 package folkmoot.deploy.command;
 
 import folkmoot.deploy.client.ClusterClient.Reply;
+import folkmoot.deploy.client.KeyPath;
 import folkmoot.deploy.client.RetryingClient.Delivery;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
@@ -10,6 +11,7 @@ import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.Option;
 
 @Command(
     name = "delete",
@@ -18,6 +20,13 @@ import picocli.CommandLine.Model.PositionalParamSpec;
     modelTransformer = DeleteCommand.OptionalKey.class)
 final class DeleteCommand extends WriteCommand {
   @Mixin KeyRange range = new KeyRange();
+
+  @Option(
+      names = "--w",
+      paramLabel = "W",
+      description =
+          "Copies that have it before the answer: a number, majority or all (that of the keyspace).")
+  String copies;
 
   DeleteCommand(Dependencies dependencies) {
     super(dependencies);
@@ -41,11 +50,15 @@ final class DeleteCommand extends WriteCommand {
           "delete needs either a key, or --prefix, --from or --to (see `moot help delete`)");
     return key == null
         ? deleteRange(terminal)
-        : write("DELETE", path(), new byte[0], answer -> "deleted", terminal);
+        : write("DELETE", path() + concern("?"), new byte[0], answer -> "deleted", terminal);
+  }
+
+  private String concern(String separator) {
+    return copies == null ? "" : separator + "w=" + KeyPath.segmentOf(copies);
   }
 
   private ExitCode deleteRange(Terminal terminal) {
-    String path = range.path(keyspace == null ? "default" : keyspace);
+    String path = range.path(keyspace == null ? "default" : keyspace) + concern("&");
     long deleted = 0;
     while (true) {
       Delivery delivery = deliver("DELETE", path, new byte[0]);
