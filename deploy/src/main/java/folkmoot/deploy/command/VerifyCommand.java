@@ -58,7 +58,7 @@ final class VerifyCommand extends AskingCommand {
     for (String name : new LinkedHashSet<>(names)) {
       terminal.progress("verifying", name);
       Reply reply =
-          client.query("POST", KeyspaceCommand.path(name) + "/verify", new byte[0], PATIENCE);
+          client.write("POST", KeyspaceCommand.path(name) + "/verify", new byte[0], PATIENCE);
       JsonNode body = reply.answer().json();
       if (keyspace == null && body.path("code").asText().matches("not_offered|keyspace_not_found"))
         continue;
@@ -67,6 +67,11 @@ final class VerifyCommand extends AskingCommand {
       if (body.path("equal").asBoolean()) terminal.say(name + ": all copies are equal");
       for (JsonNode group : body.path("groups"))
         if (!group.path("equal").asBoolean()) report(group, terminal);
+      // The other keyspaces would lack the node that rebuilds its state.
+      if (body.findValues("rebuilding").stream().anyMatch(JsonNode::isTextual)) {
+        terminal.say("verify again when it is ready");
+        break;
+      }
     }
     terminal.result(result);
     return code;

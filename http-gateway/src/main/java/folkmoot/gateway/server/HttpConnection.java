@@ -1,6 +1,7 @@
 package folkmoot.gateway.server;
 
 import folkmoot.gateway.routes.common.RequestInfo;
+import folkmoot.gateway.routes.common.Route;
 import io.netty.channel.Channel;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.function.Function;
 import javax.net.ssl.SSLSession;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.stream.Attributes;
@@ -99,6 +101,9 @@ final class HttpConnection implements Attributes.Attribute {
   /** A request has arrived and its response has not. */
   private boolean isServing;
 
+  /** A verification limits each of its steps, and may be silent for minutes. */
+  private boolean isVerifying;
+
   /** The body of the latest request came after its head. */
   private boolean hasLongRequest;
 
@@ -145,6 +150,10 @@ final class HttpConnection implements Attributes.Attribute {
     isServing = true;
     hasPartOfHead = false;
     hasLongRequest = !request.entity().isStrict();
+    isVerifying =
+        !hasLongRequest
+            && request.method() == HttpMethods.POST
+            && Route.of(request.getUri().getPathString()) == Route.VERIFY;
     response =
         routes
             .apply(
@@ -237,7 +246,7 @@ final class HttpConnection implements Attributes.Attribute {
         complete(TO_CLIENT);
       } else if (hasPartOfHead && Duration.ofNanos(now - headNanos).compareTo(limits.head()) > 0) {
         endInput();
-      } else if (idle.compareTo(limits.idle()) > 0) {
+      } else if (idle.compareTo(limits.idle()) > 0 && !(isServing && isVerifying)) {
         if (isServing || isClosed(TO_HTTP)) reset();
         else endInput();
       } else if (isUnused() && idle.compareTo(IDLE_WHEN_FULL) > 0 && isFull.getAsBoolean()) {

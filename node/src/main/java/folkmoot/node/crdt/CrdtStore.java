@@ -48,6 +48,7 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.cluster.ddata.Replicator.Changed;
+import org.apache.pekko.cluster.ddata.Replicator.Deleted;
 import org.apache.pekko.cluster.ddata.Replicator.GetResponse;
 import org.apache.pekko.cluster.ddata.Replicator.ReplicaCount;
 import org.apache.pekko.cluster.ddata.Replicator.SubscribeResponse;
@@ -489,6 +490,7 @@ public final class CrdtStore {
   // ---- what the replicator says
 
   private Behavior<Engine.Command> onHeard(SubscribeResponse<?> response) {
+    if (response instanceof Deleted<?> deleted) watches.deleted(deleted.key().id());
     if (!(response instanceof Changed<?> changed)) return Behaviors.same();
     String id = changed.key().id();
     if (buckets.heard(id, changed.dataValue())) return Behaviors.same();

@@ -35,6 +35,7 @@ record Page(List<MergedKey> keys, boolean more) {
       BiConsumer<String, Consumer<List<Other>>> shows,
       Consumer<Page> then) {
     Deque<String> found = new ArrayDeque<>(KeysInOrder.of(buckets, range, exists));
+    boolean isCut = found.size() > range.limit();
     PageReader.Keys keys =
         new PageReader.Keys() {
           @Override
@@ -52,6 +53,10 @@ record Page(List<MergedKey> keys, boolean more) {
         keys,
         range.limit(),
         range.mostBytes(),
-        shown -> then.accept(new Page(shown, !found.isEmpty())));
+        shown -> {
+          // Keys may be deleted while a text is opened. A page with a cursor needs a key.
+          if (shown.isEmpty() && isCut) read(buckets, range, exists, shows, then);
+          else then.accept(new Page(shown, isCut || !found.isEmpty()));
+        });
   }
 }

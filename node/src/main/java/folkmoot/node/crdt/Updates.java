@@ -31,7 +31,7 @@ final class Updates {
 
   /** Makes an update, or refuses it, and answers. */
   void make(Pending asked, Operation.Merge merge) {
-    if (asked.copies().isLocal()) {
+    if (asked.copies().isLocal() && !buckets.hasDeletions(asked.group())) {
       buckets.whenKnown(asked.group(), merge.key(), () -> makeKnown(asked, merge, Runnable::run));
     } else if (buckets.hasDeletions(asked.group())) {
       deletions.learn(

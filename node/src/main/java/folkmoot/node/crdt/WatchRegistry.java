@@ -125,6 +125,10 @@ final class WatchRegistry {
     texts.heard(chunk, now);
   }
 
+  void deleted(String chunk) {
+    texts.deleted(chunk);
+  }
+
   private void changed(String group, String key) {
     for (Watcher watcher : byGroup.getOrDefault(group, new TreeMap<>()).values()) {
       watcher.changed(key);

@@ -91,6 +91,17 @@ final class WatchedTexts {
     if (texts.isEmpty()) byGroup.remove(group);
   }
 
+  /** The text of this chunk was deleted. */
+  void deleted(String id) {
+    Chunk chunk = chunks.get(id);
+    if (chunk == null) return;
+    forget(chunk);
+    SortedMap<String, List<Chunk>> texts = byGroup.get(chunk.group);
+    texts.get(chunk.text).remove(chunk);
+    if (texts.get(chunk.text).isEmpty()) texts.remove(chunk.text);
+    if (texts.isEmpty()) byGroup.remove(chunk.group);
+  }
+
   private void forget(Chunk chunk) {
     chunks.remove(chunk.name.id());
     replicator.unsubscribe(chunk.name);

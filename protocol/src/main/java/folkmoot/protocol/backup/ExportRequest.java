@@ -56,7 +56,7 @@ public record ExportRequest(long id, long index, String from, Purpose purpose) {
   }
 
   public boolean isFirst() {
-    return from.isEmpty();
+    return from.isEmpty() && purpose == Purpose.EXPORT;
   }
 
   public boolean isLast() {

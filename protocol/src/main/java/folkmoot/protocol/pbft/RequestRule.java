@@ -1,5 +1,6 @@
 package folkmoot.protocol.pbft;
 
+import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.once.Turn;
 import folkmoot.protocol.pbft.PbftMessage.Request;
@@ -37,6 +38,10 @@ public interface RequestRule {
           if (objection.isPresent()) return objection;
           resultBytes += resultBytes(command.get());
         } else if (operation instanceof ClientOperation.Scan scan) {
+          if (ExportRequest.of(scan.range())
+              .filter(asked -> asked.purpose() != ExportRequest.Purpose.EXPORT)
+              .isPresent())
+            return Optional.of("it has a step of a verification, which is for one member");
           resultBytes += scan.range().mostBytes();
         } else {
           resultBytes += PbftLimits.REQUEST_BYTES;

@@ -2,6 +2,7 @@ package folkmoot.protocol.pbft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.once.Digest;
@@ -48,6 +49,16 @@ class RequestRuleTest {
     assertThat(objection(List.of(READ))).isEmpty();
     assertThat(objection(writes(256, DELETE))).isEmpty();
     assertThat(objection(writes(257, DELETE))).contains("it has too many operations");
+  }
+
+  @Test
+  void noClientOrdersAllMembersToDiscardTheirState() {
+    ExportRequest discard =
+        new ExportRequest(1, 1, ExportRequest.START, ExportRequest.Purpose.DISCARD);
+
+    assertThat(objection(List.of(new ClientOperation.Scan(discard.asScan())))).isPresent();
+    assertThat(objection(List.of(new ClientOperation.Scan(ExportRequest.first(1).asScan()))))
+        .isEmpty();
   }
 
   private static List<ClientOperation> writes(int count, StoreCommand.Change change) {

@@ -32,6 +32,8 @@ final class GroupVerification {
   private static final int REST_FACTOR = 7;
 
   private static final Duration LONGEST_REST = Duration.ofSeconds(5);
+  private static final Duration KEEP_OPEN = Duration.ofSeconds(10);
+  private static final String BEHIND_ALL_RECORDS = "fe";
   private static final Duration RETRY = Duration.ofMillis(100);
 
   private final RouteDependencies shared;
@@ -40,6 +42,7 @@ final class GroupVerification {
   private final long id = UUID.randomUUID().getLeastSignificantBits();
   private final SortedMap<String, Long> hashes = new ConcurrentSkipListMap<>();
   private volatile long index;
+  private volatile boolean hasEnded;
 
   /**
    * @param timeout for each step
@@ -124,18 +127,31 @@ final class GroupVerification {
       progressNanos = System.nanoTime();
       if (from.equals(ExportRequest.END)) {
         hashes.put(node, sum);
+        keepOpen();
         done.complete(null);
       } else {
         askAfter(Math.min(REST_FACTOR * tookNanos, LONGEST_REST.toNanos()));
       }
     }
 
-    private void askAfter(long nanos) {
-      shared
-          .system()
-          .scheduler()
-          .scheduleOnce(Duration.ofNanos(nanos), this::ask, shared.system().executionContext());
+    /** A replica closes an idle snapshot, and without it takes no order to rebuild. */
+    private void keepOpen() {
+      after(
+          KEEP_OPEN,
+          () -> {
+            if (hasEnded) return;
+            send(node, BEHIND_ALL_RECORDS, ExportRequest.Purpose.HASH);
+            keepOpen();
+          });
     }
+
+    private void askAfter(long nanos) {
+      after(Duration.ofNanos(nanos), this::ask);
+    }
+  }
+
+  private void after(Duration delay, Runnable step) {
+    shared.system().scheduler().scheduleOnce(delay, step, shared.system().executionContext());
   }
 
   private CompletionStage<Answer> send(String node, String from, ExportRequest.Purpose purpose) {
@@ -167,6 +183,7 @@ final class GroupVerification {
 
   /** Closes the snapshots. The node that is named rebuilds its state instead. */
   void end(Optional<String> rebuilt) {
+    hasEnded = true;
     for (String node : group.settledNodes()) {
       if (rebuilt.equals(Optional.of(node)))
         send(node, ExportRequest.START, ExportRequest.Purpose.DISCARD);

@@ -9,6 +9,9 @@ import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.metrics.MeterFamily;
 import java.nio.charset.StandardCharsets;
@@ -63,6 +66,10 @@ final class VerifyRoute {
         });
   }
 
+  private Optional<ExportKind> exportKind(Keyspace keyspace) {
+    return shared.behind().keyspaces().types().of(keyspace).flatMap(EngineType::exportKind);
+  }
+
   private final class Run {
     private final RequestInfo request;
     private final Keyspace keyspace;
@@ -91,14 +98,23 @@ final class VerifyRoute {
                 if (failure.isPresent())
                   return CompletableFuture.completedFuture(
                       shared.answers().failure(request, failure.get()));
-                end(verification);
-                return next();
+                Optional<String> outlier = verification.outlier().filter(node -> !hasRebuilt);
+                return outlier
+                    .map(this::canRebuild)
+                    .orElse(CompletableFuture.completedFuture(false))
+                    .thenCompose(
+                        can -> {
+                          end(verification, outlier.filter(node -> can));
+                          return next();
+                        });
+              })
+          .whenComplete(
+              (response, failure) -> {
+                if (failure != null) verification.end(Optional.empty());
               });
     }
 
-    private void end(GroupVerification verification) {
-      Optional<String> rebuilt =
-          verification.outlier().filter(node -> !hasRebuilt && canRebuild(node));
+    private void end(GroupVerification verification, Optional<String> rebuilt) {
       hasRebuilt |= rebuilt.isPresent();
       isEqual &= verification.isEqual();
       verification.end(rebuilt);
@@ -112,11 +128,41 @@ final class VerifyRoute {
       if (verification.differs()) LOG.error("the copies of a group differ: {}", json);
     }
 
-    /** A node rebuilds all its groups at once, so each of them needs another copy. */
-    private boolean canRebuild(String node) {
-      return gate.keyspaces().all().stream()
-          .flatMap(each -> each.groups().stream())
-          .noneMatch(group -> group.isAt(node) && group.settledNodes().size() < 2);
+    /**
+     * A node rebuilds all its groups with a log at once, so each needs another copy that serves.
+     */
+    private CompletionStage<Boolean> canRebuild(String node) {
+      CompletionStage<Boolean> can = CompletableFuture.completedFuture(true);
+      for (Keyspace each : gate.keyspaces().all())
+        for (Keyspace.Group group : each.groups()) {
+          if (!group.isAt(node)
+              || exportKind(each).filter(kind -> kind != ExportKind.SNAPSHOT).isPresent()) continue;
+          can =
+              can.thenCompose(
+                  soFar ->
+                      soFar
+                          ? isServedWithout(node, group)
+                          : CompletableFuture.completedFuture(false));
+        }
+      return can;
+    }
+
+    private CompletionStage<Boolean> isServedWithout(String node, Keyspace.Group group) {
+      CompletionStage<Boolean> isServed = CompletableFuture.completedFuture(false);
+      Operation probe = new Operation.Read("-", ReadLevel.EVENTUAL, 0);
+      for (String other : group.settledNodes())
+        if (!other.equals(node))
+          isServed =
+              isServed.thenCombine(
+                  shared
+                      .submitter()
+                      .readAt(group.id(), other, probe, timeout)
+                      .thenApply(PartitionRequest::reply),
+                  (soFar, reply) ->
+                      soFar
+                          || reply instanceof ClientReply.Found
+                          || reply instanceof ClientReply.Absent);
+      return isServed;
     }
 
     private HttpResponse answer() {
