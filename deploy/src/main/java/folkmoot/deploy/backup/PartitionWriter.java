@@ -83,6 +83,7 @@ final class PartitionWriter implements AutoCloseable {
                   : client.deliver(
                       "PUT", path + query, record.value(), Map.of("X-Causal-Context", "")));
       if (ClusterAccess.isError(answer, "too_large")
+          || ClusterAccess.isError(answer, "invalid_value")
           || ClusterAccess.isError(answer, "too_many_siblings")) {
         tooLarge.add(record.key());
         return;

@@ -252,7 +252,7 @@ public final class LockWaiter {
         new Operation.Scan(range, ReadLevel.EVENTUAL).notBefore(index),
         answer -> {
           if (answer.clientReply().orElse(null) instanceof ClientReply.Page page) then.accept(page);
-          else if (waiter.isEmpty()) end(Optional.empty());
+          else if (waiter.isEmpty()) end(Optional.of(answer));
         });
   }
 

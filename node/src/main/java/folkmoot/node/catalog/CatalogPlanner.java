@@ -129,13 +129,15 @@ record CatalogPlanner(
     boolean grows =
         type.growsWithCluster()
             && asked.settings().replicas() == KeyspaceSettings.USUAL
-            && settings.replicas() < Keyspace.Sizing.GROWN;
+            && settings.replicas() < Keyspace.Sizing.GROWN
+            && below(Keyspace.ALTER_LEVEL, catalog).isEmpty();
     if (grows)
       next =
           next.with(
-              next.find(name)
-                  .orElseThrow()
-                  .with(settings, Keyspace.Sizing.GROWING, Optional.empty()));
+                  next.find(name)
+                      .orElseThrow()
+                      .with(settings, Keyspace.Sizing.GROWING, Optional.empty()))
+              .atLevel(Keyspace.ALTER_LEVEL);
     boolean hasVersions = type.exportKind().equals(Optional.of(ExportKind.SNAPSHOT));
     if (hasVersions && membership.placement().rule().wasUsed(catalog, name))
       next = withBase(next, name, clockBase);

@@ -94,7 +94,9 @@ public interface FieldRule {
     SortedMap<String, byte[]> sent =
         write.value().flatMap(FieldRule::parse).orElseGet(TreeMap::new);
     // The fields that the client has read are gone with the key, so it writes them all again.
-    boolean isGone = before != stored || (before.isDeleted() && before.known().covers(read));
+    boolean isGone =
+        stored.expiresMicros() <= write.wallMicros()
+            || (before.isDeleted() && before.known().covers(read));
     Set<Long> asRead =
         new TreeSet<>(
             isGone || write.isPatch()

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -171,7 +172,31 @@ public sealed interface KeyState {
 
     @Override
     public Fields at(long wallMicros) {
-      return expiresMicros() > wallMicros ? this : empty(reach());
+      return expiresMicros() > wallMicros ? withoutEndedLife() : empty(reach());
+    }
+
+    /** A write that has not seen a lifetime does not bring back what had expired before it. */
+    private Fields withoutEndedLife() {
+      if (field(WHOLE).versions().size() < 2) return this;
+      List<Version> lives =
+          field(WHOLE).versions().values().stream()
+              .sorted(Comparator.comparingLong(Version::timeMicros))
+              .toList();
+      for (int i = lives.size() - 2; i >= 0; i--)
+        if (lives.get(i).isExpiredAt(lives.get(i + 1).timeMicros()))
+          return after(lives.get(i).timeMicros());
+      return this;
+    }
+
+    private Fields after(long timeMicros) {
+      SortedMap<String, Siblings> later = new TreeMap<>();
+      fields.forEach(
+          (name, field) -> {
+            SortedMap<Dot, Version> versions = new TreeMap<>(field.versions());
+            versions.values().removeIf(version -> version.timeMicros() <= timeMicros);
+            later.put(name, new Siblings(versions, field.past()));
+          });
+      return new Fields(later, past);
     }
   }
 

@@ -110,6 +110,17 @@ class FieldRuleTest {
   }
 
   @Test
+  void aLaterWriteAtAnotherCopyDoesNotBringBackAnExpiredObject() {
+    ann.write("{'secret':1}", Optional.empty(), false, 100);
+    now = 100;
+    cat.put("{'x':1}");
+
+    assertThat(cat.hear(ann).shown()).isEqualTo("{'x':1}");
+    cat.patch("{'y':2}");
+    assertThat(ann.hear(cat).shown()).isEqualTo("{'x':1,'y':2}");
+  }
+
+  @Test
   void aPutAfterTheEndWritesAlsoTheFieldsThatItsClientHasRead() {
     ann.write("{'a':1}", Optional.empty(), false, 100);
     Optional<ReadContext> read = ann.read();

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
@@ -138,8 +139,7 @@ public final class LockRoute {
                   wanted.key().isPresent(),
                   () -> poller.isAbandoned(request),
                   request.options());
-          return poller.admit(
-              request,
+          Supplier<CompletionStage<HttpResponse>> inTurn =
               () ->
                   request.after(
                       queue(waiting, ran.seen().index()),
@@ -149,7 +149,8 @@ public final class LockRoute {
                               : request.replied(
                                   CompletableFuture.completedFuture(last.get()),
                                   reply ->
-                                      answer(request, wanted, lease, (ClientReply.Ran) reply))));
+                                      answer(request, wanted, lease, (ClientReply.Ran) reply)));
+          return wait.isZero() ? inTurn.get() : poller.admit(request, inTurn);
         });
   }
 

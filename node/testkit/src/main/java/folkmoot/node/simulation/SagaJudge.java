@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -40,11 +41,16 @@ final class SagaJudge {
 
   private final ServicesWorld world;
   private final SagaRules rules;
+  private final boolean passesResults;
   private final SortedMap<String, List<Effect>> effects = new TreeMap<>();
   private final SortedSet<String> created = new TreeSet<>();
   private final SortedSet<String> cancelled = new TreeSet<>();
 
-  SagaJudge(ServicesWorld world, SagaRules rules) {
+  /**
+   * @param passesResults adds a step that needs the answer to the payment
+   */
+  SagaJudge(ServicesWorld world, SagaRules rules, boolean passesResults) {
+    this.passesResults = passesResults;
     this.world = world;
     this.rules = rules;
   }
@@ -71,10 +77,10 @@ final class SagaJudge {
                 id,
                 "order",
                 Digest.of(),
-                COMPLETE.size(),
+                COMPLETE.size() + (passesResults ? 1 : 0),
                 now,
                 now + (world.chance().nextInt(4) == 0 ? world.chance().nextInt(500) : 60_000)));
-    List<SagaStep> steps = steps(id);
+    List<SagaStep> steps = passesResults ? withReceipt(id, steps(id)) : steps(id);
     world.write(
         Keyspace.SERVICES,
         rules.store().create(saga, steps),
@@ -108,6 +114,29 @@ final class SagaJudge {
             Optional.of(txn(List.of(), "ship/" + id, -1)),
             timeout,
             0));
+  }
+
+  private static List<SagaStep> withReceipt(String id, List<SagaStep> steps) {
+    SagaStep pay = steps.get(1);
+    SagaStep.Call confirm =
+        new SagaStep.Call(
+            "payments",
+            "POST",
+            SimulatedParticipant.RECEIPTS + id + "/{receipt}",
+            new byte[0],
+            new TreeMap<>(Map.of("receipt", "/pay/id")));
+    return List.of(
+        steps.get(0),
+        new SagaStep(
+            pay.name(),
+            pay.action(),
+            pay.compensation(),
+            pay.timeout(),
+            pay.retries(),
+            true,
+            Optional.empty()),
+        new SagaStep("confirm", confirm, Optional.empty(), pay.timeout(), 5),
+        steps.get(2));
   }
 
   private SagaStep.Txn txn(List<Comparison> compare, String key, int by, Step... more) {
@@ -209,6 +238,9 @@ final class SagaJudge {
 
   private void judge(Saga saga) {
     world.count("saga_" + saga.state().label());
+    world
+        .log()
+        .check(!saga.toString().contains("the input receipt"), "saga: a result is lost: %s", saga);
     List<String> happened =
         effects.get(saga.id()).stream()
             .sorted(Comparator.comparingDouble(Effect::index))

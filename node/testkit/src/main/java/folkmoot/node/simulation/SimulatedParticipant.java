@@ -6,6 +6,7 @@ import folkmoot.protocol.call.CallRequest;
 import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.call.Participants;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -18,10 +19,12 @@ import java.util.function.Consumer;
  */
 final class SimulatedParticipant implements Participants {
   static final String REFUNDS = "/refunds";
+  static final String RECEIPTS = "/receipts/";
 
   private final ServicesWorld world;
   private final BiConsumer<String, Integer> effects;
   private final SortedMap<String, CallResult> answers = new TreeMap<>();
+  private final SortedMap<String, Integer> receipts = new TreeMap<>();
   private final SortedSet<String> charged = new TreeSet<>();
   private final SortedSet<String> compensated = new TreeSet<>();
 
@@ -60,13 +63,24 @@ final class SimulatedParticipant implements Participants {
 
   private CallResult execute(CallRequest request) {
     String order = new String(request.body(), UTF_8);
-    if (request.path().equals(REFUNDS)) {
+    if (request.path().startsWith(RECEIPTS)) {
+      String[] orderAndReceipt = request.path().substring(RECEIPTS.length()).split("/");
+      world.count("saga_result_passed");
+      world
+          .log()
+          .check(
+              orderAndReceipt[1].equals(String.valueOf(receipts.get(orderAndReceipt[0]))),
+              "saga: %s has not the receipt of its order",
+              request.path());
+    } else if (request.path().equals(REFUNDS)) {
       compensated.add(request.step());
       if (charged.remove(request.step())) effects.accept(order, -1);
     } else {
       if (compensated.contains(request.step())) return new CallResult.Rejected("422");
       charged.add(request.step());
       effects.accept(order, 1);
+      receipts.put(order, answers.size());
+      return new CallResult.Succeeded(Optional.of("{\"id\":" + answers.size() + "}"));
     }
     return new CallResult.Succeeded();
   }

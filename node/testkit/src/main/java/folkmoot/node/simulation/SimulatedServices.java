@@ -35,7 +35,7 @@ final class SimulatedServices implements Participants {
 
   void begin(ServicesWorld world, boolean hasQueue) {
     if (hasQueue) queue = Optional.of(new QueueJudge(world, rules.queues()));
-    sagas = new SagaJudge(world, rules.sagas());
+    sagas = new SagaJudge(world, rules.sagas(), hasQueue);
     starvation = new StarvationJudge(world, rules.sagas());
     locks = new LockJudge(world, rules.locks());
     streams = new StreamJudge(world, rules.streams(), rules.subscriptions());

@@ -15,6 +15,9 @@ import folkmoot.protocol.quorum.MergeRule;
 import folkmoot.protocol.quorum.SeenWrites;
 import folkmoot.protocol.quorum.Version;
 import folkmoot.protocol.quorum.VersionVector;
+import folkmoot.protocol.saga.Saga;
+import folkmoot.protocol.saga.SagaStep;
+import folkmoot.protocol.saga.SagaStore;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -55,7 +58,7 @@ class StoreWorkloadsTest {
   @Test
   void waitersGetALockInOrder() {
     assertThat(faultsOf(4, seed -> GroupsSimulation.run(seed, QUEUE)))
-        .contains("crash", "lock_passed_on", "lock_forced");
+        .contains("crash", "lock_passed_on", "lock_forced", "saga_result_passed");
   }
 
   @Test
@@ -104,6 +107,14 @@ class StoreWorkloadsTest {
         objects.hunt(
             "lifetimes: a copy takes a value without its end",
             (MergeRule) (own, other, seen) -> JOIN.merge(own, withoutEnd(other), seen)),
+        queue.hunt(
+            "saga: only the coordinator knows the result of a step",
+            new SagaStore() {
+              @Override
+              public Transaction update(Saga next, long version, List<SagaStep> steps) {
+                return update(next, version);
+              }
+            }),
         queue.hunt(
             "queue: the first waiter takes a lock that is held",
             new QueueRule() {
