@@ -58,6 +58,11 @@ public interface EngineType {
     return false;
   }
 
+  /** Divides a value into the puts that restore it, if merges can make it larger than a request. */
+  default List<byte[]> parts(KeyspaceSettings settings, byte[] value, int maxBytes) {
+    return List.of(value);
+  }
+
   /** Tells whether its scans obey {@link ScanRange#bounds}. Otherwise the gateway refuses them. */
   default boolean scansRanges() {
     return false;

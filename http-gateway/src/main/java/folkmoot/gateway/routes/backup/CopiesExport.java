@@ -7,14 +7,12 @@ import folkmoot.gateway.routes.common.CrdtBody;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.backup.ExportRequest;
-import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.data.Counters;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.engine.Feature;
-import folkmoot.protocol.engine.quorum.QuorumStrategy;
 import folkmoot.protocol.merge.Breadth;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -181,16 +179,17 @@ final class CopiesExport {
 
   /** A merged object may exceed what one put takes. Its parts merge again in a restore. */
   private List<byte[]> parts(byte[] value) {
-    KeyspaceSettings settings = request.keyspace().settings();
-    if (request
+    return request
         .shared()
         .behind()
         .keyspaces()
         .types()
         .of(request.keyspace())
-        .filter(type -> type.offersPatch(settings))
-        .isEmpty()) return List.of(value);
-    return QuorumStrategy.patches(value, request.shared().settings().limits().maxValueBytes());
+        .orElseThrow()
+        .parts(
+            request.keyspace().settings(),
+            value,
+            request.shared().settings().limits().maxValueBytes());
   }
 
   private static CompletionStage<List<Answer>> all(

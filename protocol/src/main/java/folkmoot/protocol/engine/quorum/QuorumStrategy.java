@@ -123,8 +123,9 @@ public enum QuorumStrategy implements EngineType {
     return call.parameters().containsKey("ttl") ? FIELDS_LEVEL : LEVEL;
   }
 
-  /** Divides a merged object into the patches that make it, each within the limits of a request. */
-  public static List<byte[]> patches(byte[] value, int maxBytes) {
+  @Override
+  public List<byte[]> parts(KeyspaceSettings settings, byte[] value, int maxBytes) {
+    if (!offersPatch(settings)) return List.of(value);
     List<byte[]> parts = new ArrayList<>();
     SortedMap<String, byte[]> part = new TreeMap<>();
     long bytes = 0;
