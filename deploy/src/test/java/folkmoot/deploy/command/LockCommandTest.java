@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
@@ -37,7 +38,8 @@ class LockCommandTest extends TwoStubs {
     assertThat(shell.run("lock", "a", "--wait", "1m", "--", "sh", "-c", "exit $MOOT_FENCE"))
         .isEqualTo(42);
     assertThat(first.asked()).endsWith(RELEASE);
-    assertThat(first.keys()).doesNotHaveDuplicates();
+    assertThat(first.keys().get(2)).as("a waiter keeps its key").isEqualTo(first.keys().get(1));
+    assertThat(Set.copyOf(first.keys())).hasSize(3);
   }
 
   @Test
