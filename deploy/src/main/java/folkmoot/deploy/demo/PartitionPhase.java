@@ -41,17 +41,12 @@ final class PartitionPhase implements Phase {
 
   @Override
   public void play(Scene scene) {
-    ClusterNode leader = scene.awaitLeader(scene.nodes());
-    Sides sides = Sides.of(scene, leader);
-    String keeper = sides.oneOfFew().id();
-    scene.command("keyspace", "create", Scene.SINGLE, "--strategy", "single", "--members", keeper);
     CrdtScene merging = new CrdtScene(scene);
     merging.begin();
     ConflictScene conflicts = new ConflictScene(scene);
     conflicts.begin();
-    scene.ask(leader, "PUT", DemoClient.path(Scene.KEYSPACE, KEY, ""), "\"before\"");
-    scene.ask(leader, "PUT", DemoClient.path(Scene.SINGLE, KEY, ""), "\"before\"");
-    scene.await(() -> scene.allCopiesAgree(KEY));
+    ClusterNode leader = prepare(scene, 3);
+    Sides sides = Sides.of(scene, leader);
     String few = Scene.names(sides.few());
     scene.command("partition", few, "/", Scene.names(sides.many()), "--for", "2m");
     Optional<HttpAnswer> alone =
@@ -81,6 +76,19 @@ final class PartitionPhase implements Phase {
     healed(scene, sides);
     NodeLostPhase.tellWhatIsKept(scene, traffic);
     oneCopy(scene, leader, alone);
+  }
+
+  /** Returns the leader to cut off. The balancer may choose another one meanwhile. */
+  private static ClusterNode prepare(Scene scene, int attempts) {
+    ClusterNode leader = scene.awaitLeader(scene.nodes());
+    String keeper = Sides.of(scene, leader).oneOfFew().id();
+    scene.command("keyspace", "create", Scene.SINGLE, "--strategy", "single", "--members", keeper);
+    scene.ask(leader, "PUT", DemoClient.path(Scene.KEYSPACE, KEY, ""), "\"before\"");
+    scene.ask(leader, "PUT", DemoClient.path(Scene.SINGLE, KEY, ""), "\"before\"");
+    scene.await(() -> scene.allCopiesAgree(KEY));
+    if (attempts == 1 || scene.awaitLeader(scene.nodes()).equals(leader)) return leader;
+    scene.command("keyspace", "drop", Scene.SINGLE);
+    return prepare(scene, attempts - 1);
   }
 
   /** The CP corner. */

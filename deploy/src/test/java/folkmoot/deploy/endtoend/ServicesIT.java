@@ -204,7 +204,8 @@ class ServicesIT {
     assertThat(LocalClusterExtension.await(rival).code()).isEqualTo(4);
     holder.process().destroy();
     assertThat(LocalClusterExtension.await(holder).err()).doesNotContain("the lock");
-    moot("lock lasting -- true");
+    // The rival keeps its place for two more seconds.
+    moot("lock lasting --wait 10s -- true");
   }
 
   /** The survivor lacks the end of the log, so its indices alone would repeat tokens. */
