@@ -42,7 +42,7 @@ final class PublishedApi {
   /** Returns one line for each type, and one for each of its members. */
   static SortedSet<String> lines() throws ClassNotFoundException {
     PublishedApi api = new PublishedApi();
-    for (String name : ENTRY_POINTS.strip().split("\\s+"))
+    for (String name : ENTRY_POINTS.strip().split("\\s+", -1))
       api.reach(Class.forName("folkmoot." + name, false, PublishedApi.class.getClassLoader()));
     return api.lines;
   }
