@@ -30,6 +30,7 @@ class HttpApiPageTest {
           "access_changed",
           "each_quorum",
           "finished_seconds",
+          "groups_total",
           "local_quorum",
           "max_lag",
           "max_staleness",

@@ -28,6 +28,8 @@ public final class RangeDeletion {
   private static final int MAX_KEY_BYTES = 192 << 10;
 
   /**
+   * Tells what one request has deleted.
+   *
    * @param more the range may have further keys
    * @param failure of a partition; one whose outcome is unknown goes first
    */

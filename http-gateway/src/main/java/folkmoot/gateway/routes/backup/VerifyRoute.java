@@ -61,7 +61,8 @@ final class VerifyRoute {
         timeout,
         passed -> {
           if (!running.tryAcquire())
-            throw new BadRequest(429, "This node runs one verification at a time", "overloaded");
+            throw new BadRequest(
+                429, "This node runs one verification at a time", "verification_running");
           return run.next().whenComplete((response, failure) -> running.release());
         });
   }
