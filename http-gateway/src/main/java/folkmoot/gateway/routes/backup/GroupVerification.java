@@ -54,6 +54,8 @@ final class GroupVerification {
   }
 
   /**
+   * Collects the hashes of all copies.
+   *
    * @param ordersReads is true if all members execute a strong read at the same index
    * @return the answer that has kept the group from opening its snapshots, if there was one
    */
