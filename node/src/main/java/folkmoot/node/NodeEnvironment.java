@@ -47,6 +47,8 @@ import org.apache.pekko.actor.typed.Props;
  */
 public interface NodeEnvironment {
   /**
+   * Holds the settings of the parts of a node.
+   *
    * @param presence a node that was not heard for so long counts as absent
    */
   record Settings(

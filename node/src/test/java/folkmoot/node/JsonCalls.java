@@ -9,6 +9,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.http.HttpResponse;
 import java.util.Iterator;
@@ -23,7 +24,7 @@ record JsonCalls(LocalNodes nodes, int node) {
   }
 
   HttpResponse<String> exchange(String request, String body, String... headers) {
-    String[] parts = request.replace("{", "%7B").replace("}", "%7D").split(" ");
+    String[] parts = request.replace("{", "%7B").replace("}", "%7D").split(" ", -1);
     return nodes.send(parts[0], node, parts[1], body.replace('\'', '"'), headers);
   }
 
@@ -52,7 +53,7 @@ record JsonCalls(LocalNodes nodes, int node) {
 
   /** Sends a request, and leaves the answer to the caller. */
   Socket open(String request, String body) throws IOException {
-    Socket socket = new Socket("127.0.0.1", nodes.http(node));
+    Socket socket = new Socket(InetAddress.getLoopbackAddress(), nodes.http(node));
     socket.setSoTimeout(20_000);
     socket
         .getOutputStream()

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeout;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ class ServiceFeaturesTest {
   /** The participant answers with the field {@code answer} of each request. */
   @BeforeAll
   static void start(@TempDir Path folder) throws IOException {
-    shop = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    shop = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     shop.createContext(
         "/",
         exchange -> {

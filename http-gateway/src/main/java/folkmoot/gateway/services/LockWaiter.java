@@ -38,6 +38,7 @@ public final class LockWaiter {
    * @param mayReturn true if the place is kept for a moment after the patience is over
    * @param isAbandoned tells whether nobody waits for the answer any more
    */
+  @SuppressWarnings("ArrayRecordComponent") // Requests are never compared.
   public record Request(
       String name,
       String id,
@@ -104,6 +105,8 @@ public final class LockWaiter {
   }
 
   /**
+   * Creates an actor that waits for a lock and takes it.
+   *
    * @param index of the log; the waiters up to there are seen
    * @param caller gets the answer to the last attempt, or to a write that has failed; none if the
    *     wait is over

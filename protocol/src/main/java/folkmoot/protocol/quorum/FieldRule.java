@@ -80,6 +80,8 @@ public interface FieldRule {
   }
 
   /**
+   * Returns the state after a write.
+   *
    * @param own the state until now; empty if the coordinator keeps nothing of the key
    * @param seen the writes that the coordinator has seen, of any key
    */

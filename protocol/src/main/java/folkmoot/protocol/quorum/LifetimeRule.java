@@ -7,6 +7,8 @@ import java.util.Collections;
 @FunctionalInterface
 public interface LifetimeRule {
   /**
+   * Decides when expired versions may leave the disk.
+   *
    * @param wallMicros the latest that each member has reported of its clock
    */
   long passed(Collection<Long> wallMicros);

@@ -15,6 +15,8 @@ public final class RangeQuery {
   }
 
   /**
+   * Reads the bounds of a range from a query.
+   *
    * @param order of the keys in this keyspace
    */
   public static ScanRange.Bounds bounds(Target target, ExportKind order) throws BadRequest {

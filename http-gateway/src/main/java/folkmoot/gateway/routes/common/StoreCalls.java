@@ -66,6 +66,8 @@ public record StoreCalls(StoreClient store, SessionTokens tokens, Regions region
   }
 
   /**
+   * Asks a group for its status.
+   *
    * @param keys how many of the first keys the status names
    */
   public CompletionStage<Answer> describe(

@@ -29,6 +29,8 @@ public record ScanRoute(
   private static final List<String> OF_DELETION = List.of("prefix", "from", "to", "w", "timeout");
 
   /**
+   * Serves a scan, or the deletion of a range.
+   *
    * @param defaultLevel of a scan that names none
    */
   public CompletionStage<HttpResponse> serve(RequestInfo request, ReadLevel defaultLevel)

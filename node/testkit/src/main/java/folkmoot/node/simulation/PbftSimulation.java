@@ -279,7 +279,7 @@ public final class PbftSimulation extends SimulationDriver {
     int count = chance.nextInt(spares > 0 ? 2 : 4) == 0 ? 0 : most;
     while (adversaries.size() < count) {
       String nodeId = "node-" + (1 + chance.nextInt(nodes));
-      Mood mood = Mood.values()[chance.nextInt(Mood.values().length - 1)];
+      Mood mood = List.of(Mood.values()).get(chance.nextInt(Mood.values().length - 1));
       adversaries.putIfAbsent(
           nodeId,
           new SeededAdversary(PbftCluster.GROUP, nodeId, mood, lots.of(nodeId + " lies", 0)));

@@ -49,7 +49,7 @@ final class QueueJudge {
 
   private void acquireLater(int user) {
     if (served.contains(user)) return;
-    long ttl = 100 + world.chance().nextInt(1500);
+    long ttl = 100L + world.chance().nextInt(1500);
     world.within(
         300,
         () ->

@@ -59,6 +59,8 @@ public final class QuorumSimulation extends SimulationDriver {
     }
 
     /**
+     * Returns a plan of another length.
+     *
      * @param virtual how long, at least 60 s, the last 50 of them healed
      */
     public static Plan of(Duration virtual) {
