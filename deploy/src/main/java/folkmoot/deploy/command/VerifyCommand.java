@@ -27,6 +27,7 @@ import picocli.CommandLine.Parameters;
       "Exit code 7: copies differ, and none is being rebuilt; 5: a copy has not answered."
     })
 final class VerifyCommand extends AskingCommand {
+  /** The node limits each step, and the whole time grows with the data. */
   private static final Duration PATIENCE = Duration.ofDays(1);
 
   @Parameters(

@@ -84,7 +84,7 @@ final class PersistentTree {
   }
 
   private static final class Cursor implements RecordCursor {
-    /** What is still to come: each node after all of its earlier side. */
+    /** Holds the nodes that are not visited yet, with the next one first. */
     private final Deque<Node> ahead = new ArrayDeque<>();
 
     private final Node root;

@@ -32,7 +32,10 @@ final class GroupVerification {
   private static final int REST_FACTOR = 7;
 
   private static final Duration LONGEST_REST = Duration.ofSeconds(5);
+
+  /** A replica closes a snapshot after 30 s without a request, so one such request may be lost. */
   private static final Duration KEEP_OPEN = Duration.ofSeconds(10);
+
   private static final String BEHIND_ALL_RECORDS = "fe";
   private static final Duration RETRY = Duration.ofMillis(100);
 

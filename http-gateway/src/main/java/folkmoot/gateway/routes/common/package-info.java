@@ -1,4 +1,2 @@
-/**
- * What the routes of all subjects share: the parsed request, parameters, refusals and responses.
- */
+/** Holds the code that all routes share: the parsed request, parameters, refusals and responses. */
 package folkmoot.gateway.routes.common;

@@ -52,7 +52,7 @@ public final class GroupsSimulation extends SimulationDriver {
   }
 
   /**
-   * What is run.
+   * Describes a run.
    *
    * @param clients of the data; one more creates and drops keyspaces
    * @param faulty how long faults happen

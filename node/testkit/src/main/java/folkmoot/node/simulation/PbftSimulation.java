@@ -38,11 +38,11 @@ public final class PbftSimulation extends SimulationDriver {
 
   private static final Duration LAST_WORDS = Duration.ofMillis(600);
 
-  /** What members accept, and how far their own clocks go wrong. */
+  /** Members accept a time that is so far ahead. It also bounds the errors of their clocks. */
   private static final long MOST_AHEAD_MILLIS = 20_000;
 
   /**
-   * What is run.
+   * Describes a run.
    *
    * @param nodes 4 or 7; empty for what the seed draws
    * @param users that ask the correct nodes

@@ -40,7 +40,7 @@ public final class QuorumSimulation extends SimulationDriver {
   private static final Duration AFTER_LATE_FRAMES = Duration.ofSeconds(5);
 
   /**
-   * What is run.
+   * Describes a run.
    *
    * @param nodes 3 to 5; empty for what the seed draws
    * @param faulty how long faults happen
@@ -277,7 +277,7 @@ public final class QuorumSimulation extends SimulationDriver {
     return Integer.parseInt(new String(version.value(), StandardCharsets.UTF_8));
   }
 
-  /** What clients see. One member may know of more writes that are gone. */
+  /** Returns the values that clients see. Members may differ in the deletions that they keep. */
   private static SortedMap<String, Object> shown(SortedMap<String, KeyState> content) {
     SortedMap<String, Object> shown = new TreeMap<>();
     content.forEach(

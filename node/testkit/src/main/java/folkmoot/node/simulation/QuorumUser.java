@@ -16,8 +16,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A user of a quorum keyspace that does one operation after the other, at any node. What it writes
- * replaces what it has read, or nothing.
+ * Sends one operation after the other to any node of a quorum keyspace. A write replaces either the
+ * values that this user has read, or none.
  */
 final class QuorumUser extends ClientLoop {
   private static final Duration PATIENCE = Duration.ofSeconds(3);
