@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Runs command lines in this process and keeps what they said. */
-final class Shell {
+public final class Shell {
   private final Home home;
   private final Installation installation;
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -22,7 +22,7 @@ final class Shell {
   private byte[] input = {};
   private final Map<String, String> environment = new TreeMap<>();
 
-  Shell(Path folder, Installation installation) {
+  public Shell(Path folder, Installation installation) {
     this.home = new Home(folder);
     this.installation = installation;
   }
@@ -39,7 +39,7 @@ final class Shell {
     return installation;
   }
 
-  Shell export(String name, Object value) {
+  public Shell export(String name, Object value) {
     environment.put(name, value.toString());
     return this;
   }
@@ -54,7 +54,7 @@ final class Shell {
   }
 
   /** Runs one; its exit code. */
-  int run(String... words) {
+  public int run(String... words) {
     out.reset();
     err.reset();
     Dependencies dependencies =
@@ -69,11 +69,11 @@ final class Shell {
     return Commands.run(dependencies, words);
   }
 
-  String out() {
+  public String out() {
     return out.toString(StandardCharsets.UTF_8);
   }
 
-  String err() {
+  public String err() {
     return err.toString(StandardCharsets.UTF_8);
   }
 

@@ -86,7 +86,8 @@ class BootstrapIT {
     Poll.until(wiped::toString, PATIENCE, () -> wiped.role().equals("learner"));
     assertThat(Http.get(wiped.port(), "/health/ready").status()).isEqualTo(503);
     assertThat(wiped.reason()).contains("no vote");
-    assertThat(canLoseMore(leader())).isZero();
+    // The leader counts the lost disk until that has been silent for an election timeout.
+    Poll.until(nodes::toString, PATIENCE, () -> canLoseMore(leader()) == 0);
     servesWithoutAVote(wiped);
     Poll.during(A_WHILE, () -> assertThat(wiped.role()).isEqualTo("learner"));
     assertThat(canLoseMore(leader())).isZero();

@@ -47,7 +47,8 @@ final class KeyWriter implements AutoCloseable {
         int earlier = acknowledged.get(random.nextInt(acknowledged.size()));
         read(ports.get(random.nextInt(ports.size())), random.nextBoolean() ? number : earlier);
       }
-      Poll.pause();
+      // The writers leave most of the machine to the nodes that start meanwhile.
+      for (int pause = 0; pause < 3; pause++) Poll.pause();
     }
   }
 

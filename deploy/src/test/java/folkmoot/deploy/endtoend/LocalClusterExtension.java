@@ -7,6 +7,7 @@ import folkmoot.deploy.cluster.Cluster;
 import folkmoot.deploy.cluster.Folders;
 import folkmoot.deploy.cluster.Home;
 import folkmoot.deploy.cluster.Installation;
+import folkmoot.deploy.command.Shell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -36,6 +38,10 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
    * that is about load or memory says {@code -XX:TieredStopAtLevel=4}, which is what is shipped.
    */
   private static final String SHORT_LIVED = "-XX:TieredStopAtLevel=1";
+
+  /** These commands start processes, which inherit their environment, or load plug-ins. */
+  private static final Set<String> NEED_A_PROCESS =
+      Set.of("up", "restart", "node", "recover", "demo", "check", "lock", "simulate");
 
   private final int nodes;
   private final List<String> nodeOptions;
@@ -109,8 +115,17 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
     return options;
   }
 
-  /** Types {@code deploy/moot} and these words, and waits for the end. */
+  /** Runs a command of {@code moot} to its end; in this process if it can, which saves a JVM. */
   Said moot(String... words) {
+    if (NEED_A_PROCESS.contains(words[0])) return launch(words);
+    Shell shell = new Shell(home(), installation());
+    surroundings().forEach(shell::export);
+    int code = shell.run(words);
+    return new Said("moot " + String.join(" ", words), code, shell.out(), shell.err());
+  }
+
+  /** Types {@code deploy/moot} and these words, and waits for the end. */
+  Said launch(String... words) {
     return await(start(Map.of(), words));
   }
 

@@ -40,7 +40,7 @@ class NewcomerIT {
 
   @BeforeAll
   static void upWithThreeNodes() {
-    up = ground.moot("up", "-n", "" + NODES);
+    up = ground.launch("up", "-n", "" + NODES);
   }
 
   @Test
@@ -92,7 +92,8 @@ class NewcomerIT {
         if (!words.get(1).equals("down")) type(page, words, file);
       }
     }
-    assertThat(ground.moot("get", "from-readme", "--consistency", "strong").out()).isEqualTo("1\n");
+    assertThat(ground.launch("get", "from-readme", "--consistency", "strong").out())
+        .isEqualTo("1\n");
     everyoneBack("status");
   }
 
@@ -109,13 +110,13 @@ class NewcomerIT {
             .skip(1)
             .map(word -> word.replace("FILE.jsonl", file.toString()))
             .toArray(String[]::new);
-    assertThat(ground.moot(typed)).as(line).returns(0, LocalClusterExtension.Said::code);
+    assertThat(ground.launch(typed)).as(line).returns(0, LocalClusterExtension.Said::code);
   }
 
   @Test
   @Order(4)
   void statusTellsHowEverythingIs() {
-    LocalClusterExtension.Said said = ground.moot("status", "--json");
+    LocalClusterExtension.Said said = ground.launch("status", "--json");
     assertThat(said.code()).isZero();
     JsonNode status = said.json();
     assertThat(status.path("nodes")).hasSize(NODES);
@@ -128,24 +129,24 @@ class NewcomerIT {
     }
     assertThat(status.path("answering").asInt()).isEqualTo(NODES);
     assertThat(status.path("canLoseMoreNodes").asInt()).isEqualTo(1);
-    assertThat(ground.moot("status").lines()).hasSize(1 + NODES);
+    assertThat(ground.launch("status").lines()).hasSize(1 + NODES);
   }
 
   @Test
   @Order(5)
   void aNodeCanBeKilledAndStartedAgain() {
-    LocalClusterExtension.Said killed = ground.moot("kill", "node-3", "--json");
+    LocalClusterExtension.Said killed = ground.launch("kill", "node-3", "--json");
     assertThat(killed.code()).isZero();
     assertThat(process(3).state()).isEqualTo(NodeProcess.State.DEAD);
     Poll.untilAsserted(
         PATIENCE,
         () -> {
-          JsonNode status = ground.moot("status", "--json").json();
+          JsonNode status = ground.launch("status", "--json").json();
           assertThat(status.path("canLoseMoreNodes").asInt(-1)).isZero();
           assertThat(status.path("nodes").get(2).path("state").asText()).isEqualTo("dead");
           assertThat(status.path("nodes").get(2).path("role").asText()).isEqualTo("offline");
         });
-    assertThat(ground.moot("put", "while-one-is-gone", "true").code()).isZero();
+    assertThat(ground.launch("put", "while-one-is-gone", "true").code()).isZero();
     everyoneBack("restart", "n3");
     Poll.untilAsserted(
         PATIENCE,
@@ -156,13 +157,14 @@ class NewcomerIT {
   @Test
   @Order(6)
   void aNodeCanBeHeldStillAndGoesOn() {
-    assertThat(ground.moot("pause", "n1").code()).isZero();
+    assertThat(ground.launch("pause", "n1").code()).isZero();
     assertThat(process(1).state()).isEqualTo(NodeProcess.State.PAUSED);
-    JsonNode held = ground.moot("status", "--json").json().path("nodes").get(0);
+    JsonNode held = ground.launch("status", "--json").json().path("nodes").get(0);
     assertThat(held.path("state").asText()).isEqualTo("paused");
     Poll.untilAsserted(
-        PATIENCE, () -> assertThat(ground.moot("put", "while-one-is-still", "1").code()).isZero());
-    LocalClusterExtension.Said refused = ground.moot("up");
+        PATIENCE,
+        () -> assertThat(ground.launch("put", "while-one-is-still", "1").code()).isZero());
+    LocalClusterExtension.Said refused = ground.launch("up");
     assertThat(refused.code()).isEqualTo(5);
     assertThat(refused.err()).contains("node-1 is paused", "moot resume node-1");
     everyoneBack("resume", "n1");
@@ -187,7 +189,7 @@ class NewcomerIT {
     slow.process().destroyForcibly();
     assertThat(LocalClusterExtension.await(slow).code()).isNotZero();
 
-    LocalClusterExtension.Said resumed = ground.moot("load", file.toString(), "--json");
+    LocalClusterExtension.Said resumed = ground.launch("load", file.toString(), "--json");
     assertThat(resumed.code()).as(resumed.toString()).isZero();
     JsonNode result = resumed.json();
     long from = result.path("resumedAfterLine").asLong();
@@ -206,7 +208,7 @@ class NewcomerIT {
   @Order(8)
   void upAgainChangesNothing() {
     List<Long> before = pids();
-    LocalClusterExtension.Said again = ground.moot("up", "-n", "" + NODES);
+    LocalClusterExtension.Said again = ground.launch("up", "-n", "" + NODES);
     assertThat(again.code()).as(again.toString()).isZero();
     assertThat(again.out()).contains("it runs already");
     assertThat(pids()).isEqualTo(before);
@@ -216,7 +218,7 @@ class NewcomerIT {
   @Order(9)
   void upWithAnotherNumberIsRefused() {
     List<Long> before = pids();
-    LocalClusterExtension.Said refused = ground.moot("up", "-n", "5");
+    LocalClusterExtension.Said refused = ground.launch("up", "-n", "5");
     assertThat(refused.code()).isEqualTo(2);
     assertThat(refused.err().lines()).hasSize(1).first().asString().contains("-n 5", "of 3 nodes");
     assertThat(pids()).isEqualTo(before);
@@ -247,12 +249,12 @@ class NewcomerIT {
   @Order(11)
   @Tag("long")
   void downKeepsTheDataAndUpFindsIt() {
-    LocalClusterExtension.Said down = ground.moot("down", "--json");
+    LocalClusterExtension.Said down = ground.launch("down", "--json");
     assertThat(down.code()).as(down.toString()).isZero();
     assertThat(down.json().path("stopped")).as(down.toString()).hasSize(NODES);
     assertThat(down.json().path("killed")).isEmpty();
     assertThat(ground.living()).isEmpty();
-    LocalClusterExtension.Said again = ground.moot("up");
+    LocalClusterExtension.Said again = ground.launch("up");
     assertThat(again.code()).as(again.toString()).isZero();
     assertThat(again.lines()).hasSize(1 + NODES);
     for (int number = 1; number <= NODES; number++) {
@@ -264,15 +266,15 @@ class NewcomerIT {
   @Test
   @Order(12)
   void downWithWipeRemovesEverything() {
-    assertThat(ground.moot("down", "--wipe").code()).isZero();
+    assertThat(ground.launch("down", "--wipe").code()).isZero();
     assertThat(ground.living()).isEmpty();
     for (int number = 1; number <= NODES; number++) {
       assertThat(ground.home().resolve("node-" + number)).doesNotExist();
     }
-    LocalClusterExtension.Said nothing = ground.moot("down");
+    LocalClusterExtension.Said nothing = ground.launch("down");
     assertThat(nothing.code()).isZero();
     assertThat(nothing.out()).contains("nothing runs");
-    assertThat(ground.moot("get", "name").code()).isEqualTo(5);
+    assertThat(ground.launch("get", "name").code()).isEqualTo(5);
   }
 
   @Test
@@ -280,13 +282,13 @@ class NewcomerIT {
   @Tag("long")
   void simulatingNeedsNoNodesAndSaysLittleBesides() throws IOException {
     LocalClusterExtension.Said said =
-        ground.moot("simulate", "--seeds", "1..2", "--seconds", "20", "--json");
+        ground.launch("simulate", "--seeds", "1..2", "--seconds", "20", "--json");
     assertThat(said.code()).as(said.toString()).isZero();
     assertThat(said.lines()).hasSize(1);
     assertThat(said.json().get("seeds").asInt()).isEqualTo(2);
     assertThat(said.json().get("violations").asInt()).isZero();
-    assertThat(ground.moot("simulate", "--nodes", "4").code()).isEqualTo(2);
-    assertThat(ground.moot("help").out()).contains("simulate");
+    assertThat(ground.launch("simulate", "--nodes", "4").code()).isEqualTo(2);
+    assertThat(ground.launch("help").out()).contains("simulate");
   }
 
   private static String strong(String key) {
@@ -312,7 +314,7 @@ class NewcomerIT {
 
   /** Types it, and waits until every node serves. */
   private static void everyoneBack(String... words) {
-    LocalClusterExtension.Said said = ground.moot(words);
+    LocalClusterExtension.Said said = ground.launch(words);
     assertThat(said.code()).as(said.toString()).isZero();
     for (int number = 1; number <= NODES; number++) {
       int port = ground.port(number);

@@ -36,14 +36,14 @@ class TutorialIT {
     }
     String command = words.get(1);
     LocalClusterExtension.Said said =
-        cluster.moot(
+        cluster.launch(
             words.stream()
                 .skip(1)
                 .map(word -> word.replace("LEADER", leader))
                 .toArray(String[]::new));
     assertThat(said.code()).as("%s", said).isZero();
     if (command.equals("status"))
-      leader = cluster.moot("status", "--json").json().path("leader").asText();
+      leader = cluster.launch("status", "--json").json().path("leader").asText();
     // A reader is slower than this test: the nodes have caught up before the next step.
     if (command.equals("restart") || command.equals("heal"))
       for (int node = 1; node <= 3; node++) {

@@ -26,7 +26,7 @@ class ShrinkerTest {
                     .findFirst()
                     .orElseThrow()
                     .rules());
-    Simulation.Report failed = firstWithFaults(plan, 30);
+    Simulation.Report failed = firstWithFaults(plan, 30, 23);
 
     Shrinker.Shrunk shrunk = Shrinker.shrink(failed, plan, runs(300));
 
@@ -40,15 +40,16 @@ class ShrinkerTest {
   @Test
   void aBoundOnTheRunsIsKept() {
     Simulation.Plan plan = Simulation.Plan.small().by(Mutants.all().get(0).rules());
-    Simulation.Report failed = firstWithFaults(plan, 3);
+    Simulation.Report failed = firstWithFaults(plan, 3, 40);
     Shrinker.Shrunk shrunk = Shrinker.shrink(failed, plan, runs(5));
     assertThat(shrunk.runs()).isLessThanOrEqualTo(5);
     assertThat(shrunk.report().kind()).isEqualTo(failed.kind());
   }
 
   /** One that is not so long that the runs do not suffice to look at all of it. */
-  private static Simulation.Report firstWithFaults(Simulation.Plan plan, int least) {
-    for (long seed = 1; seed <= 1000; seed++) {
+  private static Simulation.Report firstWithFaults(
+      Simulation.Plan plan, int least, long knownSeed) {
+    for (long seed = knownSeed; seed < knownSeed + 1000; seed++) {
       Simulation.Report report = Simulation.run(seed, plan);
       boolean isLong = report.operations() > MOST_OPERATIONS;
       if (!report.violations().isEmpty() && report.events().size() >= least && !isLong)
