@@ -66,7 +66,12 @@ final class OrderCheck {
 
   Checks totals() {
     return new Checks(
-        strongAnswers, violations, firstViolation, provisionalWrites, Optional.empty());
+        strongAnswers,
+        violations,
+        firstViolation,
+        provisionalWrites,
+        Optional.empty(),
+        Optional.empty());
   }
 
   /**

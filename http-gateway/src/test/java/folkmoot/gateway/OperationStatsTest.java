@@ -68,7 +68,8 @@ class OperationStatsTest extends GatewayFixture {
     readAt(concurrent, 9);
     readAt(begin(READ), 10);
     GatewaySample sound = sample();
-    assertThat(sound.checks()).isEqualTo(new Checks(3, 0, Optional.empty(), 0, Optional.empty()));
+    assertThat(sound.checks())
+        .isEqualTo(new Checks(3, 0, Optional.empty(), 0, Optional.empty(), Optional.empty()));
     assertThat(sound.acknowledged()).containsEntry(GROUP, 10L);
     readAt(begin(READ), 9);
     assertThat(sample().checks().firstViolation())

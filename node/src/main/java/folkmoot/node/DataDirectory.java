@@ -10,6 +10,7 @@ import folkmoot.node.plugin.PluginData;
 import folkmoot.node.store.RocksSettings;
 import folkmoot.node.store.RocksStores;
 import folkmoot.node.store.StateDirectory;
+import folkmoot.node.store.TableFiles;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.metrics.Counter;
 import folkmoot.protocol.metrics.Meters;
@@ -115,7 +116,7 @@ record DataDirectory(
   private static RocksStores openState(
       Path folder, boolean startedBefore, RocksSettings store, SecureRandom random, Meters meters)
       throws IOException {
-    StateDirectory state = new StateDirectory(folder.resolve(STATE));
+    StateDirectory state = state(folder);
     Counter damages = meters.counter(STATE_DAMAGED);
     return state.open(
         startedBefore,
@@ -141,9 +142,15 @@ record DataDirectory(
     journal.close();
   }
 
-  /** Moves the state of a node that has ended aside; the next start rebuilds it. */
-  static void putStateAside(Path folder) throws IOException {
-    new StateDirectory(folder.resolve(STATE)).putAside();
+  static StateDirectory state(Path folder) {
+    return new StateDirectory(folder.resolve(STATE));
+  }
+
+  /** Returns the open databases beside that of the state. */
+  List<TableFiles> otherDatabases() {
+    List<TableFiles> all = new ArrayList<>(List.of(crdt.tables(), quorum.tables()));
+    all.addAll(plugins.tables());
+    return all;
   }
 
   /**

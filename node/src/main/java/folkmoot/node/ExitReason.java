@@ -10,7 +10,7 @@ import java.util.SortedSet;
 import org.apache.pekko.actor.typed.ChildFailed;
 
 /** Why a node has ended, and with it what its process has to do next. */
-sealed interface ExitReason {
+public sealed interface ExitReason {
 
   /** The node was asked to stop. */
   record Stopped() implements ExitReason {}
@@ -26,6 +26,12 @@ sealed interface ExitReason {
 
   /** The node must start again without its state, which is damaged. */
   record StateDamaged(String reason) implements ExitReason {}
+
+  /** The node must start again without its state, which differs from other copies and is kept. */
+  record StateDiffers() implements ExitReason {}
+
+  /** The node still runs. It hands its work over, and then ends for another reason. */
+  record Planned(ExitReason then) implements ExitReason {}
 
   /** This node may not run on this disk, until an operator does what the reason says. */
   record WrongDisk(String reason) implements ExitReason {}

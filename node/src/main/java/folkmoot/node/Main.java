@@ -8,10 +8,8 @@ import folkmoot.node.logs.StandardStreams;
 import folkmoot.node.settings.NodeSettings;
 import folkmoot.node.settings.TlsSettings;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.security.Security;
 import java.util.Locale;
-import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
@@ -64,16 +62,9 @@ public final class Main {
       HangUpSignal hangUp = new HangUpSignal();
       if (TlsSettings.read(config).isPresent()
           || !config.getString("folkmoot.gateway.access.file").isBlank()) hangUp.listen();
-      while (true) {
-        ExitReason how = runOnce(config, signal, hangUp);
-        if (how instanceof ExitReason.RestartEmpty empty)
-          startEmpty(settings.dataDir(), empty.reason());
-        else if (how instanceof ExitReason.RestartJoining joining)
-          startJoining(settings, joining.addresses());
-        else if (how instanceof ExitReason.StateDamaged)
-          DataDirectory.putStateAside(settings.dataDir());
-        else if (!(how instanceof ExitReason.Restart)) return code(how);
-      }
+      NodeSupervisor supervisor = new NodeSupervisor(config, hangUp::tell);
+      signal.came().thenRun(supervisor::stop);
+      return code(supervisor.run());
     } catch (IOException | RuntimeException refused) {
       LOG.debug("refused", refused);
       System.err.println("folkmoot: " + firstLine(refused));
@@ -82,47 +73,6 @@ public final class Main {
       LOG.debug("broken", broken);
       System.err.println("folkmoot: the node cannot run here: " + firstLine(broken));
       return 1;
-    }
-  }
-
-  /** One start, up to its end, after which nothing of it is left. */
-  private static ExitReason runOnce(Config config, Signal signal, HangUpSignal hangUp)
-      throws IOException {
-    try {
-      RunningNode node = RunningNode.start(config);
-      hangUp.tell(node);
-      ExitReason how = (ExitReason) CompletableFuture.anyOf(signal.came(), node.ending()).join();
-      close(node, how);
-      return how;
-    } catch (RunningNode.EndedAtStart early) {
-      return early.how();
-    }
-  }
-
-  /** Moves the data aside, because the node must not vote again under its former identity. */
-  private static void startEmpty(Path folder, String reason) throws IOException {
-    Path aside = DataDirectory.putAside(folder);
-    LOG.error("{}; the node comes back as an observer, its former data is in {}", reason, aside);
-  }
-
-  private static void startJoining(NodeSettings settings, SortedSet<String> addresses)
-      throws IOException {
-    JoinFile.write(settings.dataDir(), addresses);
-    startEmpty(
-        settings.dataDir(),
-        "this node has founded a cluster on an empty data folder, but it is a member of the cluster at "
-            + String.join(", ", addresses)
-            + ": give it JOIN, and run `moot node replace "
-            + settings.where().nodeId()
-            + "`");
-  }
-
-  private static void close(RunningNode node, ExitReason how) {
-    try {
-      if (how instanceof ExitReason.Stopped) node.stop();
-      else node.release();
-    } catch (IOException | RuntimeException failed) {
-      LOG.error("the node did not close in good order", failed);
     }
   }
 

@@ -68,6 +68,9 @@ final class Node {
   /** One engine is ready to stop. */
   record EngineReady(ActorRef<Engine.ReadyToStop> replyTo) implements Command {}
 
+  /** The node has damage, and starts again to repair it. */
+  record Repair(String damage, ExitReason how) implements Command {}
+
   private record Look() implements Command {}
 
   private final ActorContext<Command> context;
@@ -135,6 +138,7 @@ final class Node {
         .onMessage(RaftNotice.class, actors::onRaftNotice)
         .onMessage(Requested.class, requested -> onRequest(requested.request()))
         .onMessage(Look.class, look -> onLook())
+        .onMessage(Repair.class, shutdown::plan)
         .onMessage(Disconnected.class, peers::onDisconnected)
         .onMessage(Counted.class, counted -> onCounted(counted.count()))
         .onMessage(FromEngine.class, this::onFromEngine)

@@ -69,6 +69,13 @@ final class NodeShutdown {
         .build();
   }
 
+  /** Has the supervisor stop the node in good order, so that a leader hands over first. */
+  Behavior<Node.Command> plan(Node.Repair repair) {
+    if (ended.complete(new ExitReason.Planned(repair.how())))
+      context.getLog().warn("the node starts again to repair itself: {}", repair.damage());
+    return Behaviors.same();
+  }
+
   Behavior<Node.Command> onChildFailed(ChildFailed failed) {
     ExitReason reason = ExitReason.of(failed);
     if (reason instanceof ExitReason.Restart restart)

@@ -13,7 +13,11 @@ import folkmoot.node.membership.MembershipSettings;
 import folkmoot.node.membership.PekkoCluster;
 import folkmoot.node.monitor.Monitor;
 import folkmoot.node.raft.RaftReplica;
+import folkmoot.node.scrub.CopyVerifier;
+import folkmoot.node.scrub.Findings;
+import folkmoot.node.scrub.Scrubber;
 import folkmoot.node.settings.NodeSettings;
+import folkmoot.node.statemachine.CopyDiffers;
 import folkmoot.node.transport.ProcessMonitor;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.catalog.Catalog;
@@ -37,7 +41,9 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.eventstream.EventStream;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
@@ -56,6 +62,7 @@ final class ServerActors implements NodeActors.Guardian {
   private final ServerEnvironment environment;
   private final NodeSettings settings;
   private final Supplier<UnavailableEngine> starting;
+  private final Findings findings = new Findings();
   private List<String> pluginStrategies = List.of();
   private Optional<ActorRef<Membership.Command>> membership = Optional.empty();
 
@@ -76,6 +83,7 @@ final class ServerActors implements NodeActors.Guardian {
     faults = settings.faults() ? Optional.of(startFaultInjector()) : Optional.empty();
     bootstrap = startBootstrap();
     monitor = settings.monitor().map(this::startMonitor);
+    startScrubber();
   }
 
   @Override
@@ -197,10 +205,54 @@ final class ServerActors implements NodeActors.Guardian {
                 node.heartbeatTable,
                 environment.disk()::takeSyncTimes,
                 node.sagaMeters::stuck,
+                findings::first,
                 environment.clock(),
                 environment.meters())),
         "monitor",
         Props.empty());
+  }
+
+  private void startScrubber() {
+    ActorRef<Node.Command> guardian = context.getSelf();
+    ActorRef<CopyDiffers> differences =
+        context.messageAdapter(
+            CopyDiffers.class,
+            differs ->
+                new Node.Repair(
+                    "a copy differs from those of other nodes at index " + differs.index(),
+                    new ExitReason.StateDiffers()));
+    system().eventStream().tell(new EventStream.Subscribe<>(CopyDiffers.class, differences));
+    ActorRef<CopyVerifier.Command> verifier =
+        spawn(
+            CopyVerifier.create(
+                new CopyVerifier.Dependencies(
+                    node.client,
+                    settings.scrub(),
+                    findings,
+                    environment.clock(),
+                    environment.random(),
+                    environment.meters())),
+            "verifier",
+            Props.empty());
+    DataDirectory data = environment.data();
+    spawn(
+        Scrubber.create(
+            new Scrubber.Dependencies(
+                settings.scrub(),
+                node.journal,
+                data.stores().tables(),
+                data::otherDatabases,
+                DataDirectory.state(settings.dataDir()).replaced(),
+                damage -> guardian.tell(new Node.Repair(damage, new ExitReason.Restart(damage))),
+                damage ->
+                    guardian.tell(new Node.Repair(damage, new ExitReason.StateDamaged(damage))),
+                node.client,
+                verifier,
+                findings,
+                environment.clock(),
+                environment.meters())),
+        "scrubber",
+        DispatcherSelector.blocking());
   }
 
   /** Starts the catalog and the Pekko Cluster, once the node belongs to a cluster. */

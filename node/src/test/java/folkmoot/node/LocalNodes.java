@@ -95,9 +95,15 @@ final class LocalNodes implements AutoCloseable {
     } catch (RunningNode.EndedAtStart early) {
       return early.how();
     }
+    return awaitEnd(node);
+  }
+
+  /** Returns why a running node ends, and frees what it has. */
+  ExitReason awaitEnd(int node) throws IOException {
     ExitReason how =
         running.get(node).ending().orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
-    running.remove(node).release();
+    if (how instanceof ExitReason.Planned) stop(node);
+    else running.remove(node).release();
     return how;
   }
 

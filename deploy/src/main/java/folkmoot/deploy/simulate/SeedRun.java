@@ -76,6 +76,7 @@ public final class SeedRun {
           case "quorum", "merge" -> quorum();
           case "locks" -> groups(GroupsSimulation.Plan.withLockQueue());
           case "alter" -> groups(GroupsSimulation.Plan.withAlteredKeyspaces());
+          case "ranges" -> groups(GroupsSimulation.Plan.withRanges());
           case "services" -> groups(GroupsSimulation.Plan.withServices());
           case "membership" -> groups(GroupsSimulation.Plan.withMembershipChanges());
           default -> plugin();
@@ -139,7 +140,8 @@ public final class SeedRun {
 
   private EngineSimulation.Plan planOfPlugin() {
     List<String> hints =
-        new ArrayList<>(List.of("raft, pbft, quorum, merge, services, locks, membership or alter"));
+        new ArrayList<>(
+            List.of("raft, pbft, quorum, merge, services, locks, membership, alter or ranges"));
     List<Plugin> plugins = Plugins.find(ConfigFactory.load(), hints::add).all();
     for (Plugin plugin : plugins) {
       for (EngineType type : plugin.types())

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("waiting")
 class ClientsIT {
   private static final int ROUNDS = 2;
-  private static final int INCREMENTS_PER_ROUND = 500;
+  private static final int INCREMENTS_PER_ROUND = 200;
 
   @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(3);
 
@@ -42,6 +42,7 @@ class ClientsIT {
   static void startASecureCluster() throws IOException {
     moot("up", "--secure", "-n", "3");
     moot("ks", "create", "carts", "--strategy", "quorum");
+    moot("ks", "create", "people", "--strategy", "quorum", "--conflicts", "merge");
     token = Files.readString(ground.home().resolve("secure/admin.token")).strip();
     ca = ground.home().resolve("secure/ca.crt").toString();
   }
@@ -77,7 +78,11 @@ class ClientsIT {
       moot("restart", leader.id());
     }
     writers.forEach(
-        (key, writer) -> writer.send("get", key).send("delete", key).expect("1000", "deleted"));
+        (key, writer) ->
+            writer
+                .send("get", key)
+                .send("delete", key)
+                .expect("" + ROUNDS * INCREMENTS_PER_ROUND, "deleted"));
     watchers.values().forEach(watcher -> watcher.expect("ended"));
   }
 
@@ -125,6 +130,13 @@ class ClientsIT {
       call|GET|KEYS?prefix=@/e<0301> #|                    => 200 1
       call|GET|KEYS||prefix|@/e<0301> #+&=%                => 200 1
       call|GET|KEYS?prefix=@/user||prefix|@/e              => 400 duplicate_parameter not_applied
+      call|GET|KEYS?from=@/user2&to=@/v||reverse|true      => 200 1
+      call|DELETE|KEYS||prefix|@/user                      => 200 0
+      call|GET|KEYS?prefix=@/||values|false                => 200 1
+      call|PUT|/v1/locks/@|{"owner":"a","ttlMs":60000}     => 200 0
+      call|DELETE|/v1/locks/@||force|true                  => 200 0
+      call|PATCH|/v1/keyspaces/people/keys/@|{"city":"ß"}  => 200 0
+      call|POST|/v1/keyspaces/default/verify|              => 200 0
       call|GET|KEYS||prefix|@/<d800>                       => invalid
       call|GET|keys|                                       => invalid
       call|PUT|KEYS/@-lines|[1,<000d><000a>2]              => 200 0

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.KeyPath;
+import folkmoot.deploy.cluster.Folders;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -153,7 +154,7 @@ class StoreIT {
 
   @Test
   @Order(6)
-  void aChangedValueWithAValidChecksumIsFoundAndRepaired() throws RocksDBException {
+  void aChangedValueWithAValidChecksumIsFoundAndRepaired() throws RocksDBException, IOException {
     for (String name : List.of("raft", "quorum", "shop")) moot("keyspace drop " + name);
     moot("keyspace create ledger --strategy pbft");
     moot("put a 1 --keyspace ledger");
@@ -180,6 +181,20 @@ class StoreIT {
             assertThat(cluster.moot("verify").out())
                 .contains("default: all copies are equal", "ledger: all copies are equal"));
     assertThat(Http.get(cluster.port(2), local).json().path("value").asInt()).isEqualTo(100);
+
+    Path replaced = cluster.cluster().node("n2").data().resolve("state.replaced");
+    assertThat(replaced).isDirectoryContaining("glob:**.sst");
+    Poll.untilAsserted(
+        PATIENCE,
+        () ->
+            assertThat(Http.get(cluster.port(4), "/v1/alerts").text())
+                .containsAnyOf("state.replaced", "node-2 rebuilds its own"));
+    Folders.remove(replaced);
+    Poll.untilAsserted(
+        PATIENCE,
+        () ->
+            assertThat(Http.get(cluster.port(4), "/v1/alerts").text())
+                .contains("No copy is known to differ"));
   }
 
   private static void changeLastDigit(Path state, String key) throws RocksDBException {

@@ -27,6 +27,7 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.engine.Feature;
+import folkmoot.protocol.metrics.MeterFamily;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -65,7 +66,15 @@ final class DataRoutes {
     this.offers = new Offers(directory.types());
     this.keys = new KeyRoute(settings, gateway, answers);
     this.batches = new BatchRoute(settings, gateway, answers);
-    this.scans = new ScanRoute(settings, gateway, answers, gate);
+    this.scans =
+        new ScanRoute(
+            settings,
+            gateway,
+            answers,
+            gate,
+            MeterFamily.of(shared.behind().meters(), "folkmoot_ranges_")
+                .counter(
+                    "deleted_keys", "Keys that deletions of ranges at this node have removed."));
     this.increments = new IncrementRoute(settings, gateway, answers);
     this.replicas = new ReplicasRoute(settings, gateway, responses, answers);
     this.transactions = new TransactionRoute(settings, gateway, answers, gate);

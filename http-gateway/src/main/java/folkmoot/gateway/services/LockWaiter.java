@@ -176,7 +176,9 @@ public final class LockWaiter {
         page -> {
           Optional<String> before = rule.predecessor(page.items(), place);
           isFirst = before.isEmpty();
-          if (isFirst) acquire();
+          // The waiter before it has usually taken the lock, and a read costs less than a write.
+          if (isFirst && waiter.isPresent()) readLock();
+          else if (isFirst) acquire();
           else if (waiter.isEmpty()) end(Optional.empty());
           else await(before.get(), Position.behind(page.index()));
         });

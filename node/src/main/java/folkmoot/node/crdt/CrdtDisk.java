@@ -6,6 +6,7 @@ import folkmoot.crdt.ReplicaId;
 import folkmoot.crdt.ValueReader;
 import folkmoot.crdt.ValueWriter;
 import folkmoot.node.store.SyncedRocks;
+import folkmoot.node.store.TableFiles;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.raft.Voter;
 import java.io.IOException;
@@ -192,6 +193,10 @@ public final class CrdtDisk implements AutoCloseable {
     decided.byNode().forEach((node, disk) -> bytes.text(node).text(disk));
     write(DISKS, bytes.bytes());
     disks = decided;
+  }
+
+  public TableFiles tables() {
+    return database::liveTables;
   }
 
   Path folder() {

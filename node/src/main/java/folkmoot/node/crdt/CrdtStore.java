@@ -4,7 +4,6 @@ import folkmoot.crdt.bucket.Bucket;
 import folkmoot.crdt.bucket.BucketName;
 import folkmoot.crdt.bucket.BucketRules;
 import folkmoot.crdt.text.TextDocument;
-import folkmoot.crdt.update.ReplicatedType;
 import folkmoot.crdt.update.UpdateContext;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.time.Clock;
@@ -136,6 +135,7 @@ public final class CrdtStore {
   private final Documents documents;
   private final Updates updates;
   private final Deletions deletions;
+  private final DeletedTexts deletedTexts;
   private final Reads reads;
   private final WatchRegistry watches;
   private final org.apache.pekko.actor.typed.ActorRef<DiskAssignments> assignments;
@@ -147,9 +147,6 @@ public final class CrdtStore {
   private final CrdtGroups groups;
   private final QuorumRequests quorums;
   private final GroupMoves moves;
-
-  /** A text may have been deleted, and its chunks not yet. */
-  private boolean hasDeletedTexts;
 
   private Optional<String> damage = Optional.empty();
 
@@ -214,6 +211,7 @@ public final class CrdtStore {
             writes,
             dependencies.clock(),
             (later, delay) -> timers.startSingleTimer(later, delay));
+    this.deletedTexts = new DeletedTexts(distributed, dependencies.disk(), buckets, documents);
     this.updates = new Updates(buckets, writes, documents, valueReader, deletions);
     this.reads = new Reads(distributed, buckets, documents, valueReader);
     this.watches =
@@ -419,16 +417,8 @@ public final class CrdtStore {
     quorums.onTick();
     moves.onTick();
     freeDropped();
-    if (hasDeletedTexts) freeDeletedTexts();
+    deletedTexts.onTick();
     meters.show(memory);
-  }
-
-  /** Each node deletes the chunks that it has, so those of a late author go, too. */
-  private void freeDeletedTexts() {
-    hasDeletedTexts = documents.closeDeleted();
-    for (String name : dependencies.disk().names(id -> true))
-      if (ChunkName.isDeleted(name, buckets::generation))
-        distributed.delete(new ReplicatorClient.Named<>(name));
   }
 
   /**
@@ -500,20 +490,9 @@ public final class CrdtStore {
   }
 
   private void onBucketHeard(BucketName bucket, Bucket before, Bucket after) {
-    if (before != after && after.hasGenerations())
-      hasDeletedTexts |= endsText(bucket.group(), before, after);
+    deletedTexts.onBucketHeard(bucket.group(), before, after);
     documents.counted(bucket);
     watches.heard(bucket, before, after);
-  }
-
-  private boolean endsText(String group, Bucket before, Bucket after) {
-    return after.changedSince(before).keySet().stream()
-        .anyMatch(
-            key ->
-                after.generation(key) > before.generation(key)
-                    && buckets.holders(group, key).stream()
-                        .anyMatch(
-                            holder -> holder.name().type().equals(ReplicatedType.TEXT.name())));
   }
 
   private void onChunkRead(String id, TextDocument chunk) {

@@ -3,6 +3,7 @@ package folkmoot.node.engine;
 import folkmoot.node.store.RocksRowStore;
 import folkmoot.node.store.RowStore;
 import folkmoot.node.store.StoreFailedException;
+import folkmoot.node.store.TableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,7 +19,7 @@ public final class EngineData implements AutoCloseable {
   /** Says that there were data: without them the node must not go on under its name. */
   private final Path mark;
 
-  private Optional<RowStore> open = Optional.empty();
+  private Optional<RocksRowStore> open = Optional.empty();
 
   /**
    * @param parent gets the files of {@link #fileNames}
@@ -53,13 +54,18 @@ public final class EngineData implements AutoCloseable {
     return open.get();
   }
 
-  private RowStore read() {
+  /** Returns no files while the data are not open. */
+  public synchronized TableFiles tables() {
+    return open.map(RocksRowStore::tables).orElse(List::of);
+  }
+
+  private RocksRowStore read() {
     if (exist() && !Files.exists(folder))
       throw new LostDataException(
           "the data of " + engine + " keyspaces in " + folder + " are gone");
     try {
       Files.createDirectories(folder);
-      RowStore store = new RocksRowStore(folder);
+      RocksRowStore store = new RocksRowStore(folder);
       if (!exist()) Files.createFile(mark);
       return store;
     } catch (StoreFailedException failed) {

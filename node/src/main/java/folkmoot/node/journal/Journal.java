@@ -121,6 +121,10 @@ public final class Journal {
   /** Forget every group of which this is true; nobody has it open, and nobody will. */
   public record DeleteGroups(Predicate<String> dropped) implements Command {}
 
+  /** Checks the next batches on the disk. */
+  public record Scrub(JournalScrub.Cursor from, ActorRef<JournalScrub.Result> replyTo)
+      implements Command {}
+
   /** Write what has been collected. */
   private record Flush() implements Command {}
 
@@ -274,6 +278,7 @@ public final class Journal {
     return Behaviors.receive(Command.class)
         .onMessage(Open.class, open -> attempt(() -> onOpen(open)))
         .onMessage(Read.class, read -> attempt(() -> onRead(read)))
+        .onMessage(Scrub.class, scrub -> attempt(() -> onScrub(scrub)))
         .onMessage(Write.class, write -> attempt(() -> onWriteWhileCollecting(write)))
         .onMessage(Flush.class, flush -> attempt(this::onFlush))
         .onMessage(Tidy.class, tidy -> attempt(this::onTidy))
@@ -294,6 +299,7 @@ public final class Journal {
     return Behaviors.receive(Command.class)
         .onMessage(Open.class, open -> attempt(() -> onOpen(open)))
         .onMessage(Read.class, read -> attempt(() -> onRead(read)))
+        .onMessage(Scrub.class, scrub -> attempt(() -> onScrub(scrub)))
         .onMessage(Write.class, write -> attempt(() -> onWriteWhileSyncing(write)))
         .onMessage(Flush.class, flush -> onFlushWhileSyncing())
         .onMessage(Tidy.class, tidy -> attempt(this::onTidy))
@@ -315,6 +321,7 @@ public final class Journal {
     return Behaviors.receive(Command.class)
         .onMessage(Open.class, open -> attempt(() -> onOpen(open)))
         .onMessage(Read.class, read -> attempt(() -> onRead(read)))
+        .onMessage(Scrub.class, scrub -> attempt(() -> onScrub(scrub)))
         .onMessage(Write.class, write -> attempt(() -> onWriteWhileSyncing(write)))
         .onMessage(Flush.class, flush -> onFlushWhileSyncing())
         .onMessage(Tidy.class, tidy -> attempt(this::onTidy))
@@ -335,6 +342,11 @@ public final class Journal {
     open.replyTo()
         .tell(new Opened(open.group(), log.hardState(), log.log(), damage, log.configurations()));
     room.tell(open.replyTo());
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onScrub(Scrub scrub) throws IOException {
+    scrub.replyTo().tell(segments.scrub(scrub.from()));
     return Behaviors.same();
   }
 

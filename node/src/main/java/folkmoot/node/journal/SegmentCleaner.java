@@ -42,6 +42,10 @@ final class SegmentCleaner {
     this.reader = reader;
   }
 
+  JournalScrub.Result scrub(JournalScrub.Cursor from) throws IOException {
+    return JournalScrub.step(disk, first, writer, from);
+  }
+
   /** True if nobody needs the oldest one. */
   boolean mayGo() {
     return first < firstNeeded();

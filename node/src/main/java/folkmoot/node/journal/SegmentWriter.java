@@ -78,6 +78,10 @@ final class SegmentWriter {
   }
 
   /** Number of the segment to which the next batch goes, if it has room. */
+  long nextBatch() {
+    return nextBatch;
+  }
+
   long segmentNumber() {
     return segment.number();
   }

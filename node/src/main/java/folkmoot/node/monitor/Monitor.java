@@ -104,6 +104,7 @@ public final class Monitor {
       PeerLiveness heartbeats,
       Supplier<Latencies> syncTimes,
       IntSupplier stuckSagas,
+      Supplier<Optional<String>> damage,
       Clock clock,
       Meters meters) {}
 

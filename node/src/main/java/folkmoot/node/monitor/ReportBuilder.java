@@ -129,7 +129,10 @@ final class ReportBuilder {
         NodeReport.Groups.of(replicas, silentReplicas, moving.values()),
         taken.traffic(),
         conflicts(taken),
-        taken.checks().withLostWrite(provisional.latestLoss(nodes::replicas, now)),
+        taken
+            .checks()
+            .withLostWrite(provisional.latestLoss(nodes::replicas, now))
+            .withDamage(node.damage().get()),
         taken.acknowledged());
   }
 

@@ -4,6 +4,7 @@ import folkmoot.node.engine.EngineData;
 import folkmoot.node.engine.LostDataException;
 import folkmoot.node.store.RowStore;
 import folkmoot.node.store.StoreFailedException;
+import folkmoot.node.store.TableFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +37,10 @@ public final class PluginData implements AutoCloseable {
   /** Returns the database of a plug-in. The first call opens it. */
   public RowStore rows(String engine) {
     return new Rows(engine, of(engine).open());
+  }
+
+  public synchronized List<TableFiles> tables() {
+    return byEngine.values().stream().map(EngineData::tables).toList();
   }
 
   private synchronized EngineData of(String engine) {

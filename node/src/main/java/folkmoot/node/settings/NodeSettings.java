@@ -6,6 +6,7 @@ import folkmoot.gateway.server.ConnectionLimit;
 import folkmoot.node.crdt.CrdtSettings;
 import folkmoot.node.journal.JournalSettings;
 import folkmoot.node.raft.RaftEngine;
+import folkmoot.node.scrub.ScrubSettings;
 import folkmoot.node.watch.WatchSettings;
 import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.client.QuorumSize;
@@ -47,6 +48,7 @@ public record NodeSettings(
     JournalSettings journal,
     WatchSettings watch,
     CrdtSettings crdt,
+    ScrubSettings scrub,
     Optional<Thresholds> monitor,
     boolean faults,
     boolean eventLoop,
@@ -80,6 +82,10 @@ public record NodeSettings(
         journal(folkmoot),
         watch(folkmoot),
         crdt(folkmoot),
+        new ScrubSettings(
+            Setting.of(folkmoot, "scrub.interval")
+                .durationOrOff(Duration.ofSeconds(1), Duration.ofDays(7)),
+            Setting.of(folkmoot, "scrub.rate").bytes(1 << 20, 1 << 30)),
         monitor(folkmoot),
         Setting.of(folkmoot, "faults.enabled", "FAULTS_ENABLED").flag(),
         eventLoop(Setting.of(folkmoot, "event-loop")),

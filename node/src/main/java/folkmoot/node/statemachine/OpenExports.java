@@ -2,12 +2,13 @@ package folkmoot.node.statemachine;
 
 import folkmoot.node.store.StateSnapshot;
 import folkmoot.node.store.StateStore;
-import folkmoot.node.store.StoreFailedException;
 import folkmoot.protocol.backup.ExportPage;
 import folkmoot.protocol.backup.ExportRequest;
 import java.time.Duration;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.eventstream.EventStream;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
@@ -22,9 +23,14 @@ final class OpenExports {
 
   private final StateStore store;
   private final TimerScheduler<StateMachine.Command> timers;
+  private final ActorRef<EventStream.Command> events;
   private final SortedMap<Long, Open> open = new TreeMap<>();
 
-  OpenExports(StateStore store, TimerScheduler<StateMachine.Command> timers) {
+  OpenExports(
+      StateStore store,
+      TimerScheduler<StateMachine.Command> timers,
+      ActorRef<EventStream.Command> events) {
+    this.events = events;
     this.store = store;
     this.timers = timers;
   }
@@ -44,9 +50,11 @@ final class OpenExports {
     return switch (request.purpose()) {
       case EXPORT -> found.snapshot().export(request.from(), store.logTime());
       case HASH -> found.snapshot().hash(request.from(), found.logTime());
-      case DISCARD ->
-          throw StoreFailedException.forDamage(
-              "a copy differs from those of the other nodes at index " + request.index(), null);
+      case DISCARD -> {
+        events.tell(new EventStream.Publish<>(new CopyDiffers(request.index())));
+        close(request.id());
+        yield ExportPage.empty(ExportPage.Status.READ, request.index());
+      }
     };
   }
 

@@ -80,7 +80,7 @@ final class StateMachineBehavior {
     this.timers = timers;
     this.stash = stash;
     this.replica = replica;
-    this.exports = new OpenExports(store, timers);
+    this.exports = new OpenExports(store, timers, context.getSystem().eventStream());
     this.reader = new StateReader(store, exports);
     this.reporter = new StateReporter(store, settings.announced(), replica);
     this.flusher = new StateFlusher(store, settings, timers, replica);

@@ -51,6 +51,10 @@ public final class RocksRowStore implements RowStore {
     }
   }
 
+  public TableFiles tables() {
+    return rocks::liveTables;
+  }
+
   private StoreFailedException unreadable(RocksDBException failed) {
     return RocksFailure.of("cannot read the data in " + folder, failed);
   }

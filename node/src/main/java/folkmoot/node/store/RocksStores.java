@@ -218,6 +218,14 @@ public final class RocksStores implements AutoCloseable {
     releaseIfUnused();
   }
 
+  public TableFiles tables() {
+    return this::liveTables;
+  }
+
+  private synchronized List<Path> liveTables() {
+    return closed ? List.of() : TableFiles.of(database);
+  }
+
   Reclaimer reclaimer() {
     return reclaimer;
   }

@@ -75,6 +75,20 @@ public final class StateDirectory {
     syncParent();
   }
 
+  /** Returns where the latest state is kept that has differed from its copies. */
+  public Path replaced() {
+    return folder.resolveSibling(folder.getFileName() + ".replaced");
+  }
+
+  /** Like {@link #putAside}, but keeps the state until an operator removes it. */
+  public void replace() throws IOException {
+    remove(replaced());
+    Files.createDirectories(aside);
+    syncParent();
+    Files.move(folder, replaced(), StandardCopyOption.ATOMIC_MOVE);
+    syncParent();
+  }
+
   /** Nothing is lacking any more: what was put aside is of no use. */
   void rebuilt() throws IOException {
     remove(aside);

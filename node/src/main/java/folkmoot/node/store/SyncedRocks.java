@@ -228,6 +228,16 @@ public final class SyncedRocks implements AutoCloseable {
     }
   }
 
+  /** Returns the table files that are in use; none if the database is closed. */
+  public List<Path> liveTables() {
+    use.readLock().lock();
+    try {
+      return owned.isEmpty() ? List.of() : TableFiles.of(database);
+    } finally {
+      use.readLock().unlock();
+    }
+  }
+
   Reclaimer reclaimer() {
     return reclaimer;
   }

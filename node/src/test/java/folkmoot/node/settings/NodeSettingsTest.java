@@ -13,6 +13,7 @@ import folkmoot.node.raft.RaftSettings.Limits;
 import folkmoot.node.raft.RaftSettings.Memory;
 import folkmoot.node.raft.RaftSettings.Snapshots;
 import folkmoot.node.raft.RaftSettings.Timing;
+import folkmoot.node.scrub.ScrubSettings;
 import folkmoot.node.watch.WatchSettings;
 import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.monitor.Thresholds;
@@ -78,6 +79,7 @@ class NodeSettingsTest {
                 new JournalSettings(16 << 20, 1 << 20, 96 << 20, 64 << 20),
                 WatchSettings.DEFAULT,
                 CrdtSettings.DEFAULT,
+                new ScrubSettings(Optional.of(Duration.ofDays(1)), 16 << 20),
                 Optional.of(
                     new Thresholds(
                         Duration.ofSeconds(1),

@@ -7,6 +7,7 @@ public enum AlertType {
   ORDER_VIOLATION(0, "", Runbook.CONSISTENCY),
   SPLIT_BRAIN(3, "", Runbook.SPLIT_BRAIN),
   WRITE_LOST(0, "", Runbook.SPLIT_BRAIN),
+  COPY_DIFFERS(0, "", Runbook.CONSISTENCY),
   MINORITY(2, "", Runbook.SPLIT_BRAIN),
   NO_LEADER(3, "", Runbook.SPLIT_BRAIN),
   DISK_LOW(0, "", Runbook.REPLICATION_LAG),

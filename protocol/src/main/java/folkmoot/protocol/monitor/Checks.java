@@ -10,16 +10,24 @@ import java.util.Optional;
  * @param firstViolation the first of them in words
  * @param provisionalWrites writes that were acknowledged before they were committed
  * @param lostWrite such a write that a failover lost in the last ten minutes, in words
+ * @param damage a copy that differs or has a wrong checksum, in words; empty below level 9
  */
 public record Checks(
     long strongAnswers,
     long violations,
     Optional<String> firstViolation,
     long provisionalWrites,
-    Optional<String> lostWrite) {
-  public static final Checks NONE = new Checks(0, 0, Optional.empty(), 0, Optional.empty());
+    Optional<String> lostWrite,
+    Optional<String> damage) {
+  public static final Checks NONE =
+      new Checks(0, 0, Optional.empty(), 0, Optional.empty(), Optional.empty());
 
   public Checks withLostWrite(Optional<String> lost) {
-    return new Checks(strongAnswers, violations, firstViolation, provisionalWrites, lost);
+    return new Checks(strongAnswers, violations, firstViolation, provisionalWrites, lost, damage);
+  }
+
+  public Checks withDamage(Optional<String> found) {
+    return new Checks(
+        strongAnswers, violations, firstViolation, provisionalWrites, lostWrite, found);
   }
 }

@@ -258,6 +258,13 @@ final class Diagnosis {
         : clear("order", total(Checks::strongAnswers) + " strong answers were in real-time order.");
   }
 
+  RunbookStep damage() {
+    return ofAlert(
+        "damage",
+        AlertType.COPY_DIFFERS,
+        "Make a backup, check the disk and the memory of the machine, and run `moot verify`. Remove a replaced state when you have examined it.");
+  }
+
   RunbookStep history() {
     List<String> lines =
         assessment.events().stream()

@@ -44,6 +44,10 @@ final class Measurements {
           Measurement.of(
               finding(seen.lastReports(), Checks::lostWrite),
               "No acknowledged write is known to be lost.");
+      case COPY_DIFFERS ->
+          Measurement.of(
+              finding(seen.lastReports(), Checks::damage),
+              "No copy is known to differ or to be damaged.");
       case MINORITY ->
           keyspacesWith(
               Problem.NO_QUORUM,

@@ -67,7 +67,8 @@ public enum Runbook {
               check.links(),
               check.lostWrites(),
               copies.step());
-      case CONSISTENCY -> List.of(check.order(), copies.step(), check.votes(), check.history());
+      case CONSISTENCY ->
+          List.of(check.order(), copies.step(), check.votes(), check.history(), check.damage());
       case CONTENTION -> List.of(check.conflicts(), check.hotKeys());
       case STUCK_SAGAS -> List.of(check.stuckSagas());
       case CAPACITY -> List.of(check.crdtMemory(), check.diskSpace());

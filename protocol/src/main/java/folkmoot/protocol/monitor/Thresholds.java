@@ -21,7 +21,14 @@ public record Thresholds(
       case STALE_READS -> stalePercent;
       case SAGA_STUCK, CRDT_MEMORY -> 0;
       case HOT_KEY -> keyWritesPerSecond;
-      case SPLIT_BRAIN, ORDER_VIOLATION, WRITE_LOST, MINORITY, NO_LEADER, DISK_LOW, NO_REDUNDANCY ->
+      case SPLIT_BRAIN,
+          ORDER_VIOLATION,
+          WRITE_LOST,
+          COPY_DIFFERS,
+          MINORITY,
+          NO_LEADER,
+          DISK_LOW,
+          NO_REDUNDANCY ->
           0;
     };
   }

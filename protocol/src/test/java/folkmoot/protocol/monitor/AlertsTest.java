@@ -39,9 +39,11 @@ class AlertsTest {
   private void cause(AlertType type) {
     switch (type) {
       case ORDER_VIOLATION ->
-          cluster.node(2).checks = new Checks(9, 1, Optional.of("Old."), 0, Optional.empty());
+          cluster.node(2).checks =
+              new Checks(9, 1, Optional.of("Old."), 0, Optional.empty(), Optional.empty());
       case SPLIT_BRAIN -> cluster.replica(2, GROUP, 6, 2);
       case WRITE_LOST -> cluster.node(2).checks = Checks.NONE.withLostWrite(Optional.of("Lost."));
+      case COPY_DIFFERS -> cluster.node(2).checks = Checks.NONE.withDamage(Optional.of("Other."));
       case MINORITY -> cluster.cut(1, 2);
       case NO_LEADER -> cluster.replica(1, GROUP, 8, 0);
       case SAGA_STUCK -> cluster.node(3).stuckSagas = Optional.of(1);

@@ -6,30 +6,25 @@ import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.StepGate;
-import folkmoot.protocol.backup.ExportKind;
+import folkmoot.gateway.verify.CopyHashes;
+import folkmoot.gateway.verify.GroupVerification;
 import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.catalog.Keyspace;
-import folkmoot.protocol.client.ClientReply;
-import folkmoot.protocol.client.Operation;
-import folkmoot.protocol.client.ReadLevel;
-import folkmoot.protocol.engine.EngineType;
-import folkmoot.protocol.metrics.MeterFamily;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
+import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Serves {@code POST /v1/keyspaces/{name}/verify}: it compares one partition after the other. */
 final class VerifyRoute {
-  private static final Logger LOG = LoggerFactory.getLogger(VerifyRoute.class);
-
   private final RouteDependencies shared;
   private final StepGate gate;
   private final Semaphore running = new Semaphore(1);
@@ -41,20 +36,8 @@ final class VerifyRoute {
 
   CompletionStage<HttpResponse> serve(RequestInfo request, Keyspace keyspace, Duration timeout)
       throws BadRequest {
-    EngineType type =
-        shared
-            .behind()
-            .keyspaces()
-            .types()
-            .of(keyspace)
-            .filter(known -> known.exportKind().equals(Optional.of(ExportKind.SNAPSHOT)))
-            .orElseThrow(
-                () ->
-                    BadRequest.notOfferedBy(
-                        "A verification", keyspace.settings().strategy(), List.of()));
-    Run run =
-        new Run(
-            request.in(keyspace), keyspace, type.maxFaultyNodes(keyspace.settings()) > 0, timeout);
+    if (!GroupVerification.isOffered(gate.keyspaces(), keyspace))
+      throw BadRequest.notOfferedBy("A verification", keyspace.settings().strategy(), List.of());
     return gate.require(
         ExportRequest.VERIFY_LEVEL,
         request,
@@ -63,120 +46,77 @@ final class VerifyRoute {
           if (!running.tryAcquire())
             throw new BadRequest(
                 429, "This node runs one verification at a time", "verification_running");
-          return run.next().whenComplete((response, failure) -> running.release());
+          return next(request.in(keyspace), keyspace, timeout, new ArrayList<>())
+              .whenComplete((response, failure) -> running.release());
         });
   }
 
-  private Optional<ExportKind> exportKind(Keyspace keyspace) {
-    return shared.behind().keyspaces().types().of(keyspace).flatMap(EngineType::exportKind);
+  private CompletionStage<HttpResponse> next(
+      RequestInfo request,
+      Keyspace keyspace,
+      Duration timeout,
+      List<GroupVerification.Compared> done) {
+    if (done.size() == keyspace.groups().size())
+      return CompletableFuture.completedFuture(answer(request, keyspace, done));
+    UUID id = UUID.randomUUID();
+    GroupVerification.Request asked =
+        new GroupVerification.Request(
+            keyspace,
+            keyspace.groups().get(done.size()),
+            id.getLeastSignificantBits(),
+            done.stream().allMatch(group -> group.rebuilding().isEmpty()),
+            RequestOptions.of(timeout, true, request.requestId()));
+    CompletableFuture<GroupVerification.Result> result = new CompletableFuture<>();
+    shared
+        .system()
+        .systemActorOf(
+            GroupVerification.create(
+                shared.behind().store(), System::nanoTime, asked, result::complete),
+            "verification-" + id,
+            Props.empty());
+    return result.thenCompose(
+        ended -> {
+          if (ended instanceof GroupVerification.Refused refused)
+            return CompletableFuture.completedFuture(
+                shared.answers().failure(request, refused.answer()));
+          done.add((GroupVerification.Compared) ended);
+          return next(request, keyspace, timeout, done);
+        });
   }
 
-  private final class Run {
-    private final RequestInfo request;
-    private final Keyspace keyspace;
-    private final boolean ordersReads;
-    private final Duration timeout;
-    private final List<String> groups = new ArrayList<>();
-    private boolean isEqual = true;
-    private boolean hasRebuilt;
+  private HttpResponse answer(
+      RequestInfo request, Keyspace keyspace, List<GroupVerification.Compared> groups) {
+    byte[] list =
+        groups.stream()
+            .map(VerifyRoute::json)
+            .collect(Collectors.joining(",", "[", "]"))
+            .getBytes(StandardCharsets.UTF_8);
+    return shared
+        .responses()
+        .json(
+            request,
+            200,
+            new JsonWriter(list.length + 100)
+                .field("keyspace", keyspace.name())
+                .field("equal", groups.stream().allMatch(group -> group.copies().areEqual()))
+                .raw("groups", list));
+  }
 
-    Run(RequestInfo request, Keyspace keyspace, boolean ordersReads, Duration timeout) {
-      this.request = request;
-      this.keyspace = keyspace;
-      this.ordersReads = ordersReads;
-      this.timeout = timeout;
+  private static String json(GroupVerification.Compared group) {
+    CopyHashes copies = group.copies();
+    JsonWriter byNode = new JsonWriter(200);
+    for (String node : copies.members()) {
+      Long hash = copies.hashes().get(node);
+      byNode.field(node, hash == null ? null : HexFormat.of().toHexDigits(hash));
     }
-
-    CompletionStage<HttpResponse> next() {
-      if (groups.size() == keyspace.groups().size())
-        return CompletableFuture.completedFuture(answer());
-      Keyspace.Group group = keyspace.groups().get(groups.size());
-      GroupVerification verification = new GroupVerification(shared, group, timeout);
-      return verification
-          .run(ordersReads, RequestOptions.of(timeout, true, request.requestId()))
-          .thenCompose(
-              failure -> {
-                if (failure.isPresent())
-                  return CompletableFuture.completedFuture(
-                      shared.answers().failure(request, failure.get()));
-                Optional<String> outlier = verification.outlier().filter(node -> !hasRebuilt);
-                return outlier
-                    .map(this::canRebuild)
-                    .orElse(CompletableFuture.completedFuture(false))
-                    .thenCompose(
-                        can -> {
-                          end(verification, outlier.filter(node -> can));
-                          return next();
-                        });
-              })
-          .whenComplete(
-              (response, failure) -> {
-                if (failure != null) verification.end(Optional.empty());
-              });
-    }
-
-    private void end(GroupVerification verification, Optional<String> rebuilt) {
-      hasRebuilt |= rebuilt.isPresent();
-      isEqual &= verification.isEqual();
-      verification.end(rebuilt);
-      String json = new String(verification.json(rebuilt), StandardCharsets.UTF_8);
-      groups.add(json);
-      String outcome =
-          verification.isEqual() ? "equal" : verification.differs() ? "different" : "incomplete";
-      MeterFamily.of(shared.behind().meters(), "folkmoot_verify_", "outcome", outcome)
-          .counter("groups_total", "Groups whose copies this node has compared, by outcome.")
-          .add(1);
-      if (verification.differs()) LOG.error("the copies of a group differ: {}", json);
-    }
-
-    /**
-     * A node rebuilds all its groups with a log at once, so each needs another copy that serves.
-     */
-    private CompletionStage<Boolean> canRebuild(String node) {
-      CompletionStage<Boolean> can = CompletableFuture.completedFuture(true);
-      for (Keyspace each : gate.keyspaces().all())
-        for (Keyspace.Group group : each.groups()) {
-          if (!group.isAt(node)
-              || exportKind(each).filter(kind -> kind != ExportKind.SNAPSHOT).isPresent()) continue;
-          can =
-              can.thenCompose(
-                  soFar ->
-                      soFar
-                          ? isServedWithout(node, group)
-                          : CompletableFuture.completedFuture(false));
-        }
-      return can;
-    }
-
-    private CompletionStage<Boolean> isServedWithout(String node, Keyspace.Group group) {
-      CompletionStage<Boolean> isServed = CompletableFuture.completedFuture(false);
-      Operation probe = new Operation.Read("-", ReadLevel.EVENTUAL, 0);
-      for (String other : group.settledNodes())
-        if (!other.equals(node))
-          isServed =
-              isServed.thenCombine(
-                  shared
-                      .submitter()
-                      .readAt(group.id(), other, probe, timeout)
-                      .thenApply(PartitionRequest::reply),
-                  (soFar, reply) ->
-                      soFar
-                          || reply instanceof ClientReply.Found
-                          || reply instanceof ClientReply.Absent);
-      return isServed;
-    }
-
-    private HttpResponse answer() {
-      byte[] list = ("[" + String.join(",", groups) + "]").getBytes(StandardCharsets.UTF_8);
-      return shared
-          .responses()
-          .json(
-              request,
-              200,
-              new JsonWriter(list.length + 100)
-                  .field("keyspace", keyspace.name())
-                  .field("equal", isEqual)
-                  .raw("groups", list));
-    }
+    return new String(
+        new JsonWriter(400)
+            .field("group", copies.group())
+            .field("index", copies.index())
+            .field("equal", copies.areEqual())
+            .raw("hashes", byNode.toBytes())
+            .field("rebuilding", group.rebuilding().orElse(null))
+            .toBytes(),
+        StandardCharsets.UTF_8);
   }
 }

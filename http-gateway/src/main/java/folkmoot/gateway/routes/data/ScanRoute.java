@@ -18,6 +18,7 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.engine.EngineType;
+import folkmoot.protocol.metrics.Counter;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -25,7 +26,11 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Reads or deletes a range of keys, a page at a time. */
 public record ScanRoute(
-    GatewaySettings settings, StoreCalls gateway, DataAnswers answers, StepGate gate) {
+    GatewaySettings settings,
+    StoreCalls gateway,
+    DataAnswers answers,
+    StepGate gate,
+    Counter deletedKeys) {
   private static final List<String> OF_DELETION = List.of("prefix", "from", "to", "w", "timeout");
 
   /**
@@ -81,6 +86,10 @@ public record ScanRoute(
         allowed ->
             gateway
                 .deleteRange(request, prefix, bounds, concern, asked, key)
-                .thenApply(result -> answers.deleteRange(request, result)));
+                .thenApply(
+                    result -> {
+                      deletedKeys.add(result.deleted());
+                      return answers.deleteRange(request, result);
+                    }));
   }
 }

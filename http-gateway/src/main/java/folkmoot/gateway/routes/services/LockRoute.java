@@ -21,6 +21,10 @@ import folkmoot.protocol.data.Counters;
 import folkmoot.protocol.data.StepResult;
 import folkmoot.protocol.lock.LockRule;
 import folkmoot.protocol.lock.QueueRule;
+import folkmoot.protocol.metrics.Counter;
+import folkmoot.protocol.metrics.Distribution;
+import folkmoot.protocol.metrics.Gauge;
+import folkmoot.protocol.metrics.MeterFamily;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -64,7 +68,17 @@ public final class LockRoute {
   private final RouteDependencies shared;
   private final KeyPoller poller;
 
+  private final Gauge waiters;
+  private final Distribution waits;
+  private final Counter forced;
+  private int waiterCount;
+
   LockRoute(RouteDependencies shared, KeyPoller poller) {
+    MeterFamily meters = MeterFamily.of(shared.behind().meters(), "folkmoot_locks_");
+    this.waiters = meters.gauge("waiters", "Requests at this node that wait for a lock.");
+    this.waits = meters.seconds("wait", "Time that a request has spent in the queue of a lock.");
+    this.forced =
+        meters.counter("forced", "Held locks that an administrator has freed at this node.");
     this.shared = shared;
     this.poller = poller;
   }
@@ -156,6 +170,8 @@ public final class LockRoute {
 
   private CompletionStage<Optional<Answer>> queue(LockWaiter.Request waiting, long index) {
     CompletableFuture<Optional<Answer>> last = new CompletableFuture<>();
+    long began = System.nanoTime();
+    countWaiters(1);
     ServiceClient client =
         new ServiceClient(shared.behind().store(), shared.behind().watches()::tell);
     shared
@@ -164,7 +180,16 @@ public final class LockRoute {
             LockWaiter.create(client, QueueRule.STANDARD, waiting, index, last::complete),
             "lock-waiter-" + UUID.randomUUID(),
             Props.empty());
-    return last;
+    return last.whenComplete(
+        (answer, failure) -> {
+          countWaiters(-1);
+          waits.record(System.nanoTime() - began);
+        });
+  }
+
+  private synchronized void countWaiters(int change) {
+    waiterCount += change;
+    waiters.set(waiterCount);
   }
 
   private static Optional<LockHolder> holder(ClientReply.Ran refused) {
@@ -217,7 +242,7 @@ public final class LockRoute {
         ran -> ran.succeeded() ? request.answer(200, lease.granted(token)) : lost(request));
   }
 
-  private static CompletionStage<HttpResponse> release(ServiceRequest request, String name)
+  private CompletionStage<HttpResponse> release(ServiceRequest request, String name)
       throws BadRequest {
     request.query().allow(TOKEN, "force");
     if (request.query().flag("force", false)) return force(request, name);
@@ -231,19 +256,19 @@ public final class LockRoute {
                 : lost(request));
   }
 
-  private static CompletionStage<HttpResponse> force(ServiceRequest request, String name)
+  private CompletionStage<HttpResponse> force(ServiceRequest request, String name)
       throws BadRequest {
     request.query().allow("force");
     request.info().clearance().require(AccessRole.ADMIN, Keyspace.SERVICES);
     return request.write(
         QueueRule.STANDARD.force(name),
         Idempotency.of(request.info(), "force", name, new byte[0]),
-        ran ->
-            request.answer(
-                200,
-                new JsonWriter(40)
-                    .field("success", true)
-                    .field("wasHeld", ran.results().get(0).found())));
+        ran -> {
+          boolean wasHeld = ran.results().get(0).found();
+          if (wasHeld) forced.add(1);
+          return request.answer(
+              200, new JsonWriter(40).field("success", true).field("wasHeld", wasHeld));
+        });
   }
 
   private static CompletionStage<HttpResponse> lost(ServiceRequest request) {

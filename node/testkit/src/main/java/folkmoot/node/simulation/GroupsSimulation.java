@@ -48,7 +48,9 @@ public final class GroupsSimulation extends SimulationDriver {
     /** Users wait in the queue of a lock. */
     QUEUE,
     /** The replicas of keyspaces are changed. */
-    ALTER
+    ALTER,
+    /** Ranges of keys with tags are scanned and deleted, and copies are compared. */
+    RANGES
   }
 
   /**
@@ -90,6 +92,10 @@ public final class GroupsSimulation extends SimulationDriver {
 
     public static Plan withLockQueue() {
       return of(1, Duration.ofSeconds(10), false, true, Extra.QUEUE);
+    }
+
+    public static Plan withRanges() {
+      return of(1, Duration.ofSeconds(10), false, false, Extra.RANGES);
     }
 
     public static Plan withAlteredKeyspaces() {
@@ -203,6 +209,9 @@ public final class GroupsSimulation extends SimulationDriver {
                 services.begin(
                     new ServicesWorld(world, cluster, catalogs, invariants, lots.of("services", 0)),
                     plan.extra() == Extra.QUEUE));
+    if (plan.extra() == Extra.RANGES)
+      new RangeJudge(new ServicesWorld(world, cluster, catalogs, invariants, lots.of("ranges", 0)))
+          .begin();
     go(plan.faulty());
   }
 

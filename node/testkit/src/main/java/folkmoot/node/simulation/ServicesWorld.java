@@ -60,8 +60,12 @@ record ServicesWorld(
     around.time().laterForNobody(delay.toNanos(), action);
   }
 
-  private Optional<SimulatedNode> anyNode() {
+  Optional<SimulatedNode> anyNode() {
     return cluster.node(cluster.members().get(chance.nextInt(cluster.members().size())));
+  }
+
+  void tellCatalog(CatalogRequest request) {
+    anyNode().ifPresent(node -> node.actors.tellCatalog(new Keyspaces.Asked(request)));
   }
 
   /** Has the keyspace of the services created, and then runs an action. */
@@ -71,12 +75,7 @@ record ServicesWorld(
       action.run();
       return;
     }
-    anyNode()
-        .ifPresent(
-            node ->
-                node.actors.tellCatalog(
-                    new Keyspaces.Asked(
-                        new CatalogRequest.EnableSteps(true, TIMEOUT, system().nobody()))));
+    tellCatalog(new CatalogRequest.EnableSteps(true, TIMEOUT, system().nobody()));
     within(300, () -> whenEnabled(action));
   }
 

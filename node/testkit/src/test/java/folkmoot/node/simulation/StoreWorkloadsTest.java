@@ -70,6 +70,12 @@ class StoreWorkloadsTest {
         .contains("crash", "keyspace_altered");
   }
 
+  @Test
+  void rangesAreExactAndSoundCopiesAreEqual() {
+    assertThat(faultsOf(4, seed -> GroupsSimulation.run(seed, GroupsSimulation.Plan.withRanges())))
+        .contains("crash", "range_scanned", "range_deleted", "copies_equal");
+  }
+
   static Stream<MutantHunt> hunts() {
     var objects =
         new MutationTarget<>(

@@ -1,0 +1,101 @@
+package folkmoot.node;
+
+import com.typesafe.config.Config;
+import folkmoot.node.settings.NodeSettings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.SortedSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs a node until it is stopped or fails, and starts it again whenever that repairs it. */
+public final class NodeSupervisor {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeSupervisor.class);
+
+  private final Config config;
+  private final Consumer<RunningNode> onStart;
+  private volatile CompletableFuture<ExitReason> ending = new CompletableFuture<>();
+  private volatile boolean isStopped;
+
+  /**
+   * Creates a supervisor that has not started its node yet.
+   *
+   * @param onStart is told of each start, when the HTTP server listens
+   */
+  public NodeSupervisor(Config config, Consumer<RunningNode> onStart) {
+    this.config = config;
+    this.onStart = onStart;
+  }
+
+  /** Makes {@link #run} stop the node in good order. Any thread may call it. */
+  public void stop() {
+    isStopped = true;
+    ending.complete(new ExitReason.Stopped());
+  }
+
+  /**
+   * Runs the node on this thread, and returns when nothing of it is left.
+   *
+   * @throws folkmoot.node.settings.RefusedSetting if a setting is not allowed
+   * @throws IOException if its folder or a port cannot be used
+   */
+  public ExitReason run() throws IOException {
+    NodeSettings settings = NodeSettings.read(config);
+    while (true) {
+      ExitReason how = runOnce();
+      if (how instanceof ExitReason.RestartEmpty empty)
+        startEmpty(settings.dataDir(), empty.reason());
+      else if (how instanceof ExitReason.RestartJoining joining)
+        startJoining(settings, joining.addresses());
+      else if (how instanceof ExitReason.StateDamaged)
+        DataDirectory.state(settings.dataDir()).putAside();
+      else if (how instanceof ExitReason.StateDiffers)
+        DataDirectory.state(settings.dataDir()).replace();
+      else if (!(how instanceof ExitReason.Restart)) return how;
+      if (isStopped) return new ExitReason.Stopped();
+    }
+  }
+
+  private ExitReason runOnce() throws IOException {
+    try {
+      RunningNode node = RunningNode.start(config);
+      ending = node.ending();
+      if (isStopped) stop();
+      onStart.accept(node);
+      ExitReason how = ending.join();
+      close(node, how instanceof ExitReason.Stopped || how instanceof ExitReason.Planned);
+      return how instanceof ExitReason.Planned planned ? planned.then() : how;
+    } catch (RunningNode.EndedAtStart early) {
+      return early.how() instanceof ExitReason.Planned planned ? planned.then() : early.how();
+    }
+  }
+
+  /** Moves the data aside, because the node must not vote again under its former identity. */
+  private static void startEmpty(Path folder, String reason) throws IOException {
+    Path aside = DataDirectory.putAside(folder);
+    LOG.error("{}; the node comes back as an observer, its former data is in {}", reason, aside);
+  }
+
+  private static void startJoining(NodeSettings settings, SortedSet<String> addresses)
+      throws IOException {
+    JoinFile.write(settings.dataDir(), addresses);
+    startEmpty(
+        settings.dataDir(),
+        "this node has founded a cluster on an empty data folder, but it is a member of the cluster at "
+            + String.join(", ", addresses)
+            + ": give it JOIN, and run `moot node replace "
+            + settings.where().nodeId()
+            + "`");
+  }
+
+  private static void close(RunningNode node, boolean inGoodOrder) {
+    try {
+      if (inGoodOrder) node.stop();
+      else node.release();
+    } catch (IOException | RuntimeException failed) {
+      LOG.error("the node did not close in good order", failed);
+    }
+  }
+}
