@@ -76,6 +76,13 @@ class ScrubTest {
           () -> IntStream.range(0, 3).anyMatch(node -> counts(nodes, node, equal, 2)));
       assertThat(alerts(nodes, 0)).contains("No copy is known to differ");
 
+      damage(2, "journal", ".log");
+      assertThat(nodes.awaitEnd(2))
+          .isInstanceOfSatisfying(
+              ExitReason.Planned.class,
+              planned -> assertThat(planned.then()).isInstanceOf(ExitReason.Restart.class));
+      nodes.start(2);
+
       nodes.restart(1);
       damage(1, "state", ".sst");
       assertThat(nodes.awaitEnd(1))
@@ -83,11 +90,9 @@ class ScrubTest {
               ExitReason.Planned.class,
               planned -> assertThat(planned.then()).isInstanceOf(ExitReason.StateDamaged.class));
 
-      damage(2, "journal", ".log");
-      assertThat(nodes.awaitEnd(2))
-          .isInstanceOfSatisfying(
-              ExitReason.Planned.class,
-              planned -> assertThat(planned.then()).isInstanceOf(ExitReason.Restart.class));
+      damage(0, "journal", ".log");
+      LocalNodes.await(
+          "the last majority stays", () -> alerts(nodes, 0).contains("Nothing was changed"));
     }
   }
 

@@ -189,7 +189,11 @@ public final class GroupVerification {
     Next asked = hashed.asked();
     String node = asked.node();
     long now = nanos.getAsLong();
-    ExportPage page = page(hashed.answer()).orElse(null);
+    // The gateway asks its own copy in place of one that cannot serve.
+    boolean isOfNode =
+        hashed.answer().clientReply().orElse(null) instanceof ClientReply.Page scan
+            && scan.served().nodeId().equals(node);
+    ExportPage page = isOfNode ? page(hashed.answer()).orElse(null) : null;
     if (page == null || page.status() != ExportPage.Status.READ) {
       // A follower may not have applied the checkpoint yet.
       if (now - asked.progressNanos() >= request.options().timeout().toNanos()) return done(node);

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 
 /**
  * Finds out whether a node may give up its log or its state. It does that for all its groups with a
- * log at once, so each of them needs another copy that serves.
+ * log at once, so each of them needs a majority that serves without it.
  */
 public final class OtherCopies {
   private static final Operation PROBE = new Operation.Read("-", ReadLevel.EVENTUAL, 0);
@@ -34,7 +34,10 @@ public final class OtherCopies {
     this.caller = caller;
   }
 
-  /** Tells the caller, on any thread, whether other nodes serve all that this node has. */
+  /**
+   * Tells the caller, on any thread, whether majorities of other nodes serve all that this node
+   * has.
+   */
   public static void serve(
       StoreClient store, String node, Duration timeout, Consumer<Boolean> caller) {
     OtherCopies copies = new OtherCopies(store, node, timeout, caller);
@@ -57,28 +60,35 @@ public final class OtherCopies {
 
   private void next() {
     Keyspace.Group group = groups.poll();
-    if (group == null) caller.accept(true);
-    else ask(group, group.settledNodes().stream().filter(other -> !other.equals(node)).toList());
-  }
-
-  private void ask(Keyspace.Group group, List<String> others) {
-    if (others.isEmpty()) {
-      caller.accept(false);
+    if (group == null) {
+      caller.accept(true);
       return;
     }
-    store.submitAt(
-        group.id(),
-        others.get(0),
-        PROBE,
-        timeout,
-        answer -> {
-          if (isServed(answer)) next();
-          else ask(group, others.subList(1, others.size()));
-        });
+    List<String> others =
+        group.settledNodes().stream().filter(other -> !other.equals(node)).toList();
+    ask(group, others, group.settledNodes().size() / 2 + 1);
   }
 
-  private static boolean isServed(Answer answer) {
+  private void ask(Keyspace.Group group, List<String> others, int needed) {
+    if (needed == 0) next();
+    else if (others.size() < needed) caller.accept(false);
+    else
+      store.submitAt(
+          group.id(),
+          others.get(0),
+          PROBE,
+          timeout,
+          answer ->
+              ask(
+                  group,
+                  others.subList(1, others.size()),
+                  isServed(answer, others.get(0)) ? needed - 1 : needed));
+  }
+
+  /** The gateway asks its own copy in place of one that cannot serve. */
+  private static boolean isServed(Answer answer, String asked) {
     ClientReply reply = answer.clientReply().orElse(null);
-    return reply instanceof ClientReply.Found || reply instanceof ClientReply.Absent;
+    return (reply instanceof ClientReply.Found found && found.served().nodeId().equals(asked))
+        || (reply instanceof ClientReply.Absent absent && absent.served().nodeId().equals(asked));
   }
 }

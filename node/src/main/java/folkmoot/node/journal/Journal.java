@@ -122,7 +122,7 @@ public final class Journal {
   public record DeleteGroups(Predicate<String> dropped) implements Command {}
 
   /** Checks the next batches on the disk. */
-  public record Scrub(JournalScrub.Cursor from, ActorRef<JournalScrub.Result> replyTo)
+  record Scrub(JournalScrub.Cursor from, ActorRef<JournalScrub.Result> replyTo)
       implements Command {}
 
   /** Write what has been collected. */

@@ -2,6 +2,7 @@ package folkmoot.node.journal;
 
 import java.io.IOException;
 import java.util.Optional;
+import org.apache.pekko.actor.typed.ActorRef;
 
 /** Checks the batches of the journal a few at a time, as the next start would. */
 public final class JournalScrub {
@@ -26,6 +27,11 @@ public final class JournalScrub {
   public record Result(long bytes, Optional<Cursor> next, Optional<String> damage) {}
 
   private JournalScrub() {}
+
+  /** Asks the journal for one step. Unlike its other messages, this is no published API. */
+  public static Journal.Command request(Cursor from, ActorRef<Result> replyTo) {
+    return new Journal.Scrub(from, replyTo);
+  }
 
   /** Checks the next batches. Segments before {@code first} are gone. */
   static Result step(Disk disk, long first, SegmentWriter writer, Cursor from) throws IOException {

@@ -123,7 +123,7 @@ public final class Scrubber {
   }
 
   private Behavior<Command> readLog(JournalScrub.Cursor from) {
-    node.journal().tell(new Journal.Scrub(from, logResults));
+    node.journal().tell(JournalScrub.request(from, logResults));
     return Behaviors.same();
   }
 
@@ -176,8 +176,7 @@ public final class Scrubber {
 
   private Behavior<Command> onChecked(Checked checked) {
     if (checked.othersServe()) checked.repair().accept(checked.damage());
-    else
-      report(checked.damage(), "Nothing was changed, since other nodes do not serve all its data.");
+    else report(checked.damage(), "Nothing was changed, since its partitions need this node.");
     return Behaviors.same();
   }
 
