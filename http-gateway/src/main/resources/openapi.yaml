@@ -50,6 +50,7 @@ paths:
       - $ref: "#/components/parameters/timeout"
       - $ref: "#/components/parameters/forward"
       - $ref: "#/components/parameters/idempotencyKey"
+      - $ref: "#/components/parameters/attemptAge"
       - $ref: "#/components/parameters/ifMatch"
       - $ref: "#/components/parameters/ifNoneMatch"
     get:
@@ -124,6 +125,7 @@ paths:
       - $ref: "#/components/parameters/timeout"
       - $ref: "#/components/parameters/forward"
       - $ref: "#/components/parameters/idempotencyKey"
+      - $ref: "#/components/parameters/attemptAge"
       - $ref: "#/components/parameters/ifMatch"
       - $ref: "#/components/parameters/ifNoneMatch"
       - name: X-Causal-Context
@@ -288,6 +290,7 @@ paths:
       parameters:
         - $ref: "#/components/parameters/w"
         - $ref: "#/components/parameters/idempotencyKey"
+        - $ref: "#/components/parameters/attemptAge"
       responses:
         "200":
           description: Repeat the request, with a new Idempotency-Key, while `more` is true.
@@ -360,6 +363,7 @@ paths:
       - $ref: "#/components/parameters/timeout"
       - $ref: "#/components/parameters/forward"
       - $ref: "#/components/parameters/idempotencyKey"
+      - $ref: "#/components/parameters/attemptAge"
     post:
       summary: >-
         Add to a key, by default 1. A key that is not there counts as 0; a whole number is one however it is written (1.0, 1e0),
@@ -456,6 +460,7 @@ paths:
       - $ref: "#/components/parameters/timeout"
       - $ref: "#/components/parameters/forward"
       - $ref: "#/components/parameters/idempotencyKey"
+      - $ref: "#/components/parameters/attemptAge"
     post:
       summary: >-
         Do one list of steps if all comparisons hold, else the other; all or none, at one place in the order of all writes.
@@ -654,6 +659,7 @@ paths:
       - $ref: "#/components/parameters/timeout"
       - $ref: "#/components/parameters/forward"
       - $ref: "#/components/parameters/idempotencyKey"
+      - $ref: "#/components/parameters/attemptAge"
     post:
       summary: Set several keys, all or none. At most 10 000 of them and 1 MiB in all, unless set otherwise.
       operationId: batch
@@ -709,12 +715,33 @@ paths:
         "429": { $ref: "#/components/responses/Busy" }
         "503": { $ref: "#/components/responses/Unserved" }
         "504": { description: No answer before the deadline. }
+  /v1/multi:
+    post:
+      summary: Run up to 256 independent requests about data.
+      description: >-
+        Each line of the body is an object with `id` (a whole number), `method`, `path` with its query, and optionally
+        `headers` (an object) and `body` (a string). The lines are not atomic, and have no order.
+      operationId: runMany
+      requestBody:
+        required: true
+        content: { application/x-ndjson: { schema: { type: string } } }
+      responses:
+        "200":
+          description: A line for each request as it ends, with `id`, `status`, `headers` and `body`.
+          content: { application/x-ndjson: { schema: { type: string } } }
+        "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/OtherPage" }
+        "408": { $ref: "#/components/responses/TooSlow" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/OtherForm" }
+        "429": { $ref: "#/components/responses/Busy" }
   /v1/keyspaces/{keyspace}/verify:
     parameters:
       - $ref: "#/components/parameters/keyspace"
       - $ref: "#/components/parameters/timeout"
     post:
-      summary: Compare all copies of a keyspace with a log, and rebuild one that differs from all others.
+      summary: Compare all copies of a keyspace with a log, and rebuild one that differs from a majority.
       description: The timeout is for each step. The whole request may take minutes.
       operationId: verifyKeyspace
       responses:
@@ -756,6 +783,7 @@ paths:
         description: With an empty body, gives all keys of the partition versions that no cluster has given before. Not for _services.
         schema: { type: string, enum: [new] }
       - $ref: "#/components/parameters/idempotencyKey"
+      - $ref: "#/components/parameters/attemptAge"
     post:
       summary: Write at most 1000 records of an export to a Raft or PBFT partition, all or none.
       operationId: importRecords
@@ -1863,6 +1891,13 @@ components:
         for `w` and `timeout`. It is the value of the header as it stands - with quotes around it, as a structured field has them
         (RFC 8941), it is another key than without. It is remembered for 10 minutes, of the latest 100 000 keys, unless set otherwise.
       schema: { type: string, minLength: 1, maxLength: 255, pattern: "^[!-~]+$" }
+    attemptAge:
+      name: X-Attempt-Age
+      in: header
+      description: >-
+        For a repetition with an `Idempotency-Key`: the milliseconds since the first attempt. If the key may have been
+        forgotten since, the answer is 504 `idempotency_key_forgotten`, and this attempt is not applied.
+      schema: { type: integer, format: int64, minimum: 0 }
     ifMatch:
       name: If-Match
       in: header
@@ -2293,8 +2328,8 @@ components:
       type: object
       required: [error, code, success, achievedQuorum, outcome, reason]
       properties:
-        error: { const: Write quorum not reached }
-        code: { const: write_quorum_not_reached }
+        error: { type: string }
+        code: { enum: [write_quorum_not_reached, idempotency_key_forgotten] }
         success: { const: false }
         achievedQuorum: { const: false }
         outcome: { const: unknown }

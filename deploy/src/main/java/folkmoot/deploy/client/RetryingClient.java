@@ -125,6 +125,15 @@ public final class RetryingClient implements Closeable {
     }
   }
 
+  /**
+   * Makes one attempt without an idempotency key. Without an answer, the next goes to another node.
+   */
+  public Optional<HttpAnswer> once(String method, String path, byte[] body) {
+    Optional<HttpAnswer> answer = attempt(method, path, body, Map.of()).answer().map(Reply::answer);
+    if (answer.isEmpty()) moveOn();
+    return answer;
+  }
+
   private Map<String, String> headers(String key, Map<String, String> more) {
     Map<String, String> headers = new TreeMap<>(more);
     if (takesKeys) headers.putIfAbsent(KEY_HEADER, key);
@@ -165,7 +174,12 @@ public final class RetryingClient implements Closeable {
    * @throws Failure when patience ends; its code tells whether the attempts may be applied
    */
   public HttpAnswer insist(String method, String path, byte[] body) {
-    Delivery delivery = deliver(method, path, body);
+    return insist(method, path, body, Map.of());
+  }
+
+  /** The same with more headers. */
+  public HttpAnswer insist(String method, String path, byte[] body, Map<String, String> more) {
+    Delivery delivery = deliver(method, path, body, more);
     if (delivery.settled()) return delivery.last().orElseThrow().answer();
     throw Failure.of(
         delivery.code(),

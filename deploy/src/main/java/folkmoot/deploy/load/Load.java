@@ -117,8 +117,9 @@ final class Load {
     RetryingClient client = idle.remove();
     try {
       long skipped = 0;
-      for (List<Line> part : settings.destination().split(batch.lines().values()))
-        if (!deliver(client, part).ok()) skipped += singly(part, client);
+      List<List<Line>> parts = List.copyOf(settings.destination().split(batch.lines().values()));
+      for (List<Line> refused : new Shipper(settings.destination(), client).refusedOf(parts))
+        skipped += singly(refused, client);
       tally.loaded.addAndGet(batch.count() - skipped);
       watermark.acknowledged(batch);
     } finally {

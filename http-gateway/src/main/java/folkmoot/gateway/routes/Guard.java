@@ -8,6 +8,7 @@ import folkmoot.gateway.routes.common.AccessRefusal;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Clearance;
 import folkmoot.gateway.routes.common.EventStream;
+import folkmoot.gateway.routes.common.InnerRequests;
 import folkmoot.gateway.routes.common.OriginRule;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Right;
@@ -59,7 +60,7 @@ final class Guard {
   /** Fills in the {@link Clearance} of a request, or refuses the request. */
   void admit(HttpRequest head, RequestInfo request, Route route) throws BadRequest {
     Clearance clearance = request.clearance();
-    if (file.isEmpty()) {
+    if (file.isEmpty() || head.getAttribute(InnerRequests.IS_TRUSTED).isPresent()) {
       clearance.allowAll();
     } else if (route.right() != Right.PUBLIC && !request.method().equals("OPTIONS")) {
       authenticate(AccessTokens.hash(token(head, clearance)), clearance);

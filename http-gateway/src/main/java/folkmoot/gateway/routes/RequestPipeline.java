@@ -8,6 +8,7 @@ import folkmoot.gateway.routes.common.Backends;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.DataAnswers;
+import folkmoot.gateway.routes.common.InnerRequests;
 import folkmoot.gateway.routes.common.RateLimiter;
 import folkmoot.gateway.routes.common.RequestIds;
 import folkmoot.gateway.routes.common.RequestInfo;
@@ -80,7 +81,7 @@ public final class RequestPipeline {
             Math.max(settings.limits().maxValueBytes(), settings.limits().maxBatchBytes()));
     this.smallBodies = new BodyReader(system, settings, LockRoute.MAX_BODY_BYTES);
     this.importBodies = new BodyReader(system, settings, ImportRoute.MAX_BODY_BYTES);
-    this.routes = new Routes(shared, leaving);
+    this.routes = new Routes(shared, leaving, this::answer);
     this.meters = new RouteMeters(backends.meters());
   }
 
@@ -91,6 +92,10 @@ public final class RequestPipeline {
     Route route = Route.of(exchange.target().path());
     try {
       guard.admit(request, exchange, route);
+      if (!route.fitsInLine() && request.getAttribute(InnerRequests.IS_LINE).isPresent())
+        throw BadRequest.bad(
+            "A line of /v1/multi needs a route about data that neither streams nor waits",
+            "not_offered");
     } catch (BadRequest refusal) {
       HttpResponse response = answered(exchange, began, responses.refusal(exchange, refusal));
       return bodies.discard(request).thenApply(gone -> response);
@@ -104,8 +109,7 @@ public final class RequestPipeline {
     if (!route.isAboutData())
       return serve(request, exchange, bodies)
           .handle((answer, failure) -> answered(exchange, began, answer, failure));
-    CompletionStage<HttpResponse> answer =
-        answerAboutData(request, exchange, bodiesOf(route), began);
+    CompletionStage<HttpResponse> answer = answerAboutData(request, exchange, route, began);
     return route.followsData() && EventSourceRefusal.isFor(request)
         ? answer.thenApply(EventSourceRefusal::of)
         : answer;
@@ -133,8 +137,13 @@ public final class RequestPipeline {
   }
 
   private CompletionStage<HttpResponse> answerAboutData(
-      HttpRequest request, RequestInfo exchange, BodyReader reader, long began) {
-    OptionalLong wait = rates.isEmpty() ? OptionalLong.empty() : rate(request, exchange, began);
+      HttpRequest request, RequestInfo exchange, Route route, long began) {
+    BodyReader reader = bodiesOf(route);
+    // The lines of a multi request count by themselves.
+    OptionalLong wait =
+        rates.isEmpty() || route == Route.MULTI
+            ? OptionalLong.empty()
+            : rate(request, exchange, began);
     if (wait.isPresent()) return refuse(request, exchange, RateLimiter.LIMIT, wait.getAsLong());
     long size = reader.size(request);
     Optional<String> limit = admission.enter(size);

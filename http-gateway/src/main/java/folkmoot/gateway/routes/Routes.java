@@ -11,6 +11,7 @@ import folkmoot.gateway.routes.common.Backends;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.CatalogAsker;
+import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.Route;
@@ -25,17 +26,25 @@ import folkmoot.gateway.routes.monitor.MonitorClient;
 import folkmoot.gateway.routes.monitor.MonitorRoutes;
 import folkmoot.gateway.routes.monitor.PageRoute;
 import folkmoot.gateway.routes.monitor.RunbookRoute;
+import folkmoot.gateway.routes.multi.MultiRoute;
 import folkmoot.gateway.routes.services.ServiceRoutes;
+import folkmoot.protocol.once.Keyed;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Chooses the class that answers a request, by its route. */
 final class Routes {
   private final Responses responses;
+  private final StepGate gate;
+  private final Duration defaultTimeout;
+  private final MultiRoute multi;
   private final DataRoutes data;
   private final BackupRoutes backups;
   private final ServiceRoutes services;
@@ -54,8 +63,12 @@ final class Routes {
 
   /**
    * @param leaving why this node takes no more requests, if it does not
+   * @param pipeline answers the lines of a multi request
    */
-  Routes(RouteDependencies shared, Supplier<Optional<String>> leaving) {
+  Routes(
+      RouteDependencies shared,
+      Supplier<Optional<String>> leaving,
+      Function<HttpRequest, CompletionStage<HttpResponse>> pipeline) {
     GatewaySettings settings = shared.settings();
     Backends backends = shared.behind();
     StoreCalls gateway = shared.submitter();
@@ -64,7 +77,9 @@ final class Routes {
         new CatalogAsker(shared.system(), settings.waits(), backends.catalog(), responses);
     this.keyspaces =
         new KeyspaceRoute(settings, catalog, gateway, responses, backends.keyspaces().types());
-    StepGate gate = new StepGate(backends.keyspaces(), catalog, responses);
+    this.gate = new StepGate(backends.keyspaces(), catalog, responses);
+    this.multi = new MultiRoute(shared, pipeline);
+    this.defaultTimeout = settings.waits().defaultTimeout();
     this.data = new DataRoutes(shared, keyspaces, gate);
     this.backups = new BackupRoutes(shared, keyspaces, gate);
     this.services = new ServiceRoutes(shared, gate, leaving);
@@ -98,6 +113,14 @@ final class Routes {
   /** Answers a request, or refuses it. */
   CompletionStage<HttpResponse> serve(RequestInfo request, Body body) throws BadRequest {
     body.requireArrived();
+    return Idempotency.attemptAge(request).isEmpty()
+            || !request.writes()
+            || !Route.of(request.target().path()).fitsInLine()
+        ? dispatch(request, body)
+        : gate.require(Keyed.AGE_LEVEL, request, defaultTimeout, passed -> dispatch(passed, body));
+  }
+
+  private CompletionStage<HttpResponse> dispatch(RequestInfo request, Body body) throws BadRequest {
     String path = request.target().path();
     Route route = Route.of(path);
     if (request.method().equals("OPTIONS")) return done(responses.preflight(request, route));
@@ -122,6 +145,7 @@ final class Routes {
           SAGA_CANCEL,
           SAGA_RESOLVE ->
           services.serve(request, text, route);
+      case MULTI -> multi.serve(request, text);
       case EXPORT -> backups.export(request.reading());
       case IMPORT -> backups.load(request, text);
       case VERIFY -> backups.verify(request);

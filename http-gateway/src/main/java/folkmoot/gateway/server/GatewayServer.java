@@ -20,6 +20,7 @@ import javax.net.ssl.SSLEngine;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.settings.ServerSettings;
 import org.slf4j.Logger;
@@ -32,6 +33,7 @@ public final class GatewayServer {
   private final ActorSystem<?> system;
   private final GatewaySettings settings;
   private final HttpListener listener;
+  private final RequestPipeline requests;
   private final HttpResponse drained;
   private final InetSocketAddress address;
   private final AtomicReference<Optional<String>> leaving;
@@ -41,6 +43,7 @@ public final class GatewayServer {
       ActorSystem<?> system,
       GatewaySettings settings,
       HttpListener listener,
+      RequestPipeline requests,
       HttpResponse drained,
       InetSocketAddress address,
       AtomicReference<Optional<String>> leaving,
@@ -48,6 +51,7 @@ public final class GatewayServer {
     this.system = system;
     this.settings = settings;
     this.listener = listener;
+    this.requests = requests;
     this.drained = drained;
     this.address = address;
     this.leaving = leaving;
@@ -97,7 +101,14 @@ public final class GatewayServer {
               if (failure != null) throw notBound(address, failure);
               HttpResponse drained = tuned.getTerminationDeadlineExceededResponse();
               return new GatewayServer(
-                  system, settings, listener, drained, bound, leaving, backends.watches());
+                  system,
+                  settings,
+                  listener,
+                  requests,
+                  drained,
+                  bound,
+                  leaving,
+                  backends.watches());
             });
   }
 
@@ -112,6 +123,11 @@ public final class GatewayServer {
           ConnectionLimit.descriptors());
     }
     return most;
+  }
+
+  /** Answers a request that comes from no socket. Any thread may call it. */
+  public CompletionStage<HttpResponse> answer(HttpRequest request) {
+    return requests.answer(request);
   }
 
   /** Where it listens; tells the port that was taken for port 0. */

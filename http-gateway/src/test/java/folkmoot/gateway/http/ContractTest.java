@@ -45,6 +45,7 @@ class ContractTest {
   private static final String EXPORT = "/v1/keyspaces/{keyspace}/export";
   private static final String IMPORT = "/v1/keyspaces/{keyspace}/import";
   private static final String VERIFY = "/v1/keyspaces/{keyspace}/verify";
+  private static final String MULTI = "/v1/multi";
   private static final String BATCH = "/v1/keyspaces/{keyspace}/batch";
 
   /**
@@ -57,6 +58,8 @@ class ContractTest {
               "PUT " + KEY + " 408",
               "PUT " + V1_KEY + " 408",
               "POST " + BATCH + " 408",
+              "POST " + MULTI + " 408",
+              "POST " + MULTI + " 429",
               "POST " + TXN + " 408",
               "POST " + IMPORT + " 408",
               "POST " + INCREMENT + " 408",
@@ -135,6 +138,7 @@ class ContractTest {
       conditions(path);
     }
     batch();
+    multi();
     scan();
     replicas();
     increment();
@@ -350,6 +354,12 @@ class ContractTest {
         IMPORT,
         IMPORT,
         "{\"key\":\"a\",\"value\":\"" + "x".repeat(1_100_000) + "\"}");
+  }
+
+  private void multi() {
+    probe(door, "POST", MULTI, MULTI, "{\"id\":1,\"method\":\"GET\",\"path\":\"/key/a\"}");
+    probe(door, "POST", MULTI, MULTI, "{}");
+    probe(door, "POST", MULTI, MULTI, " ".repeat(1_100_000));
   }
 
   private void keyspaces() {

@@ -31,7 +31,15 @@ public record WriteCommands(
     if (mark.turn().isEmpty() && mark.key().isEmpty()) return change;
     Optional<Keyed> keyed =
         mark.key()
-            .map(key -> new Keyed(key.name(), key.request(), copies, nodeId, idempotencyKeys));
+            .map(
+                key ->
+                    new Keyed(
+                        key.name(),
+                        key.request(),
+                        copies,
+                        nodeId,
+                        idempotencyKeys,
+                        key.ageMillis()));
     return new StoreCommand.Once(mark.turn(), keyed, change);
   }
 

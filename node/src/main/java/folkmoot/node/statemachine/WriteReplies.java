@@ -4,6 +4,7 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientReply.Undone.Why;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.data.Told;
+import folkmoot.protocol.once.Keyed;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.token.Point;
 import java.util.Optional;
@@ -63,6 +64,12 @@ public record WriteReplies(
               requestId,
               "idempotency_key_reused",
               "This Idempotency-Key was used for another request",
+              served);
+      case KEY_FORGOTTEN ->
+          new ClientReply.Conflict(
+              requestId,
+              Keyed.FORGOTTEN,
+              "The Idempotency-Key of the first attempt may have been forgotten",
               served);
       case NO_SESSION, FORGOTTEN ->
           otherRequest

@@ -111,6 +111,9 @@ final class IdempotencyKeys {
       Answered first = known.get();
       return rule.repeated(first.outcome(), first.first(), first.request(), keyed.request(), index);
     }
+    if (keyed.ageMillis().isPresent()
+        && rule.mayBeForgotten(keyed.ageMillis().get(), span(keyed, logTime, records)))
+      return Outcome.refused(Outcome.Kind.KEY_FORGOTTEN, index);
     // Not at the head although it is over: keys before it were to be kept longer.
     if (known.isPresent()) {
       if (onDiskOnly > 0) load(records.changed());
@@ -124,6 +127,16 @@ final class IdempotencyKeys {
     else oldestFirst.add(new Kept(index, until, keyed.name()));
     records.set(key, encode(new Answered(keyed.request(), until, outcome, first)));
     return outcome;
+  }
+
+  /**
+   * Returns for how long all keys are remembered: a full table has dropped those before its oldest.
+   */
+  private long span(Keyed keyed, long logTime, StateBatch records) {
+    long lifetime = keyed.keeping().millis();
+    return size() < keyed.keeping().most()
+        ? lifetime
+        : lifetime - Math.max(0, oldest(records).untilMillis() - logTime);
   }
 
   private void forgetOldest(StateBatch records) {

@@ -147,6 +147,45 @@ abstract class OnceContract extends StoreGround {
   }
 
   @Test
+  void a_repetition_is_applied_only_if_its_first_attempt_would_be_remembered() {
+    applyAt(1_000, repetition("a", 0));
+    applyAt(2_000, repetition("b", 9_999));
+    applyAt(3_000, repetition("c", 1_999));
+
+    assertThat(
+            applyAt(
+                3_500,
+                repetition("a", 2_500),
+                repetition("d", 1_500),
+                repetition("b", 99_000),
+                repetition("e", 1_499)))
+        .extracting(Outcome::kind)
+        .containsExactly(
+            Outcome.Kind.KEY_FORGOTTEN,
+            Outcome.Kind.KEY_FORGOTTEN,
+            Outcome.Kind.DONE,
+            Outcome.Kind.DONE);
+    assertThat(text(store.get("a"))).isEqualTo("1@1");
+    assertThat(text(store.get("b"))).isEqualTo("1@2");
+    assertThat(applyAt(20_000, repetition("e", 10_000)).get(0).kind())
+        .isEqualTo(Outcome.Kind.KEY_FORGOTTEN);
+  }
+
+  /** Two keys are kept, for 10 s. */
+  private Optional<StoreCommand> repetition(String key, long ageMillis) {
+    Keyed first = keyed(key, key, 2, 10_000);
+    Keyed aged =
+        new Keyed(
+            first.name(),
+            first.request(),
+            first.copies(),
+            first.leader(),
+            first.keeping(),
+            Optional.of(ageMillis));
+    return marked(aged, new Put(key, bytes("1")));
+  }
+
+  @Test
   void of_too_many_idempotency_keys_the_oldest_goes() {
     for (String name : List.of("k", "l", "m")) once(keyed(name, name, 3, 1_000), name);
     once(keyed("n", "n", 3, 1_000), "n");

@@ -21,7 +21,16 @@ public interface IdempotencyRule {
    */
   Outcome repeated(Outcome first, Outcome.First answer, Digest known, Digest asked, long index);
 
-  /** The first answer again, if it is the same request; else a refusal. */
+  /**
+   * Tells whether the first attempt of a repetition with an unknown key may have been applied.
+   *
+   * @param spanMillis all keys of so long are remembered
+   */
+  default boolean mayBeForgotten(long ageMillis, long spanMillis) {
+    return ageMillis >= spanMillis;
+  }
+
+  /** Returns the rule that nodes follow. */
   static IdempotencyRule strict() {
     return new IdempotencyRule() {
       @Override

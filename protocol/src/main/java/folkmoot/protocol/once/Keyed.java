@@ -1,6 +1,7 @@
 package folkmoot.protocol.once;
 
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * What a write with an {@code Idempotency-Key} bears in the log.
@@ -10,8 +11,25 @@ import java.util.Locale;
  * @param copies how many durable copies the answer tells of
  * @param leader the node id of the leader that proposed it
  * @param keeping how long the first answer is remembered
+ * @param ageMillis of a repetition: at most so long ago the first attempt was sent
  */
-public record Keyed(Digest name, Digest request, int copies, String leader, Keeping keeping) {
+public record Keyed(
+    Digest name,
+    Digest request,
+    int copies,
+    String leader,
+    Keeping keeping,
+    Optional<Long> ageMillis) {
+  /** The code of the conflict that answers a repetition which has come too late. */
+  public static final String FORGOTTEN = "idempotency_key_forgotten";
+
+  /** Only nodes of this level read an age. */
+  public static final int AGE_LEVEL = 9;
+
+  public Keyed(Digest name, Digest request, int copies, String leader, Keeping keeping) {
+    this(name, request, copies, leader, keeping, Optional.empty());
+  }
+
   public Keyed {
     if (copies < 0 || copies > 0xffff) {
       throw new IllegalArgumentException(String.format(Locale.ROOT, "%d copies", copies));

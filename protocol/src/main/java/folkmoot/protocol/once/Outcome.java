@@ -42,7 +42,9 @@ public record Outcome(
     /** A transaction that compares what has no order. */
     NOT_COMPARABLE(11),
     /** A transaction that reads more than it may. */
-    RESULTS_TOO_LARGE(12);
+    RESULTS_TOO_LARGE(12),
+    /** A repetition is not applied, since the key of its first attempt may have been forgotten. */
+    KEY_FORGOTTEN(13);
 
     private final byte code;
     private final boolean tells;
@@ -63,7 +65,7 @@ public record Outcome(
 
     /** True of a command that was judged on its own: no repetition, and neither key nor session. */
     public boolean isOwn() {
-      return this != KEY_REUSED && this != NO_SESSION && this != FORGOTTEN;
+      return this != KEY_REUSED && this != KEY_FORGOTTEN && this != NO_SESSION && this != FORGOTTEN;
     }
 
     public byte code() {

@@ -50,6 +50,7 @@ public final class StoreCommandCodec {
 
   private static final int HAS_TURN = 1;
   private static final int HAS_KEY = 2;
+  private static final int HAS_AGE = 4;
 
   private StoreCommandCodec() {}
 
@@ -125,7 +126,8 @@ public final class StoreCommandCodec {
         + VarInt.size(keyed.copies())
         + 4
         + utf8Length(keyed.leader())
-        + size(keyed.keeping());
+        + size(keyed.keeping())
+        + keyed.ageMillis().map(VarInt::size).orElse(0);
   }
 
   private static int size(Keeping keeping) {
@@ -194,7 +196,8 @@ public final class StoreCommandCodec {
 
   private static void writeOnce(StoreCommand.Once once, ByteBuffer into) {
     int bears = (once.turn().isPresent() ? HAS_TURN : 0) | (once.keyed().isPresent() ? HAS_KEY : 0);
-    into.put((byte) bears);
+    Optional<Long> age = once.keyed().flatMap(Keyed::ageMillis);
+    into.put((byte) (bears | (age.isPresent() ? HAS_AGE : 0)));
     if (once.turn().isPresent()) {
       Turn turn = once.turn().get();
       VarInt.put(into, turn.session());
@@ -208,6 +211,7 @@ public final class StoreCommandCodec {
       VarInt.put(into, keyed.copies());
       block(into, utf8(keyed.leader()));
       write(keyed.keeping(), into);
+      age.ifPresent(millis -> VarInt.put(into, millis));
     }
     write(once.change(), into);
   }
@@ -301,11 +305,16 @@ public final class StoreCommandCodec {
 
   private static StoreCommand.Once readOnce(ByteBuffer from) {
     byte bears = from.get();
-    if (bears < 1 || bears > (HAS_TURN | HAS_KEY)) {
+    if (bears < 1
+        || bears > (HAS_TURN | HAS_KEY | HAS_AGE)
+        || (bears & (HAS_KEY | HAS_AGE)) == HAS_AGE) {
       throw new IllegalArgumentException("unknown marks of a store command: " + bears);
     }
     Optional<Turn> turn = (bears & HAS_TURN) == 0 ? Optional.empty() : Optional.of(readTurn(from));
-    Optional<Keyed> key = (bears & HAS_KEY) == 0 ? Optional.empty() : Optional.of(readKeyed(from));
+    Optional<Keyed> key =
+        (bears & HAS_KEY) == 0
+            ? Optional.empty()
+            : Optional.of(readKeyed(from, (bears & HAS_AGE) != 0));
     return new StoreCommand.Once(turn, key, readChange(from.get(), from));
   }
 
@@ -315,11 +324,17 @@ public final class StoreCommandCodec {
     return new Turn(session, sequence, sequence - VarInt.get(from));
   }
 
-  private static Keyed readKeyed(ByteBuffer from) {
+  private static Keyed readKeyed(ByteBuffer from, boolean hasAge) {
     Digest name = new Digest(from.getLong(), from.getLong());
     Digest request = new Digest(from.getLong(), from.getLong());
     int copies = VarInt.getInt(from);
-    return new Keyed(name, request, copies, text(from), readKeeping(from));
+    return new Keyed(
+        name,
+        request,
+        copies,
+        text(from),
+        readKeeping(from),
+        hasAge ? Optional.of(VarInt.get(from)) : Optional.empty());
   }
 
   private static Keeping readKeeping(ByteBuffer from) {

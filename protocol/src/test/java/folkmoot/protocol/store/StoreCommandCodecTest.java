@@ -49,7 +49,8 @@ class StoreCommandCodecTest {
                 new Digest(random.nextLong(), random.nextLong()),
                 random.nextInt(5),
                 key(random),
-                keeping(random));
+                keeping(random),
+                Optional.of(random.nextLong(1L << 40)).filter(age -> age % 2 == 0));
         boolean isKeyed = turn.isEmpty() || random.nextBoolean();
         yield new StoreCommand.Once(
             turn, isKeyed ? Optional.of(keyed) : Optional.empty(), change(random));

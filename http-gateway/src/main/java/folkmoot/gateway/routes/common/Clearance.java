@@ -17,9 +17,13 @@ public final class Clearance {
   private Optional<String> keyspace = Optional.empty();
   private Optional<AccessRefusal> refusal = Optional.empty();
 
-  /** Allows everything, since the node has no access file. */
+  /** Allows everything, since the node has no access file or the request is its own. */
   public void allowAll() {
     isUnrestricted = true;
+  }
+
+  public boolean isUnrestricted() {
+    return isUnrestricted;
   }
 
   public void identify(Bearer known) {

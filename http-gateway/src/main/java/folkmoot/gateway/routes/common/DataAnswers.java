@@ -11,6 +11,7 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.data.Precondition;
 import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.once.Keyed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -232,6 +233,16 @@ public final class DataAnswers {
   }
 
   private HttpResponse conflict(RequestInfo request, Answer answer, ClientReply.Conflict conflict) {
+    if (conflict.code().equals(Keyed.FORGOTTEN))
+      return responses.json(
+          request,
+          504,
+          Responses.error(conflict.reason(), conflict.code())
+              .field("success", false)
+              .field("achievedQuorum", false)
+              .field("outcome", "unknown")
+              .field("reason", conflict.reason()),
+          served(request, answer, conflict.served()));
     JsonWriter body =
         Responses.error(conflict.reason(), conflict.code()).field("outcome", Responses.NOT_APPLIED);
     return responses.json(request, 409, body, served(request, answer, conflict.served()));

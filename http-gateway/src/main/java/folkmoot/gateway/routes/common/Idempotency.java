@@ -3,8 +3,10 @@ package folkmoot.gateway.routes.common;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.once.Digest;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * What an {@code Idempotency-Key} stands for: method, route, key, the bytes of the body, and the
@@ -16,6 +18,8 @@ import java.util.Optional;
 public final class Idempotency {
   /** Characters of the header, which are ASCII. */
   static final int MAX_LENGTH = 255;
+
+  private static final Pattern AGE = Pattern.compile("[0-9]{1,12}");
 
   private Idempotency() {}
 
@@ -39,6 +43,32 @@ public final class Idempotency {
                 body,
                 utf8(exchange.conditions().text()));
     return Optional.of(new IdempotencyKey(Digest.of(utf8(text)), request));
+  }
+
+  /**
+   * Returns the milliseconds since the first attempt, if the request says that it is a repetition.
+   */
+  public static Optional<Long> attemptAge(RequestInfo request) throws BadRequest {
+    if (request.idempotencyKey().isEmpty()) return Optional.empty();
+    Optional<String> age = request.headers().apply("x-attempt-age");
+    if (age.isPresent() && !AGE.matcher(age.get()).matches())
+      throw BadRequest.bad(
+          "X-Attempt-Age must be a whole number of milliseconds, of at most 12 digits",
+          "invalid_header");
+    return age.map(Long::parseLong);
+  }
+
+  /** Adds the age that a repetition has at most when it reaches the log. */
+  static Optional<IdempotencyKey> withAge(
+      Optional<IdempotencyKey> key, RequestInfo request, Duration timeout) throws BadRequest {
+    // Only routes that may be lines have passed the gate of the level.
+    Optional<Long> age =
+        attemptAge(request)
+            .filter(any -> Route.of(request.target().path()).fitsInLine())
+            .map(millis -> millis + timeout.toMillis());
+    return age.isEmpty()
+        ? key
+        : key.map(first -> new IdempotencyKey(first.name(), first.request(), age));
   }
 
   /** Refuses one where there is nothing to repeat. */

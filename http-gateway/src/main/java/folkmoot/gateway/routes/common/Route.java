@@ -16,6 +16,7 @@ public enum Route {
   INCREMENT("/v1/keyspaces/{keyspace}/keys/{key}/increment", "POST, OPTIONS", Right.DATA),
   OPS("/v1/keyspaces/{keyspace}/keys/{key}/ops", "POST, OPTIONS", Right.DATA),
   REPLICAS("/v1/keyspaces/{keyspace}/keys/{key}/replicas", "GET, HEAD, OPTIONS", Right.DATA),
+  MULTI("/v1/multi", "POST, OPTIONS", Right.ANY_TOKEN),
   BATCH("/v1/keyspaces/{keyspace}/batch", "POST, OPTIONS", Right.DATA),
   TRANSACTION("/v1/keyspaces/{keyspace}/txn", "POST, OPTIONS", Right.DATA),
   KEYSPACES("/v1/keyspaces", "GET, HEAD, POST, OPTIONS", Right.KEYSPACE_CREATION),
@@ -107,6 +108,7 @@ public enum Route {
         || this == OPS
         || this == REPLICAS
         || this == BATCH
+        || this == MULTI
         || this == TRANSACTION
         || this == WATCH
         || this == EXPORT
@@ -153,6 +155,16 @@ public enum Route {
     return this == LOCK || this == SAGA || this == VERIFY;
   }
 
+  /** Tells whether a line of a multi request may have this route. */
+  public boolean fitsInLine() {
+    return isAboutData()
+        && !followsData()
+        && !mayWait()
+        && this != MULTI
+        && this != EXPORT
+        && this != IMPORT;
+  }
+
   /** True of what operates the cluster, which not every web page may do. */
   boolean operatesCluster() {
     return switch (this) {
@@ -178,6 +190,7 @@ public enum Route {
           REPLICAS,
           BATCH,
           TRANSACTION,
+          MULTI,
           KEYSPACES,
           KEYSPACE,
           WATCH,
@@ -224,6 +237,7 @@ public enum Route {
       case "/v1/runbooks" -> RUNBOOKS;
       case "/v1/advise" -> ADVISE;
       case "/v1/keyspaces" -> KEYSPACES;
+      case "/v1/multi" -> MULTI;
       case "/v1/conflicts" -> CONFLICTS;
       case "/v1/faults" -> FAULTS;
       case "/status" -> STATUS;

@@ -31,7 +31,7 @@ public record StoreCalls(StoreClient store, SessionTokens tokens, Regions region
         request,
         write,
         options(request, asked.timeout())
-            .withKey(key)
+            .withKey(Idempotency.withAge(key, request, asked.timeout()))
             .withDefaultConcern(asked.concern().isEmpty()));
   }
 
@@ -47,7 +47,7 @@ public record StoreCalls(StoreClient store, SessionTokens tokens, Regions region
     CompletableFuture<RangeDeletion.Result> result = new CompletableFuture<>();
     RequestOptions options =
         options(request, asked.timeout().dividedBy(2))
-            .withKey(key)
+            .withKey(Idempotency.withAge(key, request, asked.timeout()))
             .withDefaultConcern(asked.concern().isEmpty());
     new RangeDeletion(store, concern, options, result::complete)
         .start(request.keyspace().orElseThrow(), prefix, bounds);

@@ -1,0 +1,85 @@
+package folkmoot.deploy.load;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import folkmoot.deploy.client.HttpAnswer;
+import folkmoot.deploy.client.RetryingClient;
+import folkmoot.deploy.load.Batch.Shipment;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * Sends the parts of a batch as the lines of {@code POST /v1/multi}. A part that is not
+ * acknowledged there goes again alone, with the same idempotency key.
+ */
+final class Shipper {
+  private static final int MAX_LINES = 256;
+  private static final String KEY_HEADER = "Idempotency-Key";
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final Destination destination;
+  private final RetryingClient client;
+  private final String keys = "load-" + UUID.randomUUID() + "-";
+
+  Shipper(Destination destination, RetryingClient client) {
+    this.destination = destination;
+    this.client = client;
+  }
+
+  /** Returns the parts that a node has refused. */
+  List<List<Line>> refusedOf(List<List<Line>> parts) {
+    List<Shipment> shipments = parts.stream().map(part -> Shipment.of(part, destination)).toList();
+    BitSet acknowledged = new BitSet();
+    for (int first = 0; first + 1 < shipments.size(); first += MAX_LINES)
+      sendTogether(shipments, first, Math.min(first + MAX_LINES, shipments.size()), acknowledged);
+    List<List<Line>> refused = new ArrayList<>();
+    for (int id = acknowledged.nextClearBit(0);
+        id < parts.size();
+        id = acknowledged.nextClearBit(id + 1)) {
+      Shipment alone = shipments.get(id);
+      if (!client.insist(alone.method(), alone.path(), alone.body(), headers(id)).ok())
+        refused.add(parts.get(id));
+    }
+    return refused;
+  }
+
+  /** Keyspaces without batches have no log, and refuse such a key. */
+  private Map<String, String> headers(int id) {
+    return destination.takesBatches() ? Map.of(KEY_HEADER, keys + id) : Map.of();
+  }
+
+  private void sendTogether(List<Shipment> shipments, int first, int end, BitSet acknowledged) {
+    StringBuilder lines = new StringBuilder();
+    for (int id = first; id < end; id++) {
+      Shipment shipment = shipments.get(id);
+      ObjectNode line =
+          JSON.createObjectNode()
+              .put("id", id)
+              .put("method", shipment.method())
+              .put("path", shipment.path())
+              .put("body", new String(shipment.body(), StandardCharsets.UTF_8));
+      headers(id).forEach(line.putObject("headers")::put);
+      lines.append(line).append('\n');
+    }
+    String answers =
+        client
+            .once("POST", "/v1/multi", lines.toString().getBytes(StandardCharsets.UTF_8))
+            .filter(HttpAnswer::ok)
+            .map(HttpAnswer::text)
+            .orElse("");
+    try {
+      for (String line : answers.lines().toList()) {
+        JsonNode answer = JSON.readTree(line);
+        if (answer.path("status").asInt() == 200) acknowledged.set(answer.path("id").asInt());
+      }
+    } catch (JsonProcessingException malformed) {
+      acknowledged.clear(first, end);
+    }
+  }
+}

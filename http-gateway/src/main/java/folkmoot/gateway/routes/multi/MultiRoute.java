@@ -1,0 +1,133 @@
+package folkmoot.gateway.routes.multi;
+
+import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.Body;
+import folkmoot.gateway.routes.common.InnerRequests;
+import folkmoot.gateway.routes.common.PlainHeader;
+import folkmoot.gateway.routes.common.RequestInfo;
+import folkmoot.gateway.routes.common.Responses;
+import folkmoot.gateway.routes.common.Route;
+import folkmoot.gateway.routes.common.RouteDependencies;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.http.javadsl.model.AttributeKeys;
+import org.apache.pekko.http.javadsl.model.ContentType;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpEntities;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.MediaTypes;
+import org.apache.pekko.http.javadsl.model.RemoteAddress;
+import org.apache.pekko.http.javadsl.model.ResponseEntity;
+import org.apache.pekko.japi.Pair;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
+
+/**
+ * Serves {@code POST /v1/multi}. Each line goes the way of a request of its own, so rights, limits,
+ * the audit log and the metrics count it.
+ */
+public final class MultiRoute {
+  private static final ContentType LINES =
+      ContentTypes.create(MediaTypes.applicationBinary("x-ndjson", true));
+  private static final List<String> INHERITED =
+      List.of("authorization", "origin", "host", "x-client-id");
+
+  /** An answer in one piece costs much less than a stream, so the first lines wait for the last. */
+  private static final Duration WAIT_FOR_ALL = Duration.ofMillis(20);
+
+  /** A stream that has not begun by then has lost its connection. */
+  private static final Duration UNREAD = Duration.ofSeconds(30);
+
+  private final RouteDependencies shared;
+  private final Function<HttpRequest, CompletionStage<HttpResponse>> pipeline;
+  private final AtomicLong unsentBytes = new AtomicLong();
+
+  public MultiRoute(
+      RouteDependencies shared, Function<HttpRequest, CompletionStage<HttpResponse>> pipeline) {
+    this.shared = shared;
+    this.pipeline = pipeline;
+  }
+
+  public CompletionStage<HttpResponse> serve(RequestInfo request, Body body) throws BadRequest {
+    if (!request.method().equals("POST")) throw BadRequest.method(Route.MULTI.methods());
+    if (!request.target().query().isEmpty())
+      throw BadRequest.bad("Parameters belong into the path of each line", "unknown_parameter");
+    if (request.idempotencyKey().isPresent() || !request.conditions().areNone())
+      throw BadRequest.bad(
+          "Idempotency-Key and conditions belong into the headers of each line", "invalid_header");
+    List<MultiBody.Line> lines = MultiBody.parse(body.bytes(MultiBody.MAX_BYTES, "Request"));
+    HttpRequest sender = sender(request);
+    MultiRun run =
+        new MultiRun(
+            lines,
+            line -> pipeline.apply(inner(sender, line)),
+            line -> shared.answers().busy(request, "held_bytes", 1),
+            unsentBytes);
+    CompletableFuture<Void> due = new CompletableFuture<>();
+    Cancellable timer = after(WAIT_FOR_ALL, () -> due.complete(null));
+    run.finished().thenRun(() -> due.complete(null));
+    run.start();
+    return due.thenApply(
+        ready -> {
+          timer.cancel();
+          return shared
+              .responses()
+              .streamed(
+                  request,
+                  answers(run),
+                  List.of(Responses.header("X-Served-By", shared.responses().self())));
+        });
+  }
+
+  /** Returns an empty request with all that says who asks. */
+  private static HttpRequest sender(RequestInfo outer) {
+    List<HttpHeader> headers = new ArrayList<>();
+    for (String name : INHERITED)
+      outer.headers().apply(name).ifPresent(value -> headers.add(new PlainHeader(name, value)));
+    HttpRequest sender =
+        HttpRequest.create().withHeaders(headers).addAttribute(InnerRequests.IS_LINE, true);
+    if (outer.clearance().isUnrestricted())
+      sender = sender.addAttribute(InnerRequests.IS_TRUSTED, true);
+    return outer.address().isEmpty()
+        ? sender
+        : sender.addAttribute(
+            AttributeKeys.remoteAddress, RemoteAddress.create(outer.address().get()));
+  }
+
+  private static HttpRequest inner(HttpRequest sender, MultiBody.Line line) {
+    return InnerRequests.of(sender, line.method(), line.path(), line.headers(), line.body());
+  }
+
+  private ResponseEntity answers(MultiRun run) {
+    Optional<ByteString> all = run.takeAll();
+    if (all.isPresent()) return HttpEntities.create(LINES, all.get().compact());
+    Cancellable unread = after(UNREAD, run::close);
+    return HttpEntities.create(
+        LINES,
+        Source.unfoldAsync(
+                run,
+                same -> run.next().thenApply(next -> next.map(bytes -> Pair.create(run, bytes))))
+            .watchTermination(
+                (started, done) -> {
+                  unread.cancel();
+                  done.whenComplete((ended, failure) -> run.close());
+                  return started;
+                }));
+  }
+
+  private Cancellable after(Duration delay, Runnable step) {
+    return shared
+        .system()
+        .scheduler()
+        .scheduleOnce(delay, step, shared.system().executionContext());
+  }
+}

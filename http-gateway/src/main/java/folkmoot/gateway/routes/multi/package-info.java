@@ -1,0 +1,2 @@
+/** Serves {@code POST /v1/multi}: many independent requests in one. */
+package folkmoot.gateway.routes.multi;
