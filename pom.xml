@@ -21,6 +21,7 @@
     <module>protocol/checker</module>
     <module>crdt</module>
     <module>http-gateway</module>
+    <module>http-gateway/client</module>
     <module>node</module>
     <module>node/testkit</module>
     <module>node/compat</module>
@@ -252,6 +253,11 @@
       </dependency>
       <dependency>
         <groupId>folkmoot</groupId>
+        <artifactId>folkmoot-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>folkmoot</groupId>
         <artifactId>folkmoot-checker</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -348,6 +354,15 @@
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.9.0</version>
         </plugin>
+        <!-- The sources and the Javadoc that are installed beside each jar. -->
+        <plugin>
+          <artifactId>maven-source-plugin</artifactId>
+          <version>3.4.0</version>
+        </plugin>
+        <plugin>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <version>3.12.0</version>
+        </plugin>
         <!-- The archive to install from. -->
         <plugin>
           <artifactId>maven-assembly-plugin</artifactId>
@@ -405,6 +420,39 @@
               <excludedGroups>${not.verified}</excludedGroups>
               <forkCount>2</forkCount>
               <argLine>-XX:+UseSerialGC</argLine>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-source-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>verify</phase>
+            <goals>
+              <goal>jar-no-fork</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>verify</phase>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <doclint>none</doclint>
+              <quiet>true</quiet>
+              <notimestamp>true</notimestamp>
+              <detectOfflineLinks>false</detectOfflineLinks>
+              <use>false</use>
+              <additionalJOptions>
+                <option>-J-XX:TieredStopAtLevel=1</option>
+                <option>-J-XX:+UseSerialGC</option>
+              </additionalJOptions>
             </configuration>
           </execution>
         </executions>

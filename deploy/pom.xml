@@ -78,6 +78,8 @@
     <!-- When this build began, for the launcher: what is newer than that is not in the distribution. -->
     <maven.build.timestamp.format>yyyy-MM-dd'T'HH:mm:ss.SSS'Z'</maven.build.timestamp.format>
     <build.began>${maven.build.timestamp}</build.began>
+    <!-- A command is no library. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
     <example.classes>${project.build.directory}/plugin-classes</example.classes>
   </properties>
 

@@ -37,7 +37,8 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
 final class ArchitectureRules {
   /** Imports run from the first to the last. */
   private static final List<String> MODULES =
-      List.of("pow", "deploy", "testkit", "node", "gateway", "crdt", "protocol");
+      List.of(
+          "pow", "deploy", "testkit", "embedded", "node", "gateway", "crdt", "protocol", "client");
 
   /**
    * The engines, by the packages of their strategies. Each has packages of its own, which bear its
@@ -74,6 +75,7 @@ final class ArchitectureRules {
     rules.put("gateway knows engines", noEngineInGateway());
     rules.put("gateway's actor knows HTTP", noHttpInTheActorOfTheGateway());
     rules.put("one client", onlyTheClientSubmits());
+    rules.put("libraries in the client", onlyJacksonInClient());
     rules.put("HTTP clients", noOtherHttpClient());
     rules.put("deciders act", noActingDeciders());
     rules.put("time", noTimeOfItsOwn());
@@ -147,6 +149,17 @@ final class ArchitectureRules {
         .resideOutsideOfPackages(
             "java..", "com.fasterxml.jackson.annotation..", "org.apache.pekko..", all("protocol"))
         .as("protocol stands on the JDK, jackson-annotations and ActorRef");
+  }
+
+  private static ArchRule onlyJacksonInClient() {
+    return noClasses()
+        .that()
+        .resideInAPackage(all("client"))
+        .should()
+        .dependOnClassesThat()
+        .resideOutsideOfPackages(
+            "java..", "javax.net.ssl..", "com.fasterxml.jackson..", all("client"))
+        .as("the client stands on the JDK and Jackson");
   }
 
   private static ArchRule noOtherEngineIn(String engine) {
@@ -243,7 +256,8 @@ final class ArchitectureRules {
   private static ArchRule noOtherHttpClient() {
     return noClasses()
         .that()
-        .resideOutsideOfPackages(all("deploy"), all("testkit"), "folkmoot.gateway.outgoing")
+        .resideOutsideOfPackages(
+            all("deploy"), all("testkit"), all("client"), "folkmoot.gateway.outgoing")
         .should()
         .dependOnClassesThat()
         .haveNameMatching("java\\.net\\.http\\..*|.*URLConnection")

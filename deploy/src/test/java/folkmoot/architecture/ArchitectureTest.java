@@ -60,7 +60,16 @@ class ArchitectureTest {
       if (found.getSimpleName().endsWith("Test")) tests.add(found.getName());
     }
     assertThat(modules)
-        .containsExactly("crdt", "deploy", "gateway", "node", "pow", "protocol", "testkit");
+        .containsExactly(
+            "client",
+            "crdt",
+            "deploy",
+            "embedded",
+            "gateway",
+            "node",
+            "pow",
+            "protocol",
+            "testkit");
     assertThat(tests).isEmpty();
   }
 

@@ -24,6 +24,7 @@ final class PublishedApi {
   /** The entry points of the test kit and of plug-ins, and what docs/engines.md has engines use. */
   private static final String ENTRY_POINTS =
       """
+      embedded.EmbeddedNode client.FolkmootClient client.FolkmootException
       testkit.Moot testkit.PromiseBroken testkit.EngineContract testkit.PluginContract testkit.PluginCluster
       node.simulation.EngineSimulation node.simulation.SeedRunner node.plugin.EnginePlugin node.plugin.PlainRequests
       node.engine.GroupRedirector node.statemachine.StateMachine node.statemachine.WriteCommands

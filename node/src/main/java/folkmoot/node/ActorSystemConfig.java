@@ -22,13 +22,17 @@ final class ActorSystemConfig {
     String httpInterface = config.getString("folkmoot.gateway.interface");
     if (httpInterface.equals("auto"))
       httpInterface = where.isOnLoopback() ? "127.0.0.1" : NodeAddresses.EVERYWHERE;
-    return (settings.faults() ? ConfigFactory.parseResources("faults.conf") : ConfigFactory.empty())
+    return (settings.faults() ? resource("faults") : ConfigFactory.empty())
+        .withFallback(settings.eventLoop() ? resource("event-loop") : ConfigFactory.empty())
         .withFallback(
-            settings.eventLoop()
-                ? ConfigFactory.parseResources("event-loop.conf")
-                : ConfigFactory.empty())
-        .withFallback(ConfigFactory.parseResources("node.conf"))
-        .withFallback(ConfigFactory.parseResources("slow-start.conf"))
+            config.getBoolean("pekko.jvm-exit-on-fatal-error")
+                ? ConfigFactory.empty()
+                : resource("thread-pool"))
+        .withFallback(resource("node"))
+        .withValue(
+            "pekko.actor.default-dispatcher.thread-pool-executor.fixed-pool-size",
+            value(resources.threads()))
+        .withFallback(resource("slow-start"))
         .withValue(
             "pekko.actor.default-dispatcher.fork-join-executor",
             ConfigValueFactory.fromMap(
@@ -51,6 +55,10 @@ final class ActorSystemConfig {
                 .withValue("folkmoot.gateway.write-quorum", value(settings.writeQuorum()))
                 .withValue("folkmoot.gateway.read-quorum", value(settings.readQuorum())))
         .resolve();
+  }
+
+  private static Config resource(String name) {
+    return ConfigFactory.parseResources(ActorSystemConfig.class, name + ".conf");
   }
 
   private static String poolSize(String dispatcher) {

@@ -40,6 +40,8 @@ import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.eventstream.EventStream;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -271,6 +273,11 @@ public final class RunningNode {
   /** Returns the actor system, for tests. */
   public ActorSystem<?> system() {
     return system;
+  }
+
+  /** Answers a request of this process as the HTTP server would. */
+  public CompletionStage<HttpResponse> answer(HttpRequest request) {
+    return server.answer(request);
   }
 
   /** Where the HTTP server listens. */

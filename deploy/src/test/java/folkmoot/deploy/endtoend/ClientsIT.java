@@ -2,13 +2,16 @@ package folkmoot.deploy.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import folkmoot.client.FolkmootClient;
 import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.cluster.NodeProcess;
 import folkmoot.deploy.endtoend.ClientProcess.Language;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -214,6 +218,27 @@ class ClientsIT {
           throw new AssertionError(failure + (isRaft ? " with" : " without") + " a key", failed);
         }
       }
+    }
+  }
+
+  @Test
+  void theLibraryJoinsCallsOverTlsWithItsToken() {
+    String[] urls = urls().split(",", -1);
+    FolkmootClient.Builder builder =
+        FolkmootClient.builder(urls).timeout(Duration.ofMinutes(1)).ca(Path.of(ca));
+    try (FolkmootClient client = builder.token(token).build();
+        FolkmootClient stranger = builder.token("fmt_wrong").build()) {
+      List<CompletableFuture<Long>> sums =
+          IntStream.range(0, 300)
+              .mapToObj(call -> client.keyspace("default").increment("library", 1))
+              .toList();
+      assertThat(sums.stream().map(CompletableFuture::join))
+          .doesNotHaveDuplicates()
+          .contains(1L, 300L);
+      assertThat(ground.cluster().nodes())
+          .anyMatch(node -> Http.get(node, "/metrics").text().contains("/v1/multi"));
+      assertThatThrownBy(stranger.keyspace("default").put("library", 0)::join)
+          .hasMessageEndingWith("(unauthorized)");
     }
   }
 

@@ -223,6 +223,25 @@ class StoreIT {
   }
 
   @Test
+  @Order(8)
+  void aLoadJoinsThePartsOfItsBatches() throws IOException {
+    Path file =
+        Files.write(
+            cluster.file("joined.jsonl"),
+            IntStream.range(0, 300)
+                .mapToObj(key -> "{\"key\":\"ж" + key + "\",\"value\":\"\\\"\"}")
+                .toList());
+    for (String keyspace : List.of("spread --partitions 3", "loose --strategy quorum")) {
+      String name = keyspace.substring(0, keyspace.indexOf(' '));
+      moot("keyspace create " + keyspace);
+      moot("load " + file + " --node n1 --keyspace " + name);
+      assertThat(moot("get ж299 --keyspace " + name).out()).startsWith("\"\\\"\"");
+    }
+    assertThat(Http.get(cluster.port(1), "/metrics").text())
+        .contains("route=\"/v1/multi\",status=\"200\"} 6");
+  }
+
+  @Test
   @Order(7)
   void aNodeWithoutACopyOfDefaultIsReadyAndServes() {
     moot("keyspace alter default --members n1,n2,n3 --replicas 3 --timeout 100");

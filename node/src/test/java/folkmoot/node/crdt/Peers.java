@@ -371,8 +371,8 @@ final class Peers implements AutoCloseable {
             pekko.coordinated-shutdown.terminate-actor-system = off
             """
                 .formatted(port))
-        .withFallback(ConfigFactory.parseResources("faults.conf"))
-        .withFallback(ConfigFactory.parseResources("node.conf"))
+        .withFallback(ConfigFactory.parseResources("folkmoot/node/faults.conf"))
+        .withFallback(ConfigFactory.parseResources("folkmoot/node/node.conf"))
         .withFallback(ConfigFactory.load())
         .resolve();
   }

@@ -48,8 +48,8 @@ class DeafnessTest {
                 pekko.coordinated-shutdown.run-by-actor-system-terminate = off
                 pekko.coordinated-shutdown.terminate-actor-system = off
                 """)
-            .withFallback(ConfigFactory.parseResources("faults.conf"))
-            .withFallback(ConfigFactory.parseResources("node.conf"))
+            .withFallback(ConfigFactory.parseResources("folkmoot/node/faults.conf"))
+            .withFallback(ConfigFactory.parseResources("folkmoot/node/node.conf"))
             .withFallback(ConfigFactory.load())
             .resolve());
   }

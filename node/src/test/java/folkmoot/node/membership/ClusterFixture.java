@@ -249,7 +249,7 @@ final class ClusterFixture {
             pekko.cluster.retry-unsuccessful-join-after = 300 ms
             """
                 .formatted(port))
-        .withFallback(ConfigFactory.parseResources("cluster.conf"))
+        .withFallback(ConfigFactory.parseResources("folkmoot/node/cluster.conf"))
         .withFallback(ConfigFactory.load());
   }
 

@@ -103,7 +103,7 @@ class RemotingTransportTest {
             pekko.coordinated-shutdown.exit-jvm = off
             """
                 .formatted(port, ADVERTISEMENTS.toMillis()))
-        .withFallback(ConfigFactory.parseResources("node.conf"))
+        .withFallback(ConfigFactory.parseResources("folkmoot/node/node.conf"))
         .withFallback(ConfigFactory.load())
         .resolve();
   }

@@ -1,0 +1,44 @@
+package folkmoot.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Holds the pages about the library to the example project, which continuous integration runs. */
+class LibraryPageTest {
+  private static String example() throws IOException {
+    Path project = Path.of("examples/embedded");
+    StringBuilder all = new StringBuilder(Files.readString(project.resolve("pom.xml")));
+    try (Stream<Path> files = Files.list(project.resolve("src/main/java/example"))) {
+      for (Path file : files.toList()) all.append(Files.readString(file));
+    }
+    return all.toString();
+  }
+
+  private static List<String> matches(String regex, String text) {
+    return Pattern.compile(regex).matcher(text).results().map(found -> found.group(1)).toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"../docs/library.md", "../README.md"})
+  void allCodeIsThatOfTheExample(String page) throws IOException {
+    String example = example().replaceAll("\\s", "");
+    assertThat(matches("(?s)```(?:java|xml)\\R(.*?)```", Files.readString(Path.of(page))))
+        .isNotEmpty()
+        .allMatch(code -> example.contains(code.replaceAll("\\s", "")));
+  }
+
+  @Test
+  void theExampleUsesOnlyPublishedTypes() throws IOException {
+    assertThat(Files.readAllLines(Path.of("../docs/published-api.txt")))
+        .containsAll(matches("import (folkmoot\\S+);", example()));
+  }
+}

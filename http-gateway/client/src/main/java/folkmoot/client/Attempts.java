@@ -1,0 +1,176 @@
+package folkmoot.client;
+
+import folkmoot.client.transport.Request;
+import folkmoot.client.transport.Response;
+import folkmoot.client.transport.Transport;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/**
+ * Makes the attempts of one call, one after the other, and keeps track of what may have been
+ * applied.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // Each callback goes on or ends the call.
+final class Attempts implements Cluster.Open {
+  /**
+   * The log gives these answers, and remembers them with the key. So they hold for all attempts.
+   */
+  private static final Set<String> REMEMBERED =
+      Set.of(
+          "precondition_failed",
+          "version_mismatch",
+          "not_an_integer",
+          "out_of_range",
+          "not_comparable",
+          "results_too_large",
+          "lock_lost");
+
+  private static final long MAX_NODE_TIMEOUT_MILLIS = 30_000;
+
+  private final Cluster cluster;
+  private final Call call;
+  private final Duration limit;
+  private final Consumer<Response> onAnswer;
+  private final Partitions.Keyspace keyspace;
+  private final CompletableFuture<Response> result = new CompletableFuture<>();
+  private final long beganNanos = System.nanoTime();
+  private final Backoff backoff = new Backoff();
+  private Call.Repeat repeat;
+  private String key = "";
+  private int node;
+
+  /** An attempt has ended, and may have been applied. */
+  private volatile boolean isUncertain;
+
+  private volatile boolean isSending;
+  private boolean isClosed;
+
+  Attempts(Cluster cluster, Call call, Duration limit, Consumer<Response> onAnswer) {
+    this.cluster = cluster;
+    this.call = call;
+    this.limit = limit;
+    this.onAnswer = onAnswer;
+    this.keyspace = cluster.partitions().of(call.place());
+    this.repeat = call.repeat();
+  }
+
+  CompletableFuture<Response> start() {
+    if (repeat == Call.Repeat.WITH_KEY && !call.headers().containsKey(Call.KEY_HEADER)) {
+      if (keyspace.refusesKeys()) repeat = Call.Repeat.NEVER;
+      else key = cluster.newKey();
+    }
+    node = cluster.nodes().choose(keyspace.leader(call.place()));
+    if (cluster.begin(this)) attempt();
+    return result;
+  }
+
+  private Duration left() {
+    return limit.minusNanos(System.nanoTime() - beganNanos);
+  }
+
+  private void attempt() {
+    synchronized (this) {
+      if (isClosed) return;
+      isSending = true;
+    }
+    Duration left = left();
+    Duration share = Duration.ofNanos(limit.toNanos() / 5 * 2);
+    Duration patience = repeat == Call.Repeat.NEVER || left.compareTo(share) < 0 ? left : share;
+    cluster
+        .send(node, request(patience), patience)
+        .whenComplete(
+            (response, failure) -> {
+              try {
+                if (failure == null) onResponse(response);
+                else onFailure(Calls.cause(failure));
+              } catch (RuntimeException broken) {
+                isUncertain = true;
+                fail(
+                    FolkmootException.refused(
+                        "invalid_answer", "The answer is not what a node gives", broken));
+              }
+            });
+  }
+
+  private Request request(Duration patience) {
+    Map<String, String> headers = call.headers();
+    if (repeat == Call.Repeat.WITH_KEY) {
+      headers = new HashMap<>(headers);
+      if (!key.isEmpty()) headers.put(Call.KEY_HEADER, key);
+      if (isUncertain)
+        headers.put(
+            "X-Attempt-Age", Long.toString(1 + (System.nanoTime() - beganNanos) / 1_000_000));
+    }
+    // The node gives up first, since it may know that nothing was applied.
+    long millis = Math.max(1, Math.min(MAX_NODE_TIMEOUT_MILLIS, patience.toMillis() * 9 / 10));
+    String path =
+        call.takesTimeout() ? Text.withParameter(call.path(), "timeout", millis) : call.path();
+    return new Request(call.method(), path, headers, call.body(), call.fitsInLine());
+  }
+
+  private void onFailure(Throwable failure) {
+    isUncertain |= !(failure instanceof Transport.NotSent);
+    isSending = false;
+    cluster.nodes().failed(node);
+    again(FolkmootException.noAnswer(failure), backoff.next());
+  }
+
+  private void onResponse(Response response) {
+    onAnswer.accept(response);
+    keyspace.learn(call.place(), response.header("X-Leader-Id"));
+    FolkmootException refusal = response.isOk() ? null : FolkmootException.of(response);
+    if (refusal == null || refusal.code().equals("key_not_found")) {
+      cluster.end(this);
+      result.complete(response);
+      return;
+    }
+    String outcome = Fields.orNone(response.body()).text("outcome");
+    // A proxy says nothing of the outcome.
+    isUncertain |= outcome.isEmpty() ? response.status() >= 500 : outcome.equals("unknown");
+    if (REMEMBERED.contains(refusal.code())) isUncertain = false;
+    isSending = false;
+    if (!key.isEmpty()
+        && refusal.code().equals("not_offered")
+        && refusal.getMessage().contains(Call.KEY_HEADER)) {
+      // No attempt with the key can have been applied.
+      keyspace.noteThatItRefusesKeys();
+      repeat = Call.Repeat.NEVER;
+      key = "";
+      isUncertain = false;
+      attempt();
+    } else if (Backoff.mayPass(response.status())
+        && !refusal.code().equals("idempotency_key_forgotten")) {
+      again(refusal, backoff.next(response));
+    } else {
+      fail(refusal);
+    }
+  }
+
+  private void again(FolkmootException last, Duration pause) {
+    if ((isUncertain && repeat == Call.Repeat.NEVER)
+        || pause.multipliedBy(2).compareTo(left()) > 0) {
+      fail(last);
+      return;
+    }
+    node = cluster.nodes().after(node);
+    cluster.threads().after(pause, this::attempt);
+  }
+
+  private void fail(FolkmootException last) {
+    cluster.end(this);
+    boolean mayBeApplied = (isSending || isUncertain) && call.repeat() != Call.Repeat.READ;
+    result.completeExceptionally(mayBeApplied ? last.withUnknownOutcome() : last);
+  }
+
+  @Override
+  public void onClose() {
+    synchronized (this) {
+      isClosed = true;
+    }
+    fail(FolkmootException.closed());
+  }
+}

@@ -1,0 +1,111 @@
+package folkmoot.client;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Describes what a call asks, for all its attempts.
+ *
+ * @param place the data that it is about; such a call may be a line of a multi request
+ * @param takesTimeout true if the client adds the parameter {@code timeout}
+ */
+record Call(
+    String method,
+    String path,
+    Map<String, String> headers,
+    String body,
+    Repeat repeat,
+    Optional<Place> place,
+    boolean takesTimeout) {
+
+  /** Says how a call is repeated after an attempt of unknown outcome. */
+  enum Repeat {
+    /** It changes nothing. */
+    READ,
+    /** A second attempt does no harm. */
+    FREELY,
+    /** It has an idempotency key, if its keyspace takes one. */
+    WITH_KEY,
+    NEVER
+  }
+
+  /** Names a keyspace, and a key in it if the call is about one partition. */
+  record Place(String keyspace, Optional<String> key) {}
+
+  static final String KEY_HEADER = "Idempotency-Key";
+  static final Optional<Place> SERVICES = Optional.of(new Place("_services", Optional.empty()));
+
+  private static final List<String> METHODS = List.of("GET", "PUT", "POST", "PATCH", "DELETE");
+  private static final Pattern TAKES_KEY =
+      Pattern.compile(
+          "/key/|/v1/keyspaces/[^/?]+/(keys|batch|txn)|/v1/(locks|streams|consumers|sagas)");
+
+  /** Makes a call about data. */
+  static Call of(String method, String path, String body, Optional<Place> place) {
+    return new Call(
+        method,
+        path,
+        Map.of(),
+        body,
+        method.equals("GET") ? Repeat.READ : Repeat.WITH_KEY,
+        place,
+        true);
+  }
+
+  /** Makes a change that takes no idempotency key. */
+  static Call admin(String method, String path, String body) {
+    return new Call(method, path, Map.of(), body, Repeat.NEVER, Optional.empty(), true);
+  }
+
+  /** Makes a call of a route that the user names. */
+  static Call any(String method, String path, String body) {
+    String upper = method.toUpperCase(Locale.ROOT);
+    if (!METHODS.contains(upper))
+      throw FolkmootException.refused(
+          "invalid_call", "The method is " + method + ": allowed are " + METHODS, null);
+    try {
+      if (!path.startsWith("/")
+          || !Text.isVisibleAscii(path)
+          || new URI("http://node" + path).getRawFragment() != null)
+        throw new URISyntaxException(path, "it needs a slash first, and escapes");
+    } catch (URISyntaxException malformed) {
+      throw FolkmootException.refused(
+          "invalid_call", "The path is not valid: " + malformed.getMessage(), malformed);
+    }
+    Repeat ofWrite = TAKES_KEY.matcher(path).lookingAt() ? Repeat.WITH_KEY : Repeat.NEVER;
+    return new Call(
+        upper,
+        path,
+        Map.of(),
+        Text.wellFormed(body),
+        upper.equals("GET") ? Repeat.READ : ofWrite,
+        Optional.empty(),
+        false);
+  }
+
+  Call withHeader(String name, String value) {
+    Map<String, String> more = new HashMap<>(headers);
+    more.put(name, Text.header(name, value));
+    return new Call(method, path, more, body, repeat, place, takesTimeout);
+  }
+
+  Call withParameter(String name, Object value) {
+    return new Call(
+        method, Text.withParameter(path, name, value), headers, body, repeat, place, takesTimeout);
+  }
+
+  Call repeated(Repeat how) {
+    return new Call(method, path, headers, body, how, place, takesTimeout);
+  }
+
+  /** A lock may wait, and a very long path would spoil the other lines. */
+  boolean fitsInLine() {
+    return place.isPresent() && !path.startsWith("/v1/locks/") && path.length() < 8192;
+  }
+}

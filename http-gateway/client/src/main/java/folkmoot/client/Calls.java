@@ -1,0 +1,139 @@
+package folkmoot.client;
+
+import folkmoot.client.transport.Response;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Flow;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Runs the calls of a client or of a session, and gives their results to the user's executor.
+ *
+ * @param runner returns a success, or the 404 of a missing key; it fails with a {@link
+ *     FolkmootException}
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // A callback completes another future.
+record Calls(Cluster cluster, Function<Call, CompletableFuture<Response>> runner, Values values) {
+
+  /** Runs a call. What cannot be sent fails the future, as all else. */
+  CompletableFuture<Response> run(Supplier<Call> call) {
+    try {
+      return runner.apply(call.get());
+    } catch (FolkmootException refused) {
+      return CompletableFuture.failedFuture(refused);
+    }
+  }
+
+  /** Runs a call that may write. A missing key is a failure. */
+  <T> CompletableFuture<T> ask(Supplier<Call> call, Function<Response, T> parse) {
+    return toUser(
+        run(call),
+        response -> {
+          if (!response.isOk()) throw FolkmootException.of(response);
+          try {
+            return parse.apply(response);
+          } catch (FolkmootException unreadable) {
+            throw unreadable.withUnknownOutcome();
+          }
+        });
+  }
+
+  /** Runs a call that returns nothing for a missing key. */
+  <T> CompletableFuture<Optional<T>> find(Supplier<Call> call, Function<Fields, T> parse) {
+    return toUser(
+        run(call),
+        response ->
+            response.isOk()
+                ? Optional.ofNullable(parse.apply(Fields.of(response.body())))
+                : Optional.empty());
+  }
+
+  <R, T> CompletableFuture<T> toUser(CompletableFuture<R> inner, Function<R, T> parse) {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    inner.whenComplete(
+        (value, failure) ->
+            cluster
+                .threads()
+                .callBack(
+                    () -> {
+                      try {
+                        if (failure == null) result.complete(parse.apply(value));
+                        else result.completeExceptionally(cause(failure));
+                      } catch (RuntimeException | Error failed) {
+                        result.completeExceptionally(failed);
+                      }
+                    }));
+    return result;
+  }
+
+  /** Publishes the items of pages. Each subscriber reads pages of its own. */
+  <R, T> Flow.Publisher<T> publish(Supplier<Pages<R>> pages, Function<R, T> parse) {
+    return subscriber ->
+        new PageSubscription<>(pages, parse, subscriber, cluster.threads()).start();
+  }
+
+  /**
+   * Reads the pages of a route.
+   *
+   * @param next returns the call for the page after this one, if there is one
+   */
+  Pages<Fields> pages(Supplier<Call> first, String field, Function<Fields, Optional<Call>> next) {
+    return new Pages<>() {
+      private volatile Optional<Supplier<Call>> call = Optional.of(first);
+
+      @Override
+      public boolean isAtEnd() {
+        return call.isEmpty();
+      }
+
+      @Override
+      public CompletableFuture<Optional<List<Fields>>> next() {
+        if (call.isEmpty()) return CompletableFuture.completedFuture(Optional.empty());
+        return run(call.get())
+            .thenApply(
+                response -> {
+                  Fields page = Fields.of(response.body());
+                  call = next.apply(page).map(following -> () -> following);
+                  return Optional.of(page.objects(field));
+                });
+      }
+    };
+  }
+
+  /**
+   * Repeats a deletion while its answer has {@code more}, and returns how much is {@code deleted}.
+   */
+  CompletableFuture<Long> deleteAll(Supplier<Call> call) {
+    CompletableFuture<Long> total = new CompletableFuture<>();
+    deleteMore(call, 0, total);
+    return toUser(total, deleted -> deleted);
+  }
+
+  private void deleteMore(Supplier<Call> call, long before, CompletableFuture<Long> total) {
+    run(call)
+        .thenApply(response -> Fields.of(response.body()))
+        .whenComplete(
+            (answer, failure) -> {
+              if (failure != null) {
+                boolean isPartial = before > 0 && cause(failure) instanceof FolkmootException;
+                total.completeExceptionally(
+                    isPartial
+                        ? ((FolkmootException) cause(failure)).withUnknownOutcome()
+                        : failure);
+              } else if (answer.flag("more")) {
+                deleteMore(call, before + answer.number("deleted"), total);
+              } else {
+                total.complete(before + answer.number("deleted"));
+              }
+            });
+  }
+
+  static Throwable cause(Throwable failure) {
+    return failure instanceof CompletionException && failure.getCause() != null
+        ? failure.getCause()
+        : failure;
+  }
+}

@@ -1,0 +1,133 @@
+package folkmoot.client;
+
+import folkmoot.client.transport.Request;
+import folkmoot.client.transport.Response;
+import folkmoot.client.transport.Transport;
+import java.time.Duration;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/**
+ * Holds what all calls of a client share: its transport, what it knows of the nodes, and all that
+ * is open.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // The callbacks only clean up.
+final class Cluster {
+  /** Something that must end when the client is closed. */
+  interface Open {
+    void onClose();
+  }
+
+  static final int MAX_CALLS = 100_000;
+
+  private final Transport transport;
+  private final Threads threads;
+  private final Duration timeout;
+  private final NodeChoice nodes;
+  private final Partitions partitions = new Partitions(this);
+  private final Set<Open> open = ConcurrentHashMap.newKeySet();
+  private final String keyPrefix = UUID.randomUUID() + "-";
+  private final AtomicLong keys = new AtomicLong();
+  private volatile boolean isClosed;
+
+  Cluster(Transport transport, Threads threads, Duration timeout) {
+    if (timeout.compareTo(Duration.ofMillis(10)) < 0 || timeout.compareTo(Duration.ofDays(1)) > 0)
+      throw new IllegalArgumentException(
+          "the timeout is " + timeout + ": allowed is 10 ms to a day");
+    this.transport = transport;
+    this.threads = threads;
+    this.timeout = timeout;
+    this.nodes =
+        new NodeChoice(transport.nodes(), (node, request) -> send(node, request, attemptTimeout()));
+  }
+
+  static FolkmootException tooManyCalls() {
+    return FolkmootException.refused(
+        "too_many_calls", "The client has " + MAX_CALLS + " open calls: wait for some", null);
+  }
+
+  Threads threads() {
+    return threads;
+  }
+
+  NodeChoice nodes() {
+    return nodes;
+  }
+
+  Partitions partitions() {
+    return partitions;
+  }
+
+  Duration timeout() {
+    return timeout;
+  }
+
+  /** An attempt that can be repeated gets 40 % of the timeout. */
+  Duration attemptTimeout() {
+    return Duration.ofNanos(timeout.toNanos() / 5 * 2);
+  }
+
+  String newKey() {
+    return keyPrefix + Long.toString(keys.incrementAndGet(), 36);
+  }
+
+  CompletableFuture<Response> run(Call call) {
+    return run(call, response -> {});
+  }
+
+  /** Runs a call with all its attempts; {@code onAnswer} sees the answer of each. */
+  CompletableFuture<Response> run(Call call, Consumer<Response> onAnswer) {
+    return run(call, timeout, onAnswer);
+  }
+
+  CompletableFuture<Response> run(Call call, Duration limit, Consumer<Response> onAnswer) {
+    if (open.size() >= MAX_CALLS) return CompletableFuture.failedFuture(tooManyCalls());
+    return new Attempts(this, call, limit, onAnswer).start();
+  }
+
+  CompletableFuture<Response> send(int node, Request request, Duration limit) {
+    return within(limit, transport.send(node, request));
+  }
+
+  CompletableFuture<Transport.Feed> openFeed(int node, Request request) {
+    return within(attemptTimeout(), transport.open(node, request));
+  }
+
+  <T> CompletableFuture<T> within(Duration limit, CompletableFuture<T> awaited) {
+    Future<?> timer =
+        threads.timer(
+            limit,
+            () ->
+                awaited.completeExceptionally(
+                    new TimeoutException("nothing came for " + limit.toMillis() + " ms")));
+    awaited.whenComplete((value, failure) -> timer.cancel(false));
+    return awaited;
+  }
+
+  /**
+   * Registers something. If the client is closed, it is told so at once, and this returns false.
+   */
+  boolean begin(Open what) {
+    open.add(what);
+    if (!isClosed) return true;
+    if (open.remove(what)) what.onClose();
+    return false;
+  }
+
+  void end(Open what) {
+    open.remove(what);
+  }
+
+  void close() {
+    isClosed = true;
+    for (Open each : open) if (open.remove(each)) each.onClose();
+    transport.close();
+    threads.close();
+  }
+}

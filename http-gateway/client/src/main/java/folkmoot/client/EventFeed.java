@@ -1,0 +1,193 @@
+package folkmoot.client;
+
+import folkmoot.client.transport.Request;
+import folkmoot.client.transport.Transport;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Follows Server-Sent Events. It must begin within the timeout. From then on it resumes with its
+ * last id at the next node, for as long as that takes.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // Each callback goes on or completes the page.
+final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
+  /** Its id is the last one so far, if it has none of its own. */
+  record Event(String type, String id, String data) {}
+
+  private static final Duration SILENCE = Duration.ofSeconds(30);
+
+  private final Cluster cluster;
+  private final String path;
+  private final Optional<String> from;
+  private final Set<String> wanted;
+  private final long beganNanos = System.nanoTime();
+  private volatile CompletableFuture<Optional<List<Event>>> page = new CompletableFuture<>();
+  private volatile Transport.Feed feed;
+  private volatile FolkmootException failure;
+  private Backoff backoff = new Backoff();
+  private LineBuffer lines;
+  private int node;
+  private boolean hasBegun;
+  private String lastId = "";
+  private String id = "";
+  private String type = "";
+  private String data = "";
+
+  /**
+   * Creates a feed that connects with its first page.
+   *
+   * @param from where it begins, if not now
+   * @param wanted the types of the events that it passes on
+   */
+  EventFeed(Cluster cluster, String path, Optional<String> from, Set<String> wanted) {
+    this.cluster = cluster;
+    this.path = path;
+    this.from = from.map(Text::escaped);
+    this.wanted = wanted;
+    this.node = cluster.nodes().choose("");
+    cluster.begin(this);
+  }
+
+  @Override
+  public CompletableFuture<Optional<List<Event>>> next() {
+    CompletableFuture<Optional<List<Event>>> next = new CompletableFuture<>();
+    page = next;
+    if (failure != null) next.completeExceptionally(failure);
+    else if (feed == null) connect();
+    else read();
+    return next;
+  }
+
+  private void connect() {
+    if (failure != null) return;
+    Request request =
+        lastId.isEmpty()
+            ? new Request(
+                "GET",
+                from.map(first -> Text.withParameter(path, "from", first)).orElse(path),
+                Map.of(),
+                "",
+                false)
+            : new Request("GET", path, Map.of("Last-Event-ID", lastId), "", false);
+    cluster
+        .openFeed(node, request)
+        .whenComplete(
+            (opened, failed) -> {
+              if (failed != null) {
+                onSilence(failed);
+                return;
+              }
+              feed = opened;
+              lines = new LineBuffer();
+              id = lastId;
+              type = "";
+              data = "";
+              if (failure != null) opened.close();
+              else if (opened.status() == 200) read();
+              else readRefusal(opened);
+            });
+  }
+
+  private void readRefusal(Transport.Feed refused) {
+    cluster
+        .within(cluster.attemptTimeout(), LineBuffer.whole(refused))
+        .whenComplete(
+            (response, failed) -> {
+              if (failed != null) onSilence(failed);
+              else if (Backoff.mayPass(response.status())) resume(FolkmootException.of(response));
+              else fail(FolkmootException.of(response));
+            });
+  }
+
+  private void read() {
+    cluster
+        .within(hasBegun ? SILENCE : cluster.attemptTimeout(), lines.next(feed))
+        .whenComplete(
+            (arrived, failed) -> {
+              if (failed != null) onSilence(failed);
+              else if (arrived.isEmpty())
+                resume(FolkmootException.noAnswer(new IOException("the stream has ended")));
+              else onLines(arrived);
+            });
+  }
+
+  private void onLines(List<String> arrived) {
+    List<Event> events = new ArrayList<>();
+    for (String line : arrived) {
+      if (line.startsWith("id:")) id = line.substring("id:".length()).strip();
+      else if (line.startsWith("event:")) type = line.substring("event:".length()).strip();
+      else if (line.startsWith("data:"))
+        data = (data.isEmpty() ? "" : data + "\n") + line.substring("data:".length()).strip();
+      else if (line.isBlank() && !type.isEmpty()) dispatch(events);
+    }
+    page.complete(Optional.of(events));
+  }
+
+  private void dispatch(List<Event> events) {
+    // A subscription that waits beyond the last event could not resume with the id of its progress.
+    if (wanted.contains(type)) lastId = id;
+    if (!type.equals("end")) {
+      hasBegun = true;
+      backoff = new Backoff();
+    }
+    if (wanted.contains(type)) events.add(new Event(type, id, data));
+    // The subscriber gets the events before it first.
+    if (type.equals("compacted"))
+      failure =
+          new FolkmootException(
+              410,
+              "compacted",
+              Fields.orNone(data).text("error"),
+              FolkmootException.Outcome.NOT_APPLIED,
+              null);
+    type = "";
+    data = "";
+  }
+
+  private void onSilence(Throwable cause) {
+    if (failure != null) return;
+    cluster.nodes().failed(node);
+    resume(FolkmootException.noAnswer(Calls.cause(cause)));
+  }
+
+  private void resume(FolkmootException last) {
+    disconnect();
+    Duration pause = backoff.next();
+    if (!hasBegun
+        && pause.plusNanos(System.nanoTime() - beganNanos).compareTo(cluster.timeout()) > 0) {
+      fail(last);
+      return;
+    }
+    node = cluster.nodes().after(node);
+    cluster.threads().after(pause, this::connect);
+  }
+
+  private void disconnect() {
+    Transport.Feed last = feed;
+    feed = null;
+    if (last != null) last.close();
+  }
+
+  private void fail(FolkmootException reason) {
+    failure = reason;
+    cluster.end(this);
+    page.completeExceptionally(reason);
+    disconnect();
+  }
+
+  @Override
+  public void onClose() {
+    fail(FolkmootException.closed());
+  }
+
+  @Override
+  public void close() {
+    onClose();
+  }
+}

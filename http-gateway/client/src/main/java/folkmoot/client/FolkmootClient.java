@@ -1,0 +1,129 @@
+package folkmoot.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+
+/**
+ * Calls a cluster, or an embedded node. Any number of threads may share a client.
+ *
+ * <p>No call blocks, and a callback may. A call is repeated until its timeout, and a write is
+ * applied once. A future fails with a {@link FolkmootException}, which says whether a write may
+ * have been applied. Calls that are open at the same time have no order.
+ */
+public interface FolkmootClient extends AutoCloseable {
+  /**
+   * Begins to describe a client of the nodes at these URLs, such as {@code http://10.0.0.1:4000}.
+   *
+   * @throws IllegalArgumentException if there is no URL, or one is not valid
+   */
+  static Builder builder(String... urls) {
+    return new Builder(urls);
+  }
+
+  /** Returns the calls of a keyspace. That asks no node. */
+  KeyspaceClient keyspace(String name);
+
+  /**
+   * Creates a keyspace with the settings of {@code POST /v1/keyspaces}, such as {@code strategy}.
+   */
+  CompletableFuture<Void> createKeyspace(String name, Map<String, ?> settings);
+
+  /** Takes a lock, or returns nothing if it is held. {@code owner} is only a label. */
+  default CompletableFuture<Optional<HeldLock>> lock(String name, String owner, Duration ttl) {
+    return lock(name, owner, ttl, Duration.ZERO);
+  }
+
+  /** Takes a lock, and waits so long in its queue if it is held. */
+  CompletableFuture<Optional<HeldLock>> lock(
+      String name, String owner, Duration ttl, Duration wait);
+
+  /**
+   * Calls any route of the HTTP API that answers with JSON.
+   *
+   * @param path with its query, percent-encoded
+   * @param json the body; null or empty for none
+   */
+  CompletableFuture<JsonNode> call(String method, String path, String json);
+
+  /**
+   * Returns a view that carries a session token from call to call, and so runs one call at a time.
+   * Closing it does nothing.
+   */
+  FolkmootClient session();
+
+  /** Fails the calls that are open, and stops renewing locks. */
+  @Override
+  void close();
+
+  /** Describes a client of remote nodes. */
+  final class Builder {
+    private final List<URI> urls;
+    private String token = "";
+    private Optional<Path> ca = Optional.empty();
+    private Duration timeout = Duration.ofSeconds(5);
+    private Optional<Executor> executor = Optional.empty();
+    private Optional<ObjectMapper> mapper = Optional.empty();
+
+    private Builder(String... urls) {
+      if (urls.length == 0) throw new IllegalArgumentException("a client needs the URL of a node");
+      this.urls = Stream.of(urls).map(HttpNodes::parseUrl).toList();
+    }
+
+    /** Sets the text of an access token. */
+    public Builder token(String token) {
+      this.token = token.strip();
+      if (!Text.isVisibleAscii(this.token))
+        throw new IllegalArgumentException("a token has only visible ASCII characters");
+      return this;
+    }
+
+    /** Names a PEM file with the CA of the cluster. Without it, the CAs of the JVM count. */
+    public Builder ca(Path pemFile) {
+      this.ca = Optional.of(pemFile);
+      return this;
+    }
+
+    /** Limits a call with all its attempts. The default is 5 s, and the range 10 ms to a day. */
+    public Builder timeout(Duration timeout) {
+      this.timeout = timeout;
+      return this;
+    }
+
+    /**
+     * Sets where callbacks run. By default that is one thread, and a further one for each that
+     * blocks.
+     */
+    public Builder executor(Executor executor) {
+      this.executor = Optional.of(executor);
+      return this;
+    }
+
+    /** Sets what maps values to JSON and back. */
+    public Builder mapper(ObjectMapper mapper) {
+      this.mapper = Optional.of(mapper);
+      return this;
+    }
+
+    /**
+     * Makes the client. It connects with its first call.
+     *
+     * @throws IllegalArgumentException if the timeout is not allowed, or the file of the CA cannot
+     *     be used
+     */
+    public FolkmootClient build() {
+      Threads threads = new Threads(executor);
+      HttpNodes nodes = new HttpNodes(urls, token, ca, timeout, threads);
+      return DefaultClient.of(
+          new HttpTransport(nodes, threads), threads, timeout, mapper.orElseGet(ObjectMapper::new));
+    }
+  }
+}

@@ -1,0 +1,84 @@
+package folkmoot.client;
+
+import folkmoot.client.transport.Response;
+
+/** Says why a call has failed, and whether a write may have been applied all the same. */
+public final class FolkmootException extends RuntimeException {
+  private static final long serialVersionUID = 1;
+
+  /** Tells what became of a write that has failed. */
+  public enum Outcome {
+    /** Nothing was written. */
+    NOT_APPLIED,
+    /** The write may be applied, now or later. */
+    UNKNOWN
+  }
+
+  private final int status;
+  private final String code;
+  private final Outcome outcome;
+
+  FolkmootException(int status, String code, String message, Outcome outcome, Throwable cause) {
+    super(message, cause);
+    this.status = status;
+    this.code = code;
+    this.outcome = outcome;
+  }
+
+  /** The client itself refuses a call. */
+  static FolkmootException refused(String code, String message, Throwable cause) {
+    return new FolkmootException(0, code, message, Outcome.NOT_APPLIED, cause);
+  }
+
+  static FolkmootException closed() {
+    return refused("closed", "The client is closed", null);
+  }
+
+  static FolkmootException noAnswer(Throwable cause) {
+    return refused("no_answer", "No node has answered: " + cause, cause);
+  }
+
+  static FolkmootException of(Response response) {
+    Fields body = Fields.orNone(response.body());
+    String error = body.text("error");
+    String detail = body.text("detail");
+    return new FolkmootException(
+        response.status(),
+        body.has("code") ? body.text("code") : "http_" + response.status(),
+        (error.isEmpty() ? "The status is " + response.status() : error)
+            + (detail.isEmpty() ? "" : ": " + detail),
+        Outcome.NOT_APPLIED,
+        null);
+  }
+
+  FolkmootException withUnknownOutcome() {
+    return new FolkmootException(status, code, super.getMessage(), Outcome.UNKNOWN, getCause());
+  }
+
+  /** Returns the HTTP status of the last answer; 0 if there was none. */
+  public int status() {
+    return status;
+  }
+
+  /**
+   * Returns the {@code code} of the last answer. The client's own are {@code no_answer}, {@code
+   * closed}, {@code too_many_calls}, {@code invalid_value}, {@code invalid_call}, {@code
+   * invalid_answer} and {@code conflict}.
+   */
+  public String code() {
+    return code;
+  }
+
+  /** Returns the outcome of all attempts together. That of a read is {@code NOT_APPLIED}. */
+  public Outcome outcome() {
+    return outcome;
+  }
+
+  @Override
+  public String getMessage() {
+    return super.getMessage()
+        + " ("
+        + code
+        + (outcome == Outcome.UNKNOWN ? ", outcome unknown)" : ")");
+  }
+}

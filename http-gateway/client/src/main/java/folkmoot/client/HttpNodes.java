@@ -1,0 +1,169 @@
+package folkmoot.client;
+
+import folkmoot.client.transport.Request;
+import folkmoot.client.transport.Response;
+import folkmoot.client.transport.Transport;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.TrustManagerFactory;
+
+/** Sends each request as an HTTP request of its own, with the client of the JDK. */
+@SuppressWarnings("FutureReturnValueIgnored") // A callback completes another future.
+final class HttpNodes implements Transport {
+  private final List<URI> urls;
+  private final String token;
+  private final Set<CompletableFuture<?>> open = ConcurrentHashMap.newKeySet();
+
+  /** Before Java 21, its thread ends only when nothing refers to it. */
+  private volatile HttpClient http;
+
+  HttpNodes(List<URI> urls, String token, Optional<Path> ca, Duration timeout, Threads threads) {
+    this.urls = urls;
+    this.token = token;
+    HttpClient.Builder builder =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .executor(threads.pool())
+            .connectTimeout(timeout.multipliedBy(3).dividedBy(10));
+    ca.map(HttpNodes::trusting).ifPresent(builder::sslContext);
+    this.http = builder.build();
+  }
+
+  static URI parseUrl(String url) {
+    URI parsed = URI.create(url.strip().replaceFirst("/+$", ""));
+    boolean isHttp = "http".equals(parsed.getScheme()) || "https".equals(parsed.getScheme());
+    if (!isHttp
+        || parsed.getHost() == null
+        || parsed.getPort() > 65_535
+        || parsed.getRawQuery() != null
+        || parsed.getRawFragment() != null)
+      throw new IllegalArgumentException(
+          url + " is not allowed: a node is http://HOST:PORT or https://HOST:PORT");
+    return parsed;
+  }
+
+  private static SSLContext trusting(Path pemFile) {
+    try (InputStream pem = Files.newInputStream(pemFile)) {
+      KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
+      trusted.load(null, null);
+      for (Certificate ca : CertificateFactory.getInstance("X.509").generateCertificates(pem))
+        trusted.setCertificateEntry("ca-" + trusted.size(), ca);
+      if (trusted.size() == 0) throw new IOException("it has no certificate");
+      TrustManagerFactory managers =
+          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+      managers.init(trusted);
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, managers.getTrustManagers(), null);
+      return context;
+    } catch (IOException | GeneralSecurityException unusable) {
+      throw new IllegalArgumentException(
+          pemFile + " is no PEM file with a CA: " + unusable, unusable);
+    }
+  }
+
+  @Override
+  public int nodes() {
+    return urls.size();
+  }
+
+  @Override
+  public CompletableFuture<Response> send(int node, Request request) {
+    CompletableFuture<Response> answer = new CompletableFuture<>();
+    // The future of the exchange completes on the common pool, which the application may keep busy.
+    exchange(
+        node,
+        request,
+        head ->
+            HttpResponse.BodySubscribers.mapping(
+                HttpResponse.BodySubscribers.ofString(StandardCharsets.UTF_8),
+                body -> {
+                  Map<String, String> headers = new HashMap<>();
+                  head.headers().map().forEach((name, values) -> headers.put(name, values.get(0)));
+                  return answer.complete(new Response(head.statusCode(), headers, body));
+                }),
+        answer);
+    return answer;
+  }
+
+  @Override
+  public CompletableFuture<Feed> open(int node, Request request) {
+    CompletableFuture<Feed> opened = new CompletableFuture<>();
+    exchange(node, request, head -> new HttpFeed(head.statusCode(), opened), opened);
+    return opened;
+  }
+
+  /** Starts an exchange. If it fails, so does {@code result}, and the other way round. */
+  private <T> void exchange(
+      int node, Request request, HttpResponse.BodyHandler<T> body, CompletableFuture<?> result) {
+    CompletableFuture<HttpResponse<T>> exchange = start(node, request, body);
+    open.add(exchange);
+    exchange.whenComplete(
+        (response, failure) -> {
+          open.remove(exchange);
+          if (failure != null) result.completeExceptionally(classified(node, Calls.cause(failure)));
+        });
+    result.whenComplete(
+        (value, failure) -> {
+          if (failure != null) exchange.cancel(true);
+        });
+  }
+
+  private <T> CompletableFuture<HttpResponse<T>> start(
+      int node, Request request, HttpResponse.BodyHandler<T> body) {
+    HttpClient client = http;
+    if (client == null)
+      return CompletableFuture.failedFuture(new NotSent("the client is closed", null));
+    try {
+      HttpRequest.Builder builder =
+          HttpRequest.newBuilder(URI.create(urls.get(node) + request.path()))
+              .method(
+                  request.method(),
+                  request.body().isEmpty()
+                      ? HttpRequest.BodyPublishers.noBody()
+                      : HttpRequest.BodyPublishers.ofString(request.body()));
+      request.headers().forEach(builder::header);
+      if (!token.isEmpty()) builder.header("Authorization", "Bearer " + token);
+      return client.sendAsync(builder.build(), body);
+    } catch (RuntimeException refused) {
+      return CompletableFuture.failedFuture(new NotSent(refused.toString(), refused));
+    }
+  }
+
+  private Throwable classified(int node, Throwable failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause())
+      if (cause instanceof ConnectException
+          || cause instanceof HttpConnectTimeoutException
+          || cause instanceof SSLHandshakeException)
+        return new NotSent("cannot connect to " + urls.get(node) + ": " + cause, failure);
+    return failure;
+  }
+
+  @Override
+  public void close() {
+    http = null;
+    open.forEach(exchange -> exchange.cancel(true));
+  }
+}

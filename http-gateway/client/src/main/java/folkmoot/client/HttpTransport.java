@@ -1,0 +1,42 @@
+package folkmoot.client;
+
+import folkmoot.client.transport.Request;
+import folkmoot.client.transport.Response;
+import folkmoot.client.transport.Transport;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+/** Gives the requests about data to the batcher of their node, and sends all others as they are. */
+final class HttpTransport implements Transport {
+  private final Transport plain;
+  private final List<Batcher> batchers;
+
+  HttpTransport(Transport plain, Threads threads) {
+    this.plain = plain;
+    this.batchers =
+        IntStream.range(0, plain.nodes())
+            .mapToObj(node -> new Batcher(plain, node, threads))
+            .toList();
+  }
+
+  @Override
+  public int nodes() {
+    return plain.nodes();
+  }
+
+  @Override
+  public CompletableFuture<Response> send(int node, Request request) {
+    return request.fitsInLine() ? batchers.get(node).send(request) : plain.send(node, request);
+  }
+
+  @Override
+  public CompletableFuture<Feed> open(int node, Request request) {
+    return plain.open(node, request);
+  }
+
+  @Override
+  public void close() {
+    plain.close();
+  }
+}

@@ -1,0 +1,269 @@
+package folkmoot.client;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Calls one keyspace. A call that its strategy does not have fails with {@code not_offered}.
+ *
+ * <p>A publisher begins anew for each subscriber, and reads no faster than that one asks.
+ */
+public final class KeyspaceClient {
+  private static final int PAGE_KEYS = 1000;
+  private static final Set<String> CHANGES =
+      Set.of("put", "delete", "expire", "progress", "value", "present");
+
+  private final Calls calls;
+  private final String name;
+
+  KeyspaceClient(Calls calls, String name) {
+    this.calls = calls;
+    this.name = Objects.requireNonNull(name, "name");
+  }
+
+  public String name() {
+    return name;
+  }
+
+  private String path() {
+    return "/v1/keyspaces/" + Text.escaped(name);
+  }
+
+  private Call ofKey(String method, String key, String suffix, String body) {
+    return Call.of(
+        method, path() + "/keys/" + Text.escaped(key) + suffix, body, place(Optional.of(key)));
+  }
+
+  private Optional<Call.Place> place(Optional<String> key) {
+    return Optional.of(new Call.Place(name, key));
+  }
+
+  /**
+   * Reads a key: linearizably in a Raft or PBFT keyspace, and else at the level of the keyspace. It
+   * fails with {@code conflict} if the key has {@link #siblings}.
+   */
+  public <T> CompletableFuture<Optional<Versioned<T>>> get(String key, Class<T> type) {
+    return get(() -> ofKey("GET", key, "", ""), type);
+  }
+
+  public <T> CompletableFuture<Optional<Versioned<T>>> get(
+      String key, Class<T> type, Consistency level) {
+    return get(() -> level.addTo(ofKey("GET", key, "", "")), type);
+  }
+
+  private <T> CompletableFuture<Optional<Versioned<T>>> get(Supplier<Call> call, Class<T> type) {
+    return calls.find(
+        call,
+        found -> {
+          if (found.has("siblings"))
+            throw FolkmootException.refused(
+                "conflict", "The key has several values: read them with siblings()", null);
+          return calls.values().versioned(found, type);
+        });
+  }
+
+  /** Sets a key, and returns its version. */
+  public CompletableFuture<Long> put(String key, Object value) {
+    return put(key, value, WriteOptions.NONE);
+  }
+
+  /** Sets a key. If a condition does not hold, it fails with {@code precondition_failed}. */
+  public CompletableFuture<Long> put(String key, Object value, WriteOptions options) {
+    return calls.ask(
+        () -> options.addTo(ofKey("PUT", key, "", calls.values().write(value))),
+        response -> {
+          String tag = response.header("ETag");
+          return tag.isEmpty()
+              ? Fields.of(response.body()).number("version")
+              : Long.parseLong(tag, tag.indexOf('"') + 1, tag.lastIndexOf('"'), 10);
+        });
+  }
+
+  /** Deletes a key, and returns false if it did not exist. */
+  public CompletableFuture<Boolean> delete(String key) {
+    return delete(key, WriteOptions.NONE);
+  }
+
+  public CompletableFuture<Boolean> delete(String key, WriteOptions options) {
+    return calls.toUser(
+        calls.run(() -> options.addTo(ofKey("DELETE", key, "", ""))), response -> response.isOk());
+  }
+
+  /** Adds to a whole number, which begins at 0, and returns the sum. */
+  public CompletableFuture<Long> increment(String key, long by) {
+    return calls.ask(
+        () -> ofKey("POST", key, "/increment", "{\"by\":" + by + "}"),
+        response -> Fields.of(response.body()).number("value"));
+  }
+
+  /** Runs a transaction. All its keys must be in one partition. */
+  public CompletableFuture<TxnResult> transact(Txn txn) {
+    return calls.ask(
+        () -> Call.of("POST", path() + "/txn", txn.body(calls.values()), place(txn.anyKey())),
+        response -> new TxnResult(Fields.of(response.body()), calls.values()));
+  }
+
+  /** Publishes the keys with a prefix, in the order of their bytes. */
+  public <T> Flow.Publisher<Versioned<T>> scan(String prefix, Class<T> type) {
+    return scan(Range.prefix(prefix), type);
+  }
+
+  /**
+   * Publishes a range. Each page of 1000 keys is one state, so a key that is written meanwhile may
+   * be missing.
+   */
+  public <T> Flow.Publisher<Versioned<T>> scan(Range range, Class<T> type) {
+    Supplier<Call> first = () -> range.addToScan(ofRange("GET")).withParameter("limit", PAGE_KEYS);
+    Function<Fields, Optional<Call>> next =
+        page ->
+            Optional.of(page.text("cursor"))
+                .filter(cursor -> !cursor.isEmpty())
+                .map(cursor -> first.get().withParameter("cursor", Text.escaped(cursor)));
+    return calls.publish(
+        () -> calls.pages(first, "items", next), item -> calls.values().versioned(item, type));
+  }
+
+  /**
+   * Deletes a range, and returns how many keys it had. That is not atomic: a failure after the
+   * first keys has the outcome {@code UNKNOWN}.
+   */
+  public CompletableFuture<Long> deleteAll(Range range) {
+    return calls.deleteAll(() -> range.addTo(ofRange("DELETE")));
+  }
+
+  private Call ofRange(String method) {
+    return Call.of(method, path() + "/keys", "", place(Optional.empty()));
+  }
+
+  /**
+   * Publishes the changes of the keys with a prefix, each once and in the order of its partition.
+   * The first has the kind {@code PROGRESS}, and says that the watch has begun.
+   */
+  public <T> Flow.Publisher<Change<T>> watch(String prefix, Class<T> type) {
+    return watch(prefix, type, Optional.empty());
+  }
+
+  /**
+   * Publishes the changes after that with this {@link Change#id}. It fails with {@code compacted}
+   * if they are gone.
+   */
+  public <T> Flow.Publisher<Change<T>> watch(String prefix, Class<T> type, String afterId) {
+    return watch(prefix, type, Optional.of(afterId));
+  }
+
+  private <T> Flow.Publisher<Change<T>> watch(
+      String prefix, Class<T> type, Optional<String> after) {
+    return calls.publish(
+        () ->
+            new EventFeed(
+                calls.cluster(), path() + "/watch?prefix=" + Text.escaped(prefix), after, CHANGES),
+        event -> change(event, type));
+  }
+
+  private <T> Change<T> change(EventFeed.Event event, Class<T> type) {
+    Change.Kind kind =
+        switch (event.type()) {
+          case "put", "value" -> Change.Kind.PUT;
+          case "delete" -> Change.Kind.DELETE;
+          case "expire" -> Change.Kind.EXPIRE;
+          default -> Change.Kind.PROGRESS;
+        };
+    Fields data = Fields.orNone(event.data());
+    T value = kind == Change.Kind.PUT ? calls.values().read(data.json("value"), type) : null;
+    return new Change<>(kind, data.text("key"), value, data.number("version"), event.id());
+  }
+
+  /** Reads all values of a key in a quorum keyspace, with the context that replaces them. */
+  public <T> CompletableFuture<Siblings<T>> siblings(String key, Class<T> type) {
+    return siblings(() -> ofKey("GET", key, "", ""), type);
+  }
+
+  public <T> CompletableFuture<Siblings<T>> siblings(String key, Class<T> type, Consistency level) {
+    return siblings(() -> level.addTo(ofKey("GET", key, "", "")), type);
+  }
+
+  private <T> CompletableFuture<Siblings<T>> siblings(Supplier<Call> call, Class<T> type) {
+    return calls.toUser(
+        calls.run(call),
+        response -> {
+          Fields found = Fields.of(response.body());
+          List<String> values =
+              found.has("siblings")
+                  ? Fields.elements(found.json("siblings"))
+                  : response.isOk() ? List.of(found.json("value")) : List.of();
+          return new Siblings<>(
+              values.stream().map(value -> calls.values().read(value, type)).toList(),
+              response.header("X-Causal-Context"));
+        });
+  }
+
+  /**
+   * Returns the calls of an event stream. Only {@code default} has streams so far, and they are
+   * those of {@code /v1/streams}, with the rights of the keyspace {@code _services}.
+   */
+  public EventStream stream(String id) {
+    return new EventStream(
+        calls, () -> (name.equals("default") ? "/v1" : path()) + "/streams/" + Text.escaped(id));
+  }
+
+  private CrdtKey crdt(String key, String type) {
+    return new CrdtKey(
+        calls, (method, suffix) -> ofKey(method, key, suffix, ""), type, Consistency.LOCAL);
+  }
+
+  /** Returns a {@code pn_counter} of a CRDT keyspace. */
+  public Crdt.Counter counter(String key) {
+    return new Crdt.Counter(crdt(key, "pn_counter"));
+  }
+
+  /** Returns a {@code g_counter}, which refuses to decrement. */
+  public Crdt.Counter growOnlyCounter(String key) {
+    return new Crdt.Counter(crdt(key, "g_counter"));
+  }
+
+  /** Returns a {@code bounded_counter}, which is never below zero. */
+  public Crdt.Counter boundedCounter(String key) {
+    return new Crdt.Counter(crdt(key, "bounded_counter"));
+  }
+
+  /** Returns an {@code or_set}, in which an add wins over a concurrent removal. */
+  public <T> Crdt.ValueSet<T> set(String key, Class<T> type) {
+    return new Crdt.ValueSet<>(crdt(key, "or_set"), type);
+  }
+
+  /** Returns a {@code g_set}, which refuses to remove. */
+  public <T> Crdt.ValueSet<T> growOnlySet(String key, Class<T> type) {
+    return new Crdt.ValueSet<>(crdt(key, "g_set"), type);
+  }
+
+  /** Returns an {@code or_map}. */
+  public <T> Crdt.FieldMap<T> map(String key, Class<T> type) {
+    return new Crdt.FieldMap<>(crdt(key, "or_map"), type);
+  }
+
+  /** Returns an {@code lww_register}, in which the latest write wins. */
+  public <T> Crdt.Register<T> register(String key, Class<T> type) {
+    return new Crdt.Register<>(crdt(key, "lww_register"), type);
+  }
+
+  /** Returns an {@code mv_register}, which keeps all concurrent writes. */
+  public <T> Crdt.MultiRegister<T> multiRegister(String key, Class<T> type) {
+    return new Crdt.MultiRegister<>(crdt(key, "mv_register"), type);
+  }
+
+  /** Returns a {@code flag}, which stays enabled. */
+  public Crdt.Flag flag(String key) {
+    return new Crdt.Flag(crdt(key, "flag"));
+  }
+
+  /** Returns a {@code text}, which several authors edit at once. */
+  public Crdt.SharedText text(String key) {
+    return new Crdt.SharedText(crdt(key, "text"));
+  }
+}

@@ -1,0 +1,175 @@
+package folkmoot.client;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import folkmoot.client.transport.Request;
+import folkmoot.client.transport.Response;
+import folkmoot.client.transport.Transport;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+
+/**
+ * Sends requests as the lines of {@code POST /v1/multi}, and gives each its answer when that
+ * arrives.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // A callback completes another future.
+final class MultiRequest {
+  record Line(Request request, CompletableFuture<Response> answer) {
+    /** Returns at least a sixth of its bytes. */
+    int chars() {
+      int chars = 32 + request.path().length() + request.body().length();
+      for (String value : request.headers().values()) chars += 8 + value.length();
+      return chars;
+    }
+  }
+
+  private static final Duration LAST_BYTES = Duration.ofSeconds(10);
+
+  private final CompletableFuture<Void> isRead = new CompletableFuture<>();
+  private final List<Line> lines;
+  private final Runnable onEnd;
+  private final Consumer<List<Line>> onNoMulti;
+  private final AtomicInteger unanswered;
+  private final AtomicBoolean hasEnded = new AtomicBoolean();
+  private volatile boolean isGivenUp;
+
+  MultiRequest(List<Line> lines, Runnable onEnd, Consumer<List<Line>> onNoMulti) {
+    this.lines = lines;
+    this.onEnd = onEnd;
+    this.onNoMulti = onNoMulti;
+    this.unanswered = new AtomicInteger(lines.size());
+  }
+
+  void send(Transport transport, int node, Threads threads) {
+    CompletableFuture<Transport.Feed> opened =
+        transport.open(node, new Request("POST", "/v1/multi", Map.of(), body(), false));
+    opened.whenComplete(
+        (feed, failure) -> {
+          if (failure != null) end(failure);
+          else if (feed.status() == 200) read(feed, new LineBuffer());
+          else LineBuffer.whole(feed).whenComplete(this::onRefusal);
+        });
+    for (Line line : lines)
+      line.answer()
+          .whenComplete(
+              (response, failure) -> {
+                if (failure != null) isGivenUp = true;
+                if (unanswered.decrementAndGet() > 0) return;
+                end();
+                Runnable close =
+                    () -> {
+                      if (!opened.cancel(false)) opened.thenAccept(Transport.Feed::close);
+                    };
+                // The connection can serve again when the end of the answer has come.
+                if (isGivenUp) close.run();
+                else if (!isRead.isDone()) {
+                  Future<?> timer = threads.timer(LAST_BYTES, close);
+                  isRead.thenRun(() -> timer.cancel(false));
+                }
+              });
+  }
+
+  private void onRefusal(Response refusal, Throwable failure) {
+    if (failure == null && refusal.status() == 404) {
+      isRead.complete(null);
+      onNoMulti.accept(lines);
+      end();
+      return;
+    }
+    if (failure == null) lines.forEach(line -> line.answer().complete(refusal));
+    end(failure);
+  }
+
+  private void read(Transport.Feed feed, LineBuffer buffer) {
+    buffer
+        .next(feed)
+        .whenComplete(
+            (answers, failure) -> {
+              try {
+                if (failure != null || answers.isEmpty()) {
+                  end(failure);
+                  return;
+                }
+                for (String answer : answers) onAnswer(answer);
+                read(feed, buffer);
+              } catch (IOException | RuntimeException malformed) {
+                feed.close();
+                end(malformed);
+              }
+            });
+  }
+
+  private void end(Throwable failure) {
+    isRead.complete(null);
+    if (unanswered.get() > 0) {
+      Throwable cause = failure == null ? new IOException("the answer lacks a line") : failure;
+      lines.forEach(line -> line.answer().completeExceptionally(cause));
+    }
+    end();
+  }
+
+  private void end() {
+    if (hasEnded.compareAndSet(false, true)) onEnd.run();
+  }
+
+  private String body() {
+    StringWriter text =
+        new StringWriter(lines.stream().mapToInt(Line::chars).sum() + 64 * lines.size());
+    try (JsonGenerator json = Fields.JSON.createGenerator(text).setRootValueSeparator(null)) {
+      for (int id = 0; id < lines.size(); id++) {
+        Request request = lines.get(id).request();
+        json.writeStartObject();
+        json.writeNumberField("id", id);
+        json.writeStringField("method", request.method());
+        json.writeStringField("path", request.path());
+        if (!request.headers().isEmpty()) {
+          json.writeObjectFieldStart("headers");
+          for (Map.Entry<String, String> header : request.headers().entrySet())
+            json.writeStringField(header.getKey(), header.getValue());
+          json.writeEndObject();
+        }
+        if (!request.body().isEmpty()) json.writeStringField("body", request.body());
+        json.writeEndObject();
+        json.writeRaw('\n');
+      }
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+    return text.toString();
+  }
+
+  private void onAnswer(String line) throws IOException {
+    int id = -1;
+    int status = 0;
+    Map<String, String> headers = new HashMap<>();
+    String body = "";
+    try (JsonParser parser = Fields.JSON.createParser(line)) {
+      parser.nextToken();
+      for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+        parser.nextToken();
+        switch (name) {
+          case "id" -> id = parser.getIntValue();
+          case "status" -> status = parser.getIntValue();
+          case "body" -> body = parser.getText();
+          case "headers" -> {
+            for (String header = parser.nextFieldName();
+                header != null;
+                header = parser.nextFieldName()) headers.put(header, parser.nextTextValue());
+          }
+          default -> parser.skipChildren();
+        }
+      }
+    }
+    lines.get(id).answer().complete(new Response(status, headers, body));
+  }
+}

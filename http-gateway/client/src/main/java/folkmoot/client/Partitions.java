@@ -1,0 +1,118 @@
+package folkmoot.client;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+
+/**
+ * Remembers the partitions of keyspaces, and their leaders. All of it is a hint: any node takes any
+ * request, and each answer names the leader.
+ */
+final class Partitions {
+  private static final long LIFETIME_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final int MAX_KEYSPACES = 4096;
+
+  private record Layout(boolean isByTag, AtomicReferenceArray<String> leaders) {}
+
+  /** Holds what is known of one keyspace. */
+  static final class Keyspace {
+    private final AtomicBoolean isDescribed = new AtomicBoolean();
+    private volatile long sinceNanos = System.nanoTime();
+    private volatile Layout layout = new Layout(false, new AtomicReferenceArray<>(1));
+    private volatile boolean refusesKeys;
+
+    /** Returns an empty text if the leader is not known. */
+    String leader(Optional<Call.Place> place) {
+      Layout known = layout;
+      int partition = partition(known, place);
+      String leader = partition < 0 ? null : known.leaders().get(partition);
+      return leader == null ? "" : leader;
+    }
+
+    void learn(Optional<Call.Place> place, String leader) {
+      Layout known = layout;
+      int partition = leader.isEmpty() ? -1 : partition(known, place);
+      if (partition >= 0) known.leaders().set(partition, leader);
+    }
+
+    boolean refusesKeys() {
+      return refusesKeys;
+    }
+
+    void noteThatItRefusesKeys() {
+      refusesKeys = true;
+    }
+
+    private static int partition(Layout layout, Optional<Call.Place> place) {
+      int count = layout.leaders().length();
+      if (count == 1) return 0;
+      return place
+          .flatMap(Call.Place::key)
+          .map(key -> partitionOf(key, layout.isByTag(), count))
+          .orElse(-1);
+    }
+  }
+
+  private final Cluster cluster;
+  private final Map<String, Keyspace> byName = new ConcurrentHashMap<>();
+
+  Partitions(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  Keyspace of(Optional<Call.Place> place) {
+    if (place.isEmpty()) return new Keyspace();
+    if (byName.size() > MAX_KEYSPACES) byName.clear();
+    String name = place.get().keyspace();
+    Keyspace keyspace = byName.computeIfAbsent(name, unknown -> new Keyspace());
+    // The name may belong to another keyspace by now.
+    if (System.nanoTime() - keyspace.sinceNanos > LIFETIME_NANOS) {
+      keyspace.sinceNanos = System.nanoTime();
+      keyspace.refusesKeys = false;
+      keyspace.isDescribed.set(false);
+    }
+    if (cluster.nodes().count() > 1
+        && !place.equals(Call.SERVICES)
+        && keyspace.isDescribed.compareAndSet(false, true)) describe(name, keyspace);
+    return keyspace;
+  }
+
+  /** Forgets a keyspace that this client has created. */
+  void forget(String name) {
+    byName.remove(name);
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // Calls work without the answer.
+  private void describe(String name, Keyspace keyspace) {
+    cluster
+        .run(Call.any("GET", "/v1/keyspaces/" + Text.escaped(name), ""))
+        .thenAccept(
+            response -> {
+              Fields found = Fields.of(response.body());
+              String[] leaders =
+                  found.objects("groups").stream()
+                      .map(group -> group.text("leader"))
+                      .toArray(String[]::new);
+              keyspace.layout =
+                  new Layout(
+                      found.text("partitionBy").equals("tag"), new AtomicReferenceArray<>(leaders));
+            });
+  }
+
+  /** Does what nodes do: FNV-1a of the key or its tag, and the finalizer of SplitMix64. */
+  static int partitionOf(String key, boolean isByTag, int partitions) {
+    int open = isByTag ? key.indexOf('{') : -1;
+    int close = open < 0 ? -1 : key.indexOf('}', open);
+    long hash = 0xcbf29ce484222325L;
+    for (byte each :
+        (close > open + 1 ? key.substring(open + 1, close) : key).getBytes(StandardCharsets.UTF_8))
+      hash = (hash ^ (each & 0xff)) * 0x100000001b3L;
+    hash = (hash ^ (hash >>> 30)) * 0xbf58476d1ce4e5b9L;
+    hash = (hash ^ (hash >>> 27)) * 0x94d049bb133111ebL;
+    return (int) Long.remainderUnsigned(hash ^ (hash >>> 31), partitions);
+  }
+}

@@ -1,0 +1,46 @@
+package folkmoot.client;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+
+/** Puts the text of users into paths and headers, or refuses what would not arrive unchanged. */
+final class Text {
+  private static final HexFormat HEX = HexFormat.of().withUpperCase();
+
+  private Text() {}
+
+  /** Escapes text for a segment of a path, or for a query. */
+  static String escaped(String text) {
+    StringBuilder escaped = new StringBuilder(text.length() + 8);
+    for (byte each : wellFormed(text).getBytes(StandardCharsets.UTF_8)) {
+      boolean isPlain = each > 0 && (Character.isLetterOrDigit(each) || each == '-' || each == '_');
+      if (isPlain) escaped.append((char) each);
+      else HEX.toHexDigits(escaped.append('%'), each);
+    }
+    return escaped.toString();
+  }
+
+  static String withParameter(String path, String name, Object value) {
+    return path + (path.indexOf('?') < 0 ? '?' : '&') + name + '=' + value;
+  }
+
+  static String wellFormed(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (Character.isSurrogate(text.charAt(i)) && Character.isBmpCodePoint(text.codePointAt(i++)))
+        throw FolkmootException.refused(
+            "invalid_call", "The text has half of a surrogate pair", null);
+    }
+    return text;
+  }
+
+  static boolean isVisibleAscii(String text) {
+    return text.chars().allMatch(each -> each > ' ' && each <= '~');
+  }
+
+  static String header(String name, String value) {
+    if (value.length() > 8192 || !isVisibleAscii(value))
+      throw FolkmootException.refused(
+          "invalid_call", name + " has at most 8192 visible ASCII characters", null);
+    return value;
+  }
+}

@@ -1,0 +1,144 @@
+package folkmoot.client;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Holds the threads of a client.
+ *
+ * <p>One thread runs the callbacks in their order, so the calls that they make leave together. If
+ * it does not come back from one for a few milliseconds, another thread takes over the queue.
+ */
+final class Threads {
+  private static final Duration STALL = Duration.ofMillis(2);
+
+  private final ExecutorService pool =
+      Executors.newCachedThreadPool(task -> daemon(task, "folkmoot-client"));
+  private final ScheduledThreadPoolExecutor timer =
+      new ScheduledThreadPoolExecutor(
+          1, task -> daemon(task, "folkmoot-client-timer"), new ThreadPoolExecutor.DiscardPolicy());
+  private final Optional<Executor> ofUser;
+  private final Deque<Runnable> queue = new ArrayDeque<>();
+  private volatile Worker worker;
+  private long taken;
+  private boolean isWatched;
+  private boolean isClosed;
+
+  private final class Worker implements Runnable {
+    volatile Thread thread;
+
+    @Override
+    public void run() {
+      thread = Thread.currentThread();
+      for (Runnable task = take(this); task != null; task = take(this)) task.run();
+    }
+  }
+
+  Threads(Optional<Executor> ofUser) {
+    this.ofUser = ofUser;
+    timer.setRemoveOnCancelPolicy(true);
+    timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+  }
+
+  private static Thread daemon(Runnable task, String name) {
+    Thread thread = new Thread(task, name);
+    thread.setDaemon(true);
+    return thread;
+  }
+
+  Executor pool() {
+    return pool;
+  }
+
+  /** Runs a task that does not block. Nothing runs after the close. */
+  void after(Duration delay, Runnable task) {
+    var unused = timer(delay, task);
+  }
+
+  /** Like {@link #after}, for a task that is mostly cancelled. */
+  Future<?> timer(Duration delay, Runnable task) {
+    return timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  /** Runs code of the user, also after the close. It must throw nothing. */
+  void callBack(Runnable task) {
+    if (ofUser.isEmpty()) {
+      enqueue(task);
+      return;
+    }
+    try {
+      ofUser.get().execute(task);
+    } catch (RejectedExecutionException refused) {
+      enqueue(task);
+    }
+  }
+
+  /** Runs a task behind the callbacks that wait. */
+  synchronized void enqueue(Runnable task) {
+    queue.add(task);
+    if (worker == null) startWorker();
+    else watch();
+  }
+
+  boolean isInCallback() {
+    Worker present = worker;
+    return present != null && Thread.currentThread().equals(present.thread);
+  }
+
+  private void startWorker() {
+    worker = new Worker();
+    if (isClosed) daemon(worker, "folkmoot-client").start();
+    else pool.execute(worker);
+  }
+
+  private synchronized Runnable take(Worker by) {
+    if (worker != by) return null;
+    Runnable task = queue.poll();
+    taken++;
+    // No timer watches any more, so the worker leaves before it may block.
+    if (task == null || isClosed) worker = null;
+    if (isClosed && !queue.isEmpty()) startWorker();
+    else if (!queue.isEmpty()) watch();
+    return task;
+  }
+
+  private void watch() {
+    if (isWatched) return;
+    isWatched = true;
+    long before = taken;
+    after(STALL, () -> look(before));
+  }
+
+  private synchronized void look(long before) {
+    isWatched = false;
+    if (queue.isEmpty()) return;
+    if (taken == before && worker.thread != null) startWorker();
+    watch();
+  }
+
+  /** Waits a moment for the threads to end. A callback that blocks keeps its thread. */
+  void close() {
+    synchronized (this) {
+      isClosed = true;
+      worker = null;
+      if (!queue.isEmpty()) startWorker();
+    }
+    timer.shutdown();
+    pool.shutdown();
+    try {
+      pool.awaitTermination(100, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

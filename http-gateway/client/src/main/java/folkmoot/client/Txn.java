@@ -1,0 +1,151 @@
+package folkmoot.client;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Describes a transaction. If all its conditions hold, the steps of {@link #then} are done, and
+ * else those of {@link #otherwise}.
+ *
+ * <pre>{@code
+ * Txn.when(Txn.value("stock", Txn.Is.GE, 1)).then(Txn.increment("stock", -1)).otherwise(Txn.get("stock"))
+ * }</pre>
+ */
+public final class Txn {
+  /**
+   * Lists how a value is compared. Only numbers with numbers and strings with strings have an
+   * order.
+   */
+  public enum Is {
+    EQ,
+    NE,
+    LT,
+    LE,
+    GT,
+    GE
+  }
+
+  /** Holds a condition on the state before the transaction. */
+  public static final class Condition {
+    private final Part part;
+
+    private Condition(Part part) {
+      this.part = part;
+    }
+  }
+
+  /** Holds a step, which sees the steps before it. */
+  public static final class Step {
+    private final String verb;
+    private final Part part;
+
+    private Step(String verb, Part part) {
+      this.verb = verb;
+      this.part = part;
+    }
+  }
+
+  private record Part(String key, Function<Values, Map<String, Object>> more) {
+    Map<String, Object> fields(Values values) {
+      Map<String, Object> fields = new HashMap<>(more.apply(values));
+      fields.put("key", key);
+      return fields;
+    }
+  }
+
+  private final List<Condition> conditions;
+  private final List<Step> then;
+  private final List<Step> otherwise;
+
+  private Txn(List<Condition> conditions, List<Step> then, List<Step> otherwise) {
+    this.conditions = conditions;
+    this.then = then;
+    this.otherwise = otherwise;
+  }
+
+  /** Begins a transaction. Without conditions it always succeeds. */
+  public static Txn when(Condition... conditions) {
+    return new Txn(List.of(conditions), List.of(), List.of());
+  }
+
+  /** Adds steps for the case that all conditions hold. */
+  public Txn then(Step... steps) {
+    return new Txn(conditions, Stream.concat(then.stream(), Stream.of(steps)).toList(), otherwise);
+  }
+
+  /** Adds steps for the other case. */
+  public Txn otherwise(Step... steps) {
+    return new Txn(conditions, then, Stream.concat(otherwise.stream(), Stream.of(steps)).toList());
+  }
+
+  public static Condition exists(String key) {
+    return new Condition(new Part(key, values -> Map.of("op", "exists")));
+  }
+
+  public static Condition absent(String key) {
+    return new Condition(new Part(key, values -> Map.of("op", "absent")));
+  }
+
+  /** Holds if the key has this version. A missing key has version 0. */
+  public static Condition version(String key, long version) {
+    return new Condition(new Part(key, values -> Map.of("version", version)));
+  }
+
+  public static Condition value(String key, Is is, Object value) {
+    return new Condition(
+        new Part(
+            key,
+            values ->
+                Map.of("op", is.name().toLowerCase(Locale.ROOT), "value", values.raw(value))));
+  }
+
+  public static Step get(String key) {
+    return new Step("get", new Part(key, values -> Map.of()));
+  }
+
+  public static Step put(String key, Object value) {
+    return new Step("put", new Part(key, values -> Map.of("value", values.raw(value))));
+  }
+
+  public static Step put(String key, Object value, Duration ttl) {
+    return new Step(
+        "put", new Part(key, values -> Map.of("value", values.raw(value), "ttl", ttl.toMillis())));
+  }
+
+  public static Step delete(String key) {
+    return new Step("delete", new Part(key, values -> Map.of()));
+  }
+
+  public static Step increment(String key, long by) {
+    return new Step("increment", new Part(key, values -> Map.of("by", by)));
+  }
+
+  /** Changes only the lifetime of a key. */
+  public static Step extend(String key, Duration ttl) {
+    return new Step("extend", new Part(key, values -> Map.of("ttl", ttl.toMillis())));
+  }
+
+  Optional<String> anyKey() {
+    return Stream.concat(then.stream(), otherwise.stream())
+        .map(step -> step.part.key())
+        .findFirst();
+  }
+
+  String body(Values values) {
+    return Values.plain(
+        Map.of(
+            "compare", conditions.stream().map(condition -> condition.part.fields(values)).toList(),
+            "then", steps(then, values),
+            "else", steps(otherwise, values)));
+  }
+
+  private static List<?> steps(List<Step> steps, Values values) {
+    return steps.stream().map(step -> Map.of(step.verb, step.part.fields(values))).toList();
+  }
+}

@@ -1,0 +1,42 @@
+package folkmoot.client;
+
+import java.util.List;
+import java.util.Optional;
+
+/** Holds what a transaction has done. It numbers the steps that were done from 0. */
+public final class TxnResult {
+  private final Fields answer;
+  private final List<Fields> steps;
+  private final Values values;
+
+  TxnResult(Fields answer, Values values) {
+    this.answer = answer;
+    this.steps =
+        answer.objects("results").stream()
+            .map(step -> Fields.of(step.all().values().iterator().next()))
+            .toList();
+    this.values = values;
+  }
+
+  /** Returns true if all conditions have held. */
+  public boolean succeeded() {
+    return answer.flag("succeeded");
+  }
+
+  /** Returns the version of all keys that it has written. */
+  public long version() {
+    return answer.number("version");
+  }
+
+  /** Returns false if the key of a get, a delete or an extend did not exist. */
+  public boolean found(int step) {
+    return !steps.get(step).has("found") || steps.get(step).flag("found");
+  }
+
+  /** Returns what a get has found, or the sum of an increment. */
+  public <T> Optional<Versioned<T>> get(int step, Class<T> type) {
+    return Optional.of(steps.get(step))
+        .filter(result -> result.has("value"))
+        .map(result -> values.versioned(result, type));
+  }
+}

@@ -1,0 +1,77 @@
+package folkmoot.client;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Adds conditions and more to a put or a delete. Join several with {@link #and}. */
+public final class WriteOptions {
+  public static final WriteOptions NONE = new WriteOptions(Map.of(), Map.of());
+
+  private final Map<String, String> headers;
+  private final Map<String, String> parameters;
+
+  private WriteOptions(Map<String, String> headers, Map<String, String> parameters) {
+    this.headers = headers;
+    this.parameters = parameters;
+  }
+
+  private static WriteOptions header(String name, String value) {
+    return new WriteOptions(Map.of(name, value), Map.of());
+  }
+
+  /** Writes only if the key has this version. */
+  public static WriteOptions ifVersion(long version) {
+    return header("If-Match", "\"" + version + "\"");
+  }
+
+  /** Writes only if the key does not exist. */
+  public static WriteOptions ifAbsent() {
+    return header("If-None-Match", "*");
+  }
+
+  /** Lets the key expire. */
+  public static WriteOptions ttl(Duration lifetime) {
+    return new WriteOptions(Map.of(), Map.of("ttl", Long.toString(lifetime.toMillis())));
+  }
+
+  /**
+   * Names the write, so that a later call with the same key gets its answer and changes nothing.
+   */
+  public static WriteOptions idempotencyKey(String key) {
+    return header(Call.KEY_HEADER, key);
+  }
+
+  /** Replaces exactly the {@link Siblings} that came with this context. */
+  public static WriteOptions context(String context) {
+    return header("X-Causal-Context", context);
+  }
+
+  /**
+   * Says how many copies must have the write, as the parameter {@code w}: {@code "all"}, for
+   * example.
+   */
+  public static WriteOptions concern(String w) {
+    return new WriteOptions(Map.of(), Map.of("w", w));
+  }
+
+  /** Returns both. Of two options of one kind the second counts. */
+  public WriteOptions and(WriteOptions other) {
+    return new WriteOptions(both(headers, other.headers), both(parameters, other.parameters));
+  }
+
+  private static Map<String, String> both(Map<String, String> first, Map<String, String> second) {
+    Map<String, String> both = new TreeMap<>(first);
+    both.putAll(second);
+    return both;
+  }
+
+  Call addTo(Call write) {
+    Call call = write;
+    for (Map.Entry<String, String> header : headers.entrySet())
+      call = call.withHeader(header.getKey(), header.getValue());
+    for (Map.Entry<String, String> parameter : parameters.entrySet())
+      call = call.withParameter(parameter.getKey(), Text.escaped(parameter.getValue()));
+    return call;
+  }
+}

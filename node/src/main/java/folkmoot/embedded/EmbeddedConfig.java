@@ -1,0 +1,53 @@
+package folkmoot.embedded;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigResolveOptions;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Makes the configuration of an embedded node, without that of the application and its environment.
+ */
+final class EmbeddedConfig {
+  private static final Config DEFAULTS =
+      ConfigFactory.parseMap(
+          Map.of("folkmoot.insecure", false, "pekko.jvm-exit-on-fatal-error", false));
+
+  private EmbeddedConfig() {}
+
+  static Config of(Config given) {
+    Config config =
+        given
+            .withFallback(DEFAULTS)
+            .withFallback(
+                ConfigFactory.parseResources(
+                    EmbeddedConfig.class.getClassLoader(), "reference.conf"))
+            .resolve(ConfigResolveOptions.noSystem());
+    boolean isAlone =
+        Stream.of("peers", "join", "http-port")
+            .allMatch(key -> config.getString("folkmoot." + key).isBlank());
+    return isAlone ? withFreePorts(config) : config;
+  }
+
+  private static Config withFreePorts(Config config) {
+    InetAddress loopback = InetAddress.getLoopbackAddress();
+    try (ServerSocket http = new ServerSocket(0, 1, loopback);
+        ServerSocket remote = new ServerSocket(0, 1, loopback)) {
+      String given = config.getString("folkmoot.remote-port");
+      return ConfigFactory.parseMap(
+              Map.of(
+                  "folkmoot.http-port",
+                  http.getLocalPort(),
+                  "folkmoot.remote-port",
+                  given.isBlank() ? Integer.toString(remote.getLocalPort()) : given))
+          .withFallback(config);
+    } catch (IOException none) {
+      throw new UncheckedIOException("there is no free port: " + none.getMessage(), none);
+    }
+  }
+}

@@ -1,0 +1,230 @@
+package folkmoot.embedded;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import folkmoot.client.Clients;
+import folkmoot.client.FolkmootClient;
+import folkmoot.node.ExitReason;
+import folkmoot.node.NodeSupervisor;
+import folkmoot.node.RunningNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.rocksdb.RocksDB;
+
+/**
+ * Runs a full node in this JVM, alone or as a member of a cluster.
+ *
+ * <p>The node has an actor system of its own, and takes nothing from the configuration or the
+ * environment of the application. It repairs itself as a server does, and never ends the JVM. Its
+ * threads keep the JVM alive until {@link #close}.
+ */
+public final class EmbeddedNode implements AutoCloseable {
+  private final LocalTransport transport = new LocalTransport();
+  private final FolkmootClient client;
+  private final CompletableFuture<Integer> started = new CompletableFuture<>();
+  private final CompletableFuture<Void> ready = new CompletableFuture<>();
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private final NodeSupervisor supervisor;
+  private final Thread thread = new Thread(this::run, "folkmoot-supervisor");
+
+  private EmbeddedNode(Config config, Duration timeout, ObjectMapper mapper) {
+    this.client = Clients.over(transport, timeout, mapper);
+    this.supervisor = new NodeSupervisor(config, this::onStart);
+    thread.setDaemon(false);
+    thread.setContextClassLoader(EmbeddedNode.class.getClassLoader());
+  }
+
+  /** Begins to describe a node that keeps its data in this folder, which is created if need be. */
+  public static Builder builder(Path dataDir) {
+    return new Builder(dataDir);
+  }
+
+  /**
+   * Completes when the node serves for the first time. A founder needs all its peers for that. It
+   * fails if the node ends before.
+   */
+  public CompletableFuture<Void> ready() {
+    return ready.copy();
+  }
+
+  /**
+   * Completes when the node has ended. It fails with the reason if the node has ended by itself.
+   */
+  public CompletableFuture<Void> ended() {
+    return ended.copy();
+  }
+
+  /** Returns a client with all rights, which uses no socket. It is closed when the node ends. */
+  public FolkmootClient client() {
+    return client;
+  }
+
+  /** Returns the port of the HTTP API. */
+  public int httpPort() {
+    return started.join();
+  }
+
+  /** Hands leaderships over, flushes the data, and waits until the node has ended. */
+  @Override
+  public void close() {
+    supervisor.stop();
+    boolean isInterrupted = false;
+    while (thread.isAlive() && !Thread.currentThread().equals(thread)) {
+      try {
+        thread.join();
+      } catch (InterruptedException interrupted) {
+        isInterrupted = true;
+      }
+    }
+    if (isInterrupted) Thread.currentThread().interrupt();
+  }
+
+  /** Returns the present actor system of the node, for tests. */
+  ActorSystem<?> system() {
+    return transport.system();
+  }
+
+  private void onStart(RunningNode node) {
+    transport.connect(node);
+    if (started.complete(node.httpPort())) Clients.awaitReady(client, ready);
+  }
+
+  private void run() {
+    Throwable failure;
+    try {
+      failure = failureOf(supervisor.run());
+    } catch (IOException refused) {
+      failure = new UncheckedIOException(refused.getMessage(), refused);
+    } catch (RuntimeException | Error broken) {
+      failure = broken;
+    }
+    client.close();
+    Throwable early = failure != null ? failure : new IllegalStateException("the node was closed");
+    started.completeExceptionally(early);
+    if (failure == null) ended.complete(null);
+    else ended.completeExceptionally(failure);
+    ready.completeExceptionally(early);
+  }
+
+  private static Throwable failureOf(ExitReason reason) {
+    if (reason instanceof ExitReason.WrongDisk wrong)
+      return new IllegalStateException(wrong.reason());
+    if (!(reason instanceof ExitReason.Failed failed)) return null;
+    return new IllegalStateException(
+        failed.part()
+            + " failed, and the node has stopped: "
+            + failed.cause().map(Throwable::toString).orElse("it ended"),
+        failed.cause().orElse(null));
+  }
+
+  /** Describes a node. Its methods win over {@link #settings}. */
+  public static final class Builder {
+    private final TreeMap<String, Object> given = new TreeMap<>();
+    private Config settings = ConfigFactory.empty();
+    private Duration timeout = Duration.ofSeconds(5);
+    private Optional<ObjectMapper> mapper = Optional.empty();
+
+    private Builder(Path dataDir) {
+      given.put("folkmoot.data-dir", dataDir.toAbsolutePath().toString());
+    }
+
+    /** Names the node. It must keep this name and its folder. A node without peers needs none. */
+    public Builder nodeId(String nodeId) {
+      given.put("folkmoot.node-id", Objects.requireNonNull(nodeId, "nodeId"));
+      return this;
+    }
+
+    /**
+     * Sets the ports for clients and for other nodes. Without them, a node without peers takes free
+     * ones.
+     */
+    public Builder ports(int http, int remote) {
+      given.put("folkmoot.http-port", http);
+      given.put("folkmoot.remote-port", remote);
+      return this;
+    }
+
+    /**
+     * Names the nodes that found a cluster together, as {@code host:httpPort/remotePort}. The list
+     * may have this node, too. Without a remote port it is the HTTP port plus 10 000.
+     */
+    public Builder peers(String... addresses) {
+      given.put("folkmoot.peers", String.join(",", addresses));
+      return this;
+    }
+
+    /**
+     * Names members of a running cluster, as in {@link #peers}. The node waits until it is added.
+     */
+    public Builder join(String... addresses) {
+      given.put("folkmoot.join", String.join(",", addresses));
+      return this;
+    }
+
+    /** Adds settings with the keys of {@code reference.conf}, such as {@code folkmoot.host}. */
+    public Builder settings(Config more) {
+      settings = more.withFallback(settings);
+      return this;
+    }
+
+    /** Limits a call of {@link EmbeddedNode#client} with all its attempts. The default is 5 s. */
+    public Builder timeout(Duration timeout) {
+      this.timeout = timeout;
+      return this;
+    }
+
+    /** Sets what maps the values of {@link EmbeddedNode#client} to JSON and back. */
+    public Builder mapper(ObjectMapper mapper) {
+      this.mapper = Optional.of(mapper);
+      return this;
+    }
+
+    /**
+     * Starts the node, and returns when its HTTP server listens.
+     *
+     * @throws UncheckedIOException if the folder or a port cannot be used
+     * @throws IllegalStateException if the native library of RocksDB cannot be loaded
+     * @throws RuntimeException if a setting is not allowed; it says what is
+     */
+    public EmbeddedNode start() {
+      requireNativeLibrary();
+      EmbeddedNode node =
+          new EmbeddedNode(
+              EmbeddedConfig.of(ConfigFactory.parseMap(given).withFallback(settings)),
+              timeout,
+              mapper.orElseGet(ObjectMapper::new));
+      node.thread.start();
+      try {
+        node.started.join();
+        return node;
+      } catch (CompletionException failed) {
+        node.close();
+        if (failed.getCause() instanceof RuntimeException refused) throw refused;
+        throw new IllegalStateException(
+            "the node cannot run here: " + failed.getCause(), failed.getCause());
+      }
+    }
+
+    private static void requireNativeLibrary() {
+      try {
+        RocksDB.loadLibrary();
+      } catch (RuntimeException | LinkageError missing) {
+        throw new IllegalStateException(
+            "the native library of RocksDB cannot be loaded: use org.rocksdb:rocksdbjni from Maven, and a"
+                + " java.io.tmpdir in which code may run ("
+                + missing
+                + ")",
+            missing);
+      }
+    }
+  }
+}

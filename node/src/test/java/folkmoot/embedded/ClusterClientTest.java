@@ -1,0 +1,138 @@
+package folkmoot.embedded;
+
+import static folkmoot.embedded.Nodes.within;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import folkmoot.client.Change;
+import folkmoot.client.FolkmootClient;
+import folkmoot.client.HeldLock;
+import folkmoot.client.KeyspaceClient;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A remote client uses three embedded nodes, while each of them fails once. */
+@Tag("slow")
+@Tag("long")
+class ClusterClientTest {
+  @TempDir private Path folder;
+
+  private final int[] ports = new int[6];
+  private final List<EmbeddedNode> nodes = new ArrayList<>();
+
+  private EmbeddedNode start(int node) {
+    String[] peers =
+        IntStream.range(0, 3)
+            .mapToObj(peer -> "127.0.0.1:" + ports[peer] + "/" + ports[3 + peer])
+            .toArray(String[]::new);
+    return Nodes.builder(folder.resolve("n" + node), "folkmoot.placement.balance-after = off")
+        .nodeId("n" + node)
+        .ports(ports[node], ports[3 + node])
+        .peers(peers)
+        .start();
+  }
+
+  private FolkmootClient startAll() throws IOException {
+    List<ServerSocket> free = new ArrayList<>();
+    for (int i = 0; i < ports.length; i++) free.add(new ServerSocket(0));
+    for (int i = 0; i < ports.length; i++) {
+      ports[i] = free.get(i).getLocalPort();
+      free.get(i).close();
+    }
+    for (int node = 0; node < 3; node++) nodes.add(start(node));
+    nodes.forEach(node -> within(node.ready()));
+    return FolkmootClient.builder(Nodes.url(ports[0]), Nodes.url(ports[1]), Nodes.url(ports[2]))
+        .timeout(Duration.ofSeconds(30))
+        .build();
+  }
+
+  @AfterEach
+  void stop() {
+    nodes.forEach(EmbeddedNode::close);
+  }
+
+  @Test
+  void writesWatchesAndLocksOutliveEachNode() throws IOException, InterruptedException {
+    try (FolkmootClient client = startAll()) {
+      goesToTheLeaderOfEachPartition(client);
+      KeyspaceClient keys = client.keyspace("default");
+      HeldLock lock = within(client.lock("lock", "ann", Duration.ofSeconds(20))).orElseThrow();
+      Collector<Change<Long>> watch = new Collector<>(keys.watch("count", Long.class));
+      watch.next(any -> true);
+      AtomicBoolean isOver = new AtomicBoolean();
+      AtomicLong acknowledged = new AtomicLong();
+      List<CompletableFuture<Void>> writers =
+          IntStream.range(0, 8).mapToObj(writer -> count(keys, acknowledged, isOver)).toList();
+      for (int node = 0; node < 3; node++) {
+        // The node hands nothing over, and answers nothing.
+        nodes.get(node).system().terminate();
+        within(nodes.get(node).ended().exceptionally(failure -> null));
+        long before = acknowledged.get();
+        Nodes.await(writers, () -> acknowledged.get() > before + 50);
+        nodes.set(node, start(node));
+        within(nodes.get(node).ready());
+      }
+      isOver.set(true);
+      writers.forEach(Nodes::within);
+
+      assertThat(within(keys.get("count", Long.class)).orElseThrow().value())
+          .isEqualTo(acknowledged.get());
+      for (long sum = 1; sum <= acknowledged.get(); sum++)
+        assertThat(watch.next(ClientContract::isChange).value()).isEqualTo(sum);
+      assertThat(lock.isHeld()).isTrue();
+    }
+  }
+
+  private static CompletableFuture<Void> count(
+      KeyspaceClient keys, AtomicLong acknowledged, AtomicBoolean isOver) {
+    return CompletableFuture.runAsync(
+        () -> {
+          while (!isOver.get()) {
+            keys.increment("count", 1).join();
+            acknowledged.incrementAndGet();
+          }
+        },
+        task -> new Thread(task).start());
+  }
+
+  private void goesToTheLeaderOfEachPartition(FolkmootClient client) {
+    within(
+        client.createKeyspace(
+            "parts", Map.of("partitions", 6, "replicas", 1, "partitionBy", "tag")));
+    KeyspaceClient parts = client.keyspace("parts");
+    Runnable round =
+        () ->
+            IntStream.range(0, 60)
+                .mapToObj(tag -> parts.put("ж{" + tag + "}", 1))
+                .toList()
+                .forEach(Nodes::within);
+    round.run();
+    assertThat(forwarded()).isPositive();
+    Nodes.await(
+        "nothing is forwarded",
+        () -> {
+          double before = forwarded();
+          round.run();
+          return forwarded() == before;
+        });
+    within(client.call("DELETE", "/v1/keyspaces/parts", null));
+  }
+
+  private double forwarded() {
+    return nodes.stream()
+        .mapToDouble(node -> Nodes.metric(node, "folkmoot_forwarder_requests_total", "out"))
+        .sum();
+  }
+}

@@ -1,0 +1,67 @@
+package folkmoot.embedded;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/** Subscribes to a publisher, and asks for one item at a time. */
+final class Collector<T> implements Flow.Subscriber<T>, AutoCloseable {
+  private final BlockingQueue<T> items = new LinkedBlockingQueue<>();
+  private final CompletableFuture<Void> end = new CompletableFuture<>();
+  private Flow.Subscription subscription;
+
+  Collector(Flow.Publisher<T> publisher) {
+    publisher.subscribe(this);
+  }
+
+  static <T> List<T> all(Flow.Publisher<T> publisher) {
+    Collector<T> collector = new Collector<>(publisher);
+    collector.ended().join();
+    return new ArrayList<>(collector.items);
+  }
+
+  CompletableFuture<Void> ended() {
+    return end.orTimeout(60, TimeUnit.SECONDS);
+  }
+
+  /** Returns the next item that is wanted. */
+  T next(Predicate<T> isWanted) throws InterruptedException {
+    for (long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60); ; ) {
+      T item = items.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+      if (item == null) throw new AssertionError("no item has come: " + end);
+      if (isWanted.test(item)) return item;
+    }
+  }
+
+  @Override
+  public void onSubscribe(Flow.Subscription given) {
+    subscription = given;
+    given.request(1);
+  }
+
+  @Override
+  public void onNext(T item) {
+    items.add(item);
+    subscription.request(1);
+  }
+
+  @Override
+  public void onError(Throwable failure) {
+    end.completeExceptionally(failure);
+  }
+
+  @Override
+  public void onComplete() {
+    end.complete(null);
+  }
+
+  @Override
+  public void close() {
+    subscription.cancel();
+  }
+}

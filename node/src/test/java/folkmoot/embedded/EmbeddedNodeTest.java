@@ -1,0 +1,200 @@
+package folkmoot.embedded;
+
+import static folkmoot.embedded.Nodes.within;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import folkmoot.client.KeyspaceClient;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.eventstream.EventStream;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
+
+@Tag("slow")
+@Tag("long")
+class EmbeddedNodeTest {
+  @TempDir private Path folder;
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void restartsKeepTheDataAndLeaveNoThread(boolean onEventLoop) {
+    Set<Thread> before = Thread.getAllStackTraces().keySet();
+    for (long start = 1; start <= 5; start++) {
+      EmbeddedNode node = Nodes.ready(folder, "folkmoot.event-loop = " + onEventLoop);
+      try (node) {
+        if (start == 1) within(node.client().createKeyspace("crdt", Map.of("strategy", "crdt")));
+        within(node.client().keyspace("crdt").counter("starts").increment(1));
+        assertThat(within(node.client().keyspace("default").increment("starts", 1)))
+            .isEqualTo(start);
+      }
+      assertThat(node.ended()).isCompleted();
+    }
+    Set<Thread> left = new HashSet<>();
+    Nodes.await(
+        left,
+        () -> {
+          left.clear();
+          left.addAll(Thread.getAllStackTraces().keySet());
+          left.removeAll(before);
+          // The JDK runs the time limits of futures on one thread, for ever.
+          left.removeIf(thread -> thread.getName().equals("CompletableFutureDelayScheduler"));
+          return left.isEmpty();
+        });
+  }
+
+  @Test
+  void whatIsInUseIsNamed() throws IOException {
+    try (EmbeddedNode first = Nodes.ready(folder.resolve("first"), "");
+        ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      assertThatThrownBy(() -> EmbeddedNode.builder(folder.resolve("first")).start())
+          .isInstanceOf(UncheckedIOException.class)
+          .hasMessageContaining("in use");
+      assertThatThrownBy(
+              () ->
+                  EmbeddedNode.builder(folder.resolve("second"))
+                      .ports(first.httpPort(), taken.getLocalPort())
+                      .start())
+          .isInstanceOf(UncheckedIOException.class)
+          .hasMessageContaining("cannot listen on 127.0.0.1:" + first.httpPort());
+      assertThatThrownBy(() -> EmbeddedNode.builder(folder.resolve("second")).nodeId("a b").start())
+          .hasMessageContaining("allowed are letters");
+      assertThatThrownBy(
+              () ->
+                  Nodes.builder(
+                          folder.resolve("second"), "folkmoot.gateway.interface = \"0.0.0.0\"")
+                      .start())
+          .hasMessageContaining("INSECURE");
+      assertThat(folder.resolve("second")).doesNotExist();
+      within(first.client().keyspace("default").put("a", 1));
+    }
+  }
+
+  @Test
+  void theSameClientWorksAfterARepairAndTheLogOfTheApplicationTellsOfIt() {
+    Logger logger = (Logger) LoggerFactory.getLogger("folkmoot.node");
+    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    lines.start();
+    logger.addAppender(lines);
+    try (EmbeddedNode node = Nodes.ready(folder, "")) {
+      KeyspaceClient keys = node.client().keyspace("default");
+      within(keys.increment("count", 1));
+      node.system()
+          .eventStream()
+          .tell(new EventStream.Publish<>(new folkmoot.node.statemachine.CopyDiffers(1)));
+      long count = 1;
+      while (!Files.exists(folder.resolve("state.replaced")) && count < 100_000)
+        assertThat(within(keys.increment("count", 1))).isEqualTo(++count);
+      assertThat(within(keys.increment("count", 1))).isEqualTo(count + 1);
+      assertThat(node.ended()).isNotDone();
+    } finally {
+      logger.detachAppender(lines);
+    }
+    assertThat(lines.list)
+        .anyMatch(line -> line.getFormattedMessage().contains("starts again to repair"));
+  }
+
+  /** Runs a node beside an actor system, settings and variables that would harm it. */
+  @Test
+  void anApplicationAndItsNodeLeaveEachOtherAlone() throws IOException, InterruptedException {
+    Files.writeString(
+        folder.resolve("application.conf"),
+        "pekko.cluster.min-nr-of-members = 3\nfolkmoot.write-quorum = 9");
+    Files.writeString(
+        folder.resolve("cluster.conf"), "pekko.cluster.downing-provider-class = no.Such");
+    assertThat(
+            run(
+                folder + File.pathSeparator + System.getProperty("java.class.path"),
+                "-Dfolkmoot.datacenter=a b"))
+        .contains("counted 1 in default", "the node has ended", "the application goes on");
+  }
+
+  @Test
+  void aMissingNativeLibraryIsNamed() throws IOException, InterruptedException {
+    assertThat(
+            run(
+                System.getProperty("java.class.path"),
+                "-Djava.io.tmpdir=" + folder.resolve("none")))
+        .contains("the native library of RocksDB cannot be loaded", "the application goes on");
+    assertThat(folder.resolve("data")).doesNotExist();
+  }
+
+  private String run(String classPath, String option) throws IOException, InterruptedException {
+    Path output = folder.resolve("output");
+    ProcessBuilder builder =
+        new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC",
+            option,
+            "-cp",
+            classPath,
+            Application.class.getName(),
+            folder.resolve("data").toString());
+    builder.environment().putAll(Map.of("PORT", "none", "REGION", "mars", "PEERS", "?"));
+    Process process = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
+    try {
+      assertThat(process.waitFor(60, TimeUnit.SECONDS)).as("it ends by itself").isTrue();
+      assertThat(process.exitValue()).as(Files.readString(output)).isZero();
+      return Files.readString(output);
+    } finally {
+      process.destroyForcibly();
+    }
+  }
+
+  static final class Application {
+    private Application() {}
+
+    public static void main(String[] arguments) {
+      ActorSystem<Void> own = ActorSystem.create(Behaviors.empty(), "application");
+      try (EmbeddedNode node = Nodes.ready(Path.of(arguments[0]), "folkmoot.event-loop = false")) {
+        within(node.client().createKeyspace("crdt", Map.of("strategy", "crdt")));
+        var counter = node.client().keyspace("crdt").counter("a");
+        within(counter.increment(1));
+        System.out.println(
+            "counted "
+                + within(counter.get())
+                + " in "
+                + within(node.client().call("GET", "/status", "")).path("region").asText());
+        var unused =
+            node.system()
+                .systemActorOf(
+                    Behaviors.setup(
+                        context -> {
+                          throw new LinkageError("fatal");
+                        }),
+                    "fatal",
+                    org.apache.pekko.actor.typed.Props.empty());
+        within(
+            node.ended()
+                .exceptionally(
+                    failure -> {
+                      System.out.println("the node has ended: " + failure);
+                      return null;
+                    }));
+      } catch (IllegalStateException refused) {
+        System.out.println(refused.getMessage());
+      }
+      System.out.println("the application goes on");
+      own.terminate();
+    }
+  }
+}

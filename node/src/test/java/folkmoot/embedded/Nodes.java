@@ -1,0 +1,89 @@
+package folkmoot.embedded;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import com.typesafe.config.ConfigFactory;
+import folkmoot.client.FolkmootException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/** Starts embedded nodes for tests, and waits for them. */
+final class Nodes {
+  static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final HttpClient HTTP =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+  private Nodes() {}
+
+  static EmbeddedNode.Builder builder(Path folder, String settings) {
+    return EmbeddedNode.builder(folder)
+        .timeout(PATIENCE)
+        .settings(ConfigFactory.parseString(settings));
+  }
+
+  static EmbeddedNode ready(Path folder, String settings) {
+    EmbeddedNode node = builder(folder, settings).start();
+    within(node.ready());
+    return node;
+  }
+
+  static String url(int port) {
+    return "http://127.0.0.1:" + port;
+  }
+
+  static <T> T within(CompletableFuture<T> future) {
+    return future.orTimeout(2 * PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+  }
+
+  static FolkmootException failure(CompletableFuture<?> call) {
+    Throwable thrown = catchThrowable(() -> within(call));
+    assertThat(thrown).hasCauseInstanceOf(FolkmootException.class);
+    return (FolkmootException) thrown.getCause();
+  }
+
+  static void await(Object what, BooleanSupplier holds) {
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    while (!holds.getAsBoolean()) {
+      if (System.nanoTime() - deadline > 0) throw new AssertionError("never came: " + what);
+      LockSupport.parkNanos(20_000_000);
+    }
+  }
+
+  static HttpResponse<String> send(
+      EmbeddedNode node, String method, String path, String body, String... headers) {
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(URI.create(url(node.httpPort()) + path))
+            .method(method, HttpRequest.BodyPublishers.ofString(body))
+            .timeout(PATIENCE);
+    try {
+      return HTTP.send(
+          (headers.length > 0 ? request.headers(headers) : request).build(),
+          HttpResponse.BodyHandlers.ofString());
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    } catch (InterruptedException interrupted) {
+      throw new IllegalStateException(interrupted);
+    }
+  }
+
+  /** Adds up the samples whose line has this text. */
+  static double metric(EmbeddedNode node, String name, String labels, String... headers) {
+    return send(node, "GET", "/metrics", "", headers)
+        .body()
+        .lines()
+        .filter(line -> line.startsWith(name) && line.contains(labels))
+        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+        .sum();
+  }
+}

@@ -1,0 +1,12 @@
+package folkmoot.embedded;
+
+import folkmoot.client.FolkmootClient;
+import org.junit.jupiter.api.Tag;
+
+@Tag("slow")
+class RemoteClientTest extends ClientContract {
+  @Override
+  FolkmootClient clientOf(EmbeddedNode started) {
+    return FolkmootClient.builder(Nodes.url(started.httpPort())).timeout(Nodes.PATIENCE).build();
+  }
+}
