@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
 @SuppressWarnings({"DefaultPackage", "FutureReturnValueIgnored"})
 public final class LibraryLoad {
   private static final int VALUES = 500;
+  private static final int FILL_CALLS = 64;
   private static final int STEP_MICROS = 10;
   private static final int LONGEST_MICROS = 10_000_000;
 
@@ -52,8 +53,8 @@ public final class LibraryLoad {
   }
 
   private String fill() {
-    for (int first = 0; first < keys.length; first += VALUES)
-      IntStream.range(first, Math.min(first + VALUES, keys.length)).mapToObj(key -> store.put(keys[key], values[key % VALUES])).toList().forEach(CompletableFuture::join);
+    for (int first = 0; first < keys.length; first += FILL_CALLS)
+      IntStream.range(first, Math.min(first + FILL_CALLS, keys.length)).mapToObj(key -> store.put(keys[key], values[key % VALUES])).toList().forEach(CompletableFuture::join);
     return String.valueOf(keys.length);
   }
 

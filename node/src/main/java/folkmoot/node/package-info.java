@@ -4,7 +4,7 @@
  * {@link folkmoot.node.DataDirectory}, starts the actor system and the HTTP server, and stops them.
  *
  * <p>The guardian of the actors is {@link folkmoot.node.Node}. Its parts start in {@link
- * folkmoot.node.NodeActors}, and in {@link folkmoot.node.ClusterActors} once the node belongs to a
+ * folkmoot.node.NodeActors}, and in {@link folkmoot.node.ServerActors} once the node belongs to a
  * cluster. {@link folkmoot.node.PeerListener} and {@link folkmoot.node.RaftListener} tell the parts
  * what happens to other nodes and to Raft groups. {@link folkmoot.node.NodeShutdown} ends them.
  */

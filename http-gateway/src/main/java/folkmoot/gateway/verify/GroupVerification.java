@@ -75,7 +75,7 @@ public final class GroupVerification {
   private record Decided(Optional<String> rebuilding) implements Command {}
 
   /** A copy rests so many times as long as its last page took, so that writes go on. */
-  private static final int REST_FACTOR = 7;
+  private static final int REST_FACTOR = 9;
 
   private static final Duration LONGEST_REST = Duration.ofSeconds(5);
 

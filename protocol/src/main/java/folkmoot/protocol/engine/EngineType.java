@@ -63,7 +63,7 @@ public interface EngineType {
     return List.of(value);
   }
 
-  /** Tells whether its scans obey {@link ScanRange#bounds}. Otherwise the gateway refuses them. */
+  /** Tells whether its scans obey the bounds of a range. Otherwise the gateway refuses them. */
   default boolean scansRanges() {
     return false;
   }

@@ -16,7 +16,6 @@ import org.apache.pekko.actor.typed.ActorRef;
 /**
  * Holds the parts of a node that answer the requests of the routes.
  *
- * @param keyspaces the keyspaces that the node knows of
  * @param catalog of the node: asked for what the directory has not, and to change it
  * @param watches of the node
  * @param faults the fault injector of the node, if it has one

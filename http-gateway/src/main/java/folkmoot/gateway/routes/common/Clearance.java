@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * Holds what one request may do, and for the audit log what it has asked for. It allows nothing
- * until {@link Guard} has seen the request. The steps of a request use it one after the other.
+ * until the guard has seen the request. The steps of a request use it one after the other.
  */
 public final class Clearance {
   private boolean isUnrestricted;

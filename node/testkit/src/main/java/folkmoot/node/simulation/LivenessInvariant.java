@@ -115,6 +115,16 @@ final class LivenessInvariant {
   }
 
   /** From now on there should be no election any more, and nobody needs what is committed. */
+  /** Returns how many committed entries the slowest replica does not know of. */
+  long backlog() {
+    long committed = invariants.committed().size();
+    return cluster.members().stream()
+        .filter(SimulatedMachine::isAlive)
+        .mapToLong(machine -> committed - invariants.commitOf(machine.voter).orElse(0L))
+        .max()
+        .orElse(0);
+  }
+
   void beginQuiet() {
     termsBeforeQuiet = invariants.termsLed();
     committedBeforeQuiet = invariants.committed().size();

@@ -21,6 +21,11 @@ import java.util.function.Consumer;
  * <p>Several simulations can run in parallel, each in a thread of its own.
  */
 public final class Simulation extends SimulationDriver {
+  private static final Duration STEP = Duration.ofSeconds(1);
+
+  /** A replica that catches up gains more entries than this in each {@link #STEP}. */
+  private static final long STEADY_ENTRIES = 50;
+
   /**
    * What is run.
    *
@@ -228,7 +233,14 @@ public final class Simulation extends SimulationDriver {
   @Override
   void settle() {
     watchers.finish();
-    go(plan.healed().minus(LivenessInvariant.QUIET));
+    go(plan.healed().minus(LivenessInvariant.QUIET).minus(STEP));
+    // With one entry for each round trip, a replica may need longer. It gets time only while it
+    // gains.
+    long before;
+    do {
+      before = liveness.backlog();
+      go(STEP);
+    } while (liveness.backlog() > STEADY_ENTRIES && before - liveness.backlog() > STEADY_ENTRIES);
     liveness.beginQuiet();
     watchers.remember();
     go(LivenessInvariant.QUIET);

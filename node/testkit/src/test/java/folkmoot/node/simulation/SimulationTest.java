@@ -45,6 +45,14 @@ class SimulationTest {
         .allSatisfy(report -> assertThat(report.virtual()).isEqualTo(Duration.ofSeconds(60)));
   }
 
+  /** In this seed a replica lacks 1 925 entries when all is healed, and gets 183 a second. */
+  @Test
+  void aReplicaThatCatchesUpSteadilyGetsItsTime() {
+    Simulation.Report report = Simulation.run(100_197, MINUTE);
+    assertThat(report.violations()).isEmpty();
+    assertThat(report.virtual()).isGreaterThan(Duration.ofSeconds(60));
+  }
+
   @Test
   void norInShortRunsOnFewKeys() throws InterruptedException {
     assertSound(run(SMALL_SEEDS, Simulation.Plan.small(), CORES).values(), " --short");
