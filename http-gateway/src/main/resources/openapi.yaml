@@ -3034,6 +3034,7 @@ components:
         firstViolation: { type: [string, "null"] }
         provisionalWrites: { type: integer, format: int64 }
         lostWrite: { type: [string, "null"] }
+        damage: { type: [string, "null"], description: "A copy that differs or has a wrong checksum, in words." }
     Availability:
       type: object
       required: [keyspace, strategy, replicas, partitions, writes, reads, eventualReads, canLose, problems]

@@ -32,6 +32,10 @@ import org.apache.pekko.util.ByteString;
  * Gives the requests of a client to the routes of the node in this process, also after its
  * restarts.
  */
+@SuppressWarnings({
+  "FutureReturnValueIgnored",
+  "CollectionUndefinedEquality"
+}) // Futures count by identity.
 final class LocalTransport implements Transport {
   private static final HttpRequest SENDER =
       HttpRequest.create().addAttribute(InnerRequests.IS_TRUSTED, true);

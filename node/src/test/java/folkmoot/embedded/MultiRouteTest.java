@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import folkmoot.protocol.access.AccessTokens;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.http.HttpResponse;
@@ -164,7 +165,7 @@ class MultiRouteTest {
     double before = served();
     try (Socket idle = new Socket()) {
       idle.setReceiveBufferSize(4096);
-      idle.connect(new InetSocketAddress("127.0.0.1", node.httpPort()));
+      idle.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), node.httpPort()));
       idle.getOutputStream()
           .write(
               ("POST /v1/multi HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer lazy\r\nContent-Length: "

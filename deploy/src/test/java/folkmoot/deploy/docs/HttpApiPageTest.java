@@ -28,9 +28,9 @@ class HttpApiPageTest {
   private static final List<String> OTHER_NAMES =
       List.of(
           "access_changed",
+          "deleted_keys",
           "each_quorum",
           "finished_seconds",
-          "groups_total",
           "local_quorum",
           "max_lag",
           "max_staleness",

@@ -4,6 +4,7 @@ import folkmoot.client.transport.Request;
 import folkmoot.client.transport.Response;
 import folkmoot.client.transport.Transport;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -126,7 +127,7 @@ final class Cluster {
 
   void close() {
     isClosed = true;
-    for (Open each : open) if (open.remove(each)) each.onClose();
+    for (Open each : List.copyOf(open)) if (open.remove(each)) each.onClose();
     transport.close();
     threads.close();
   }

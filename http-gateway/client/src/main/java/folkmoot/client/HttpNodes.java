@@ -31,7 +31,10 @@ import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManagerFactory;
 
 /** Sends each request as an HTTP request of its own, with the client of the JDK. */
-@SuppressWarnings("FutureReturnValueIgnored") // A callback completes another future.
+@SuppressWarnings({
+  "FutureReturnValueIgnored",
+  "CollectionUndefinedEquality"
+}) // Futures count by identity.
 final class HttpNodes implements Transport {
   private final List<URI> urls;
   private final String token;

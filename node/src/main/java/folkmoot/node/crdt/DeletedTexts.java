@@ -20,6 +20,7 @@ final class DeletedTexts {
     this.documents = documents;
   }
 
+  @SuppressWarnings("ReferenceEquality") // A bucket that has not changed is the same object.
   void onBucketHeard(String group, Bucket before, Bucket after) {
     if (before == after || !after.hasGenerations()) return;
     mayHaveChunks |=

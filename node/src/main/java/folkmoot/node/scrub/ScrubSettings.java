@@ -14,7 +14,7 @@ public record ScrubSettings(Optional<Duration> interval, int bytesPerSecond) {
    * put its rounds off for ever, and nodes rarely read together.
    */
   Optional<Duration> untilRound(String nodeId, long wallMillis) {
-    long offset = nodeId.hashCode() * 0x9e3779b97f4a7c15L >>> 1;
+    long offset = (nodeId.hashCode() * 0x9e3779b97f4a7c15L) >>> 1;
     return interval
         .map(Duration::toMillis)
         .map(millis -> Duration.ofMillis(millis - Math.floorMod(wallMillis - offset, millis)));

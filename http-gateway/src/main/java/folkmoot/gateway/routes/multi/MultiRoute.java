@@ -74,18 +74,18 @@ public final class MultiRoute {
             unsentBytes);
     CompletableFuture<Void> due = new CompletableFuture<>();
     Cancellable timer = after(WAIT_FOR_ALL, () -> due.complete(null));
-    run.finished().thenRun(() -> due.complete(null));
     run.start();
-    return due.thenApply(
-        ready -> {
-          timer.cancel();
-          return shared
-              .responses()
-              .streamed(
-                  request,
-                  answers(run),
-                  List.of(Responses.header("X-Served-By", shared.responses().self())));
-        });
+    return CompletableFuture.anyOf(run.finished(), due)
+        .thenApply(
+            ready -> {
+              timer.cancel();
+              return shared
+                  .responses()
+                  .streamed(
+                      request,
+                      answers(run),
+                      List.of(Responses.header("X-Served-By", shared.responses().self())));
+            });
   }
 
   /** Returns an empty request with all that says who asks. */
