@@ -1,6 +1,6 @@
 /**
  * Implements the HTTP gateway, which sends each operation of a client to a replica that can answer
- * it. The gateway does not depend on an engine, only on {@link folkmoot.protocol.client} and {@link
+ * it. The gateway does not depend on an engine, only on {@code folkmoot.protocol.client} and {@link
  * folkmoot.protocol.engine}.
  *
  * <ol>

@@ -251,13 +251,13 @@ abstract class ClientContract {
 
   @Test
   void aLockRenewsItselfAndPassesOn() {
-    HeldLock first = within(client.lock("a/b", "ann", Duration.ofSeconds(3))).orElseThrow();
-    assertThat(within(client.lock("a/b", "bob", MINUTE, Duration.ofSeconds(4))))
+    HeldLock first = within(client.lock("a/b", "ann", Duration.ofSeconds(8))).orElseThrow();
+    assertThat(within(client.lock("a/b", "bob", MINUTE, Duration.ofMillis(8500))))
         .as("beyond the TTL")
         .isEmpty();
     assertThat(first.isHeld()).isTrue();
     CompletableFuture<Optional<HeldLock>> waiting =
-        client.lock("a/b", "bob", Duration.ofSeconds(3), MINUTE);
+        client.lock("a/b", "bob", Duration.ofSeconds(6), MINUTE);
     within(first.release());
     HeldLock second = within(waiting).orElseThrow();
     assertThat(second.fencingToken()).isGreaterThan(first.fencingToken());

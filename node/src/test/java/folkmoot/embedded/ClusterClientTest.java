@@ -44,18 +44,23 @@ class ClusterClientTest {
         .start();
   }
 
-  private FolkmootClient startAll() throws IOException {
-    List<ServerSocket> free = new ArrayList<>();
-    for (int i = 0; i < ports.length; i++) free.add(new ServerSocket(0));
-    for (int i = 0; i < ports.length; i++) {
-      ports[i] = free.get(i).getLocalPort();
-      free.get(i).close();
-    }
+  private FolkmootClient startAll() {
+    // The system gives no other test one of these while its node is down.
+    int next = 0;
+    for (int port = 9001; next < ports.length; port++) if (isFree(port)) ports[next++] = port;
     for (int node = 0; node < 3; node++) nodes.add(start(node));
     nodes.forEach(node -> within(node.ready()));
     return FolkmootClient.builder(Nodes.url(ports[0]), Nodes.url(ports[1]), Nodes.url(ports[2]))
         .timeout(Duration.ofSeconds(30))
         .build();
+  }
+
+  private static boolean isFree(int port) {
+    try (ServerSocket probe = new ServerSocket(port)) {
+      return probe.isBound();
+    } catch (IOException taken) {
+      return false;
+    }
   }
 
   @AfterEach
@@ -64,7 +69,7 @@ class ClusterClientTest {
   }
 
   @Test
-  void writesWatchesAndLocksOutliveEachNode() throws IOException, InterruptedException {
+  void writesWatchesAndLocksOutliveEachNode() throws InterruptedException {
     try (FolkmootClient client = startAll()) {
       goesToTheLeaderOfEachPartition(client);
       KeyspaceClient keys = client.keyspace("default");

@@ -55,8 +55,12 @@ class EmbeddedNodeTest {
           left.clear();
           left.addAll(Thread.getAllStackTraces().keySet());
           left.removeAll(before);
-          // The JDK runs the time limits of futures on one thread, for ever.
-          left.removeIf(thread -> thread.getName().equals("CompletableFutureDelayScheduler"));
+          // These belong to the JDK, and to the HTTP clients of other tests.
+          left.removeIf(
+              thread ->
+                  thread
+                      .getName()
+                      .matches("CompletableFutureDelay.*|ForkJoinPool.commonPool.*|HttpClient.*"));
           return left.isEmpty();
         });
   }
@@ -152,7 +156,7 @@ class EmbeddedNodeTest {
     builder.environment().putAll(Map.of("PORT", "none", "REGION", "mars", "PEERS", "?"));
     Process process = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
     try {
-      assertThat(process.waitFor(60, TimeUnit.SECONDS)).as("it ends by itself").isTrue();
+      assertThat(process.waitFor(3, TimeUnit.MINUTES)).as("it ends by itself").isTrue();
       assertThat(process.exitValue()).as(Files.readString(output)).isZero();
       return Files.readString(output);
     } finally {

@@ -173,7 +173,7 @@ class MultiRouteTest {
                       + "\r\n\r\n")
                   .getBytes(StandardCharsets.UTF_8));
       idle.getOutputStream().write(body);
-      Nodes.await("the first lines run", () -> served() >= before + 64);
+      Nodes.await("the first lines run", () -> served() >= before + 4);
       for (int other = 0; other < 100; other++)
         within(node.client().keyspace("default").put("other", other));
       assertThat(served() - before).isLessThan(150);

@@ -74,7 +74,7 @@ class ScrubTest {
       LocalNodes.await(
           "copies are compared unasked",
           () -> IntStream.range(0, 3).anyMatch(node -> counts(nodes, node, equal, 2)));
-      assertThat(alerts(nodes, 0)).contains("No copy is known to differ");
+      LocalNodes.await("no alert", () -> alerts(nodes, 0).contains("No copy is known to differ"));
 
       damage(2, "journal", ".log");
       assertThat(nodes.awaitEnd(2))
@@ -104,6 +104,23 @@ class ScrubTest {
       nodes.restart(0);
       damage(0, "quorum", ".sst");
       LocalNodes.await("the alert", () -> alerts(nodes, 0).contains("Only an operator"));
+    }
+  }
+
+  @Test
+  void aVerificationLeavesTheOnlyStateInPlace() throws IOException {
+    try (LocalNodes nodes = new LocalNodes(1, folder, OFTEN)) {
+      send(nodes, "PUT", "/key/cold", VALUE);
+      nodes.restart(0);
+      damage(0, "state", ".sst");
+      LocalNodes.await(
+          "no hash",
+          () ->
+              nodes
+                  .send("POST", 0, "/v1/keyspaces/default/verify?timeout=1000", "")
+                  .body()
+                  .contains("\"node-1\":null"));
+      LocalNodes.await("the alert", () -> alerts(nodes, 0).contains("Nothing was changed"));
     }
   }
 

@@ -24,7 +24,7 @@
  * <tr><td>{@link folkmoot.protocol.merge}</td><td>operations on CRDT values</td></tr>
  * <tr><td>{@link folkmoot.protocol.token}</td><td>session tokens</td></tr>
  * <tr><td>{@link folkmoot.protocol.faults}</td><td>injected network faults</td></tr>
- * <tr><td>{@link folkmoot.protocol.checker}</td><td>histories of client operations, and their
+ * <tr><td>{@code folkmoot.protocol.checker}</td><td>histories of client operations, and their
  *     checkers</td></tr>
  * <tr><td>{@link folkmoot.protocol.metrics}</td><td>the interface for metrics</td></tr>
  * <tr><td>{@link folkmoot.protocol.wire}</td><td>the interface of all messages between

@@ -14,9 +14,9 @@ import org.apache.pekko.cluster.ddata.AbstractDeltaReplicatedData;
 import org.apache.pekko.cluster.ddata.ReplicatedDelta;
 
 /**
- * A text that many write at once (Weidner & Kleppmann, The Art of the Fugue, 2023): what one types
- * in one go, forwards or backwards, is not interleaved with what another types there; only what was
- * seen is deleted. Positions count Unicode code points of what is visible here.
+ * A text that many write at once (Weidner and Kleppmann, The Art of the Fugue, 2023): what one
+ * types in one go, forwards or backwards, is not interleaved with what another types there; only
+ * what was seen is deleted. Positions count Unicode code points of what is visible here.
  *
  * <p>Immutable. The value is the set of all edits that were seen, as chains of chunks of each
  * replica's own, and merging is their union; what the text says follows from them. A delta is a

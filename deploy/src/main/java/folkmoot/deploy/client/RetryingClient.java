@@ -128,10 +128,10 @@ public final class RetryingClient implements Closeable {
   /**
    * Makes one attempt without an idempotency key. Without an answer, the next goes to another node.
    */
-  public Optional<HttpAnswer> once(String method, String path, byte[] body) {
-    Optional<HttpAnswer> answer = attempt(method, path, body, Map.of()).answer().map(Reply::answer);
-    if (answer.isEmpty()) moveOn();
-    return answer;
+  public Delivery once(String method, String path, byte[] body) {
+    Attempt attempt = attempt(method, path, body, Map.of());
+    if (attempt.answer().isEmpty()) moveOn();
+    return new Delivery(attempt.answer(), attempt.code(), Optional.of(attempt.reason()));
   }
 
   private Map<String, String> headers(String key, Map<String, String> more) {

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.RetryingClient;
 import folkmoot.deploy.load.Batch.Shipment;
+import folkmoot.deploy.terminal.ExitCode;
+import folkmoot.deploy.terminal.Failure;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -67,9 +69,15 @@ final class Shipper {
       headers(id).forEach(line.putObject("headers")::put);
       lines.append(line).append('\n');
     }
+    RetryingClient.Delivery delivery =
+        client.once("POST", "/v1/multi", lines.toString().getBytes(StandardCharsets.UTF_8));
+    if (delivery.code() == ExitCode.UNKNOWN_OUTCOME && !destination.takesBatches())
+      throw Failure.of(
+          delivery.code(), "some lines may be written later: " + delivery.reason().orElseThrow());
     String answers =
-        client
-            .once("POST", "/v1/multi", lines.toString().getBytes(StandardCharsets.UTF_8))
+        delivery
+            .last()
+            .map(reply -> reply.answer())
             .filter(HttpAnswer::ok)
             .map(HttpAnswer::text)
             .orElse("");

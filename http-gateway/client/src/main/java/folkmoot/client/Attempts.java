@@ -103,7 +103,7 @@ final class Attempts implements Cluster.Open {
       if (!key.isEmpty()) headers.put(Call.KEY_HEADER, key);
       if (isUncertain)
         headers.put(
-            "X-Attempt-Age", Long.toString(1 + (System.nanoTime() - beganNanos) / 1_000_000));
+            Call.AGE_HEADER, Long.toString(1 + (System.nanoTime() - beganNanos) / 1_000_000));
     }
     // The node gives up first, since it may know that nothing was applied.
     long millis = Math.max(1, Math.min(MAX_NODE_TIMEOUT_MILLIS, patience.toMillis() * 9 / 10));

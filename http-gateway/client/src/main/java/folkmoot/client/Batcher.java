@@ -48,7 +48,8 @@ final class Batcher {
   }
 
   CompletableFuture<Response> send(Request request) {
-    MultiRequest.Line line = new MultiRequest.Line(request, new CompletableFuture<>());
+    MultiRequest.Line line =
+        new MultiRequest.Line(request, new CompletableFuture<>(), System.nanoTime());
     synchronized (this) {
       waiting.add(line);
     }
@@ -117,7 +118,7 @@ final class Batcher {
   }
 
   private void sendAlone(MultiRequest.Line line) {
-    CompletableFuture<Response> sent = plain.send(node, line.request());
+    CompletableFuture<Response> sent = plain.send(node, line.requestNow());
     sent.whenComplete(
         (response, failure) -> {
           if (failure == null) line.answer().complete(response);
@@ -140,7 +141,7 @@ final class Batcher {
     if (hasWaiting) flushAfterCallbacks();
   }
 
-  /** The node is of an older release, and has run none of these. */
+  /** The node is of an older release or takes only small bodies, and has run none of these. */
   private synchronized void onNoMulti(List<MultiRequest.Line> lines) {
     multiFromNanos = System.nanoTime() + WITHOUT_MULTI_NANOS;
     waiting.addAll(lines);

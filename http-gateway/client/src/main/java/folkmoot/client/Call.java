@@ -39,6 +39,7 @@ record Call(
   record Place(String keyspace, Optional<String> key) {}
 
   static final String KEY_HEADER = "Idempotency-Key";
+  static final String AGE_HEADER = "X-Attempt-Age";
   static final Optional<Place> SERVICES = Optional.of(new Place("_services", Optional.empty()));
 
   private static final List<String> METHODS = List.of("GET", "PUT", "POST", "PATCH", "DELETE");

@@ -84,11 +84,12 @@ final class Cluster {
 
   /** Runs a call with all its attempts; {@code onAnswer} sees the answer of each. */
   CompletableFuture<Response> run(Call call, Consumer<Response> onAnswer) {
+    if (open.size() >= MAX_CALLS) return CompletableFuture.failedFuture(tooManyCalls());
     return run(call, timeout, onAnswer);
   }
 
+  /** Runs a call that keeps or frees a lock, however many others are open. */
   CompletableFuture<Response> run(Call call, Duration limit, Consumer<Response> onAnswer) {
-    if (open.size() >= MAX_CALLS) return CompletableFuture.failedFuture(tooManyCalls());
     return new Attempts(this, call, limit, onAnswer).start();
   }
 

@@ -65,10 +65,13 @@ public final class HeldLock {
   }
 
   private CompletableFuture<?> free() {
-    return calls.run(
-        () ->
+    return calls
+        .cluster()
+        .run(
             Call.of("DELETE", path + "?fencingToken=" + token, "", Call.SERVICES)
-                .repeated(Call.Repeat.FREELY));
+                .repeated(Call.Repeat.FREELY),
+            calls.cluster().timeout(),
+            response -> {});
   }
 
   /** Begins to renew. A grant that has taken long is renewed first. */

@@ -24,7 +24,18 @@ import java.util.function.Consumer;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A callback completes another future.
 final class MultiRequest {
-  record Line(Request request, CompletableFuture<Response> answer) {
+  record Line(Request request, CompletableFuture<Response> answer, long queuedNanos) {
+    /** A repetition has grown older in the queue. */
+    Request requestNow() {
+      String age = request.headers().get(Call.AGE_HEADER);
+      if (age == null) return request;
+      Map<String, String> headers = new HashMap<>(request.headers());
+      headers.put(
+          Call.AGE_HEADER,
+          Long.toString(Long.parseLong(age) + (System.nanoTime() - queuedNanos) / 1_000_000));
+      return new Request(request.method(), request.path(), headers, request.body(), true);
+    }
+
     /** Returns at least a sixth of its bytes. */
     int chars() {
       int chars = 32 + request.path().length() + request.body().length();
@@ -80,7 +91,7 @@ final class MultiRequest {
   }
 
   private void onRefusal(Response refusal, Throwable failure) {
-    if (failure == null && refusal.status() == 404) {
+    if (failure == null && (refusal.status() == 404 || refusal.status() == 413)) {
       isRead.complete(null);
       onNoMulti.accept(lines);
       end();
@@ -127,7 +138,7 @@ final class MultiRequest {
         new StringWriter(lines.stream().mapToInt(Line::chars).sum() + 64 * lines.size());
     try (JsonGenerator json = Fields.JSON.createGenerator(text).setRootValueSeparator(null)) {
       for (int id = 0; id < lines.size(); id++) {
-        Request request = lines.get(id).request();
+        Request request = lines.get(id).requestNow();
         json.writeStartObject();
         json.writeNumberField("id", id);
         json.writeStringField("method", request.method());

@@ -2,14 +2,15 @@ package folkmoot.node.statemachine;
 
 import folkmoot.node.store.StateSnapshot;
 import folkmoot.node.store.StateStore;
+import folkmoot.node.store.StoreFailedException;
 import folkmoot.protocol.backup.ExportPage;
 import folkmoot.protocol.backup.ExportRequest;
 import java.time.Duration;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.eventstream.EventStream;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the snapshots that backups and verifications read. They hold files of the store, but no
@@ -23,14 +24,14 @@ final class OpenExports {
 
   private final StateStore store;
   private final TimerScheduler<StateMachine.Command> timers;
-  private final ActorRef<EventStream.Command> events;
+  private final Consumer<CopyDiffers> differences;
   private final SortedMap<Long, Open> open = new TreeMap<>();
 
   OpenExports(
       StateStore store,
       TimerScheduler<StateMachine.Command> timers,
-      ActorRef<EventStream.Command> events) {
-    this.events = events;
+      Consumer<CopyDiffers> differences) {
+    this.differences = differences;
     this.store = store;
     this.timers = timers;
   }
@@ -49,13 +50,25 @@ final class OpenExports {
     timers.startSingleTimer(new StateMachine.ExportIdle(request.id()), PATIENCE);
     return switch (request.purpose()) {
       case EXPORT -> found.snapshot().export(request.from(), store.logTime());
-      case HASH -> found.snapshot().hash(request.from(), found.logTime());
+      case HASH -> hash(found, request);
       case DISCARD -> {
-        events.tell(new EventStream.Publish<>(new CopyDiffers(request.index())));
+        differences.accept(new CopyDiffers(request.index()));
         close(request.id());
         yield ExportPage.empty(ExportPage.Status.READ, request.index());
       }
     };
+  }
+
+  /** Nobody has asked for these data, so their damage must not end a node that others need. */
+  private static ExportPage hash(Open found, ExportRequest request) {
+    try {
+      return found.snapshot().hash(request.from(), found.logTime());
+    } catch (StoreFailedException failed) {
+      if (!failed.isForDamage()) throw failed;
+      LoggerFactory.getLogger(OpenExports.class)
+          .error("a copy cannot be hashed: {}", failed.getMessage());
+      return ExportPage.empty(ExportPage.Status.LOST, 0);
+    }
   }
 
   /**

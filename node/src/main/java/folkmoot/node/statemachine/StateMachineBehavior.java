@@ -36,6 +36,7 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.eventstream.EventStream;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.StashBuffer;
@@ -80,7 +81,11 @@ final class StateMachineBehavior {
     this.timers = timers;
     this.stash = stash;
     this.replica = replica;
-    this.exports = new OpenExports(store, timers, context.getSystem().eventStream());
+    this.exports =
+        new OpenExports(
+            store,
+            timers,
+            differs -> context.getSystem().eventStream().tell(new EventStream.Publish<>(differs)));
     this.reader = new StateReader(store, exports);
     this.reporter = new StateReporter(store, settings.announced(), replica);
     this.flusher = new StateFlusher(store, settings, timers, replica);

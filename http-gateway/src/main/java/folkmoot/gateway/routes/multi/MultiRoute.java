@@ -66,10 +66,11 @@ public final class MultiRoute {
           "Idempotency-Key and conditions belong into the headers of each line", "invalid_header");
     List<MultiBody.Line> lines = MultiBody.parse(body.bytes(MultiBody.MAX_BYTES, "Request"));
     HttpRequest sender = sender(request);
+    long beganNanos = System.nanoTime();
     MultiRun run =
         new MultiRun(
             lines,
-            line -> pipeline.apply(inner(sender, line)),
+            line -> pipeline.apply(inner(sender, line, beganNanos)),
             line -> shared.answers().busy(request, "held_bytes", 1),
             unsentBytes);
     CompletableFuture<Void> due = new CompletableFuture<>();
@@ -103,8 +104,19 @@ public final class MultiRoute {
             AttributeKeys.remoteAddress, RemoteAddress.create(outer.address().get()));
   }
 
-  private static HttpRequest inner(HttpRequest sender, MultiBody.Line line) {
-    return InnerRequests.of(sender, line.method(), line.path(), line.headers(), line.body());
+  private static HttpRequest inner(HttpRequest sender, MultiBody.Line line, long beganNanos) {
+    List<HttpHeader> headers = new ArrayList<>(line.headers());
+    headers.replaceAll(header -> older(header, beganNanos));
+    return InnerRequests.of(sender, line.method(), line.path(), headers, line.body());
+  }
+
+  /** A repetition has grown older while its line has waited. */
+  private static HttpHeader older(HttpHeader header, long beganNanos) {
+    if (!header.name().equals("X-Attempt-Age") || !header.value().matches("[0-9]{1,11}"))
+      return header;
+    long waitedMillis = (System.nanoTime() - beganNanos) / 1_000_000;
+    return new PlainHeader(
+        header.name(), Long.toString(Long.parseLong(header.value()) + waitedMillis));
   }
 
   private ResponseEntity answers(MultiRun run) {

@@ -38,6 +38,7 @@ public final class QuorumSimulation extends SimulationDriver {
   private static final Duration HEALED = Duration.ofSeconds(50);
 
   private static final Duration AFTER_LATE_FRAMES = Duration.ofSeconds(5);
+  private static final int COLLECTION_SECONDS = 25;
 
   /**
    * Describes a run.
@@ -211,11 +212,20 @@ public final class QuorumSimulation extends SimulationDriver {
     // These bring values whose deletion all members have forgotten by now.
     world.network().stragglers().releaseLast();
     go(AFTER_LATE_FRAMES);
+    // A late frame may be a request to delete, and that deletion needs its own time to be
+    // forgotten.
+    goUntil(this::keepsNoDeletion, Duration.ofSeconds(1), COLLECTION_SECONDS);
     if (log.none())
       log.check(
           cluster.group().move().isEmpty(),
           "liveness: the move of %s has not ended",
           cluster.group());
+  }
+
+  private boolean keepsNoDeletion() {
+    return cluster.keepers().stream()
+        .flatMap(keeper -> cluster.content(keeper).values().stream())
+        .noneMatch(KeyState::isDeleted);
   }
 
   @Override

@@ -55,6 +55,12 @@ class StoreWorkloadsTest {
         .contains("crash", "partition", "move_ended");
   }
 
+  /** In this seed a forwarded delete arrives 45 s late, just before the end. */
+  @Test
+  void aLateDeleteIsForgottenToo() {
+    assertThat(QuorumSimulation.run(100_062, QuorumSimulation.Plan.usual()).violations()).isEmpty();
+  }
+
   @Test
   void waitersGetALockInOrder() {
     assertThat(faultsOf(4, seed -> GroupsSimulation.run(seed, QUEUE)))

@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 
 /**
  * What clients asked and were told, in the order of invocation, and what was broken meanwhile:
- * immutable. It is well formed (Herlihy & Wing 1990, §2.2): no client asks before its last question
- * was answered or given up.
+ * immutable. It is well formed (Herlihy and Wing 1990, §2.2): no client asks before its last
+ * question was answered or given up.
  *
  * @param operations by ascending index and invocation
  * @param faults by their beginning

@@ -10,7 +10,7 @@ public final class BoundedStaleness {
   /**
    * By time: what a read found was there at some moment of its own interval, or not longer ago than
    * {@code bound} before it was asked; that is, the history is linearizable once each read is asked
-   * so much earlier (Golab, Li & Shah 2011, Δ-atomicity). Times are taken to be nanoseconds. Any
+   * so much earlier (Golab, Li and Shah 2011, Δ-atomicity). Times are taken to be nanoseconds. Any
    * history is accepted, as by {@link Linearizability}.
    */
   public static Checker byTime(Duration bound, Model model) {

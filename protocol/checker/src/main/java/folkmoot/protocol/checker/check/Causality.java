@@ -16,11 +16,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Causal consistency over all keys (Bouajjani, Enea, Guerraoui & Hamza 2017, <i>On verifying causal
- * consistency</i>, criterion CC). One operation is in the past of another if the same client did it
- * earlier, or the other read what it wrote, or by both in turn. The history is causal exactly if
- * none of their bad patterns is in it: a read of what nobody wrote, a circle of pasts, a read of
- * nothing with a write in its past, a read of a value that was overwritten in its past.
+ * Causal consistency over all keys (Bouajjani, Enea, Guerraoui and Hamza 2017, <i>On verifying
+ * causal consistency</i>, criterion CC). One operation is in the past of another if the same client
+ * did it earlier, or the other read what it wrote, or by both in turn. The history is causal
+ * exactly if none of their bad patterns is in it: a read of what nobody wrote, a circle of pasts, a
+ * read of nothing with a write in its past, a read of a value that was overwritten in its past.
  *
  * <p>Required: written values are unique per key, and there are no increments; else the verdict is
  * unknown. It is unknown, too, if a read found nothing and only a delete outside its past may be

@@ -14,7 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Linearizability (Herlihy & Wing 1990): each operation takes effect at one moment between its
+ * Linearizability (Herlihy and Wing 1990): each operation takes effect at one moment between its
  * invocation and its answer. It holds of the whole if it holds of each key (locality, their Theorem
  * 1), so each is searched by itself. Times that are equal count as overlapping.
  *

@@ -12,7 +12,7 @@ import java.util.Locale;
  * Sequential consistency (Lamport 1979): all operations on all keys in one order, each client's in
  * the order in which it did them; real time does not count. Unlike linearizability it cannot be
  * judged key by key, and to decide it is NP-complete even if it is known which write each read
- * found (Gibbons & Korach 1997, §4). So this is quick where one of these settles it: the order of
+ * found (Gibbons and Korach 1997, §4). So this is quick where one of these settles it: the order of
  * the versions explains it, or it is linearizable, and so it passes; or it is not even causal; and
  * else a search that may use up the budget, whose verdict is unknown then. Any history is accepted;
  * with unique values the search is much shorter.

@@ -12,7 +12,7 @@ import java.util.Optional;
 /**
  * The session guarantees (Terry et al. 1994), each by itself and key by key; a session is what one
  * client did. All speak of an order of the writes of a key, in which a read stands where the write
- * stands that it found (Viotti & Vukolić 2016, §3.4: the arbitration order).
+ * stands that it found (Viotti and Vukolić 2016, §3.4: the arbitration order).
  *
  * <p>If all answered writes and all reads that found something bear versions, these are the order,
  * and the verdict is exact. Else written values must be unique per key, and the verdict says
