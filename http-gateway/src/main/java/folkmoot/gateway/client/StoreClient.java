@@ -8,6 +8,7 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.WriteConcern;
+import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.token.SessionToken;
 import java.time.Duration;
 import java.util.Collections;
@@ -115,8 +116,24 @@ public record StoreClient(String self, ActorRef<Gateway.Command> gateway, Keyspa
             options.key(),
             options.token(),
             options.trace(),
-            options.region().flatMap(region -> keeperIn(region, group, options.trace())),
+            options
+                .region()
+                .filter(region -> !needsOwnClient(group, operation))
+                .flatMap(region -> keeperIn(region, group, options.trace())),
             isInSession ? told -> answer.accept(withToken(told, options.token(), group)) : answer));
+  }
+
+  /**
+   * Where members sign what they say, a strong read must not rest on the word of one other node.
+   */
+  private boolean needsOwnClient(String group, Operation operation) {
+    return operation instanceof Operation.Query query
+        && query.level() == ReadLevel.STRONG
+        && keyspaces
+            .strategy(group)
+            .flatMap(keyspaces.types()::find)
+            .filter(EngineType::needsKeys)
+            .isPresent();
   }
 
   /** Spreads reads over the replicas of a region. Returns none if this node is one of them. */

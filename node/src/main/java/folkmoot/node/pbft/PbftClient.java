@@ -228,7 +228,9 @@ final class PbftClient {
                   heard.size(),
                   members,
                   quorum),
-              served()));
+              // With a leader in it, the gateway would ask that one node, trust it, and repeat
+              // writes.
+              new Served(dependencies.self(), Role.PEER, Optional.empty())));
     int pending =
         waiting.size()
             + outstanding.values().stream().mapToInt(each -> each.operations.size()).sum();

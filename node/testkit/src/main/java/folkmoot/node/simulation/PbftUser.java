@@ -9,6 +9,7 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.WriteConcern;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -54,9 +55,26 @@ final class PbftUser extends ClientLoop {
     send(
         new Request(node, PbftCluster.GROUP, operation, viaGateway, RequestOptions.of(TIMEOUT)),
         reply -> {
+          reply
+              .flatMap(PbftUser::servedBy)
+              .ifPresent(
+                  by ->
+                      log.check(
+                          by.equals("node-" + (node + 1)),
+                          "trust: node-%s has passed on the word of %s alone",
+                          node + 1,
+                          by));
           ended.add(new Judges.Ended(name, operation, invoked, nowNanos(), decided(reply)));
           end(reply.filter(ClientReply.Written.class::isInstance).isPresent());
         });
+  }
+
+  private static Optional<String> servedBy(ClientReply reply) {
+    if (reply instanceof ClientReply.Written written) return Optional.of(written.served().nodeId());
+    if (reply instanceof ClientReply.Found found) return Optional.of(found.served().nodeId());
+    return reply instanceof ClientReply.Absent absent
+        ? Optional.of(absent.served().nodeId())
+        : Optional.empty();
   }
 
   private Operation draw() {

@@ -43,6 +43,13 @@ class PbftSimulationTest {
   }
 
   /** A fault that never comes about tests nothing. */
+  /** A gateway that heard too few members has sent writes to the primary, and has repeated them. */
+  @Test
+  void aNodeAsksTheGroupItself() {
+    for (long seed : new long[] {100_068, 100_182})
+      assertThat(PbftSimulation.run(seed, PbftSimulation.Plan.usual()).violations()).isEmpty();
+  }
+
   @Test
   void everyKindOfFaultComesAbout() {
     SortedMap<String, Integer> faults = new TreeMap<>();
