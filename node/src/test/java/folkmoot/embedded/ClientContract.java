@@ -183,6 +183,11 @@ abstract class ClientContract {
 
   @Test
   void aWatchTellsEachChangeAndGoesOnFromAnId() throws InterruptedException {
+    // With the services comes the watch of the saga scheduler.
+    within(
+        client
+            .lock("for the services", "ann", MINUTE)
+            .thenCompose(held -> held.orElseThrow().release()));
     try (Collector<Change<User>> watch = new Collector<>(keys.watch("w &", User.class))) {
       assertThat(watch.next(any -> true).kind()).isEqualTo(Change.Kind.PROGRESS);
       long version = within(keys.put("w &1", ANN, WriteOptions.ttl(Duration.ofMillis(1))));
@@ -195,7 +200,7 @@ abstract class ClientContract {
       }
     }
     Nodes.await(
-        "the node frees the watches", () -> Nodes.metric(node, "folkmoot_watch_open ", "") == 0);
+        "the node frees the watches", () -> Nodes.metric(node, "folkmoot_watch_open ", "") == 1);
   }
 
   static boolean isChange(Change<?> change) {

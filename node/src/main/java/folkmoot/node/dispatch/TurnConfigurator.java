@@ -37,8 +37,9 @@ public final class TurnConfigurator extends ExecutorServiceConfigurator {
   @Override
   public ExecutorServiceFactory createExecutorServiceFactory(String id, ThreadFactory threads) {
     boolean blocks = config.getBoolean("blocks");
+    // A fork-join pool loses a mailbox after a fatal error, which matters where the JVM goes on.
     ExecutorServiceConfigurator pools =
-        blocks
+        blocks || !prerequisites.settings().JvmExitOnFatalError()
             ? new ThreadPoolExecutorConfigurator(
                 config.getConfig("thread-pool-executor"), prerequisites)
             : new ForkJoinExecutorConfigurator(
