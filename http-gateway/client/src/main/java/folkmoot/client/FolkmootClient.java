@@ -2,6 +2,7 @@ package folkmoot.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import folkmoot.client.transport.Transport;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 
 /**
  * Calls a cluster, or an embedded node. Any number of threads may share a client.
@@ -121,9 +123,16 @@ public interface FolkmootClient extends AutoCloseable {
      */
     public FolkmootClient build() {
       Threads threads = new Threads(executor);
-      HttpNodes nodes = new HttpNodes(urls, token, ca, timeout, threads);
+      Optional<SSLContext> tls = ca.map(HttpNodes::trusting);
+      Duration toConnect = timeout.multipliedBy(3).dividedBy(10);
+      Transport plain = new HttpNodes(urls, token, tls, toConnect, threads);
+      Transport joined =
+          SocketNodes.reaches(urls) ? new SocketNodes(urls, token, tls, toConnect, threads) : plain;
       return DefaultClient.of(
-          new HttpTransport(nodes, threads), threads, timeout, mapper.orElseGet(ObjectMapper::new));
+          new HttpTransport(plain, joined, threads),
+          threads,
+          timeout,
+          mapper.orElseGet(ObjectMapper::new));
     }
   }
 }

@@ -43,15 +43,20 @@ final class HttpNodes implements Transport {
   /** Before Java 21, its thread ends only when nothing refers to it. */
   private volatile HttpClient http;
 
-  HttpNodes(List<URI> urls, String token, Optional<Path> ca, Duration timeout, Threads threads) {
+  HttpNodes(
+      List<URI> urls,
+      String token,
+      Optional<SSLContext> ca,
+      Duration connectTimeout,
+      Threads threads) {
     this.urls = urls;
     this.token = token;
     HttpClient.Builder builder =
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .executor(threads.pool())
-            .connectTimeout(timeout.multipliedBy(3).dividedBy(10));
-    ca.map(HttpNodes::trusting).ifPresent(builder::sslContext);
+            .connectTimeout(connectTimeout);
+    ca.ifPresent(builder::sslContext);
     this.http = builder.build();
   }
 
@@ -68,7 +73,7 @@ final class HttpNodes implements Transport {
     return parsed;
   }
 
-  private static SSLContext trusting(Path pemFile) {
+  static SSLContext trusting(Path pemFile) {
     try (InputStream pem = Files.newInputStream(pemFile)) {
       KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
       trusted.load(null, null);

@@ -10,13 +10,15 @@ import java.util.stream.IntStream;
 /** Gives the requests about data to the batcher of their node, and sends all others as they are. */
 final class HttpTransport implements Transport {
   private final Transport plain;
+  private final Transport joined;
   private final List<Batcher> batchers;
 
-  HttpTransport(Transport plain, Threads threads) {
+  HttpTransport(Transport plain, Transport joined, Threads threads) {
     this.plain = plain;
+    this.joined = joined;
     this.batchers =
         IntStream.range(0, plain.nodes())
-            .mapToObj(node -> new Batcher(plain, node, threads))
+            .mapToObj(node -> new Batcher(joined, node, threads))
             .toList();
   }
 
@@ -38,5 +40,6 @@ final class HttpTransport implements Transport {
   @Override
   public void close() {
     plain.close();
+    joined.close();
   }
 }

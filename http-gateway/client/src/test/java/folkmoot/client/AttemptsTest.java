@@ -164,7 +164,8 @@ class AttemptsTest {
   void aNodeWithoutMultiGetsPlainRequests() {
     Threads threads = new Threads(Optional.empty());
     CompletableFuture<Response> later = new CompletableFuture<>();
-    Transport joining = new HttpTransport(transport(request -> later.copy()), threads);
+    Transport nodes = transport(request -> later.copy());
+    Transport joining = new HttpTransport(nodes, nodes, threads);
     try (FolkmootClient client =
         DefaultClient.of(joining, threads, Duration.ofMinutes(1), new ObjectMapper())) {
       CompletableFuture<List<CompletableFuture<Long>>> calls = new CompletableFuture<>();
