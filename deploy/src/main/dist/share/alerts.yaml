@@ -109,14 +109,14 @@ groups:
           runbook: docs/backup.md
 
       - alert: FolkmootMonitorCritical
-        expr: max by (job, name) (folkmoot_alert{name=~"order_violation|split_brain|write_lost|minority|no_leader|disk_low"}) == 1
+        expr: max by (job, name) (folkmoot_alert{name=~"order_violation|split_brain|write_lost|copy_differs|minority|no_leader|disk_low"}) == 1
         labels: { severity: critical }
         annotations:
           summary: 'A node raises the alert {{ $labels.name }}.'
           runbook: docs/monitoring.md#alerts
 
       - alert: FolkmootMonitorWarning
-        expr: max by (job, name) (folkmoot_alert{name!~"order_violation|split_brain|write_lost|minority|no_leader|disk_low"}) == 1
+        expr: max by (job, name) (folkmoot_alert{name!~"order_violation|split_brain|write_lost|copy_differs|minority|no_leader|disk_low"}) == 1
         for: 5m
         labels: { severity: warning }
         annotations:

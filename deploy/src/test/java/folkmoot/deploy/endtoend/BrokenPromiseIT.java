@@ -31,6 +31,10 @@ class BrokenPromiseIT {
   @Test
   void demoTellsWhichPromiseIsBroken() {
     Said said = ground.moot("demo", "--json");
+    // If the leader changes just before the partition, the demo cuts off a follower, which is not
+    // gullible.
+    for (int tries = 1; tries < 3 && !said.out().contains("w=1 was answered"); tries++)
+      said = ground.moot("demo", "--json");
     assertThat(said.code()).as(said.toString()).isEqualTo(7);
     List<String> broken = new ArrayList<>();
     for (JsonNode each : said.json().get("promises")) {
