@@ -858,6 +858,7 @@ paths:
                   description: Copies of each partition, at most as many as there are nodes. Not given, 3, or all of fewer nodes; 1 for `single`; 4 for `pbft`.
                 partitions: { type: integer, minimum: 1, maximum: 256, default: 1 }
                 partitionBy: { enum: [key, tag], default: key, description: "With tag, only the text in the first braces of a key chooses its partition." }
+                content: { enum: [keys, streams], default: keys, description: "What a Raft keyspace holds." }
                 members:
                   type: array
                   items: { type: string }
@@ -1650,6 +1651,129 @@ paths:
       responses:
         "200": { $ref: "#/components/responses/Subscription" }
         default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/streams/{id}/events:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { name: id, in: path, required: true, schema: { $ref: "#/components/schemas/Name" } }
+      - { $ref: "#/components/parameters/timeout" }
+    post:
+      summary: Append events, all or none.
+      operationId: appendEventsOfKeyspace
+      tags: [services]
+      parameters:
+        - { $ref: "#/components/parameters/idempotencyKey" }
+      requestBody: { required: true, content: { application/json: { schema: { $ref: "#/components/schemas/NewEvents" } } } }
+      responses:
+        "200":
+          description: "A majority has the events."
+          content: { application/json: { schema: { $ref: "#/components/schemas/Appended" } } }
+        "409":
+          description: "version_mismatch, with expectedVersion and currentVersion."
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+    get:
+      summary: Read a page of events, by default at `strong`.
+      operationId: readEventsOfKeyspace
+      tags: [services]
+      parameters:
+        - { $ref: "#/components/parameters/firstEvent" }
+        - { name: reverse, in: query, schema: { type: boolean, default: false }, description: "The newest first; from is then the highest version." }
+        - { name: limit, in: query, schema: { type: integer, minimum: 1, maximum: 1000, default: 100 }, description: "The most items of the page." }
+        - { $ref: "#/components/parameters/consistency" }
+        - { $ref: "#/components/parameters/maxStaleness" }
+        - { $ref: "#/components/parameters/maxLag" }
+        - { $ref: "#/components/parameters/sessionToken" }
+      responses:
+        "200":
+          description: "A stream that never had an event has version 0."
+          content: { application/json: { schema: { $ref: "#/components/schemas/EventPage" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+    delete:
+      summary: Delete old events. The version of the stream stays.
+      operationId: trimEventsOfKeyspace
+      tags: [services]
+      parameters:
+        - { name: before, in: query, required: true, schema: { type: integer, format: int64, minimum: 1 }, description: "The first version that stays." }
+      responses:
+        "200":
+          description: "Repeat the request while more is true."
+          content: { application/json: { schema: { $ref: "#/components/schemas/Trimmed" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/streams/{id}/subscribe:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { name: id, in: path, required: true, schema: { $ref: "#/components/schemas/Name" } }
+      - { $ref: "#/components/parameters/timeout" }
+    get:
+      summary: Follow one stream. Its numbers are versions.
+      operationId: subscribeToStreamOfKeyspace
+      tags: [services]
+      parameters:
+        - { $ref: "#/components/parameters/firstEvent" }
+        - { name: follow, in: query, schema: { type: boolean, default: true }, description: "With false it ends after the events that are stored at its beginning." }
+        - { $ref: "#/components/parameters/eventTypes" }
+        - { $ref: "#/components/parameters/lastEvent" }
+      responses:
+        "200": { $ref: "#/components/responses/Subscription" }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/streams/subscribe:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { $ref: "#/components/parameters/timeout" }
+    get:
+      summary: Follow the streams of one partition. Its numbers are positions.
+      operationId: subscribeToAllStreamsOfKeyspace
+      tags: [services]
+      parameters:
+        - { $ref: "#/components/parameters/firstEvent" }
+        - { name: follow, in: query, schema: { type: boolean, default: true }, description: "With false it ends after the events that are stored at its beginning." }
+        - { name: partition, in: query, schema: { type: integer, minimum: 0 }, description: "With several partitions, this or slices is needed." }
+        - { name: slices, in: query, schema: { type: string, pattern: "^[0-9]{1,4}-[0-9]{1,4}$" }, description: "An inclusive range of the slices 0 to 1023, within one partition." }
+        - { name: prefix, in: query, schema: { type: string }, description: "Only streams whose names begin so." }
+        - { $ref: "#/components/parameters/eventTypes" }
+        - { $ref: "#/components/parameters/lastEvent" }
+      responses:
+        "200": { $ref: "#/components/responses/Subscription" }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/streams/{id}/keys/{key}:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { name: id, in: path, required: true, schema: { $ref: "#/components/schemas/Name" } }
+      - { $ref: "#/components/parameters/key" }
+      - { $ref: "#/components/parameters/consistency" }
+      - { $ref: "#/components/parameters/maxStaleness" }
+      - { $ref: "#/components/parameters/maxLag" }
+      - { $ref: "#/components/parameters/region" }
+      - { $ref: "#/components/parameters/sessionToken" }
+      - { $ref: "#/components/parameters/ttl" }
+      - { $ref: "#/components/parameters/timeout" }
+      - { $ref: "#/components/parameters/forward" }
+      - { $ref: "#/components/parameters/idempotencyKey" }
+      - { $ref: "#/components/parameters/attemptAge" }
+      - { $ref: "#/components/parameters/ifMatch" }
+      - { $ref: "#/components/parameters/ifNoneMatch" }
+    get:
+      summary: Read a key at a stream, by default at `strong`.
+      operationId: readKeyOfStream
+      tags: [services]
+      responses:
+        "200": { $ref: "#/components/responses/Value" }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+    put:
+      summary: Set a key at a stream.
+      operationId: putKeyOfStream
+      tags: [services]
+      requestBody: *value
+      responses:
+        "200": { $ref: "#/components/responses/Written" }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+    delete:
+      summary: Delete a key at a stream.
+      operationId: deleteKeyOfStream
+      tags: [services]
+      responses:
+        "200": { $ref: "#/components/responses/Deleted" }
+        default: { $ref: "#/components/responses/ServiceFailure" }
   /v1/consumers/{name}:
     parameters:
       - { name: name, in: path, required: true, schema: { $ref: "#/components/schemas/Name" } }
@@ -2267,7 +2391,7 @@ components:
     Subscription:
       description: >-
         Server-Sent Events. `event` has a StreamEvent, and its number as id. `progress` comes first, after events of other types, and after
-        2 s of silence; it has `caughtUp`, and `oldest` if wanted events were trimmed. `end` has the reason `stopping` or `busy`; connect again with the last id. `refused` is as for a watch.
+        2 s of silence; it has `caughtUp`, and `oldest` if wanted events were trimmed. `end` has the reason `stopping` or `busy`; connect again with the last id. In a keyspace it may also be `complete`, `dropped` or `unavailable`. `refused` is as for a watch.
         If `from` is beyond the next event, the first `progress` has `ahead` and the `last` number. A Last-Event-ID or a consumer beyond
         the last event gets 409 ahead_of_stream.
       content: { text/event-stream: { schema: { type: string } } }
@@ -2416,6 +2540,7 @@ components:
         r: { type: string, description: "Only of a quorum keyspace: how many copies answer a read that does not say." }
         conflicts: { enum: [siblings, lww, merge], description: "Only of a quorum keyspace." }
         partitionBy: { enum: [key, tag], description: "Only of a strategy with partitions." }
+        content: { enum: [keys, streams], description: "Only of a Raft keyspace." }
         next: { type: object, description: "After a change: the w and r that count when the moves have ended." }
         promises: { type: string, description: "What it promises, and what it does not, in a sentence." }
         canLoseNodes: { type: integer, format: int32, description: How many of the nodes of a partition may be lost while it serves. }

@@ -100,6 +100,21 @@ class ClusterClientTest {
     }
   }
 
+  @Test
+  void aSubscriptionOfStreamsEndsAtANodeWithoutAMajority() {
+    try (FolkmootClient client = startAll()) {
+      within(client.createKeyspace("events", Map.of("content", "streams")));
+      within(nodes.get(0).client().keyspace("events").stream("a").version());
+    }
+    CompletableFuture<String> told =
+        CompletableFuture.supplyAsync(
+            () ->
+                Nodes.send(nodes.get(0), "GET", "/v1/keyspaces/events/streams/subscribe", "")
+                    .body());
+    nodes.subList(1, 3).forEach(node -> node.system().terminate());
+    assertThat(within(told)).endsWith("{\"reason\":\"unavailable\"}\n\n");
+  }
+
   private static CompletableFuture<Void> count(
       KeyspaceClient keys, AtomicLong acknowledged, AtomicBoolean isOver) {
     return CompletableFuture.runAsync(

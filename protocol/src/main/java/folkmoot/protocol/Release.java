@@ -23,9 +23,10 @@ public record Release(String name, int level) {
    * 5 changes the membership. Level 6 has the services, and their steps of transactions. Level 7
    * takes urgent frames apart from bulk data, and reads large sets and maps in a compact form.
    * Level 8 has a base of versions. Level 9 has tags, bounds of scans, changes of keyspaces,
-   * results of sagas, and fields and lifetimes in quorum keyspaces.
+   * results of sagas, and fields and lifetimes in quorum keyspaces. Level 10 has keyspaces of
+   * streams.
    */
-  public static final int LEVEL = 9;
+  public static final int LEVEL = 10;
 
   /** This version. Classes that are in no jar have no name of a build. */
   public static final Release CURRENT =

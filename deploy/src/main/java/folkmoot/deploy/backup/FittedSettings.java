@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
+import folkmoot.protocol.catalog.KeyspaceContent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -73,6 +74,20 @@ final class FittedSettings {
 
   /** Refuses a keyspace that exists with settings under which the records would not fit. */
   static void requireCompatible(String name, ObjectNode stored, JsonNode existing) {
+    KeyspaceContent content = KeyspaceContent.of(stored.path(KeyspaceContent.OPTION).asText());
+    boolean hasOtherPartitions =
+        stored.path("partitions").asInt() != existing.path("partitions").asInt();
+    // Each partition counts its own positions.
+    if (content != KeyspaceContent.of(existing.path(KeyspaceContent.OPTION).asText())
+        || (content == KeyspaceContent.STREAMS && hasOtherPartitions))
+      throw Failure.of(
+          ExitCode.PRECONDITION,
+          name
+              + " exists, but not with content="
+              + content.label()
+              + " and partitions="
+              + stored.path("partitions")
+              + " as in the backup: drop it, or restore under another name");
     String field = "conflicts";
     if (stored.has(field) && !stored.get(field).equals(existing.get(field)))
       throw Failure.of(

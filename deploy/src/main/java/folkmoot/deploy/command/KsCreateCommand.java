@@ -56,6 +56,12 @@ final class KsCreateCommand extends KeyspaceCommand {
   String partitionBy;
 
   @Option(
+      names = "--content",
+      paramLabel = "WHAT",
+      description = "What it holds: keys, or streams of events (keys).")
+  String content;
+
+  @Option(
       names = "--members",
       paramLabel = "NODES",
       split = ",",
@@ -101,6 +107,7 @@ final class KsCreateCommand extends KeyspaceCommand {
     if (strategy != null) order.put("strategy", strategy);
     if (replicas != null) order.put("replicas", replicas);
     if (partitions != null) order.put("partitions", partitions);
+    if (content != null) order.put("content", content);
     if (partitionBy != null) order.put("partitionBy", partitionBy);
     if (concern != null) order.put("w", concern);
     if (readLevel != null) order.put("r", readLevel);

@@ -117,20 +117,40 @@ class StoreIT {
 
   @Test
   @Order(4)
-  void aBackupKeepsFieldsAndLifetimesAndFillsOtherPartitions() {
+  void aBackupKeepsFieldsLifetimesAndStreamsAndFillsOtherPartitions() {
     moot("keyspace create users --strategy quorum --conflicts merge");
     String ann = KeyPath.ofKeyspace("users", "ann");
     assertThat(Http.put(cluster.port(1), ann + "?w=all", "{\"email\":\"a\"}").ok()).isTrue();
     assertThat(Http.send(cluster.port(2), "PATCH", ann + "?ttl=3600000", "{\"phone\":1}").ok())
         .isTrue();
     long end = Http.get(cluster.port(3), ann).json().path("expiresAt").asLong();
+    moot("keyspace create events --content streams --partitions 2");
+    String streams = "/v1/keyspaces/events/streams/";
+    String made = "{\"events\":[{\"type\":\"made\",\"data\":\"ж\"}]}";
+    for (String id : List.of("a", "b", "zz", "a"))
+      assertThat(Http.send(cluster.port(1), "POST", streams + id + "/events", made).ok()).isTrue();
+    assertThat(Http.put(cluster.port(1), streams + "zz/keys/state", "7").ok()).isTrue();
+    JsonNode events = Http.get(cluster.port(2), streams + "a/events").json();
     Path backup = cluster.file("backup");
     moot("backup " + backup);
-    for (String name : List.of("users", "shop", "raft", "quorum", "grows"))
+    for (String name : List.of("events", "users", "shop", "raft", "quorum", "grows"))
       moot("keyspace drop " + name);
     moot("keyspace create shop --partitions 5");
 
+    moot("keyspace create other --content streams");
+    assertThat(cluster.moot("restore", backup.toString(), "--keyspace", "events=other").err())
+        .contains("partitions=2");
     moot("restore " + backup);
+
+    assertThat(Http.get(cluster.port(3), streams + "a/events").json()).isEqualTo(events);
+    assertThat(Http.get(cluster.port(3), streams + "zz/keys/state").json().path("value").asInt())
+        .isEqualTo(7);
+    assertThat(
+            Http.send(cluster.port(1), "POST", streams + "b/events", made)
+                .json()
+                .path("position")
+                .asInt())
+        .isEqualTo(4);
 
     assertThat(moot("scan --keyspace shop").lines()).containsExactly("k0000\t0", "k0001\t1");
     JsonNode restored = Http.get(cluster.port(4), ann).json();

@@ -34,6 +34,7 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
   private LineBuffer lines;
   private int node;
   private boolean hasBegun;
+  private volatile boolean isComplete;
   private String lastId = "";
   private String id = "";
   private String type = "";
@@ -54,8 +55,20 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
     cluster.begin(this);
   }
 
+  /** Makes it resume after an event that its subscriber has seen before. */
+  EventFeed after(String seenId) {
+    lastId = seenId;
+    return this;
+  }
+
+  @Override
+  public boolean isAtEnd() {
+    return isComplete;
+  }
+
   @Override
   public CompletableFuture<Optional<List<Event>>> next() {
+    if (isComplete) return CompletableFuture.completedFuture(Optional.empty());
     CompletableFuture<Optional<List<Event>>> next = new CompletableFuture<>();
     page = next;
     if (failure != null) next.completeExceptionally(failure);
@@ -137,6 +150,7 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
       backoff = new Backoff();
     }
     if (wanted.contains(type)) events.add(new Event(type, id, data));
+    isComplete |= type.equals("end") && Fields.orNone(data).text("reason").equals("complete");
     // The subscriber gets the events before it first.
     if (type.equals("compacted"))
       failure =

@@ -1,6 +1,7 @@
 package folkmoot.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import folkmoot.client.transport.Response;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -16,16 +17,21 @@ public final class EventStream {
   /** Lets an append succeed at any version. */
   public static final long ANY_VERSION = -1;
 
+  private static final int PAGE_EVENTS = 256;
+  private static final long BEYOND_ALL = 999_999_999_999_999_999L;
+
   private final Calls calls;
   private final Supplier<String> path;
+  private final Optional<Call.Place> place;
 
-  EventStream(Calls calls, Supplier<String> path) {
+  EventStream(Calls calls, Supplier<String> path, Optional<Call.Place> place) {
+    this.place = place;
     this.calls = calls;
     this.path = path;
   }
 
   private Call events(String method, String body) {
-    return Call.of(method, path.get() + "/events", body, Call.SERVICES);
+    return Call.of(method, path.get() + "/events", body, place);
   }
 
   /**
@@ -55,16 +61,27 @@ public final class EventStream {
         response -> Fields.of(response.body()).number("version"));
   }
 
+  /** Returns the number of events that the stream has ever had. */
+  public CompletableFuture<Long> version() {
+    return calls.ask(
+        () -> events("GET", "").withParameter("from", BEYOND_ALL),
+        response -> Fields.of(response.body()).number("version"));
+  }
+
   /** Publishes the stored events from a version on, and completes. */
   public Flow.Publisher<StoredEvent> read(long from) {
-    LongFunction<Call> page = first -> events("GET", "").withParameter("from", Math.max(1, first));
+    LongFunction<Call> page =
+        first ->
+            events("GET", "")
+                .withParameter("from", Math.max(1, first))
+                .withParameter("limit", PAGE_EVENTS);
     return calls.publish(
         () ->
             calls.pages(
                 () -> page.apply(from),
                 "events",
                 read -> Optional.of(read.number("next")).filter(next -> next > 0).map(page::apply)),
-        this::event);
+        event -> event(event, calls.values()));
   }
 
   /** Publishes the stored events from a version on, and then each new one. */
@@ -76,7 +93,7 @@ public final class EventStream {
                 path.get() + "/subscribe",
                 Optional.of(Long.toString(Math.max(1, from))),
                 Set.of("event")),
-        event -> event(Fields.of(event.data())));
+        event -> event(Fields.of(event.data()), calls.values()));
   }
 
   /** Deletes the events before a version. The stream keeps its version. */
@@ -86,13 +103,34 @@ public final class EventStream {
         .thenApply(deleted -> null);
   }
 
-  private StoredEvent event(Fields event) {
+  private Call ofKey(String method, String key, String body) {
+    return Call.of(method, path.get() + "/keys/" + Text.escaped(key), body, place);
+  }
+
+  /** Reads a key that is kept at this stream. Only keyspaces of streams have such keys. */
+  public <T> CompletableFuture<Optional<Versioned<T>>> get(String key, Class<T> type) {
+    return calls.find(() -> ofKey("GET", key, ""), found -> calls.values().versioned(found, type));
+  }
+
+  /** Sets a key at this stream, and returns its version. */
+  public CompletableFuture<Long> put(String key, Object value, WriteOptions options) {
+    return calls.ask(
+        () -> options.addTo(ofKey("PUT", key, calls.values().write(value))),
+        KeyspaceClient::version);
+  }
+
+  /** Deletes a key at this stream, and returns false if it did not exist. */
+  public CompletableFuture<Boolean> delete(String key, WriteOptions options) {
+    return calls.toUser(calls.run(() -> options.addTo(ofKey("DELETE", key, ""))), Response::isOk);
+  }
+
+  static StoredEvent event(Fields event, Values values) {
     return new StoredEvent(
         event.text("stream"),
         event.number("version"),
         event.number("position"),
         event.text("type"),
-        calls.values().read(event.json("data"), JsonNode.class),
+        values.read(event.json("data"), JsonNode.class),
         Instant.ofEpochMilli(event.number("at")));
   }
 }

@@ -1,5 +1,6 @@
 package folkmoot.client;
 
+import folkmoot.client.transport.Response;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -77,12 +78,14 @@ public final class KeyspaceClient {
   public CompletableFuture<Long> put(String key, Object value, WriteOptions options) {
     return calls.ask(
         () -> options.addTo(ofKey("PUT", key, "", calls.values().write(value))),
-        response -> {
-          String tag = response.header("ETag");
-          return tag.isEmpty()
-              ? Fields.of(response.body()).number("version")
-              : Long.parseLong(tag, tag.indexOf('"') + 1, tag.lastIndexOf('"'), 10);
-        });
+        KeyspaceClient::version);
+  }
+
+  static long version(Response written) {
+    String tag = written.header("ETag");
+    return tag.isEmpty()
+        ? Fields.of(written.body()).number("version")
+        : Long.parseLong(tag, tag.indexOf('"') + 1, tag.lastIndexOf('"'), 10);
   }
 
   /** Deletes a key, and returns false if it did not exist. */
@@ -204,12 +207,32 @@ public final class KeyspaceClient {
   }
 
   /**
-   * Returns the calls of an event stream. Only {@code default} has streams so far, and they are
+   * Returns the calls of a stream in a keyspace of streams. The streams of {@code default} are
    * those of {@code /v1/streams}, with the rights of the keyspace {@code _services}.
    */
   public EventStream stream(String id) {
-    return new EventStream(
-        calls, () -> (name.equals("default") ? "/v1" : path()) + "/streams/" + Text.escaped(id));
+    return name.equals("default")
+        ? new EventStream(calls, () -> "/v1/streams/" + Text.escaped(id), Call.SERVICES)
+        : new EventStream(
+            calls, () -> path() + "/streams/" + Text.escaped(id), place(Optional.of(id)));
+  }
+
+  /**
+   * Publishes the events of a keyspace of streams in the order of their positions, each once.
+   *
+   * @param afterPosition that of the last event that the subscriber has, or 0. If the partition has
+   *     had fewer events, the publisher fails with {@code ahead_of_stream}
+   */
+  public Flow.Publisher<StoredEvent> events(EventFilter filter, long afterPosition) {
+    return calls.publish(
+        () ->
+            new EventFeed(
+                    calls.cluster(),
+                    filter.addTo(path() + "/streams/subscribe"),
+                    Optional.empty(),
+                    Set.of("event"))
+                .after(Long.toString(afterPosition)),
+        event -> EventStream.event(Fields.of(event.data()), calls.values()));
   }
 
   private CrdtKey crdt(String key, String type) {

@@ -16,13 +16,17 @@ final class Partitions {
   private static final long LIFETIME_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final int MAX_KEYSPACES = 4096;
 
-  private record Layout(boolean isByTag, AtomicReferenceArray<String> leaders) {}
+  private static final int SLICES = 1024;
+
+  /** The key of a place in a keyspace of streams is the name of its stream. */
+  private record Layout(
+      boolean isByTag, boolean hasStreams, AtomicReferenceArray<String> leaders) {}
 
   /** Holds what is known of one keyspace. */
   static final class Keyspace {
     private final AtomicBoolean isDescribed = new AtomicBoolean();
     private volatile long sinceNanos = System.nanoTime();
-    private volatile Layout layout = new Layout(false, new AtomicReferenceArray<>(1));
+    private volatile Layout layout = new Layout(false, false, new AtomicReferenceArray<>(1));
     private volatile boolean refusesKeys;
 
     /** Returns an empty text if the leader is not known. */
@@ -52,7 +56,11 @@ final class Partitions {
       if (count == 1) return 0;
       return place
           .flatMap(Call.Place::key)
-          .map(key -> partitionOf(key, layout.isByTag(), count))
+          .map(
+              key ->
+                  layout.hasStreams()
+                      ? Math.abs(key.hashCode() % SLICES) * count / SLICES
+                      : partitionOf(key, layout.isByTag(), count))
           .orElse(-1);
     }
   }
@@ -99,7 +107,9 @@ final class Partitions {
                       .toArray(String[]::new);
               keyspace.layout =
                   new Layout(
-                      found.text("partitionBy").equals("tag"), new AtomicReferenceArray<>(leaders));
+                      found.text("partitionBy").equals("tag"),
+                      found.text("content").equals("streams"),
+                      new AtomicReferenceArray<>(leaders));
             });
   }
 

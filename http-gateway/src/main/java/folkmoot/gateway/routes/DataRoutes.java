@@ -23,7 +23,9 @@ import folkmoot.gateway.routes.data.ScanRoute;
 import folkmoot.gateway.routes.data.TransactionRoute;
 import folkmoot.gateway.routes.data.WatchRoute;
 import folkmoot.gateway.routes.monitor.ReplicasRoute;
+import folkmoot.gateway.routes.services.ServiceRoutes;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.engine.Feature;
@@ -52,11 +54,14 @@ final class DataRoutes {
   private final WatchRoute watches;
   private final CrdtRoute merging;
   private final EngineCallRoute calls;
+  private final ServiceRoutes streams;
 
   /**
    * @param keyspaces asks the catalog for a keyspace that this node does not know yet
    */
-  DataRoutes(RouteDependencies shared, KeyspaceRoute keyspaces, StepGate gate) {
+  DataRoutes(
+      RouteDependencies shared, KeyspaceRoute keyspaces, StepGate gate, ServiceRoutes streams) {
+    this.streams = streams;
     GatewaySettings settings = shared.settings();
     StoreCalls gateway = shared.submitter();
     DataAnswers answers = shared.answers();
@@ -124,6 +129,24 @@ final class DataRoutes {
 
   private CompletionStage<HttpResponse> data(
       RequestInfo request, Body body, Route route, String rest) throws BadRequest {
+    Optional<Keyspace> ofStreams =
+        request
+            .keyspace()
+            .filter(known -> KeyspaceContent.of(known.settings()) == KeyspaceContent.STREAMS);
+    if (route.needsKeyspaceOfStreams())
+      return streams.serveIn(
+          ofStreams.orElseThrow(
+              () ->
+                  BadRequest.bad(
+                      "This keyspace holds keys: streams need one with \"content\":\"streams\"",
+                      "not_offered")),
+          request,
+          body,
+          route,
+          rest);
+    if (ofStreams.isPresent())
+      throw BadRequest.bad(
+          "This keyspace holds streams: use the routes below its /streams", "internal_keyspace");
     ReadLevel ofScans = ReadLevel.STRONG;
     if (request.keyspace().isPresent()) {
       EngineType type = offers.type(request.keyspace().get());

@@ -80,9 +80,10 @@ final class Routes {
     this.gate = new StepGate(backends.keyspaces(), catalog, responses);
     this.multi = new MultiRoute(shared, pipeline);
     this.defaultTimeout = settings.waits().defaultTimeout();
-    this.data = new DataRoutes(shared, keyspaces, gate);
+
     this.backups = new BackupRoutes(shared, keyspaces, gate);
     this.services = new ServiceRoutes(shared, gate, leaving);
+    this.data = new DataRoutes(shared, keyspaces, gate, services);
     MonitorClient assessments =
         new MonitorClient(backends.monitor(), backends.faults().isPresent(), responses);
     this.monitor = new MonitorRoutes(assessments);
@@ -145,6 +146,11 @@ final class Routes {
           SAGA_CANCEL,
           SAGA_RESOLVE ->
           services.serve(request, text, route);
+      case KEYSPACE_STREAM_EVENTS,
+          KEYSPACE_STREAM_SUBSCRIPTION,
+          KEYSPACE_SUBSCRIPTION,
+          STREAM_KEY ->
+          data.serve(request, text, route);
       case MULTI -> multi.serve(request, text);
       case EXPORT -> backups.export(request.reading());
       case IMPORT -> backups.load(request, text);

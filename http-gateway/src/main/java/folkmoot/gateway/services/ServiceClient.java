@@ -6,22 +6,47 @@ import folkmoot.gateway.client.StoreClient;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.WatchRequest;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.Transaction;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
  * Lets an actor read, write and watch the keyspace {@code _services}, which this node must know.
  * Answers come on the thread of the gateway.
+ *
+ * @param ofStreams a partition of a keyspace of streams, which it uses instead
  */
-public record ServiceClient(StoreClient store, Consumer<WatchRequest> watches) {
+public record ServiceClient(
+    StoreClient store, Consumer<WatchRequest> watches, Optional<Keyspace.Group> ofStreams) {
   static final Duration TIMEOUT = Duration.ofSeconds(2);
 
+  public ServiceClient(StoreClient store, Consumer<WatchRequest> watches) {
+    this(store, watches, Optional.empty());
+  }
+
   Keyspace.Group group() {
-    return keyspaces().find(Keyspace.SERVICES).orElseThrow().groups().get(0);
+    return ofStreams
+        .map(first -> keyspaces().group(first.id()).orElse(first))
+        .orElseGet(() -> keyspaces().find(Keyspace.SERVICES).orElseThrow().groups().get(0));
+  }
+
+  /** Tells whether a majority of its group answers this node. */
+  public CompletionStage<Boolean> reachesMajority() {
+    CompletableFuture<Boolean> reaches = new CompletableFuture<>();
+    submit(
+        new Operation.Read("-", ReadLevel.STRONG, 0),
+        reply -> reaches.complete(reply.filter(ClientReply.Absent.class::isInstance).isPresent()));
+    return reaches;
+  }
+
+  public boolean isDropped() {
+    return ofStreams.filter(first -> keyspaces().group(first.id()).isEmpty()).isPresent();
   }
 
   /** Tells the reply of the engine; empty if there is none. A write may have been applied then. */

@@ -11,9 +11,11 @@ import folkmoot.protocol.stream.StreamKeys;
 import folkmoot.protocol.stream.SubscriptionRule;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -69,6 +71,7 @@ public final class StreamSubscription {
   private long index;
   private boolean isBusy;
   private boolean hasMore = true;
+  private final boolean follows;
 
   private StreamSubscription(
       ActorContext<Command> context,
@@ -76,7 +79,10 @@ public final class StreamSubscription {
       ServiceClient client,
       SubscriptionRule rule,
       Optional<String> stream,
-      long after) {
+      long after,
+      OptionalLong endIndex) {
+    this.follows = endIndex.isEmpty();
+    this.index = endIndex.orElse(0);
     this.context = context;
     this.timers = timers;
     this.client = client;
@@ -92,12 +98,28 @@ public final class StreamSubscription {
    */
   public static Behavior<Command> create(
       ServiceClient client, SubscriptionRule rule, Optional<String> stream, long after) {
+    return create(client, rule, stream, after, OptionalLong.empty());
+  }
+
+  /**
+   * Creates one that may not wait for new events.
+   *
+   * @param endIndex if present, it reads a state that has this index, and answers at once when that
+   *     has no further event
+   */
+  public static Behavior<Command> create(
+      ServiceClient client,
+      SubscriptionRule rule,
+      Optional<String> stream,
+      long after,
+      OptionalLong endIndex) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers ->
                     Behaviors.receiveMessage(
-                        new StreamSubscription(context, timers, client, rule, stream, after)
+                        new StreamSubscription(
+                                context, timers, client, rule, stream, after, endIndex)
                             ::onMessage)));
   }
 
@@ -120,7 +142,12 @@ public final class StreamSubscription {
 
   private void read() {
     if (positions.isEmpty()) {
-      scan(StreamKeys.after(prefix, delivered, PAGE_EVENTS, PAGE_BYTES), this::onPage);
+      ScanRange next = StreamKeys.after(prefix, delivered, PAGE_EVENTS, PAGE_BYTES);
+      scan(
+          readsTargets()
+              ? next.within(ScanRange.Bounds.NONE.with(ScanRange.Content.VALUES_AND_TARGETS))
+              : next,
+          this::onPage);
       return;
     }
     String first = eventKey(positions.peek());
@@ -131,6 +158,14 @@ public final class StreamSubscription {
     scan(
         StreamKeys.after(events, StreamKeys.numberOf(first) - 1, run.size(), PAGE_BYTES),
         page -> onRun(page, last));
+  }
+
+  /**
+   * A scan of positions can bring their events along, but not from the older nodes that the
+   * services may have.
+   */
+  private boolean readsTargets() {
+    return stream.isEmpty() && client.ofStreams().isPresent();
   }
 
   private static String eventKey(ScanRange.Item position) {
@@ -158,7 +193,9 @@ public final class StreamSubscription {
 
   private void onPage(ClientReply.Page page) {
     hasMore = page.more();
-    if (page.items().isEmpty()) {
+    if (page.items().isEmpty() && !follows) {
+      deliver(List.of());
+    } else if (page.items().isEmpty()) {
       isBusy = true;
       context.spawnAnonymous(
           ChangeSignal.create(
@@ -166,6 +203,13 @@ public final class StreamSubscription {
               prefix,
               rule.watchAfter(page.index()),
               context.messageAdapter(ChangeSignal.Changes.class, Woken::new)));
+    } else if (readsTargets()) {
+      List<StreamEvent> events = new ArrayList<>();
+      for (ScanRange.Item item : page.items()) {
+        if (item.key().startsWith(prefix)) delivered = StreamKeys.numberOf(item.key());
+        else events.add(StreamEvent.of(item));
+      }
+      deliver(events);
     } else if (stream.isEmpty()) {
       positions.addAll(page.items());
     } else {

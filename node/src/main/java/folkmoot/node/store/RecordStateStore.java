@@ -11,6 +11,7 @@ import folkmoot.protocol.token.SessionToken;
 import folkmoot.protocol.watch.HistoryBounds;
 import folkmoot.protocol.watch.Position;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -207,6 +208,7 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
     byte[] lower = RecordLayout.userKey(range.lower());
     byte[] upper = RecordLayout.userKey(range.upper());
     long bytes = 0;
+    int found = 0;
     try (RecordCursor records = range.reverse() ? downFrom(upper) : from(lower)) {
       while (records.next()) {
         byte[] key = records.key();
@@ -215,14 +217,28 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
           break;
         byte[] record = records.value();
         if (!isAlive(record)) continue;
-        if (items.size() == range.limit()) return new Page(items, true);
+        if (found++ == range.limit()) return new Page(items, true);
         ScanRange.Item item = item(key, record, range.content());
-        bytes += key.length - 1 + item.value().length;
+        Optional<ScanRange.Item> target =
+            range.content() == ScanRange.Content.VALUES_AND_TARGETS
+                ? target(item)
+                : Optional.empty();
+        bytes +=
+            key.length
+                - 1
+                + item.value().length
+                + target.map(named -> named.value().length).orElse(0);
         if (bytes > range.mostBytes() && !items.isEmpty()) return new Page(items, true);
         items.add(item);
+        target.ifPresent(items::add);
       }
     }
     return new Page(items, false);
+  }
+
+  private Optional<ScanRange.Item> target(ScanRange.Item reference) {
+    String key = new String(reference.value(), StandardCharsets.UTF_8);
+    return get(key).map(found -> new ScanRange.Item(key, found.version(), found.value()));
   }
 
   private ScanRange.Item item(byte[] key, byte[] record, ScanRange.Content content) {

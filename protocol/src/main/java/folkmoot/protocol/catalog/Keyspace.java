@@ -274,6 +274,20 @@ public record Keyspace(
     return groups.get(Partitioning.of(settings).partitionOf(key, groups.size()));
   }
 
+  /** Returns this keyspace as if it had only one of its partitions, so that all keys go there. */
+  public Keyspace only(int partition) {
+    if (groups.size() == 1) return this;
+    KeyspaceSettings one =
+        new KeyspaceSettings(
+            settings.strategy(),
+            settings.replicas(),
+            1,
+            settings.members(),
+            settings.concern(),
+            settings.options());
+    return new Keyspace(name, number, one, List.of(groups.get(partition)), sizing, next);
+  }
+
   /** Returns the groups that may keep keys with this prefix. */
   public List<Group> groupsWith(String prefix) {
     return Partitioning.of(settings).tagOf(prefix).isPresent() ? List.of(groupOf(prefix)) : groups;

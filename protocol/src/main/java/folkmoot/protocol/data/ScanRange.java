@@ -47,7 +47,13 @@ public record ScanRange(
     /** Each value has no bytes. */
     KEYS,
     /** Each item has its value and its time of expiry. Only Raft groups tell that time. */
-    VALUES_AND_EXPIRY
+    VALUES_AND_EXPIRY,
+
+    /**
+     * Each value names a key, and the item of that key follows, if there is one. Only keyspaces of
+     * streams are scanned so.
+     */
+    VALUES_AND_TARGETS
   }
 
   /**

@@ -15,6 +15,7 @@ public final class StreamKeys {
   public static final String POSITIONS = "p/";
 
   private static final String EVENTS = "e/";
+  private static final String KEYS = "k/";
   private static final int DIGITS = 19;
 
   private StreamKeys() {}
@@ -35,6 +36,27 @@ public final class StreamKeys {
 
   public static String position(long position) {
     return POSITIONS + digits(position);
+  }
+
+  /** Returns the prefix of the keys that users keep at a stream. */
+  public static String keysAt(String stream) {
+    return KEYS + stream + '\1';
+  }
+
+  /**
+   * Returns the stream to which a key belongs: its version, one of its events, or a key of its
+   * users.
+   */
+  public static Optional<String> ownerOf(String key) {
+    if (key.startsWith(version(""))) return Optional.of(key.substring(version("").length()));
+    int end = key.indexOf('\1');
+    boolean hasOwner = end > 0 && (key.startsWith(KEYS) || key.startsWith(EVENTS));
+    return hasOwner ? Optional.of(key.substring(key.indexOf('/') + 1, end)) : Optional.empty();
+  }
+
+  public static boolean isEvent(String key, String stream) {
+    return key.startsWith(events(stream))
+        && key.substring(events(stream).length()).matches("0[0-9]{18}");
   }
 
   /** Returns the key of the number up to which a consumer has processed. */

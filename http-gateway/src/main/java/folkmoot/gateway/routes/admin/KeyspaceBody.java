@@ -5,6 +5,7 @@ import folkmoot.gateway.json.JsonReader;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.WholeNumber;
 import folkmoot.protocol.catalog.KeyspaceChange;
+import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.catalog.Partitioning;
 import folkmoot.protocol.engine.EngineType;
@@ -29,7 +30,13 @@ public final class KeyspaceBody {
       List.of("name", "strategy", "replicas", "partitions", "members", "w");
 
   private static final List<String> PERMANENT =
-      List.of("name", "strategy", "partitions", Partitioning.OPTION, QuorumStrategy.POLICY);
+      List.of(
+          "name",
+          "strategy",
+          "partitions",
+          Partitioning.OPTION,
+          KeyspaceContent.OPTION,
+          QuorumStrategy.POLICY);
 
   /** More than any cluster has. */
   private static final int MOST_COUNT = 999_999;

@@ -14,6 +14,7 @@ import folkmoot.gateway.routes.common.StoreCalls;
 import folkmoot.protocol.access.AccessRole;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceChange;
+import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.catalog.Partitioning;
 import folkmoot.protocol.client.CatalogReply;
@@ -211,6 +212,9 @@ public final class KeyspaceRoute {
     if (type.filter(known -> known.options().contains(Partitioning.OPTION)).isPresent()
         && !settings.options().containsKey(Partitioning.OPTION))
       body.field(Partitioning.OPTION, Partitioning.KEY.label());
+    if (type.filter(known -> known.options().contains(KeyspaceContent.OPTION)).isPresent()
+        && !settings.options().containsKey(KeyspaceContent.OPTION))
+      body.field(KeyspaceContent.OPTION, KeyspaceContent.KEYS.label());
     keyspace
         .next()
         .ifPresent(

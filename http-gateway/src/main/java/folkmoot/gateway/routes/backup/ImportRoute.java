@@ -13,16 +13,21 @@ import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.Counters;
+import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.data.VersionRule;
 import folkmoot.protocol.saga.SagaCodec;
 import folkmoot.protocol.saga.SagaStore;
 import folkmoot.protocol.saga.StepMarkerRule;
+import folkmoot.protocol.stream.Slices;
+import folkmoot.protocol.stream.StreamEvent;
+import folkmoot.protocol.stream.StreamKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -126,10 +131,34 @@ public record ImportRoute(PartitionRequest request) {
       if (key.startsWith(SagaStore.SAGAS) || key.startsWith(SagaStore.UNFINISHED))
         SagaCodec.saga(record.value());
       if (key.startsWith(SagaStore.STEPS)) SagaCodec.steps(record.value());
+    } else if (KeyspaceContent.of(request.keyspace().settings()) == KeyspaceContent.STREAMS) {
+      checkOfStreams(record);
     } else if (request.keyspace().groupOf(key) != request.group()) {
       throw invalid("a key belongs to another partition");
     } else {
       JsonReader.requireValue(record.value(), request.shared().settings().limits().maxJsonDepth());
+    }
+  }
+
+  /** A reader of events would fail at a record of another form. */
+  private void checkOfStreams(BackupRecord record) throws BadRequest, InvalidJson {
+    String key = record.key();
+    if (key.equals(StreamKeys.LAST_POSITION)) return;
+    int maxDepth = request.shared().settings().limits().maxJsonDepth();
+    boolean isPosition = key.startsWith(StreamKeys.POSITIONS);
+    String named = isPosition ? new String(record.value(), UTF_8) : key;
+    String stream =
+        StreamKeys.ownerOf(named).orElseThrow(() -> invalid("a key belongs to no stream"));
+    List<Keyspace.Group> groups = request.keyspace().groups();
+    if (groups.get(Slices.partitionOf(Slices.of(stream), groups.size())) != request.group())
+      throw invalid("a stream belongs to another partition");
+    if (key.equals(StreamKeys.version(stream)) || key.startsWith(StreamKeys.keysAt(stream))) {
+      JsonReader.requireValue(record.value(), maxDepth);
+    } else if (!StreamKeys.isEvent(named, stream) || (isPosition && !key.matches("p/0[0-9]{18}"))) {
+      throw invalid("a key names no event");
+    } else if (!isPosition) {
+      JsonReader.requireValue(
+          StreamEvent.of(new ScanRange.Item(key, 0, record.value())).data(), maxDepth);
     }
   }
 

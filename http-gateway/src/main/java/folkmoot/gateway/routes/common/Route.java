@@ -25,6 +25,18 @@ public enum Route {
   EXPORT("/v1/keyspaces/{keyspace}/export", "GET, HEAD, OPTIONS", Right.DATA),
   IMPORT("/v1/keyspaces/{keyspace}/import", "POST, OPTIONS", Right.KEYSPACE_ADMIN),
   VERIFY("/v1/keyspaces/{keyspace}/verify", "POST, OPTIONS", Right.KEYSPACE_ADMIN),
+  KEYSPACE_STREAM_EVENTS(
+      "/v1/keyspaces/{keyspace}/streams/{id}/events",
+      "GET, HEAD, POST, DELETE, OPTIONS",
+      Right.DATA),
+  KEYSPACE_STREAM_SUBSCRIPTION(
+      "/v1/keyspaces/{keyspace}/streams/{id}/subscribe", "GET, HEAD, OPTIONS", Right.DATA),
+  KEYSPACE_SUBSCRIPTION(
+      "/v1/keyspaces/{keyspace}/streams/subscribe", "GET, HEAD, OPTIONS", Right.DATA),
+  STREAM_KEY(
+      "/v1/keyspaces/{keyspace}/streams/{id}/keys/{key}",
+      "GET, HEAD, PUT, DELETE, OPTIONS",
+      Right.DATA),
   LOCKS("/v1/locks", "GET, HEAD, OPTIONS", Right.DATA),
   LOCK_WATCH("/v1/locks/{name}/watch", "GET, HEAD, OPTIONS", Right.DATA),
   STREAMS("/v1/streams", "GET, HEAD, OPTIONS", Right.DATA),
@@ -113,7 +125,15 @@ public enum Route {
         || this == WATCH
         || this == EXPORT
         || this == IMPORT
+        || needsKeyspaceOfStreams()
         || isService();
+  }
+
+  public boolean needsKeyspaceOfStreams() {
+    return this == KEYSPACE_STREAM_EVENTS
+        || this == KEYSPACE_STREAM_SUBSCRIPTION
+        || this == KEYSPACE_SUBSCRIPTION
+        || this == STREAM_KEY;
   }
 
   private boolean isService() {
@@ -142,7 +162,9 @@ public enum Route {
     return this == WATCH
         || this == LOCK_WATCH
         || this == STREAM_SUBSCRIPTION
-        || this == SUBSCRIPTION;
+        || this == SUBSCRIPTION
+        || this == KEYSPACE_STREAM_SUBSCRIPTION
+        || this == KEYSPACE_SUBSCRIPTION;
   }
 
   /** Tells whether the route is answered also on a connection beyond the limit. */
@@ -180,6 +202,11 @@ public enum Route {
           STREAM_SUBSCRIPTION,
           SUBSCRIPTION,
           CONSUMER ->
+          false;
+      case KEYSPACE_STREAM_EVENTS,
+          KEYSPACE_STREAM_SUBSCRIPTION,
+          KEYSPACE_SUBSCRIPTION,
+          STREAM_KEY ->
           false;
       case STATUS,
           KEY,
@@ -277,6 +304,8 @@ public enum Route {
     if (afterName < 0) return KEYSPACE;
     if (path.startsWith("/keys/", afterName))
       return ofKey(path.substring(afterName + "/keys/".length()));
+    if (path.startsWith("/streams/", afterName))
+      return ofStream(path.substring(afterName + "/streams/".length()));
     return switch (path.substring(afterName)) {
       case "/keys" -> KEYS;
       case "/batch" -> BATCH;
@@ -285,6 +314,18 @@ public enum Route {
       case "/export" -> EXPORT;
       case "/import" -> IMPORT;
       case "/verify" -> VERIFY;
+      default -> OTHER;
+    };
+  }
+
+  private static Route ofStream(String rest) {
+    int slash = rest.indexOf('/');
+    if (slash < 0) return rest.equals("subscribe") ? KEYSPACE_SUBSCRIPTION : OTHER;
+    if (rest.startsWith("/keys/", slash))
+      return rest.indexOf('/', slash + "/keys/".length()) < 0 ? STREAM_KEY : OTHER;
+    return switch (rest.substring(slash)) {
+      case "/events" -> KEYSPACE_STREAM_EVENTS;
+      case "/subscribe" -> KEYSPACE_STREAM_SUBSCRIPTION;
       default -> OTHER;
     };
   }

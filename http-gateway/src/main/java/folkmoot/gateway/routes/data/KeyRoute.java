@@ -42,17 +42,25 @@ public final class KeyRoute {
    */
   public CompletionStage<HttpResponse> serve(
       RequestInfo request, Body body, String rawKey, ReadLevel defaultLevel) throws BadRequest {
+    return serve(request, body, "", rawKey, defaultLevel);
+  }
+
+  /** Serves a key that is stored behind a prefix, which no answer shows. */
+  public CompletionStage<HttpResponse> serve(
+      RequestInfo request, Body body, String prefix, String rawKey, ReadLevel defaultLevel)
+      throws BadRequest {
     return switch (request.method()) {
-      case "GET" -> read(request, rawKey, defaultLevel);
-      case "PUT" -> put(request, rawKey, body);
-      case "DELETE" -> delete(request, rawKey);
+      case "GET" -> read(request, prefix, rawKey, defaultLevel);
+      case "PUT" -> put(request, prefix, rawKey, body);
+      case "DELETE" -> delete(request, prefix, rawKey);
       default -> throw BadRequest.method(Route.KEY.methods());
     };
   }
 
   private CompletionStage<HttpResponse> read(
-      RequestInfo request, String rawKey, ReadLevel defaultLevel) throws BadRequest {
+      RequestInfo request, String prefix, String rawKey, ReadLevel defaultLevel) throws BadRequest {
     String key = Keys.require(PercentDecoding.decode(rawKey));
+    String stored = stored(prefix, key);
     Parameters asked = parameters(request);
     Idempotency.requireNone(request);
     ReadLevel level = asked.level().orElse(defaultLevel);
@@ -60,42 +68,51 @@ public final class KeyRoute {
     return gateway
         .read(
             request,
-            new Operation.Read(key, level, 0, asked.bound(level)),
+            new Operation.Read(stored, level, 0, asked.bound(level)),
             asked.region(),
             asked.timeout())
         .thenApply(answer -> answers.read(request, key, level, condition, answer))
         .thenApply(response -> gateway.regions().told(asked.region(), response));
   }
 
-  private CompletionStage<HttpResponse> put(RequestInfo request, String rawKey, Body body)
-      throws BadRequest {
+  private CompletionStage<HttpResponse> put(
+      RequestInfo request, String prefix, String rawKey, Body body) throws BadRequest {
     String key = Keys.require(PercentDecoding.decode(rawKey));
+    String stored = stored(prefix, key);
     Parameters asked = parameters(request);
     byte[] value = value(body);
     Operation.Single put =
         asked.ttlMillis().isEmpty()
-            ? new Operation.Put(key, value, concern(request, asked))
-            : new Operation.PutFor(key, value, asked.ttlMillis().get(), concern(request, asked));
+            ? new Operation.Put(stored, value, concern(request, asked))
+            : new Operation.PutFor(stored, value, asked.ttlMillis().get(), concern(request, asked));
     // Another time is another request; without one it is what it was before there were times.
     String route = asked.ttlMillis().map(ttl -> ROUTE + "?ttl=" + ttl).orElse(ROUTE);
     return gateway
         .write(
-            request, conditional(request, put), asked, Idempotency.of(request, route, key, value))
+            request,
+            conditional(request, put),
+            asked,
+            Idempotency.of(request, route, stored, value))
         .thenApply(answer -> answers.put(request, key, value, answer));
   }
 
-  private CompletionStage<HttpResponse> delete(RequestInfo request, String rawKey)
+  private CompletionStage<HttpResponse> delete(RequestInfo request, String prefix, String rawKey)
       throws BadRequest {
     String key = Keys.require(PercentDecoding.decode(rawKey));
+    String stored = stored(prefix, key);
     Parameters asked = parameters(request);
-    Operation.Delete delete = new Operation.Delete(key, concern(request, asked));
+    Operation.Delete delete = new Operation.Delete(stored, concern(request, asked));
     return gateway
         .write(
             request,
             conditional(request, delete),
             asked,
-            Idempotency.of(request, ROUTE, key, new byte[0]))
+            Idempotency.of(request, ROUTE, stored, new byte[0]))
         .thenApply(answer -> answers.delete(request, key, answer));
+  }
+
+  private static String stored(String prefix, String key) throws BadRequest {
+    return prefix.isEmpty() ? key : Keys.require(prefix + key);
   }
 
   private static Operation.Write conditional(RequestInfo request, Operation.Single write)

@@ -13,6 +13,10 @@ import org.apache.pekko.util.ByteStringBuilder;
 final class EventSelection {
   private final Optional<String> stream;
   private final SortedSet<String> types;
+  private final StreamFilter filter;
+
+  /** False if it ends after the events that existed at the beginning. */
+  private final boolean follows;
 
   /** The number of the last event that was passed. */
   private long passed;
@@ -23,13 +27,25 @@ final class EventSelection {
   private boolean hasCaughtUp;
 
   /** No stream stands for all streams, and no type for all types. */
-  EventSelection(Optional<String> stream, SortedSet<String> types) {
+  EventSelection(
+      Optional<String> stream, SortedSet<String> types, StreamFilter filter, boolean follows) {
+    this.filter = filter;
+    this.follows = follows;
     this.stream = stream;
     this.types = types;
   }
 
   Optional<String> stream() {
     return stream;
+  }
+
+  boolean follows() {
+    return follows;
+  }
+
+  /** Tells whether all that it wants has been written. */
+  boolean isComplete() {
+    return !follows && passed >= lastAtStart;
   }
 
   ByteString begin(long after, long last) {
@@ -73,6 +89,6 @@ final class EventSelection {
   }
 
   private boolean wants(StreamEvent event) {
-    return types.isEmpty() || types.contains(event.type());
+    return (types.isEmpty() || types.contains(event.type())) && filter.wants(event.stream());
   }
 }

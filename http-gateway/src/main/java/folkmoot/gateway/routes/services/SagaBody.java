@@ -14,6 +14,7 @@ import folkmoot.gateway.routes.data.TransactionBody;
 import folkmoot.gateway.services.ServiceClient;
 import folkmoot.protocol.access.AccessRole;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.engine.Feature;
@@ -156,6 +157,10 @@ record SagaBody(GatewaySettings settings, KeyspaceCache keyspaces, Clearance cle
                     BadRequest.bad(
                         "There is no keyspace \"" + name + "\": create it first",
                         UNKNOWN_KEYSPACE));
+    if (KeyspaceContent.of(keyspace.settings()) != KeyspaceContent.KEYS)
+      throw BadRequest.bad(
+          "The keyspace \"" + name + "\" holds streams: a step needs one with keys",
+          "internal_keyspace");
     EngineType type = new Offers(keyspaces.types()).type(keyspace);
     if (!type.features().contains(Feature.TRANSACTION))
       throw txn.wrong(

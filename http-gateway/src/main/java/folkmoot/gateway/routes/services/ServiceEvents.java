@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.NotUsed;
@@ -36,6 +37,7 @@ import org.apache.pekko.util.ByteString;
 final class ServiceEvents {
   private static final String LIMIT = "subscriptions";
   private static final Duration SILENCE = Duration.ofMinutes(2);
+  private static final Duration MAJORITY_CHECK = Duration.ofSeconds(3);
   private static final Duration STOP_CHECK = Duration.ofMillis(200);
 
   /**
@@ -43,12 +45,14 @@ final class ServiceEvents {
    *
    * @param next asks it for a batch
    * @param written renders the batches in their order
+   * @param isComplete tells whether the batch that was rendered last ends the response
    */
   record Feed<C, B>(
       Function<ServiceClient, Behavior<C>> actor,
       Function<ActorRef<B>, C> next,
       C close,
-      Function<B, ByteString> written) {}
+      Function<B, ByteString> written,
+      BooleanSupplier isComplete) {}
 
   private final RouteDependencies shared;
   private final Supplier<Optional<String>> leaving;
@@ -70,7 +74,7 @@ final class ServiceEvents {
     // A plain concat would start the actor also for a body that is only discarded.
     Source<ByteString, ?> events =
         Source.single(EventStream.RETRY.concat(first))
-            .concatLazy(Source.lazySource(() -> follow(feed)));
+            .concatLazy(Source.lazySource(() -> follow(feed, request.streamsGroup())));
     Responses responses = shared.responses();
     return CompletableFuture.completedFuture(
         responses.streamed(
@@ -81,11 +85,12 @@ final class ServiceEvents {
                 Responses.header("X-Accel-Buffering", "no"))));
   }
 
-  private <C, B> Source<ByteString, NotUsed> follow(Feed<C, B> feed) {
+  private <C, B> Source<ByteString, NotUsed> follow(
+      Feed<C, B> feed, Optional<Keyspace.Group> ofStreams) {
     // Requests that arrive together may all have seen the last free place.
     if (!places.tryAcquire()) return end("busy");
     ServiceClient client =
-        new ServiceClient(shared.behind().store(), shared.behind().watches()::tell);
+        new ServiceClient(shared.behind().store(), shared.behind().watches()::tell, ofStreams);
     ActorRef<C> actor =
         shared
             .system()
@@ -98,7 +103,9 @@ final class ServiceEvents {
                 AskPattern.<C, B>ask(
                     actor, feed.next()::apply, SILENCE, shared.system().scheduler()))
         .map(feed.written()::apply)
-        .merge(silenceUntilStop(), true)
+        .takeWhile(written -> !feed.isComplete().getAsBoolean(), true)
+        .merge(silenceUntilStop(client), true)
+        .merge(silenceUntilCutOff(client), true)
         .watchTermination(
             (started, done) -> {
               done.whenComplete(
@@ -108,15 +115,33 @@ final class ServiceEvents {
                   });
               return started;
             })
-        .concat(end("stopping"))
+        .concatLazy(Source.lazySource(() -> end(reasonOfEnd(feed, client))))
         .recoverWithRetries(1, TimeoutException.class, () -> end("busy"));
   }
 
-  /** Returns a source without elements that ends when the node begins to stop. */
-  private Source<ByteString, ?> silenceUntilStop() {
+  private String reasonOfEnd(Feed<?, ?> feed, ServiceClient client) {
+    if (client.isDropped()) return "dropped";
+    if (feed.isComplete().getAsBoolean()) return "complete";
+    return leaving.get().isPresent() ? "stopping" : "unavailable";
+  }
+
+  /**
+   * Returns a source without elements that ends when the node begins to stop, or the keyspace is
+   * dropped.
+   */
+  private Source<ByteString, ?> silenceUntilStop(ServiceClient client) {
     return Source.tick(STOP_CHECK, STOP_CHECK, ByteString.emptyByteString())
-        .takeWhile(tick -> leaving.get().isEmpty())
+        .takeWhile(tick -> leaving.get().isEmpty() && !client.isDropped())
         .filter(tick -> false);
+  }
+
+  /** A subscriber of a keyspace must not wait at a node that gets no more events. */
+  private static Source<ByteString, ?> silenceUntilCutOff(ServiceClient client) {
+    if (client.ofStreams().isEmpty()) return Source.never();
+    return Source.tick(MAJORITY_CHECK, MAJORITY_CHECK, client)
+        .mapAsync(1, ServiceClient::reachesMajority)
+        .takeWhile(reaches -> reaches)
+        .mapConcat(reaches -> List.of());
   }
 
   private static Source<ByteString, NotUsed> end(String reason) {

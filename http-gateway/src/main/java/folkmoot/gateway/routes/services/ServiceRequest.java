@@ -31,9 +31,9 @@ import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /**
- * Reads and writes the keyspace {@code _services} for one HTTP request, one operation after the
- * other. An operation that fails ends the request with the usual error. The response has the
- * headers of the last operation.
+ * Reads and writes the keyspace {@code _services}, or a partition of a keyspace of streams, for one
+ * HTTP request, one operation after the other. An operation that fails ends the request with the
+ * usual error. The response has the headers of the last operation.
  */
 final class ServiceRequest {
   private static final WriteConcern MAJORITY = new WriteConcern.Majority();
@@ -41,12 +41,22 @@ final class ServiceRequest {
   private final RouteDependencies shared;
   private final StepGate gate;
   private final RequestInfo info;
+  private final Optional<Keyspace> ofStreams;
   private final ServiceQuery query;
   private final Duration timeout;
   private final long beganNanos = System.nanoTime();
   private List<HttpHeader> served;
 
-  ServiceRequest(RouteDependencies shared, StepGate gate, RequestInfo info) throws BadRequest {
+  /**
+   * Creates a request.
+   *
+   * @param ofStreams has {@linkplain Keyspace#only only} the partition that the request is about;
+   *     empty for the services
+   */
+  ServiceRequest(
+      RouteDependencies shared, StepGate gate, RequestInfo info, Optional<Keyspace> ofStreams)
+      throws BadRequest {
+    this.ofStreams = ofStreams;
     this.shared = shared;
     this.gate = gate;
     this.info = info;
@@ -57,6 +67,10 @@ final class ServiceRequest {
 
   RequestInfo info() {
     return info;
+  }
+
+  Optional<Keyspace.Group> streamsGroup() {
+    return ofStreams.map(keyspace -> keyspace.groups().get(0));
   }
 
   ServiceQuery query() {
@@ -87,14 +101,14 @@ final class ServiceRequest {
       Operation.Query read, Class<T> expected, Continuation<Optional<T>> then) throws BadRequest {
     Continuation<KeyspaceCache> ask =
         known -> {
-          Optional<Keyspace> services = known.find(Keyspace.SERVICES);
+          Optional<Keyspace> services = ofStreams.or(() -> known.find(Keyspace.SERVICES));
           if (services.isEmpty()) return then.apply(Optional.empty());
           return replied(
               shared.submitter().read(info.in(services.get()), read, Optional.empty(), timeout),
               reply ->
                   then.apply(Optional.of(reply).filter(expected::isInstance).map(expected::cast)));
         };
-    return gate.keyspaces().find(Keyspace.SERVICES).isPresent()
+    return ofStreams.isPresent() || gate.keyspaces().find(Keyspace.SERVICES).isPresent()
         ? ask.apply(gate.keyspaces())
         : withLatestKeyspaces(ask);
   }
@@ -112,6 +126,7 @@ final class ServiceRequest {
 
   /** Creates the keyspace of the services, unless it is there. */
   CompletionStage<HttpResponse> withServices(Continuation<Keyspace> then) throws BadRequest {
+    if (ofStreams.isPresent()) return then.apply(ofStreams.get());
     return gate.pass(
         info, true, timeout, catalog -> then.apply(catalog.find(Keyspace.SERVICES).orElseThrow()));
   }

@@ -9,7 +9,12 @@ import folkmoot.gateway.routes.common.PercentDecoding;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Route;
 import folkmoot.gateway.routes.common.RouteDependencies;
+import folkmoot.gateway.routes.common.ServiceQuery;
 import folkmoot.gateway.routes.common.StepGate;
+import folkmoot.gateway.routes.data.KeyRoute;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.stream.Slices;
 import folkmoot.protocol.stream.StreamKeys;
 import java.util.List;
 import java.util.Optional;
@@ -28,11 +33,13 @@ public final class ServiceRoutes {
   private final StreamRoute streams;
   private final SubscriptionRoute subscriptions;
   private final SagaRoute sagas;
+  private final KeyRoute keys;
 
   public ServiceRoutes(
       RouteDependencies shared, StepGate gate, Supplier<Optional<String>> leaving) {
     this.shared = shared;
     this.gate = gate;
+    this.keys = new KeyRoute(shared.settings(), shared.submitter(), shared.answers());
     KeyPoller poller = new KeyPoller(shared, leaving);
     this.locks = new LockRoute(shared, poller);
     this.streams = new StreamRoute(shared.settings().limits());
@@ -42,12 +49,7 @@ public final class ServiceRoutes {
 
   public CompletionStage<HttpResponse> serve(RequestInfo info, Body body, Route route)
       throws BadRequest {
-    if (!List.of(route.methods().split(", ")).contains(info.method()))
-      throw BadRequest.method(route.methods());
-    info.conditions().requireNone();
-    info.mayForward();
-    if (!info.writes()) Idempotency.requireNone(info);
-    ServiceRequest request = new ServiceRequest(shared, gate, info);
+    ServiceRequest request = request(info, route, Optional.empty());
     GatewaySettings.Scans scans = shared.settings().limits().scans();
     return switch (route) {
       case LOCKS -> LockList.list(request, scans);
@@ -72,12 +74,58 @@ public final class ServiceRoutes {
     };
   }
 
+  /**
+   * Serves a route below {@code /v1/keyspaces/{keyspace}/streams}.
+   *
+   * @param rest the path after that, still percent-encoded
+   */
+  public CompletionStage<HttpResponse> serveIn(
+      Keyspace keyspace, RequestInfo info, Body body, Route route, String rest) throws BadRequest {
+    int partitions = keyspace.groups().size();
+    if (route == Route.KEYSPACE_SUBSCRIPTION) {
+      StreamFilter filter =
+          StreamFilter.of(new ServiceQuery(info.target().parameters()), partitions);
+      return subscriptions.servePartition(
+          request(info, route, Optional.of(keyspace.only(filter.partition()))), filter);
+    }
+    String stream = name(Route.firstSegment(rest));
+    Keyspace partition = keyspace.only(Slices.partitionOf(Slices.of(stream), partitions));
+    if (route == Route.STREAM_KEY) {
+      if (info.method().equals("PATCH") || info.method().equals("POST"))
+        throw BadRequest.method(route.methods());
+      if (info.target().parameters().containsKey("w"))
+        throw BadRequest.bad(
+            "A write at a stream always awaits a majority: leave w out", "invalid_w");
+      return keys.serve(
+          info.in(partition),
+          body,
+          StreamKeys.keysAt(stream),
+          rest.substring(rest.lastIndexOf('/') + 1),
+          ReadLevel.STRONG);
+    }
+    ServiceRequest request = request(info, route, Optional.of(partition));
+    return route == Route.KEYSPACE_STREAM_EVENTS
+        ? streams.serve(request, stream, body)
+        : subscriptions.serve(request, Optional.of(stream));
+  }
+
+  private ServiceRequest request(RequestInfo info, Route route, Optional<Keyspace> ofStreams)
+      throws BadRequest {
+    if (!List.of(route.methods().split(", ")).contains(info.method()))
+      throw BadRequest.method(route.methods());
+    info.conditions().requireNone();
+    info.mayForward();
+    if (!info.writes()) Idempotency.requireNone(info);
+    return new ServiceRequest(shared, gate, info, ofStreams);
+  }
+
   /** Returns the name in {@code /v1/SERVICE/NAME}. */
   private static String name(RequestInfo info) throws BadRequest {
+    return name(info.target().path().split("/", -1)[3]);
+  }
+
+  private static String name(String segment) throws BadRequest {
     return Names.require(
-        PercentDecoding.decode(info.target().path().split("/", -1)[3]),
-        Names.MAX_BYTES,
-        "A name",
-        "invalid_name");
+        PercentDecoding.decode(segment), Names.MAX_BYTES, "A name", "invalid_name");
   }
 }

@@ -2,6 +2,7 @@ package folkmoot.gateway.routes.services;
 
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.Continuation;
 import folkmoot.gateway.routes.common.EventStream;
 import folkmoot.gateway.routes.common.Names;
 import folkmoot.gateway.routes.common.Responses;
@@ -15,6 +16,7 @@ import folkmoot.protocol.stream.StreamKeys;
 import folkmoot.protocol.stream.SubscriptionRule;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
@@ -35,7 +37,8 @@ record SubscriptionRoute(ServiceEvents events) {
                     client -> LockWatch.create(client, name),
                     LockWatch.Next::new,
                     new LockWatch.Close(),
-                    states -> written(name, states))));
+                    states -> written(name, states),
+                    () -> false)));
   }
 
   private static ByteString written(String name, LockWatch.States states) {
@@ -58,9 +61,23 @@ record SubscriptionRoute(ServiceEvents events) {
    */
   CompletionStage<HttpResponse> serve(ServiceRequest request, Optional<String> stream)
       throws BadRequest {
+    if (request.streamsGroup().isPresent()) request.query().allow("from", "types", "follow");
+    else request.query().allow("from", "consumer", "types");
+    return serve(request, stream, StreamFilter.NONE);
+  }
+
+  /** Follows a partition of a keyspace of streams. */
+  CompletionStage<HttpResponse> servePartition(ServiceRequest request, StreamFilter filter)
+      throws BadRequest {
+    request.query().allow("from", "types", "follow", "partition", "prefix", "slices");
+    return serve(request, Optional.empty(), filter);
+  }
+
+  private CompletionStage<HttpResponse> serve(
+      ServiceRequest request, Optional<String> stream, StreamFilter filter) throws BadRequest {
     ServiceQuery query = request.query();
-    query.allow("from", "consumer", "types");
-    EventSelection selection = new EventSelection(stream, types(query));
+    EventSelection selection =
+        new EventSelection(stream, types(query), filter, query.flag("follow", true));
     Optional<String> consumer = consumer(query);
     Optional<String> lastId = request.info().lastEventId();
     if (lastId.isPresent() && !lastId.get().matches("[0-9]{1,18}"))
@@ -92,21 +109,26 @@ record SubscriptionRoute(ServiceEvents events) {
       ServiceRequest request, EventSelection selection, long after, boolean wasSeen)
       throws BadRequest {
     String counter = selection.stream().map(StreamKeys::version).orElse(StreamKeys.LAST_POSITION);
+    Continuation<Optional<ClientReply.Found>> withLatest =
+        latest -> beginNearEnd(request, selection, after, wasSeen, latest);
+    if (!selection.follows()) return request.read(counter, ReadLevel.STRONG, withLatest);
     return request.read(
         counter,
         ReadLevel.EVENTUAL,
         local ->
             after <= number(local)
-                ? respond(request, selection, after, number(local))
-                : request.read(
-                    counter,
-                    ReadLevel.STRONG,
-                    latest -> beginNearEnd(request, selection, after, wasSeen, number(latest))));
+                ? respond(request, selection, after, local)
+                : request.read(counter, ReadLevel.STRONG, withLatest));
   }
 
   private CompletionStage<HttpResponse> beginNearEnd(
-      ServiceRequest request, EventSelection selection, long after, boolean wasSeen, long last) {
-    if (after <= last || !wasSeen) return respond(request, selection, after, last);
+      ServiceRequest request,
+      EventSelection selection,
+      long after,
+      boolean wasSeen,
+      Optional<ClientReply.Found> counter) {
+    long last = number(counter);
+    if (after <= last || !wasSeen) return respond(request, selection, after, counter);
     String error =
         "The subscription is ahead of the stream: it begins after "
             + after
@@ -134,16 +156,24 @@ record SubscriptionRoute(ServiceEvents events) {
   }
 
   private CompletionStage<HttpResponse> respond(
-      ServiceRequest request, EventSelection selection, long after, long last) {
+      ServiceRequest request,
+      EventSelection selection,
+      long after,
+      Optional<ClientReply.Found> counter) {
+    OptionalLong endIndex =
+        selection.follows()
+            ? OptionalLong.empty()
+            : OptionalLong.of(counter.map(found -> found.seen().index()).orElse(0L));
     return events.respond(
         request,
-        selection.begin(after, last),
+        selection.begin(after, number(counter)),
         new ServiceEvents.Feed<StreamSubscription.Command, StreamSubscription.Batch>(
             client ->
                 StreamSubscription.create(
-                    client, SubscriptionRule.STANDARD, selection.stream(), after),
+                    client, SubscriptionRule.STANDARD, selection.stream(), after, endIndex),
             StreamSubscription.Next::new,
             new StreamSubscription.Close(),
-            selection::written));
+            selection::written,
+            selection::isComplete));
   }
 }

@@ -3,6 +3,7 @@ package folkmoot.protocol.engine.raft;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.InvalidSetting;
+import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.catalog.KeyspaceRule;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.catalog.NodeLocation;
@@ -50,8 +51,15 @@ public enum RaftStrategy implements EngineType {
   }
 
   @Override
+  public int level(KeyspaceSettings settings) {
+    return KeyspaceContent.of(settings) == KeyspaceContent.STREAMS
+        ? KeyspaceContent.STREAMS_LEVEL
+        : EngineType.super.level(settings);
+  }
+
+  @Override
   public SortedSet<String> options() {
-    return new TreeSet<>(List.of(Partitioning.OPTION));
+    return new TreeSet<>(List.of(Partitioning.OPTION, KeyspaceContent.OPTION));
   }
 
   @Override
@@ -64,7 +72,7 @@ public enum RaftStrategy implements EngineType {
                 settings.replicas() == KeyspaceSettings.USUAL ? usual : settings.replicas())
             .withOptions(Partitioning.withoutDefault(settings.options()));
     boolean awaitsLeader = this == PRIMARY_REPLICA && settings.concern().isEmpty();
-    return awaitsLeader ? complete.withConcern(LEADER_ALONE) : complete;
+    return KeyspaceContent.complete(awaitsLeader ? complete.withConcern(LEADER_ALONE) : complete);
   }
 
   @Override
@@ -85,7 +93,7 @@ public enum RaftStrategy implements EngineType {
           "w",
           String.format(
               Locale.ROOT, "is at most %s: so many copies there are", settings.replicas()));
-    return Partitioning.check(settings);
+    return Partitioning.check(settings).or(() -> KeyspaceContent.check(settings));
   }
 
   /** A concern that is a name is never more than there are copies. */

@@ -1,0 +1,59 @@
+package folkmoot.client;
+
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Says which events of a keyspace of streams a subscriber wants. All of them must be in one
+ * partition.
+ */
+public final class EventFilter {
+  /** All events of a keyspace with one partition. */
+  public static final EventFilter ALL = new EventFilter(Map.of());
+
+  private final Map<String, String> parameters;
+
+  private EventFilter(Map<String, String> parameters) {
+    this.parameters = parameters;
+  }
+
+  private EventFilter with(String name, String value) {
+    Map<String, String> more = new TreeMap<>(parameters);
+    more.put(name, value);
+    return new EventFilter(more);
+  }
+
+  /** Keeps the events of one partition, counted from 0. */
+  public EventFilter partition(int number) {
+    return with("partition", Integer.toString(number));
+  }
+
+  /**
+   * Keeps the streams whose slice, {@code abs(name.hashCode() % 1024)}, is in this inclusive range.
+   */
+  public EventFilter slices(int min, int max) {
+    return with("slices", min + "-" + max);
+  }
+
+  /** Keeps the streams whose names begin so. */
+  public EventFilter prefix(String prefix) {
+    return with("prefix", prefix);
+  }
+
+  /** Keeps the events of these types. */
+  public EventFilter types(String... types) {
+    return with("types", String.join(",", types));
+  }
+
+  /** Lets the publisher complete after the events that are stored when it begins. */
+  public EventFilter current() {
+    return with("follow", "false");
+  }
+
+  String addTo(String path) {
+    String all = path;
+    for (Map.Entry<String, String> each : parameters.entrySet())
+      all = Text.withParameter(all, each.getKey(), Text.escaped(each.getValue()));
+    return all;
+  }
+}
