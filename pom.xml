@@ -23,6 +23,7 @@
     <module>http-gateway</module>
     <module>http-gateway/client</module>
     <module>node</module>
+    <module>http-gateway/pekko</module>
     <module>node/testkit</module>
     <module>node/compat</module>
     <module>deploy</module>
@@ -79,13 +80,20 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- One version of every Pekko module: actors, remoting, cluster, Distributed Data, test kit. -->
+      <!-- One version of every Pekko module: actors, remoting, cluster, Distributed Data, test kit;
+           and for the plug-ins Persistence, its queries, and leases. -->
       <dependency>
         <groupId>org.apache.pekko</groupId>
         <artifactId>pekko-bom_${scala.binary}</artifactId>
         <version>${pekko.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <!-- Pekko's test suite for journals and snapshot stores. It brings ScalaTest. -->
+      <dependency>
+        <groupId>org.apache.pekko</groupId>
+        <artifactId>pekko-persistence-tck_${scala.binary}</artifactId>
+        <version>${pekko.version}</version>
       </dependency>
       <!-- The HTTP server of the gateway. -->
       <dependency>
@@ -254,6 +262,11 @@
       <dependency>
         <groupId>folkmoot</groupId>
         <artifactId>folkmoot-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>folkmoot</groupId>
+        <artifactId>folkmoot-pekko</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -506,9 +519,16 @@
   </build>
 
   <profiles>
-    <!-- -Plong adds the tests with the tag `long`, as continuous integration does. So does -Dit.test=NAME. -->
+    <!-- -Plong adds the tests with the tag `long`, as continuous integration does. -->
     <profile>
       <id>long</id>
+      <properties>
+        <not.verified>extended</not.verified>
+      </properties>
+    </profile>
+    <!-- -Pextended runs all tests, also those for which continuous integration has no time. So does -Dit.test=NAME. -->
+    <profile>
+      <id>extended</id>
       <activation>
         <property>
           <name>it.test</name>

@@ -72,6 +72,17 @@
       <artifactId>pekko-actor-testkit-typed_${scala.binary}</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- For the tests of the architecture and of the published API. -->
+    <dependency>
+      <groupId>folkmoot</groupId>
+      <artifactId>folkmoot-pekko</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-persistence-query_${scala.binary}</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <properties>

@@ -38,7 +38,16 @@ final class ArchitectureRules {
   /** Imports run from the first to the last. */
   private static final List<String> MODULES =
       List.of(
-          "pow", "deploy", "testkit", "embedded", "node", "gateway", "crdt", "protocol", "client");
+          "pow",
+          "deploy",
+          "testkit",
+          "pekko",
+          "embedded",
+          "node",
+          "gateway",
+          "crdt",
+          "protocol",
+          "client");
 
   /**
    * The engines, by the packages of their strategies. Each has packages of its own, which bear its

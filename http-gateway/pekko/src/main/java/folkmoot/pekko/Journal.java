@@ -1,0 +1,110 @@
+package folkmoot.pekko;
+
+import com.typesafe.config.Config;
+import folkmoot.client.EventStream;
+import folkmoot.client.StoredEvent;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
+import java.util.function.Consumer;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.persistence.AtomicWrite;
+import org.apache.pekko.persistence.PersistentRepr;
+import org.apache.pekko.persistence.journal.japi.AsyncWriteJournal;
+import org.apache.pekko.serialization.SerializationExtension;
+import org.apache.pekko.stream.javadsl.JavaFlowSupport;
+import org.apache.pekko.stream.javadsl.Source;
+import scala.concurrent.Future;
+
+/**
+ * Keeps the events of each persistence id in a stream, whose versions are the sequence numbers.
+ * Only Pekko creates it.
+ */
+public final class Journal extends AsyncWriteJournal {
+  private final ActorSystem system = context().system();
+  private final Connection connection = Connection.of(system);
+  private final EventCodec codec = new EventCodec(SerializationExtension.get(system));
+  private final Turns turns = new Turns();
+  private final Config config;
+  private final long maxWriteBytes;
+
+  public Journal(Config config) {
+    this.config = config;
+    this.maxWriteBytes = config.getBytes("max-write-size");
+  }
+
+  @Override
+  public Future<Iterable<Optional<Exception>>> doAsyncWriteMessages(Iterable<AtomicWrite> writes) {
+    Map<String, WriteBatch> batches = new HashMap<>();
+    List<Optional<Exception>> rejections = new ArrayList<>();
+    for (AtomicWrite write : writes)
+      rejections.add(
+          batches
+              .computeIfAbsent(write.persistenceId(), id -> new WriteBatch(codec, maxWriteBytes))
+              .add(write));
+    CompletableFuture<?>[] appended =
+        batches.entrySet().stream()
+            .map(batch -> append(batch.getKey(), batch.getValue()))
+            .toArray(CompletableFuture<?>[]::new);
+    return Stages.toScala(CompletableFuture.allOf(appended).thenApply(done -> rejections));
+  }
+
+  private CompletableFuture<Long> append(String id, WriteBatch batch) {
+    return turns
+        .take(id, () -> connection.stream(config, id).thenCompose(batch::appendTo))
+        .exceptionallyCompose(
+            failure ->
+                CompletableFuture.failedFuture(
+                    Connection.hasCode(failure, "version_mismatch")
+                        ? new IllegalStateException(
+                            "The sequence numbers of "
+                                + id
+                                + " do not follow those in the journal: it may have a second writer",
+                            Stages.cause(failure))
+                        : failure));
+  }
+
+  /** An actor that restarts must not recover before its last write has ended. */
+  @Override
+  public Future<Long> doAsyncReadHighestSequenceNr(String id, long from) {
+    return Stages.toScala(
+        turns.take(id, () -> connection.stream(config, id).thenCompose(EventStream::version)));
+  }
+
+  @Override
+  public Future<Void> doAsyncReplayMessages(
+      String id, long from, long to, long max, Consumer<PersistentRepr> replay) {
+    return Stages.toScala(
+        connection.stream(config, id)
+            .thenCompose(
+                stream ->
+                    events(stream.read(from), to)
+                        .take(max)
+                        .runForeach(event -> replay.accept(codec.decode(event)), system))
+            .thenApply(done -> null));
+  }
+
+  /** Returns the events up to a sequence number, without fillers. */
+  static Source<StoredEvent, NotUsed> events(Flow.Publisher<StoredEvent> stored, long to) {
+    return JavaFlowSupport.Source.fromPublisher(stored)
+        .takeWhile(event -> event.version() < to, true)
+        .filter(event -> event.version() <= to && !EventCodec.isFiller(event));
+  }
+
+  @Override
+  public Future<Void> doAsyncDeleteMessagesTo(String id, long to) {
+    return Stages.toScala(
+        connection.stream(config, id)
+            .thenCompose(
+                stream ->
+                    turns
+                        .take(id, stream::version)
+                        .thenCompose(
+                            version -> stream.trim(Math.max(0, Math.min(to, version)) + 1))));
+  }
+}

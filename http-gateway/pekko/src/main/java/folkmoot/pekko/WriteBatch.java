@@ -1,0 +1,101 @@
+package folkmoot.pekko;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import folkmoot.client.EventStream;
+import folkmoot.client.NewEvent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.persistence.AtomicWrite;
+import scala.jdk.javaapi.CollectionConverters;
+
+/**
+ * Splits the writes of one persistence id into appends. It never splits an atomic write that it
+ * accepts.
+ */
+final class WriteBatch {
+  private static final int MAX_EVENTS = 1000;
+
+  /** The JSON around the events of an append, and around the data of each. */
+  private static final int FRAME_BYTES = 64;
+
+  private static final int EVENT_BYTES = 32;
+
+  private record Append(long expectedVersion, List<NewEvent> events) {}
+
+  private final EventCodec codec;
+  private final long maxBytes;
+  private final List<Append> appends = new ArrayList<>();
+  private long bytesOfLast;
+
+  WriteBatch(EventCodec codec, long maxBytes) {
+    this.codec = codec;
+    this.maxBytes = maxBytes - FRAME_BYTES;
+  }
+
+  /** Adds a write, and returns why it is rejected, if it is. */
+  Optional<Exception> add(AtomicWrite write) {
+    try {
+      if (write.size() > MAX_EVENTS)
+        throw new UnsupportedOperationException(
+            "An atomic write has at most "
+                + MAX_EVENTS
+                + " events, and this one has "
+                + write.size());
+      List<NewEvent> events =
+          CollectionConverters.asJava(write.payload()).stream().map(codec::encode).toList();
+      long bytes =
+          events.stream().mapToLong(event -> EVENT_BYTES + bytes((JsonNode) event.data())).sum();
+      if (bytes > maxBytes)
+        throw new IllegalArgumentException(
+            "An atomic write has at most "
+                + maxBytes
+                + " bytes in JSON and base64, and this one has "
+                + bytes);
+      add(write.lowestSequenceNr(), events, bytes);
+      return Optional.empty();
+    } catch (Exception rejected) {
+      // Serializers also throw checked exceptions.
+      for (long number = write.lowestSequenceNr(); number <= write.highestSequenceNr(); number++)
+        add(number, List.of(EventCodec.FILLER), EVENT_BYTES);
+      return Optional.of(rejected);
+    }
+  }
+
+  private void add(long firstNumber, List<NewEvent> events, long bytes) {
+    Append last = appends.isEmpty() ? null : appends.get(appends.size() - 1);
+    if (last != null
+        && last.expectedVersion() + last.events().size() + 1 == firstNumber
+        && last.events().size() + events.size() <= MAX_EVENTS
+        && bytesOfLast + bytes <= maxBytes) {
+      last.events().addAll(events);
+      bytesOfLast += bytes;
+    } else {
+      appends.add(new Append(firstNumber - 1, new ArrayList<>(events)));
+      bytesOfLast = bytes;
+    }
+  }
+
+  /** Returns at least the size of the JSON, without writing it. */
+  private static long bytes(JsonNode json) {
+    long bytes =
+        json.isTextual()
+            ? json.textValue()
+                    .chars()
+                    .map(each -> each < ' ' || each > '~' || each == '"' || each == '\\' ? 6 : 1)
+                    .sum()
+                + 2
+            : 12;
+    for (JsonNode child : json) bytes += bytes(child) + (json.isObject() ? 20 : 1);
+    return bytes;
+  }
+
+  /** Appends in order, and ends at the first failure. */
+  CompletableFuture<Long> appendTo(EventStream stream) {
+    CompletableFuture<Long> all = CompletableFuture.completedFuture(0L);
+    for (Append append : appends)
+      all = all.thenCompose(before -> stream.append(append.expectedVersion(), append.events()));
+    return all;
+  }
+}
