@@ -67,6 +67,7 @@ class ArchitectureTest {
             "embedded",
             "gateway",
             "node",
+            "pekko",
             "pow",
             "protocol",
             "testkit");

@@ -65,7 +65,7 @@ class ShopTest {
     // This node forms a cluster of its own, as after a split. Only the lease keeps its singleton
     // from running.
     startShop(2, 2);
-    await("the second cluster", () -> log(2).contains("Oldest"));
+    await("the second cluster", () -> log(2).contains("Acquire lease result false"));
     List<Thread> writers =
         IntStream.range(0, 16).mapToObj(writer -> new Thread(() -> buy(writer))).toList();
     writers.forEach(Thread::start);
@@ -110,6 +110,9 @@ class ShopTest {
     List<String> words = new ArrayList<>();
     for (int store = 0; store < 3; store++)
       words.add("-Dfolkmoot.pekko.urls." + store + "=" + urls[store]);
+    // The second cluster competes only for the projection, and not for the coordinator of the
+    // carts.
+    if (seed != 0) words.add("-Dpekko.cluster.sharding.coordinator-singleton.use-lease=");
     words.addAll(
         List.of(
             "-Dshop.port=" + (SHOP + node),

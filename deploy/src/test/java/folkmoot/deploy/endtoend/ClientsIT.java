@@ -108,6 +108,9 @@ class ClientsIT {
     client.send("watch", key, "0").expect(key + "=" + value, "ended");
     client.connect(urls(), "carts", 60_000, false, token, ca);
     client.send("put", key, "1").expect("200");
+    client
+        .send("call", "PATCH", "/v1/keyspaces/people/keys/" + language, "{\"city\":\"ß\"}")
+        .expect("200 0");
   }
 
   @ParameterizedTest
@@ -139,7 +142,6 @@ class ClientsIT {
       call|GET|KEYS?prefix=@/||values|false                => 200 1
       call|PUT|/v1/locks/@|{"owner":"a","ttlMs":60000}     => 200 0
       call|DELETE|/v1/locks/@||force|true                  => 200 0
-      call|PATCH|/v1/keyspaces/people/keys/@|{"city":"ß"}  => 200 0
       call|POST|/v1/keyspaces/default/verify|              => 200 0
       call|GET|KEYS||prefix|@/<d800>                       => invalid
       call|GET|keys|                                       => invalid

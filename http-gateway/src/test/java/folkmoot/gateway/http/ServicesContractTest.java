@@ -70,6 +70,7 @@ class ServicesContractTest {
   void allAnswersAreDescribedAndAllThatAreDescribedOccur() {
     locks();
     streams();
+    keyspaceOfStreams();
     sagas();
     for (String response : schema.responses("services"))
       if (response.endsWith(" default"))
@@ -117,6 +118,27 @@ class ServicesContractTest {
       assertThat(probe(200, "GET /v1/" + kind, "", "").get(kind)).hasSize(1);
     for (int status : List.of(200, 404))
       for (String method : List.of("GET ", "DELETE ")) probe(status, method + CONSUMER, "c", "");
+  }
+
+  private void keyspaceOfStreams() {
+    server.send("POST", "/v1/keyspaces", "{\"name\":\"a\",\"content\":\"streams\"}");
+    String streams = "/v1/keyspaces/{keyspace}/streams";
+    for (int status : List.of(200, 409))
+      probe(
+          status,
+          "POST " + streams + "/{id}/events",
+          "a",
+          "{'expectedVersion':0,'events':[{'type':'a'}]}");
+    assertThat(probe(200, "GET " + streams + "/{id}/events", "a", "").get("events")).hasSize(1);
+    probe(200, "DELETE " + streams + "/{id}/events?before=2", "a", "");
+    for (String path : List.of(streams + "/{id}/subscribe", streams + "/subscribe"))
+      seen.add(
+          "GET "
+              + path
+              + " "
+              + server.send("HEAD", path.replaceAll("\\{\\w+}", "a"), "").statusCode());
+    for (String method : List.of("PUT ", "GET ", "DELETE "))
+      probe(200, method + streams + "/{id}/keys/{key}", "a", method.equals("PUT ") ? "1" : "");
   }
 
   private void sagas() {
@@ -208,7 +230,7 @@ class ServicesContractTest {
     String[] parts = request.split("[ ?]");
     String text = body.replace('\'', '"');
     HttpResponse<String> response =
-        server.send(parts[0], request.split(" ")[1].replaceFirst("\\{\\w+}", name), text, headers);
+        server.send(parts[0], request.split(" ")[1].replaceAll("\\{\\w+}", name), text, headers);
     assertThat(response.statusCode()).as(request + ": " + response.body()).isEqualTo(status);
     JsonNode operation = contract.get("paths").get(parts[1]).get(parts[0].toLowerCase(Locale.ROOT));
     String described = operation.get("responses").has("" + status) ? "" + status : "default";
