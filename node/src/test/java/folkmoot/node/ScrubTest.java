@@ -7,6 +7,7 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -110,7 +111,10 @@ class ScrubTest {
   @Test
   void aVerificationLeavesTheOnlyStateInPlace() throws IOException {
     try (LocalNodes nodes = new LocalNodes(1, folder, OFTEN)) {
-      send(nodes, "PUT", "/key/cold", VALUE);
+      // A start reads the first and the last block into the cache, where no damage reaches them.
+      String block = '"' + "x".repeat(70_000) + '"';
+      for (String key : List.of("a", "b", "cold", "d", "e"))
+        send(nodes, "PUT", "/key/" + key, key.equals("cold") ? VALUE : block);
       nodes.restart(0);
       damage(0, "state", ".sst");
       LocalNodes.await(
