@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import folkmoot.client.FolkmootClient;
 import folkmoot.pekko.FolkmootSetup;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.Executors;
@@ -42,7 +43,8 @@ public final class Shop {
             SingletonActor.of(Sales.create(client.keyspace("default")), "sales")
                 .withStopMessage(Done.done()));
     HttpServer server =
-        HttpServer.create(new InetSocketAddress("127.0.0.1", config.getInt("shop.port")), 0);
+        HttpServer.create(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), config.getInt("shop.port")), 0);
     server.createContext("/", exchange -> serve(exchange, sharding));
     server.setExecutor(Executors.newFixedThreadPool(32));
     server.start();
