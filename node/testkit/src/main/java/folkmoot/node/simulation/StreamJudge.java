@@ -1,5 +1,6 @@
 package folkmoot.node.simulation;
 
+import folkmoot.gateway.services.ServiceClient;
 import folkmoot.gateway.services.StreamSubscription;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
@@ -131,6 +132,8 @@ final class StreamJudge {
     private final List<String> received = new ArrayList<>();
     private Optional<ActorRef<StreamSubscription.Command>> open = Optional.empty();
 
+    private int connections;
+
     Subscriber(Optional<String> stream) {
       this.stream = stream;
     }
@@ -146,7 +149,7 @@ final class StreamJudge {
                           .system()
                           .spawn(
                               StreamSubscription.create(
-                                  client, subscriptions, stream, received.size()),
+                                  inAnyMode(client), subscriptions, stream, received.size()),
                               "subscription-" + ++names));
       open.ifPresent(
           subscription ->
@@ -154,6 +157,16 @@ final class StreamJudge {
                   new StreamSubscription.Next(
                       world.system().spawn(reader(subscription), "subscriber-" + ++names))));
       world.within(3000, this::connect);
+    }
+
+    /** In a keyspace of streams, one scan reads positions and events. Both ways take turns. */
+    private ServiceClient inAnyMode(ServiceClient client) {
+      return ++connections % 2 == 0
+          ? client
+          : new ServiceClient(
+              client.store(),
+              client.watches(),
+              client.keyspaces().group(world.group(Keyspace.SERVICES)));
     }
 
     private Behavior<StreamSubscription.Batch> reader(
