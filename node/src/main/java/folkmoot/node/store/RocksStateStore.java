@@ -113,8 +113,11 @@ final class RocksStateStore extends RecordStateStore {
     long tombstones = 0;
     for (var record : changed.entrySet()) {
       if (record.getValue().isPresent()) continue;
-      tombstones++;
       byte[] key = record.getKey().array();
+      // No request scans these keys, and each write with one deletes one. If they counted, all data
+      // would be rewritten again and again.
+      if (RecordLayout.startsWith(key, RecordLayout.IDEMPOTENCY_KEYS)) continue;
+      tombstones++;
       if (RecordLayout.isUserKey(key))
         bytes += Math.max(0, database.get(family, reading, key, firstBytes));
     }

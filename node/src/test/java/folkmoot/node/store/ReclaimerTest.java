@@ -3,6 +3,9 @@ package folkmoot.node.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.store.StateStore.Change;
+import folkmoot.protocol.once.Digest;
+import folkmoot.protocol.once.Keeping;
+import folkmoot.protocol.once.Keyed;
 import folkmoot.protocol.store.StateRules;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.watch.HistoryBounds;
@@ -62,6 +65,27 @@ class ReclaimerTest {
       stores.reclaimer().reclaimNow();
       assertThat(dataBytes()).isLessThan(ALL / 5);
       assertThat(store.get("key-0").orElseThrow().value()).isEqualTo(value(0));
+    }
+  }
+
+  @Test
+  void forgottenIdempotencyKeysRewriteNothing() {
+    try (RocksStores stores = RocksStores.open(folder, RocksSettings.DEFAULT, new Random(1));
+        StateStore store = stores.store("group", StateRules.paper())) {
+      for (int i = 0; i < 1000; i++) {
+        Keyed keyed =
+            new Keyed(new Digest(0, i), new Digest(0, i), 2, "node-1", new Keeping(10, 10_000));
+        apply(
+            store,
+            new StoreCommand.Once(
+                Optional.empty(), Optional.of(keyed), new StoreCommand.Put("key", new byte[1])));
+        if (i == 0) stores.reclaimer().reclaimNow();
+      }
+      store.flush();
+      apply(store, new StoreCommand.Put("other", new byte[1]));
+      store.flush();
+      stores.reclaimer().reclaimNow();
+      assertThat(folder.toFile().list((in, name) -> name.endsWith(".sst"))).hasSize(2);
     }
   }
 
