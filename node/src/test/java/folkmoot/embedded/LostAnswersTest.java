@@ -4,10 +4,12 @@ import static folkmoot.embedded.Nodes.failure;
 import static folkmoot.embedded.Nodes.within;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.client.EventStream;
 import folkmoot.client.FolkmootClient;
 import folkmoot.client.FolkmootException;
 import folkmoot.client.HeldLock;
 import folkmoot.client.KeyspaceClient;
+import folkmoot.client.NewEvent;
 import folkmoot.embedded.LossyProxy.Fate;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -107,6 +109,32 @@ class LostAnswersTest {
     assertThat(Collector.all(local.scan("k", Integer.class)))
         .isNotEmpty()
         .allMatch(key -> key.value() == 1);
+  }
+
+  @Test
+  void anAppendOfUniqueEventsFindsThemInTheStream() {
+    within(node.client().createKeyspace("events", Map.of("content", "streams")));
+    EventStream local = node.client().keyspace("events").stream("cart");
+    EventStream remote = client.keyspace("events").stream("cart");
+    List<NewEvent> ours =
+        IntStream.range(0, 300)
+            .mapToObj(id -> new NewEvent("added", Map.of("id", (long) id)))
+            .toList();
+    assertThat(within(remote.version())).isZero();
+    loseNextAnswer(() -> within(local.append(300, List.of(new NewEvent("later", 1)))));
+    assertThat(within(remote.appendUnique(0, ours))).isEqualTo(300);
+
+    assertThat(failure(remote.appendUnique(0, ours)))
+        .returns("version_mismatch", FolkmootException::code)
+        .returns(FolkmootException.Outcome.NOT_APPLIED, FolkmootException::outcome);
+    loseNextAnswer(() -> {});
+    assertThat(failure(remote.appendUnique(300, ours.subList(0, 1))).code())
+        .isEqualTo("version_mismatch");
+
+    loseNextAnswer(() -> within(local.trim(303)));
+    assertThat(failure(remote.appendUnique(301, ours.subList(0, 1))).outcome())
+        .isEqualTo(FolkmootException.Outcome.UNKNOWN);
+    assertThat(within(local.version())).isEqualTo(302);
   }
 
   @Test

@@ -131,7 +131,7 @@ final class Attempts implements Cluster.Open {
     String outcome = Fields.orNone(response.body()).text("outcome");
     // A proxy says nothing of the outcome.
     isUncertain |= outcome.isEmpty() ? response.status() >= 500 : outcome.equals("unknown");
-    if (REMEMBERED.contains(refusal.code())) isUncertain = false;
+    if (repeat == Call.Repeat.WITH_KEY && REMEMBERED.contains(refusal.code())) isUncertain = false;
     isSending = false;
     if (!key.isEmpty()
         && refusal.code().equals("not_offered")

@@ -40,32 +40,83 @@ public final class EventStream {
    * event.
    */
   public CompletableFuture<Long> append(long expectedVersion, List<NewEvent> events) {
-    return calls.ask(
-        () ->
-            events(
-                "POST",
-                Values.plain(
-                    Map.of(
-                        "expectedVersion",
-                        expectedVersion == ANY_VERSION ? "any" : (Object) expectedVersion,
-                        "events",
-                        events.stream()
-                            .map(
-                                event ->
-                                    Map.of(
-                                        "type",
-                                        event.type(),
-                                        "data",
-                                        calls.values().raw(event.data())))
-                            .toList()))),
-        response -> Fields.of(response.body()).number("version"));
+    return calls.ask(() -> appending(expectedVersion, events), EventStream::versionIn);
+  }
+
+  /**
+   * Does the same for events that no other call can append, since one of them has a unique id in
+   * its data. The nodes then need not remember the call: after a lost answer, the client looks for
+   * its events in the stream. If it does not find them, the outcome is unknown.
+   */
+  public CompletableFuture<Long> appendUnique(long expectedVersion, List<NewEvent> events) {
+    if (expectedVersion == ANY_VERSION) return append(expectedVersion, events);
+    return calls
+        .ask(
+            () -> appending(expectedVersion, events).repeated(Call.Repeat.FREELY),
+            EventStream::versionIn)
+        .exceptionallyCompose(
+            failure ->
+                Calls.cause(failure) instanceof FolkmootException refusal
+                        && refusal.code().equals("version_mismatch")
+                        && refusal.outcome() == FolkmootException.Outcome.UNKNOWN
+                    ? find(expectedVersion, events, refusal)
+                    : CompletableFuture.failedFuture(failure));
+  }
+
+  /** Returns the version of the last event, if the stream has these events after a version. */
+  private CompletableFuture<Long> find(
+      long after, List<NewEvent> events, FolkmootException unknown) {
+    if (events.isEmpty()) return CompletableFuture.completedFuture(after);
+    return calls
+        .ask(
+            () ->
+                events("GET", "")
+                    .withParameter("from", after + 1)
+                    .withParameter("limit", Math.min(events.size(), PAGE_EVENTS)),
+            response -> Fields.of(response.body()).objects("events"))
+        .handle(
+            (stored, failure) -> {
+              if (failure != null
+                  || stored.isEmpty()
+                  || stored.get(0).number("version") != after + 1) throw unknown;
+              for (int at = 0; at < stored.size(); at++)
+                if (!isSame(stored.get(at), events.get(at))) throw unknown;
+              return stored.size();
+            })
+        .thenCompose(found -> find(after + found, events.subList(found, events.size()), unknown));
+  }
+
+  private boolean isSame(Fields stored, NewEvent event) {
+    Values values = calls.values();
+    return stored.text("type").equals(event.type())
+        && values
+            .read(stored.json("data"), JsonNode.class)
+            .equals(values.read(values.write(event.data()), JsonNode.class));
+  }
+
+  private Call appending(long expectedVersion, List<NewEvent> events) {
+    return events(
+        "POST",
+        Values.plain(
+            Map.of(
+                "expectedVersion",
+                expectedVersion == ANY_VERSION ? "any" : (Object) expectedVersion,
+                "events",
+                events.stream()
+                    .map(
+                        event ->
+                            Map.of("type", event.type(), "data", calls.values().raw(event.data())))
+                    .toList())));
+  }
+
+  private static long versionIn(Response response) {
+    return Fields.of(response.body()).number("version");
   }
 
   /** Returns the number of events that the stream has ever had. */
   public CompletableFuture<Long> version() {
     return calls.ask(
-        () -> events("GET", "").withParameter("from", BEYOND_ALL),
-        response -> Fields.of(response.body()).number("version"));
+        () -> events("GET", "").withParameter("from", BEYOND_ALL), EventStream::versionIn);
   }
 
   /** Publishes the stored events from a version on, and completes. */

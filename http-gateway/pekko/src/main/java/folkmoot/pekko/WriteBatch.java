@@ -95,7 +95,8 @@ final class WriteBatch {
   CompletableFuture<Long> appendTo(EventStream stream) {
     CompletableFuture<Long> all = CompletableFuture.completedFuture(0L);
     for (Append append : appends)
-      all = all.thenCompose(before -> stream.append(append.expectedVersion(), append.events()));
+      all =
+          all.thenCompose(before -> stream.appendUnique(append.expectedVersion(), append.events()));
     return all;
   }
 }

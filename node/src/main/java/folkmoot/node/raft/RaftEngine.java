@@ -12,6 +12,7 @@ import folkmoot.node.store.CacheBudget;
 import folkmoot.node.watch.Watches;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.engine.raft.RaftStrategy;
@@ -19,6 +20,7 @@ import folkmoot.protocol.raft.BackOffRule;
 import folkmoot.protocol.raft.FailoverRule;
 import folkmoot.protocol.raft.MembershipRules;
 import folkmoot.protocol.raft.RaftRules;
+import folkmoot.protocol.watch.HistoryBounds;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -66,6 +68,9 @@ public final class RaftEngine implements Engine, KeepsStates {
 
   /** Holds what the replicas of a node share. */
   private record Shared(SnapshotThrottle throttle, Timeouts timeouts, PlannedLeaders leaders) {}
+
+  // It only wakes subscriptions. A history this short is gone before a flush would write it.
+  private static final HistoryBounds HISTORY_OF_STREAMS = new HistoryBounds(4000, 1 << 20);
 
   private final Dependencies dependencies;
   private final CacheBudget logCacheBudget;
@@ -151,7 +156,7 @@ public final class RaftEngine implements Engine, KeepsStates {
             rules.configuration().initial(group.founders(), group.members()),
             settings.timing(),
             settings.limits(),
-            settings.memory(),
+            memoryOf(group, context),
             settings.snapshots());
     // The group of the catalog starts before its revision is known.
     boolean hasChanged =
@@ -179,6 +184,19 @@ public final class RaftEngine implements Engine, KeepsStates {
             new StartSupport(
                 Optional.ofNullable(shared.leaders().plan().leaders().get(group.id())),
                 () -> notices.tell(new RaftReplica.UpToDate(group.id())))));
+  }
+
+  private RaftSettings.Memory memoryOf(Keyspace.Group group, EngineContext context) {
+    RaftSettings.Memory usual = dependencies.settings().memory();
+    return context
+        .directory()
+        .find(Keyspace.nameOf(group.id()))
+        .filter(keyspace -> KeyspaceContent.of(keyspace.settings()) == KeyspaceContent.STREAMS)
+        .map(
+            streams ->
+                new RaftSettings.Memory(
+                    usual.idempotencyKeys(), usual.sessions(), HISTORY_OF_STREAMS))
+        .orElse(usual);
   }
 
   private ActorRef<StateMachine.Command> spawnStateMachine(

@@ -15,6 +15,7 @@ import folkmoot.protocol.watch.EventRule.Deed;
 import folkmoot.protocol.watch.HistoryBounds;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +50,9 @@ final class StateBatch {
   private final Map<ByteBuffer, Optional<byte[]>> changed = new LinkedHashMap<>();
   private final ExpiryChanges expiries;
   private final ChangeHistory history;
+  // A transaction reads a key that it compares several times.
+  private byte[] lastKey = NOTHING;
+  private Optional<byte[]> lastValue = Optional.empty();
   private long logTime;
   private boolean mayHaveExpired;
   private long earliestPut = RecordLayout.NEVER;
@@ -169,10 +173,18 @@ final class StateBatch {
 
   void put(String key, byte[] value, long version) {
     byte[] stored = RecordLayout.userKey(key);
-    EventRule.Before was = mayHaveExpired ? was(head(stored)) : was(has(stored));
+    put(stored, mayHaveExpired ? was(head(stored)) : was(has(stored)), value, version);
+  }
+
+  private void put(byte[] stored, EventRule.Before was, byte[] value, long version) {
     if (was == EventRule.Before.NOTHING) keys++;
     history.note(was, Deed.PUT, stored, value, this);
     set(stored, RecordLayout.value(version, value));
+  }
+
+  /** Puts a key that has never been there, and saves the lookup. */
+  void putNew(String key, byte[] value, long version) {
+    put(RecordLayout.userKey(key), EventRule.Before.NOTHING, value, version);
   }
 
   private static EventRule.Before was(boolean there) {
@@ -306,7 +318,12 @@ final class StateBatch {
   /** The value of a record as the batch has left it. */
   Optional<byte[]> value(byte[] key) {
     Optional<byte[]> known = changed.get(ByteBuffer.wrap(key));
-    return known != null ? known : Optional.ofNullable(before.value(key));
+    if (known != null) return known;
+    if (!Arrays.equals(key, lastKey)) {
+      lastValue = Optional.ofNullable(before.value(key));
+      lastKey = key;
+    }
+    return lastValue;
   }
 
   /** A user's key as the batch has left it. Its version lacks the base. */
@@ -326,7 +343,8 @@ final class StateBatch {
 
   private byte[] head(byte[] stored) {
     Optional<byte[]> known = changed.get(ByteBuffer.wrap(stored));
-    return known != null ? known.orElse(null) : before.head(stored);
+    if (known != null) return known.orElse(null);
+    return Arrays.equals(stored, lastKey) ? lastValue.orElse(null) : before.head(stored);
   }
 
   /** The version of a user's key with the base, 0 if there is none. */
