@@ -114,9 +114,10 @@ final class RocksStateStore extends RecordStateStore {
     for (var record : changed.entrySet()) {
       if (record.getValue().isPresent()) continue;
       byte[] key = record.getKey().array();
-      // No request scans these keys, and each write with one deletes one. If they counted, all data
-      // would be rewritten again and again.
-      if (RecordLayout.startsWith(key, RecordLayout.IDEMPOTENCY_KEYS)) continue;
+      // Ordinary writes delete these, and no request scans over them. If they counted, steady load
+      // would rewrite all data again and again.
+      if (RecordLayout.startsWith(key, RecordLayout.IDEMPOTENCY_KEYS)
+          || RecordLayout.isHistoryPage(key)) continue;
       tombstones++;
       if (RecordLayout.isUserKey(key))
         bytes += Math.max(0, database.get(family, reading, key, firstBytes));

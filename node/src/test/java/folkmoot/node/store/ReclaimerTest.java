@@ -69,10 +69,11 @@ class ReclaimerTest {
   }
 
   @Test
-  void forgottenIdempotencyKeysRewriteNothing() {
+  void forgottenChangesAndIdempotencyKeysRewriteNothing() {
     try (RocksStores stores = RocksStores.open(folder, RocksSettings.DEFAULT, new Random(1));
         StateStore store = stores.store("group", StateRules.paper())) {
-      for (int i = 0; i < 1000; i++) {
+      apply(store, new StoreCommand.KeepHistory(new HistoryBounds(1, 1)));
+      for (int i = 0; i < 4000; i++) {
         Keyed keyed =
             new Keyed(new Digest(0, i), new Digest(0, i), 2, "node-1", new Keeping(10, 10_000));
         apply(
