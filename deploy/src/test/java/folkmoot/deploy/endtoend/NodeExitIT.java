@@ -29,7 +29,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * How a node's process ends: with 2 and one line where it cannot run, with 0 when it is asked to.
  */
 @Tag("long")
-@Tag("waiting")
 class NodeExitIT {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final Duration LONGEST_GAP = Duration.ofMillis(1500);
