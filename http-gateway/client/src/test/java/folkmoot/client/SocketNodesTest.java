@@ -40,7 +40,7 @@ class SocketNodesTest {
 
   @BeforeEach
   void open() throws IOException {
-    server = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
+    server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     server.setSoTimeout(30_000);
     nodes =
         new SocketNodes(
