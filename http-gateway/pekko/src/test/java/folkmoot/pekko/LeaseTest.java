@@ -69,8 +69,8 @@ class LeaseTest {
       CompletableFuture<Optional<Throwable>> lost = new CompletableFuture<>();
       assertThat(within(ann.acquire(lost::complete))).isTrue();
       link.cut();
-      within(Fixture.NODE.client().lock("cut", "bob", Fixture.PATIENCE, Fixture.PATIENCE))
-          .orElseThrow();
+      var next = Fixture.NODE.client().lock("cut", "bob", Fixture.PATIENCE, Fixture.PATIENCE);
+      assertThat(within(next)).isPresent();
       assertThat(lost).isCompleted();
       assertThat(ann.checkLease()).isFalse();
       assertThat(failure(ann.acquire())).isInstanceOf(LeaseException.class);
