@@ -92,6 +92,7 @@
     <!-- A command is no library. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <example.classes>${project.build.directory}/plugin-classes</example.classes>
+    <bank.classes>${project.build.directory}/bank-classes</bank.classes>
   </properties>
 
   <build>
@@ -108,7 +109,7 @@
       </testResource>
     </testResources>
     <plugins>
-      <!-- src/plugin becomes a jar of its own. The tests see it, and src/main does not. -->
+      <!-- src/plugin becomes a jar of its own. The tests see it, and src/main does not. The example bank becomes another. -->
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
@@ -122,6 +123,17 @@
             <configuration>
               <compileSourceRoots>${project.basedir}/src/plugin/java</compileSourceRoots>
               <outputDirectory>${example.classes}</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>bank</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>compile</goal>
+            </goals>
+            <configuration>
+              <compileSourceRoots>${project.basedir}/examples/bank/src/main/java</compileSourceRoots>
+              <outputDirectory>${bank.classes}</outputDirectory>
             </configuration>
           </execution>
           <execution>
@@ -149,6 +161,21 @@
               <resources>
                 <resource>
                   <directory>src/plugin/resources</directory>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+          <execution>
+            <id>bank</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${bank.classes}</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>examples/bank/src/main/resources</directory>
                 </resource>
               </resources>
             </configuration>
@@ -187,6 +214,17 @@
               <archive combine.self="override"/>
             </configuration>
           </execution>
+          <execution>
+            <id>bank</id>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>bank</classifier>
+              <classesDirectory>${bank.classes}</classesDirectory>
+              <archive combine.self="override"/>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <!-- target/folkmoot: launchers, jars, RocksDB's libraries, settings, files for other tools, class-data archives. -->
@@ -215,6 +253,7 @@
                 <argument>${project.build.directory}/${project.build.finalName}.jar</argument>
                 <argument>${build.began}</argument>
                 <argument>${project.build.directory}/${project.build.finalName}-proof-of-work.jar</argument>
+                <argument>${project.build.directory}/${project.build.finalName}-bank.jar</argument>
               </arguments>
             </configuration>
           </execution>

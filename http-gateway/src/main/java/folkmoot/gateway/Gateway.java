@@ -123,6 +123,9 @@ public final class Gateway {
   /** Writes that wait for a session, over all groups. */
   private int waiting;
 
+  /** Commands of entities that are under way. */
+  private int asks;
+
   private Optional<OperationStats> stats = Optional.empty();
 
   private Gateway(
@@ -194,9 +197,15 @@ public final class Gateway {
     GroupState group = group(submit.group());
     Consumer<Answer> answer =
         stats.isPresent() ? stats.get().observe(submit, group.order(), now) : submit.answer();
-    if (flights.size() + waiting >= settings.limits().maxInFlight()) {
+    boolean isAsk = submit.operation() instanceof Operation.Ask;
+    if (flights.size() + waiting >= settings.limits().maxInFlight()
+        || (isAsk && asks >= settings.limits().maxAsks())) {
       finish(answer, new Answer.TooMany(settings.limits().maxInFlight()));
       return Behaviors.same();
+    }
+    if (isAsk) {
+      asks++;
+      answer = answer.andThen(ended -> asks--);
     }
     RequestState state =
         RequestState.begin(
@@ -346,8 +355,9 @@ public final class Gateway {
     for (long number : List.copyOf(flights.keySet())) {
       PendingRequest pending = flights.get(number);
       boolean waits = pending.askedNode().filter(down.nodeId()::equals).isPresent();
-      if (waits && pending.journey().mayForward() && pending.journey().isRepeatable())
-        again(number, now);
+      if (!waits || !pending.journey().mayForward() || !pending.journey().isRepeatable()) continue;
+      flights.remove(number);
+      take(policy.onDeath(pending.journey(), now), pending.journey(), pending.client(), now);
     }
     return Behaviors.same();
   }

@@ -87,7 +87,12 @@ public record GatewaySettings(
       int maxJsonDepth,
       Transactions transactions,
       Scans scans,
-      Rate rate) {}
+      Rate rate) {
+    /** Commands of entities leave room for their own transactions. */
+    public int maxAsks() {
+      return Math.max(1, maxInFlight / 2);
+    }
+  }
 
   /**
    * What a transaction may be.

@@ -63,7 +63,8 @@ final class GroupState {
     if (seen.provisional()) return;
     // A version with a base is above every index.
     long index = seen.isSome() ? Math.min(reply.writtenAt(), seen.index()) : reply.writtenAt();
-    highWater = Math.max(highWater, index);
+    highWater =
+        Math.max(highWater, reply instanceof ClientReply.EntityAnswer ? seen.index() : index);
   }
 
   /**

@@ -2,6 +2,7 @@ package folkmoot.gateway;
 
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.engine.EngineTypes;
 import java.util.Collection;
@@ -124,6 +125,13 @@ public final class KeyspaceCache {
   /** The strategy of the keyspace of this group, if it is known of. */
   public Optional<String> strategy(String group) {
     return Optional.ofNullable(strategies.get(group));
+  }
+
+  /** Returns what a group holds. One that is not known holds keys. */
+  public KeyspaceContent content(String group) {
+    return find(Keyspace.nameOf(group))
+        .map(keyspace -> KeyspaceContent.of(keyspace.settings()))
+        .orElse(KeyspaceContent.KEYS);
   }
 
   /** True if there is a keyspace of this strategy, as far as is known. */

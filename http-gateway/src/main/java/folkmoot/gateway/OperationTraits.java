@@ -28,6 +28,8 @@ final class OperationTraits {
       return write.concern() instanceof WriteConcern.UpTo some
           ? Integer.toString(some.count())
           : new QuorumSize(write.concern()).label();
+    if (operation instanceof Operation.Ask)
+      return new QuorumSize(new WriteConcern.Majority()).label();
     if (operation instanceof Operation.Query query) return query.level().label();
     if (operation instanceof Operation.Merge merge) return merge.breadth().label();
     if (operation instanceof Operation.DeleteMerged delete) return delete.breadth().label();

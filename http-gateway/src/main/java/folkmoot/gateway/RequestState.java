@@ -42,8 +42,9 @@ record RequestState(
    * @param hops how many attempts since the last pause
    * @param pauses how often it has paused
    * @param repeats how often it was asked again for want of an answer
+   * @param deaths how many nodes have ended while they had it
    */
-  record Tries(int hops, int pauses, int repeats) {}
+  record Tries(int hops, int pauses, int repeats, int deaths) {}
 
   static RequestState begin(
       Operation operation, boolean defaultConcern, boolean mayForward, long deadline) {
@@ -54,7 +55,7 @@ record RequestState(
         deadline,
         false,
         Optional.empty(),
-        new Tries(0, 0, 0),
+        new Tries(0, 0, 0, 0),
         Optional.empty(),
         Optional.empty());
   }
@@ -77,7 +78,10 @@ record RequestState(
 
   /** A second attempt does no harm: of a session too many nobody knows. */
   boolean isRepeatable() {
-    return !isWrite() || place.isPresent() || operation() instanceof Operation.OpenSession;
+    return !isWrite()
+        || place.isPresent()
+        || operation() instanceof Operation.OpenSession
+        || operation() instanceof Operation.Ask;
   }
 
   /** Somebody may have applied it, as far as the gateway knows: then it did not fail. */
@@ -92,18 +96,31 @@ record RequestState(
 
   /** An attempt leaves now. */
   RequestState sent(long nextDue) {
-    Tries more = new Tries(tries.hops() + 1, tries.pauses(), tries.repeats());
+    Tries more = new Tries(tries.hops() + 1, tries.pauses(), tries.repeats(), tries.deaths());
     return going(true, nextDue, uncertain, more);
   }
 
   RequestState pausedUntil(long nextDue) {
-    return going(false, nextDue, uncertain, new Tries(0, tries.pauses() + 1, tries.repeats()));
+    return going(
+        false,
+        nextDue,
+        uncertain,
+        new Tries(0, tries.pauses() + 1, tries.repeats(), tries.deaths()));
   }
 
   /** One whose attempt is not waited for any longer. */
   RequestState repeated() {
-    Tries more = new Tries(0, tries.pauses(), tries.repeats() + 1);
+    Tries more = new Tries(0, tries.pauses(), tries.repeats() + 1, tries.deaths());
     return going(false, deadline(), isWrite(), more);
+  }
+
+  /** The node that was asked has ended. */
+  RequestState afterDeath() {
+    return going(
+        asked,
+        due,
+        uncertain,
+        new Tries(tries.hops(), tries.pauses(), tries.repeats(), tries.deaths() + 1));
   }
 
   private RequestState going(boolean nowAsked, long nextDue, boolean nowUncertain, Tries nowTries) {
@@ -134,7 +151,7 @@ record RequestState(
         deadline(),
         uncertain,
         retryUntil,
-        new Tries(0, tries.pauses(), tries.repeats()),
+        new Tries(0, tries.pauses(), tries.repeats(), tries.deaths()),
         last,
         reason);
   }

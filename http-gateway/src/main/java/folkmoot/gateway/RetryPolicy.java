@@ -87,6 +87,16 @@ final class RetryPolicy {
   }
 
   /**
+   * The node that was asked has ended. A command may have caused that, so it goes to one more node
+   * at most.
+   */
+  NextAction onDeath(RequestState state, long now) {
+    return state.operation() instanceof Operation.Ask && state.tries().deaths() > 0
+        ? new NextAction.Finish(new Answer.Timeout())
+        : onDue(state.afterDeath(), now);
+  }
+
+  /**
    * Another node leads than the one that was asked, which may be dead, or than was known: who leads
    * now is asked at once, if that does no harm.
    */

@@ -5,13 +5,16 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import folkmoot.client.Clients;
 import folkmoot.client.FolkmootClient;
+import folkmoot.entity.EntityType;
 import folkmoot.node.ExitReason;
 import folkmoot.node.NodeSupervisor;
 import folkmoot.node.RunningNode;
+import folkmoot.node.entity.EntityCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -36,9 +39,10 @@ public final class EmbeddedNode implements AutoCloseable {
   private final NodeSupervisor supervisor;
   private final Thread thread = new Thread(this::run, "folkmoot-supervisor");
 
-  private EmbeddedNode(Config config, Duration timeout, ObjectMapper mapper) {
+  private EmbeddedNode(
+      Config config, List<EntityCode<?, ?, ?>> entities, Duration timeout, ObjectMapper mapper) {
     this.client = Clients.over(transport, timeout, mapper);
-    this.supervisor = new NodeSupervisor(config, this::onStart);
+    this.supervisor = new NodeSupervisor(config, entities, this::onStart);
     thread.setDaemon(false);
     thread.setContextClassLoader(EmbeddedNode.class.getClassLoader());
   }
@@ -129,6 +133,7 @@ public final class EmbeddedNode implements AutoCloseable {
   /** Describes a node. Its methods win over {@link #settings}. */
   public static final class Builder {
     private final TreeMap<String, Object> given = new TreeMap<>();
+    private final TreeMap<String, EntityCode<?, ?, ?>> entities = new TreeMap<>();
     private Config settings = ConfigFactory.empty();
     private Duration timeout = Duration.ofSeconds(5);
     private Optional<ObjectMapper> mapper = Optional.empty();
@@ -176,6 +181,19 @@ public final class EmbeddedNode implements AutoCloseable {
       return this;
     }
 
+    /**
+     * Adds types of entities that this node runs.
+     *
+     * @throws IllegalArgumentException if two have one name, or an empty state does not survive
+     *     JSON
+     */
+    public Builder entities(EntityType<?, ?, ?>... types) {
+      for (EntityType<?, ?, ?> type : types)
+        if (entities.putIfAbsent(type.name(), EntityCode.checked(type)) != null)
+          throw new IllegalArgumentException("two entity types have the name " + type.name());
+      return this;
+    }
+
     /** Limits a call of {@link EmbeddedNode#client} with all its attempts. The default is 5 s. */
     public Builder timeout(Duration timeout) {
       this.timeout = timeout;
@@ -200,6 +218,7 @@ public final class EmbeddedNode implements AutoCloseable {
       EmbeddedNode node =
           new EmbeddedNode(
               EmbeddedConfig.of(ConfigFactory.parseMap(given).withFallback(settings)),
+              List.copyOf(entities.values()),
               timeout,
               mapper.orElseGet(ObjectMapper::new));
       node.thread.start();

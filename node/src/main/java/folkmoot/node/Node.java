@@ -125,6 +125,7 @@ final class Node {
         actors.monitor.map(monitor -> request -> monitor.tell(new Monitor.Asked(request))),
         peers::urls,
         peers::notMember,
+        actors.entities().table()::all,
         environment.meters());
   }
 

@@ -11,6 +11,7 @@ import folkmoot.node.engine.EngineContext;
 import folkmoot.node.engine.EngineRouter;
 import folkmoot.node.engine.GroupStorage;
 import folkmoot.node.engine.UnavailableEngine;
+import folkmoot.node.entity.Entities;
 import folkmoot.node.forwarding.Forwarder;
 import folkmoot.node.forwarding.ForwarderSettings;
 import folkmoot.node.heartbeat.HeartbeatSender;
@@ -22,10 +23,13 @@ import folkmoot.node.saga.SagaMeters;
 import folkmoot.node.transport.RemotingFrameSender;
 import folkmoot.node.transport.Transport;
 import folkmoot.node.watch.Watches;
+import folkmoot.protocol.call.Participants;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.NodeLocation;
+import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Forward;
+import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.membership.Speaks;
@@ -34,6 +38,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -43,8 +48,9 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 
 /**
- * Assembles a node: transport, journal, engines, gateway, sagas and catalog, in the order in which
- * they depend on each other. It also passes on what they tell each other through their parent.
+ * Assembles a node: transport, journal, engines, gateway, sagas, entities and catalog, in the order
+ * in which they depend on each other. It also passes on what they tell each other through their
+ * parent.
  *
  * <p>A server and the simulator both run this class, each with its own {@link NodeEnvironment}.
  * {@link ServerActors} adds what only a server has. The methods are for the thread of the guardian.
@@ -80,6 +86,7 @@ public final class NodeActors {
   private final ActorRef<HeartbeatSender.Command> heartbeats;
   private final ActorRef<GroupStorage.Command> storage;
   private final ActorRef<SagaCoordinator.Leads> sagas;
+  private volatile Optional<Entities> entities = Optional.empty();
   private Optional<ActorRef<Keyspaces.Command>> catalog = Optional.empty();
 
   /**
@@ -129,7 +136,9 @@ public final class NodeActors {
     gateway = startGateway();
     client = new StoreClient(self(), gateway, keyspaces);
     sagaMeters = new SagaMeters(environment.meters());
-    sagas = startSagas();
+    Participants participants = environment.participants(guardian.system(), guardian);
+    sagas = startSagas(participants);
+    entities = environment.entities().map(setup -> startEntities(setup, participants));
   }
 
   private <T> ActorRef<T> start(Behavior<T> behavior, String name) {
@@ -178,17 +187,47 @@ public final class NodeActors {
             Forwarder.create(
                 ForwarderSettings.of(self(), incarnation, environment.random().nextLong()),
                 transport,
-                new Forwarder.Dependencies(engines, peers::incarnation),
+                new Forwarder.Dependencies(this::execute, peers::incarnation),
                 environment.meters()),
             "forwarder");
     return start(
         Gateway.create(
             environment.settings().gateway(),
-            new Gateway.Dependencies(engines, forwarder),
+            new Gateway.Dependencies(this::execute, forwarder),
             environment.clock()::nanos,
             requestNumbers::incrementAndGet,
             environment.meters()),
         "gateway");
+  }
+
+  /**
+   * Gives a command to the hosts of entities, and all else to the engines. Any thread may call it.
+   */
+  private void execute(ClientRequest request) {
+    if (!(request.operation() instanceof Operation.Ask)) engines.accept(request);
+    else
+      entities.ifPresentOrElse(
+          hosts -> hosts.accept(request), () -> guardian.starting().answer(request));
+  }
+
+  private Entities startEntities(Entities.Setup setup, Participants participants) {
+    NodeEnvironment.Settings settings = environment.settings();
+    return new Entities(
+        setup,
+        new Entities.Dependencies(
+            client,
+            transport,
+            participants,
+            guardian,
+            settings.gateway().limits().maxAsks(),
+            settings.presence(),
+            environment.clock(),
+            environment.random(),
+            environment.meters()));
+  }
+
+  public Optional<Entities> entities() {
+    return entities;
   }
 
   /** Returns a client of locks, streams and sagas. */
@@ -196,12 +235,12 @@ public final class NodeActors {
     return new ServiceClient(client, request -> watches.tell(new Watches.Asked(request)));
   }
 
-  private ActorRef<SagaCoordinator.Leads> startSagas() {
+  private ActorRef<SagaCoordinator.Leads> startSagas(Participants participants) {
     return start(
         SagaCoordinator.create(
             new SagaCoordinator.Dependencies(
                 services(),
-                environment.participants(guardian.system(), guardian),
+                participants,
                 environment.rules().sagas(),
                 environment.clock(),
                 environment.random(),
@@ -231,7 +270,7 @@ public final class NodeActors {
             environment.settings().presence(),
             environment.random(),
             environment.clock(),
-            listener);
+            listener.andThen(known -> entities.ifPresent(Entities::onCatalog)));
     catalog = Optional.of(start(Keyspaces.create(dependencies), "catalog"));
   }
 
@@ -248,7 +287,10 @@ public final class NodeActors {
   public void onRaftNotice(RaftReplica.Notice notice) {
     SagaCoordinator.Leads.of(notice).ifPresent(sagas::tell);
     leadsCatalog(notice).ifPresent(leads -> tellCatalog(new Keyspaces.LeaderIs(leads)));
+    if (notice instanceof RaftReplica.Closed closed)
+      entities.ifPresent(hosts -> hosts.onLeader(closed.group(), Optional.empty()));
     if (notice instanceof RaftReplica.RoleChanged changed) {
+      entities.ifPresent(hosts -> hosts.onLeader(changed.group(), changed.view().leaderId()));
       gateway.tell(
           changed
               .view()
@@ -282,6 +324,10 @@ public final class NodeActors {
   public void onPeerSeen(Hello hello, Optional<Speaks> speaks) {
     peers.heard(hello.self(), hello.incarnation(), hello.mergingSince());
     peers.stands(hello.self().nodeId(), hello.region(), hello.datacenter());
+    entities.ifPresent(
+        hosts ->
+            hosts.onOffer(
+                hello.self().nodeId(), speaks.flatMap(Speaks::entities).orElseGet(TreeMap::new)));
     onDiskSeen(hello, speaks);
   }
 
@@ -309,12 +355,14 @@ public final class NodeActors {
   public void onPeerDown(String nodeId) {
     engines.tellAll(new Engine.PeerDown(nodeId));
     tellCatalog(new Keyspaces.Silent(nodeId));
+    entities.ifPresent(hosts -> hosts.onPeerDown(nodeId));
     gateway.tell(new Gateway.PeerDown(nodeId));
   }
 
   /** A peer is no member any more. */
   void onPeerGone(String nodeId) {
     peers.forget(nodeId);
+    entities.ifPresent(hosts -> hosts.onPeerDown(nodeId));
     gateway.tell(new Gateway.PeerDown(nodeId));
   }
 }

@@ -4,6 +4,7 @@ import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.outgoing.ParticipantClient;
 import folkmoot.node.crypto.Signatures;
 import folkmoot.node.engine.GroupStorage;
+import folkmoot.node.entity.Entities;
 import folkmoot.node.journal.Disk;
 import folkmoot.node.journal.JournalSettings;
 import folkmoot.node.pbft.Adversary;
@@ -124,6 +125,11 @@ public interface NodeEnvironment {
 
   /** Returns what makes the members of PBFT groups on this node lie. */
   Adversary adversary();
+
+  /** Returns the entities that this node runs. Without them it starts no actor for entities. */
+  default Optional<Entities.Setup> entities() {
+    return Optional.empty();
+  }
 
   default ReplicaObserver raftObserver(Keyspace.Group group) {
     return ReplicaObserver.NONE;

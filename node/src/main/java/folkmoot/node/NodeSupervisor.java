@@ -1,9 +1,13 @@
 package folkmoot.node;
 
 import com.typesafe.config.Config;
+import folkmoot.node.entity.EntityCode;
+import folkmoot.node.plugin.Plugins;
 import folkmoot.node.settings.NodeSettings;
+import folkmoot.protocol.raft.RaftRules;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -15,6 +19,7 @@ public final class NodeSupervisor {
   private static final Logger LOG = LoggerFactory.getLogger(NodeSupervisor.class);
 
   private final Config config;
+  private final List<EntityCode<?, ?, ?>> entities;
   private final Consumer<RunningNode> onStart;
   private volatile CompletableFuture<ExitReason> ending = new CompletableFuture<>();
   private volatile boolean isStopped;
@@ -22,9 +27,12 @@ public final class NodeSupervisor {
   /**
    * Creates a supervisor that has not started its node yet.
    *
+   * @param entities the types that it runs beside those of plug-ins
    * @param onStart is told of each start, when the HTTP server listens
    */
-  public NodeSupervisor(Config config, Consumer<RunningNode> onStart) {
+  public NodeSupervisor(
+      Config config, List<EntityCode<?, ?, ?>> entities, Consumer<RunningNode> onStart) {
+    this.entities = List.copyOf(entities);
     this.config = config;
     this.onStart = onStart;
   }
@@ -60,7 +68,8 @@ public final class NodeSupervisor {
 
   private ExitReason runOnce() throws IOException {
     try {
-      RunningNode node = RunningNode.start(config);
+      RunningNode node =
+          RunningNode.start(config, RaftRules.paper(), Plugins.find(config).with(entities));
       ending = node.ending();
       if (isStopped) stop();
       onStart.accept(node);

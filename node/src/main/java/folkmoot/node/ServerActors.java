@@ -3,6 +3,7 @@ package folkmoot.node;
 import folkmoot.node.catalog.Keyspaces;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.UnavailableEngine;
+import folkmoot.node.entity.Entities;
 import folkmoot.node.faults.BlockedPeers;
 import folkmoot.node.faults.FaultInjector;
 import folkmoot.node.faults.FaultInjectorSettings;
@@ -133,6 +134,10 @@ final class ServerActors implements NodeActors.Guardian {
     return all;
   }
 
+  Entities entities() {
+    return node.entities().orElseThrow();
+  }
+
   private ActorRef<ProcessMonitor.Command> startProcessMonitor() {
     return spawn(
         ProcessMonitor.create(
@@ -180,7 +185,8 @@ final class ServerActors implements NodeActors.Guardian {
                 Optional.of(environment.publicKey()),
                 Optional.of(settings.where().httpPort()),
                 joins,
-                pluginStrategies),
+                pluginStrategies,
+                entities().table()::own),
             data.identity(),
             node.transport,
             BootstrapRule.STRICT,
@@ -205,6 +211,7 @@ final class ServerActors implements NodeActors.Guardian {
                 node.heartbeatTable,
                 environment.disk()::takeSyncTimes,
                 node.sagaMeters::stuck,
+                entities()::report,
                 findings::first,
                 environment.clock(),
                 environment.meters())),

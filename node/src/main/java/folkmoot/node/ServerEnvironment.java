@@ -5,6 +5,9 @@ import folkmoot.gateway.metrics.PrometheusMeters;
 import folkmoot.gateway.outgoing.ParticipantClient;
 import folkmoot.node.crypto.Signatures;
 import folkmoot.node.engine.GroupStorage;
+import folkmoot.node.entity.Entities;
+import folkmoot.node.entity.EntityObserver;
+import folkmoot.node.entity.HandlerPool;
 import folkmoot.node.journal.MeteredDisk;
 import folkmoot.node.pbft.Adversary;
 import folkmoot.node.pbft.FaultyMember;
@@ -19,6 +22,7 @@ import folkmoot.node.transport.TransportSettings;
 import folkmoot.node.transport.WireCodec;
 import folkmoot.protocol.call.Participants;
 import folkmoot.protocol.catalog.NodeLocation;
+import folkmoot.protocol.entity.EntityRules;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Locale;
@@ -139,6 +143,18 @@ record ServerEnvironment(
   @Override
   public Participants participants(ActorSystem<?> system, ParticipantClient.Spawner spawner) {
     return new ParticipantClient(gateway.participants().values(), system, spawner, meters);
+  }
+
+  @Override
+  public Optional<Entities.Setup> entities() {
+    return Optional.of(
+        new Entities.Setup(
+            plugins.entities(),
+            code -> new HandlerPool(code, node.entities().handlerTimeout()),
+            gateway.participants().keySet(),
+            node.entities().maxBacklog(),
+            EntityRules.STANDARD,
+            EntityObserver.NONE));
   }
 
   @Override

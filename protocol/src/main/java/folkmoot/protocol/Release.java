@@ -24,9 +24,9 @@ public record Release(String name, int level) {
    * takes urgent frames apart from bulk data, and reads large sets and maps in a compact form.
    * Level 8 has a base of versions. Level 9 has tags, bounds of scans, changes of keyspaces,
    * results of sagas, and fields and lifetimes in quorum keyspaces. Level 10 has keyspaces of
-   * streams.
+   * streams, and level 11 those of entities.
    */
-  public static final int LEVEL = 10;
+  public static final int LEVEL = 11;
 
   /** This version. Classes that are in no jar have no name of a build. */
   public static final Release CURRENT =

@@ -79,7 +79,7 @@ final class FittedSettings {
         stored.path("partitions").asInt() != existing.path("partitions").asInt();
     // Each partition counts its own positions.
     if (content != KeyspaceContent.of(existing.path(KeyspaceContent.OPTION).asText())
-        || (content == KeyspaceContent.STREAMS && hasOtherPartitions))
+        || (content != KeyspaceContent.KEYS && hasOtherPartitions))
       throw Failure.of(
           ExitCode.PRECONDITION,
           name

@@ -5,8 +5,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
+import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.catalog.Partitioning;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,8 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Restores a backup into a running cluster. It never replaces or deletes a value. */
@@ -31,6 +36,11 @@ public final class Restore implements AutoCloseable {
   private final Optional<ServicesRestore> services;
   private final SortedMap<String, ObjectNode> toCreate = new TreeMap<>();
   private final SortedMap<String, Repartitioned> repartitioned = new TreeMap<>();
+  private final SortedMap<String, EntityPause> pauses = new TreeMap<>();
+
+  /** The keyspaces of entities that an interrupted restore has loaded whole. */
+  private final SortedSet<String> loaded = new TreeSet<>();
+
   private final List<String> warnings = new ArrayList<>();
 
   /**
@@ -52,6 +62,13 @@ public final class Restore implements AutoCloseable {
     this.services =
         Optional.ofNullable(keyspaces.remove(Keyspace.SERVICES))
             .map(entry -> new ServicesRestore(cluster, file, entry, choice(chosen)));
+    keyspaces.forEach(
+        (name, entry) -> {
+          if (KeyspaceContent.of(entry.settings().path(KeyspaceContent.OPTION).asText())
+              == KeyspaceContent.ENTITIES)
+            pauses.put(
+                name, new EntityPause(cluster, name, entry.partitions().size(), file.checksum()));
+        });
     if (!areOnlySagasLeft()) plan();
   }
 
@@ -80,7 +97,8 @@ public final class Restore implements AutoCloseable {
           if (existing.containsKey(name)) {
             FittedSettings.requireCompatible(name, entry.settings(), existing.get(name));
             repartition(name, entry, existing.get(name));
-            partitions(name).forEach(PartitionRestore::requireNothingElse);
+            if (pauses.containsKey(name) && pauses.get(name).isReleasing()) loaded.add(name);
+            else partitions(name).forEach(PartitionRestore::requireNothingElse);
           } else {
             toCreate.put(name, FittedSettings.of(name, entry.settings(), nodes, warnings::add));
           }
@@ -148,7 +166,9 @@ public final class Restore implements AutoCloseable {
     try {
       services.ifPresent(all -> all.raiseGeneration(aboveToken));
       if (!areOnlySagasLeft()) load(tooLarge);
+      pauses.values().forEach(EntityPause::release);
       services.ifPresent(ServicesRestore::startSagas);
+      pauses.values().forEach(EntityPause::finish);
     } catch (Failure failure) {
       if (failure.exitCode() != ExitCode.UNAVAILABLE) throw failure;
       throw Failure.of(
@@ -163,7 +183,9 @@ public final class Restore implements AutoCloseable {
 
   private void load(List<String> tooLarge) {
     for (String name : keyspaces.keySet()) {
+      if (loaded.contains(name)) continue;
       if (toCreate.containsKey(name)) cluster.create(name, toCreate.remove(name));
+      if (pauses.containsKey(name)) pauses.get(name).pause();
       boolean hasNewVersions = true;
       for (PartitionRestore partition : partitions(name)) {
         hasNewVersions &= partition.renewVersions();
@@ -180,6 +202,8 @@ public final class Restore implements AutoCloseable {
   private List<PartitionRestore> partitions(String name) {
     Manifest.Entry entry = keyspaces.get(name);
     Repartitioned sorted = repartitioned.get(name);
+    Predicate<BackupRecord> isContent =
+        pauses.containsKey(name) ? EntityPause::isContent : record -> true;
     return IntStream.range(0, sorted == null ? entry.partitions().size() : sorted.partitions())
         .mapToObj(
             partition ->
@@ -189,8 +213,10 @@ public final class Restore implements AutoCloseable {
                     partition,
                     entry.kind(),
                     () ->
-                        sorted == null ? file.records(entry, partition) : sorted.records(partition),
-                    record -> true))
+                        sorted == null
+                            ? file.records(entry, partition).filter(isContent)
+                            : sorted.records(partition),
+                    isContent))
         .toList();
   }
 

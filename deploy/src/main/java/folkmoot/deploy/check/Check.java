@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
 /**
  * Drives clients against a running cluster under a nemesis, and gives the history: its clock counts
@@ -26,13 +27,26 @@ public final class Check {
   private static final Duration STEP = Duration.ofMillis(200);
   private static final int STEPS_PER_LINE = 25;
 
+  /** What the clients of a check do. */
+  interface Clients {
+    default void begin() {}
+
+    /** Returns a client, which runs until the check is over. */
+    Runnable client(int number, BooleanSupplier over);
+
+    long operations();
+
+    /** All is put right, and the clients have ended. */
+    void end();
+  }
+
   private final Cluster cluster;
   private final Workload workload;
   private final Terminal terminal;
   private final HistoryRecorder recorder = new HistoryRecorder();
   private final AtomicBoolean over = new AtomicBoolean();
   private final long begun = System.nanoTime();
-  private final List<ClusterNode> members;
+  private final CheckedKeyspace keyspace;
   private final Nemesis nemesis;
 
   Check(
@@ -44,8 +58,7 @@ public final class Check {
     this.cluster = cluster;
     this.workload = workload;
     this.terminal = terminal;
-    CheckedKeyspace keyspace = new CheckedKeyspace(cluster, workload.keyspace());
-    this.members = keyspace.members();
+    this.keyspace = new CheckedKeyspace(cluster, workload.keyspace());
     this.nemesis =
         new Nemesis(keyspace, troubles, rhythm, workload.seed(), recorder, this::now, over::get);
   }
@@ -56,9 +69,32 @@ public final class Check {
    * @throws Failure if a trouble cannot be made or put right, or the cluster does not come back
    */
   public History run() {
+    List<ClusterNode> members = keyspace.members();
+    return run(
+        new Clients() {
+          @Override
+          public Runnable client(int number, BooleanSupplier isOver) {
+            return new Client(number, workload, cluster.nodes(), recorder, Check.this::now, isOver);
+          }
+
+          @Override
+          public long operations() {
+            return recorder.size();
+          }
+
+          @Override
+          public void end() {
+            new FinalReads(cluster, members, workload, recorder, Check.this::now).say(terminal);
+          }
+        });
+  }
+
+  /** Runs other clients than those of keys. The history has only the faults then. */
+  History run(Clients clients) {
     try {
-      drive();
-      new FinalReads(cluster, members, workload, recorder, this::now).say(terminal);
+      clients.begin();
+      drive(clients);
+      clients.end();
     } finally {
       stop();
       nemesis.heal();
@@ -72,17 +108,15 @@ public final class Check {
     over.set(true);
   }
 
-  private void drive() {
+  private void drive(Clients clients) {
     ExecutorService threads = Executors.newFixedThreadPool(workload.clients() + 1);
     try {
       List<Future<?>> all = new ArrayList<>();
       for (int number = 1; number <= workload.clients(); number++) {
-        all.add(
-            threads.submit(
-                new Client(number, workload, cluster.nodes(), recorder, this::now, over::get)));
+        all.add(threads.submit(clients.client(number, over::get)));
       }
       all.add(threads.submit(nemesis));
-      watch(all);
+      watch(all, clients);
       over.set(true);
       terminal.progress("the last operations, the last repairs", "");
       for (Future<?> each : all) await(each);
@@ -92,13 +126,13 @@ public final class Check {
     }
   }
 
-  private void watch(List<Future<?>> all) {
+  private void watch(List<Future<?>> all, Clients clients) {
     for (int step = 0; now() < workload.time().toNanos() || !nemesis.hasShownAll(); step++) {
       NodeProcess.rest(STEP);
       if (over.get()) return;
       // Nobody ends before the end, but by a failure: which is told at once.
       if (all.stream().anyMatch(future -> future.isDone() && failed(future))) return;
-      String counts = recorder.size() + " operations  " + nemesis.says();
+      String counts = clients.operations() + " operations  " + nemesis.says();
       String line =
           String.format(
               Locale.ROOT, "%d s of %d", now() / 1_000_000_000, workload.time().toSeconds());

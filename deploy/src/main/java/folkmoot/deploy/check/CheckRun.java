@@ -77,14 +77,34 @@ public final class CheckRun {
   public CheckReport drive(
       Home home, Cluster cluster, Installation installation, Workload workload, Troubles troubles)
       throws IOException {
-    requireAll(cluster, troubles.kinds());
+    Check check = prepare(home, cluster, installation, workload, troubles);
     Files.createDirectories(folder);
+    return keep(check.run(), cluster, workload, troubles);
+  }
+
+  /**
+   * Drives the cluster with the clients of a bank, which judges by itself. Returns the number of
+   * faults.
+   */
+  public int drive(
+      Home home,
+      Cluster cluster,
+      Installation installation,
+      Workload workload,
+      Troubles troubles,
+      Bank bank) {
+    return prepare(home, cluster, installation, workload, troubles).run(bank).faults().size();
+  }
+
+  private Check prepare(
+      Home home, Cluster cluster, Installation installation, Workload workload, Troubles troubles) {
+    requireAll(cluster, troubles.kinds());
     Nemesis.Rhythm rhythm = new Nemesis.Rhythm(troubles.calm(), troubles.lasts());
     Check check =
         new Check(
             cluster, workload, troubles(home, cluster, installation, troubles), rhythm, terminal);
     stop = check::stop;
-    return keep(check.run(), cluster, workload, troubles);
+    return check;
   }
 
   /** Brings a drive to an early end, with its last words and its verdicts. */

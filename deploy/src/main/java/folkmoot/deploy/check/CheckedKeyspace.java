@@ -9,6 +9,7 @@ import folkmoot.deploy.cluster.Cluster;
 import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
+import folkmoot.protocol.catalog.KeyspaceContent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +33,12 @@ public record CheckedKeyspace(Cluster cluster, String name) {
     List<String> texts = new ArrayList<>();
     array.forEach(each -> texts.add(each.asText()));
     return texts;
+  }
+
+  public boolean hasEntities() {
+    return !name.equals(DEFAULT)
+        && KeyspaceContent.of(description().path(KeyspaceContent.OPTION).asText())
+            == KeyspaceContent.ENTITIES;
   }
 
   /** How it treats writes. */

@@ -36,6 +36,11 @@ public record Installation(Path folder) {
     return libraries().resolve("moot.classpath");
   }
 
+  /** Returns the jar of deploy/examples/bank. */
+  public Path exampleBank() {
+    return folder.resolve("share/plugins/folkmoot-bank.jar");
+  }
+
   public Path nodeArchive() {
     return folder.resolve("folkmoot.jsa");
   }

@@ -122,6 +122,7 @@ public final class NodeStart {
     // Who opens these nodes to a network by their options gets a warning, not a refusal.
     String insecure = builder.environment().getOrDefault("INSECURE", "");
     List<String> options = new ArrayList<>(List.of("-Dfolkmoot.insecure=" + insecure));
+    options.add("-Dfolkmoot.entities.example-jar=" + installation.exampleBank());
     options.addAll(JvmOptions.words(users));
     command.addAll(installation.nodeCommand(options));
     Process shell = builder.command(command).redirectErrorStream(true).start();

@@ -2,6 +2,7 @@ package folkmoot.deploy.command;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import folkmoot.deploy.check.Bank;
 import folkmoot.deploy.check.CheckReport;
 import folkmoot.deploy.check.CheckRun;
 import folkmoot.deploy.check.CheckedKeyspace;
@@ -55,7 +56,8 @@ final class CheckCommand extends MootCommand {
   @Option(
       names = "--keyspace",
       paramLabel = "NAME",
-      description = "Keyspace of the keys (default).")
+      description =
+          "Keyspace of the keys (default). One of entities gets the workload of the example bank, with an account for each key.")
   String keyspace = CheckedKeyspace.DEFAULT;
 
   @Option(names = "--seconds", paramLabel = "S", description = "How long clients ask (30).")
@@ -160,9 +162,25 @@ final class CheckCommand extends MootCommand {
         new CheckRun.Troubles(
             kinds(), Duration.ofMillis(calmMillis), Duration.ofMillis(troubleMillis));
     Cluster cluster = surroundings.home().existing();
-    Workload workload = workload(new CheckedKeyspace(cluster, keyspace));
+    CheckedKeyspace checked = new CheckedKeyspace(cluster, keyspace);
+    Workload workload = workload(checked);
     Interruption interruption = new Interruption(run::stop, LAST_WORD);
     try {
+      if (checked.hasEntities()) {
+        if (out != null || !levels.isEmpty())
+          throw Failure.usage("--out, --levels: not with a keyspace of entities");
+        Bank bank = new Bank(cluster.nodes(), workload);
+        return tell(
+            bank,
+            run.drive(
+                surroundings.home(),
+                cluster,
+                surroundings.installation(),
+                workload,
+                troubles,
+                bank),
+            terminal);
+      }
       CheckReport checkReport =
           run.drive(surroundings.home(), cluster, surroundings.installation(), workload, troubles);
       return tell(checkReport, folder, terminal);
@@ -258,6 +276,29 @@ final class CheckCommand extends MootCommand {
     if (code != ExitCode.OK) json.put("exitCode", code.number());
     terminal.result(json);
     return code;
+  }
+
+  private static ExitCode tell(Bank bank, int faults, Terminal terminal) {
+    long violations = bank.findings().stream().filter(finding -> !finding.held()).count();
+    terminal.say(
+        bank.operations() + " commands, " + faults + " faults, " + violations + " violations");
+    ObjectNode json =
+        object()
+            .put("operations", bank.operations())
+            .put("faults", faults)
+            .put("violations", violations);
+    ArrayNode verdicts = json.putArray("verdicts");
+    for (Bank.Finding finding : bank.findings()) {
+      terminal.say(finding.promise() + ": " + finding.text());
+      verdicts
+          .addObject()
+          .put("promise", finding.promise())
+          .put("verdict", finding.held() ? "pass" : "violation")
+          .put("text", finding.text());
+    }
+    if (violations > 0) json.put("exitCode", ExitCode.VIOLATION.number());
+    terminal.result(json);
+    return violations > 0 ? ExitCode.VIOLATION : ExitCode.OK;
   }
 
   private static ExitCode code(CheckReport checkReport) {

@@ -59,6 +59,7 @@ public final class Commands {
     commands.put("verify", VerifyCommand::new);
     commands.put("lock", LockCommand::new);
     commands.put("saga", SagaCommand::new);
+    commands.put("entity", EntityCommand::new);
     commands.put("check", CheckCommand::new);
     commands.put("demo", DemoCommand::new);
     commands.put("runbook", RunbookCommand::new);
@@ -126,6 +127,8 @@ public final class Commands {
     }
     CommandLine keyspaces = line.getSubcommands().get("keyspace");
     if (keyspaces != null) KsCommand.parts(dependencies).forEach(keyspaces::addSubcommand);
+    CommandLine entities = line.getSubcommands().get("entity");
+    if (entities != null) EntityCommand.parts(dependencies).forEach(entities::addSubcommand);
     CommandLine sagas = line.getSubcommands().get("saga");
     if (sagas != null) SagaCommand.parts(dependencies).forEach(sagas::addSubcommand);
     CommandLine nodes = line.getSubcommands().get("node");

@@ -28,10 +28,10 @@ import picocli.CommandLine.Command;
 
 @Command(
     name = "demo",
-    description = "A tour of the running cluster: seven phases, each with what it promises.",
+    description = "A tour of the running cluster: eight phases, each with what it promises.",
     footer = {
       "",
-      "Operations, levels, a saga, a node lost, a partition, a node that lies (with 4 nodes), final status. "
+      "Operations, levels, a saga, entities, a node lost, a partition, a node that lies (with 4 nodes), final status. "
           + "It kills a node and cuts the cluster in two, and puts both right; it writes to keyspaces "
           + "of its own, named moot-demo..., which it drops. Exit code 7: a promise did not hold."
     })

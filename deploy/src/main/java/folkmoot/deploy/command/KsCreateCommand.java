@@ -58,7 +58,7 @@ final class KsCreateCommand extends KeyspaceCommand {
   @Option(
       names = "--content",
       paramLabel = "WHAT",
-      description = "What it holds: keys, or streams of events (keys).")
+      description = "What it holds: keys, streams of events, or entities (keys).")
   String content;
 
   @Option(

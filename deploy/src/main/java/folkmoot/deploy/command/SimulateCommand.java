@@ -29,7 +29,7 @@ final class SimulateCommand extends MootCommand {
       names = "--strategy",
       paramLabel = "STRATEGY",
       description =
-          "raft, pbft with members that lie, quorum, merge, services, locks, membership, alter, ranges, or that of a plug-in (raft).")
+          "raft, pbft with members that lie, quorum, merge, services, locks, membership, alter, ranges, entities, or that of a plug-in (raft).")
   String strategy = "raft";
 
   @Option(names = "--seeds", paramLabel = "A..B", description = "Which seeds (1..100), or one.")

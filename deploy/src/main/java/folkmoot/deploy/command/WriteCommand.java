@@ -65,7 +65,7 @@ abstract class WriteCommand extends KeyCommand {
     return context == null ? Map.of() : Map.of("X-Causal-Context", context);
   }
 
-  private static Failure unanswered(Delivery delivery) {
+  static Failure unanswered(Delivery delivery) {
     String outcome =
         delivery.code() == ExitCode.UNKNOWN_OUTCOME
             ? ": it may be applied, or not"

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Runs seven phases on the running cluster. At its end it repairs all that it has broken and drops
+ * Runs eight phases on the running cluster. At its end it repairs all that it has broken and drops
  * its keyspaces, also after a failure.
  */
 public final class Demo {
@@ -25,6 +25,7 @@ public final class Demo {
           new OperationsPhase(),
           new LevelsPhase(),
           new SagaPhase(),
+          new EntityPhase(),
           new NodeLostPhase(),
           new PartitionPhase(),
           new ByzantinePhase(),
@@ -115,7 +116,8 @@ public final class Demo {
             Scene.MERGING,
             Scene.CONFLICTS,
             Scene.PBFT,
-            Scene.MONEY)) {
+            Scene.MONEY,
+            Scene.BANK)) {
       drop(keyspace);
     }
   }

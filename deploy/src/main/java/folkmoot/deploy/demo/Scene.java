@@ -45,6 +45,9 @@ record Scene(
   /** Has the accounts of the saga. */
   static final String MONEY = "moot-demo-money";
 
+  /** Has the entities. */
+  static final String BANK = "moot-demo-bank";
+
   static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final Duration STEP = Duration.ofMillis(20);
 

@@ -51,10 +51,10 @@ public final class Distribution {
    *
    * @param arguments the folder to fill; the folder {@code src/main/dist}; the license; the
    *     module's class folder on this class path; the jar to put in its place; when the build
-   *     began, in ISO 8601; the jar of the example plug-in
+   *     began, in ISO 8601; the jar of the example plug-in; that of the example bank
    */
   public static void main(String[] arguments) throws IOException, InterruptedException {
-    if (arguments.length != 7) throw new IllegalArgumentException("7 arguments are needed");
+    if (arguments.length != 8) throw new IllegalArgumentException("8 arguments are needed");
     Path classes = Path.of(arguments[3]);
     List<Path> jars = new ArrayList<>();
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
@@ -69,6 +69,7 @@ public final class Distribution {
         folder.resolve("lib/commit"), List.of(commitOf(Path.of(arguments[2]).getParent())));
     Path examples = Files.createDirectories(folder.resolve("share/plugins"));
     Changed.copy(Path.of(arguments[6]), examples.resolve("folkmoot-proof-of-work.jar"));
+    Changed.copy(Path.of(arguments[7]), distribution.installation.exampleBank());
     distribution.make(jars, Instant.parse(arguments[5]));
   }
 

@@ -8,6 +8,7 @@ import folkmoot.deploy.terminal.Terminal;
 import folkmoot.node.plugin.Plugin;
 import folkmoot.node.plugin.Plugins;
 import folkmoot.node.simulation.EngineSimulation;
+import folkmoot.node.simulation.EntitySimulation;
 import folkmoot.node.simulation.GroupsSimulation;
 import folkmoot.node.simulation.PbftSimulation;
 import folkmoot.node.simulation.QuorumSimulation;
@@ -16,6 +17,7 @@ import folkmoot.node.simulation.Selection;
 import folkmoot.node.simulation.Shrinker;
 import folkmoot.node.simulation.Simulation;
 import folkmoot.protocol.engine.EngineType;
+import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.pbft.PbftRules;
 import folkmoot.protocol.raft.RaftRules;
 import java.time.Duration;
@@ -74,6 +76,7 @@ public final class SeedRun {
           case "raft" -> raft(plan());
           case "pbft" -> pbft();
           case "quorum", "merge" -> quorum();
+          case "entities" -> entities();
           case "locks" -> groups(GroupsSimulation.Plan.withLockQueue());
           case "alter" -> groups(GroupsSimulation.Plan.withAlteredKeyspaces());
           case "ranges" -> groups(GroupsSimulation.Plan.withRanges());
@@ -141,7 +144,8 @@ public final class SeedRun {
   private EngineSimulation.Plan planOfPlugin() {
     List<String> hints =
         new ArrayList<>(
-            List.of("raft, pbft, quorum, merge, services, locks, membership, alter or ranges"));
+            List.of(
+                "raft, pbft, quorum, merge, services, locks, membership, alter, ranges or entities"));
     List<Plugin> plugins = Plugins.find(ConfigFactory.load(), hints::add).all();
     for (Plugin plugin : plugins) {
       for (EngineType type : plugin.types())
@@ -158,6 +162,14 @@ public final class SeedRun {
     requireRaft("--seconds", asked.seconds() != null);
     requireRaft("--faults", asked.faults() != null);
     return (seed, trace) -> GroupsSimulation.run(seed, plan, trace);
+  }
+
+  private SeedRunner.Run entities() {
+    requireOnlyCommon();
+    requireRaft("--nodes", asked.nodes() != null);
+    requireRaft("--seconds", asked.seconds() != null);
+    EntitySimulation.Plan plan = new EntitySimulation.Plan(EntityRules.STANDARD, selection());
+    return (seed, trace) -> EntitySimulation.run(seed, plan, trace);
   }
 
   /** Refuses what only the simulation of Raft has. */

@@ -27,7 +27,9 @@ final class Attempts implements Cluster.Open {
           "out_of_range",
           "not_comparable",
           "results_too_large",
-          "lock_lost");
+          "lock_lost",
+          "command_rejected",
+          "handler_failed");
 
   private static final long MAX_NODE_TIMEOUT_MILLIS = 30_000;
 
@@ -123,7 +125,9 @@ final class Attempts implements Cluster.Open {
     onAnswer.accept(response);
     keyspace.learn(call.place(), response.header("X-Leader-Id"));
     FolkmootException refusal = response.isOk() ? null : FolkmootException.of(response);
-    if (refusal == null || refusal.code().equals("key_not_found")) {
+    if (refusal == null
+        || refusal.code().equals("key_not_found")
+        || refusal.code().equals("entity_not_found")) {
       cluster.end(this);
       result.complete(response);
       return;

@@ -45,7 +45,7 @@ record Call(
   private static final List<String> METHODS = List.of("GET", "PUT", "POST", "PATCH", "DELETE");
   private static final Pattern TAKES_KEY =
       Pattern.compile(
-          "/key/|/v1/keyspaces/[^/?]+/(keys|batch|txn|streams)|/v1/(locks|streams|consumers|sagas)");
+          "/key/|/v1/keyspaces/[^/?]+/(keys|batch|txn|streams|entities)|/v1/(locks|streams|consumers|sagas)");
 
   /** Makes a call about data. */
   static Call of(String method, String path, String body, Optional<Place> place) {

@@ -1,17 +1,24 @@
 package folkmoot.client;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import folkmoot.client.transport.Response;
 import folkmoot.client.transport.Transport;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Lets the embedded node make its client. It is no published API. */
+/** Lets the embedded node and the test kit make clients. It is no published API. */
 public final class Clients {
   private Clients() {}
 
   public static FolkmootClient over(Transport transport, Duration timeout, ObjectMapper mapper) {
     return DefaultClient.of(transport, new Threads(Optional.empty()), timeout, mapper);
+  }
+
+  /** Returns the exception of a call that has ended with this answer. */
+  public static FolkmootException failure(Response answer) {
+    FolkmootException failure = FolkmootException.of(answer);
+    return answer.status() == 504 ? failure.withUnknownOutcome() : failure;
   }
 
   /** Completes a future, as a callback of such a client, when its node is ready. */

@@ -17,12 +17,19 @@ public final class FolkmootException extends RuntimeException {
   private final int status;
   private final String code;
   private final Outcome outcome;
+  private final String reason;
 
   FolkmootException(int status, String code, String message, Outcome outcome, Throwable cause) {
+    this(status, code, message, outcome, cause, "");
+  }
+
+  private FolkmootException(
+      int status, String code, String message, Outcome outcome, Throwable cause, String reason) {
     super(message, cause);
     this.status = status;
     this.code = code;
     this.outcome = outcome;
+    this.reason = reason;
   }
 
   /** The client itself refuses a call. */
@@ -48,11 +55,13 @@ public final class FolkmootException extends RuntimeException {
         (error.isEmpty() ? "The status is " + response.status() : error)
             + (detail.isEmpty() ? "" : ": " + detail),
         Outcome.NOT_APPLIED,
-        null);
+        null,
+        body.text("reason"));
   }
 
   FolkmootException withUnknownOutcome() {
-    return new FolkmootException(status, code, super.getMessage(), Outcome.UNKNOWN, getCause());
+    return new FolkmootException(
+        status, code, super.getMessage(), Outcome.UNKNOWN, getCause(), reason);
   }
 
   /** Returns the HTTP status of the last answer; 0 if there was none. */
@@ -67,6 +76,14 @@ public final class FolkmootException extends RuntimeException {
    */
   public String code() {
     return code;
+  }
+
+  /**
+   * Returns the {@code reason} of the last answer, such as that for which an entity has rejected a
+   * command; else an empty text.
+   */
+  public String reason() {
+    return reason;
   }
 
   /** Returns the outcome of all attempts together. That of a read is {@code NOT_APPLIED}. */

@@ -1,6 +1,8 @@
 package folkmoot.client;
 
 import folkmoot.client.transport.Response;
+import folkmoot.entity.EntityRef;
+import folkmoot.entity.EntityType;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -233,6 +235,11 @@ public final class KeyspaceClient {
                     Set.of("event"))
                 .after(Long.toString(afterPosition)),
         event -> EventStream.event(Fields.of(event.data()), calls.values()));
+  }
+
+  /** Names an entity of a keyspace with {@code "content":"entities"}. It need not be created. */
+  public <C, S, R> EntityRef<C, S, R> entity(EntityType<C, S, R> type, String id) {
+    return new RemoteEntity<>(calls, name, type, Objects.requireNonNull(id, "id"));
   }
 
   private CrdtKey crdt(String key, String type) {

@@ -67,7 +67,7 @@ public record StoreClient(String self, ActorRef<Gateway.Command> gateway, Keyspa
   public void submit(
       String group, Operation operation, RequestOptions options, Consumer<Answer> answer) {
     SortedSet<String> open =
-        operation instanceof Operation.Write
+        operation instanceof Operation.Write || operation instanceof Operation.Ask
             ? options.token().without(group).provisional()
             : Collections.emptySortedSet();
     confirm(
@@ -105,7 +105,9 @@ public record StoreClient(String self, ActorRef<Gateway.Command> gateway, Keyspa
   private void send(
       String group, Operation operation, RequestOptions options, Consumer<Answer> answer) {
     boolean isInSession =
-        operation instanceof Operation.Query || operation instanceof Operation.Write;
+        operation instanceof Operation.Query
+            || operation instanceof Operation.Write
+            || operation instanceof Operation.Ask;
     gateway.tell(
         new Gateway.Submit(
             group,

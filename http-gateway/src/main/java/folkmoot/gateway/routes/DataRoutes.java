@@ -22,6 +22,7 @@ import folkmoot.gateway.routes.data.Offers;
 import folkmoot.gateway.routes.data.ScanRoute;
 import folkmoot.gateway.routes.data.TransactionRoute;
 import folkmoot.gateway.routes.data.WatchRoute;
+import folkmoot.gateway.routes.entities.EntityRoute;
 import folkmoot.gateway.routes.monitor.ReplicasRoute;
 import folkmoot.gateway.routes.services.ServiceRoutes;
 import folkmoot.protocol.catalog.Keyspace;
@@ -55,6 +56,7 @@ final class DataRoutes {
   private final CrdtRoute merging;
   private final EngineCallRoute calls;
   private final ServiceRoutes streams;
+  private final EntityRoute entities;
 
   /**
    * @param keyspaces asks the catalog for a keyspace that this node does not know yet
@@ -62,6 +64,7 @@ final class DataRoutes {
   DataRoutes(
       RouteDependencies shared, KeyspaceRoute keyspaces, StepGate gate, ServiceRoutes streams) {
     this.streams = streams;
+    this.entities = new EntityRoute(shared);
     GatewaySettings settings = shared.settings();
     StoreCalls gateway = shared.submitter();
     DataAnswers answers = shared.answers();
@@ -129,24 +132,15 @@ final class DataRoutes {
 
   private CompletionStage<HttpResponse> data(
       RequestInfo request, Body body, Route route, String rest) throws BadRequest {
-    Optional<Keyspace> ofStreams =
+    KeyspaceContent content =
         request
             .keyspace()
-            .filter(known -> KeyspaceContent.of(known.settings()) == KeyspaceContent.STREAMS);
-    if (route.needsKeyspaceOfStreams())
-      return streams.serveIn(
-          ofStreams.orElseThrow(
-              () ->
-                  BadRequest.bad(
-                      "This keyspace holds keys: streams need one with \"content\":\"streams\"",
-                      "not_offered")),
-          request,
-          body,
-          route,
-          rest);
-    if (ofStreams.isPresent())
-      throw BadRequest.bad(
-          "This keyspace holds streams: use the routes below its /streams", "internal_keyspace");
+            .map(known -> KeyspaceContent.of(known.settings()))
+            .orElse(KeyspaceContent.KEYS);
+    requireContent(route, content);
+    if (content == KeyspaceContent.STREAMS)
+      return streams.serveIn(request.keyspace().orElseThrow(), request, body, route, rest);
+    if (content == KeyspaceContent.ENTITIES) return entities.serve(request, body, route, rest);
     ReadLevel ofScans = ReadLevel.STRONG;
     if (request.keyspace().isPresent()) {
       EngineType type = offers.type(request.keyspace().get());
@@ -170,6 +164,21 @@ final class DataRoutes {
       case INCREMENT -> increments.serve(request, body, Route.firstSegment(rest));
       default -> key(request, body, rest, ReadLevel.STRONG);
     };
+  }
+
+  private static void requireContent(Route route, KeyspaceContent content) throws BadRequest {
+    KeyspaceContent needed =
+        route.needsKeyspaceOfStreams()
+            ? KeyspaceContent.STREAMS
+            : route.needsKeyspaceOfEntities() ? KeyspaceContent.ENTITIES : KeyspaceContent.KEYS;
+    if (needed == content) return;
+    String holds = "This keyspace holds " + content.label() + ": ";
+    throw needed == KeyspaceContent.KEYS
+        ? BadRequest.bad(
+            holds + "use the routes below its /" + content.label(), "internal_keyspace")
+        : BadRequest.bad(
+            holds + needed.label() + " need one with \"content\":\"" + needed.label() + "\"",
+            "not_offered");
   }
 
   private CompletionStage<HttpResponse> key(

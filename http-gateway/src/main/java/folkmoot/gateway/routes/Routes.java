@@ -151,6 +151,8 @@ final class Routes {
           KEYSPACE_SUBSCRIPTION,
           STREAM_KEY ->
           data.serve(request, text, route);
+      case ENTITY, ENTITY_COMMAND, ENTITY_TYPES, PARKED, PARKED_COMMAND, PARKED_RETRY ->
+          data.serve(request, text, route);
       case MULTI -> multi.serve(request, text);
       case EXPORT -> backups.export(request.reading());
       case IMPORT -> backups.load(request, text);

@@ -141,7 +141,13 @@ final class FakeMonitor implements Consumer<MonitorRequest> {
         1000,
         true,
         new NodeReport.Host(
-            1, Optional.of(DiskRoom.AMPLE), fast, fast, Optional.of(0), Optional.empty()),
+            1,
+            Optional.of(DiskRoom.AMPLE),
+            fast,
+            fast,
+            Optional.of(0),
+            Optional.empty(),
+            Optional.empty()),
         new NodeReport.Links(
             new TreeSet<>(),
             new TreeSet<>(),

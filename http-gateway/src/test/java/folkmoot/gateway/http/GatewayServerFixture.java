@@ -40,6 +40,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -132,6 +133,7 @@ final class GatewayServerFixture implements AutoCloseable {
                     ready ? Optional.of(monitor) : Optional.empty(),
                     () -> List.of("http://node-2:4000", "http://[::1]:4003"),
                     Optional::empty,
+                    TreeMap::new,
                     meters))
             .toCompletableFuture()
             .join();

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.apache.pekko.Done;
@@ -174,6 +175,7 @@ class NodeTest {
                               Optional.empty(),
                               List::of,
                               Optional::empty,
+                              TreeMap::new,
                               door.meters))
                       .toCompletableFuture()
                       .join())

@@ -51,6 +51,10 @@ final class ReplyNumbering {
     }
     if (reply instanceof ClientReply.EngineAnswer it)
       return new ClientReply.EngineAnswer(id, it.status(), it.headers(), it.json(), it.served());
+    if (reply instanceof ClientReply.EntityAnswer it) {
+      return new ClientReply.EntityAnswer(
+          id, it.status(), it.json(), it.repeated(), it.at(), it.served());
+    }
     if (reply instanceof ClientReply.NotLeader it) {
       return new ClientReply.NotLeader(id, it.served());
     }

@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * Where a node looks for the others.
@@ -26,6 +27,7 @@ import java.util.TreeSet;
  * @param httpPort of this node
  * @param joins true if this node must never found a cluster
  * @param plugins the strategies that plug-ins add to this node
+ * @param entities gives the versions of the types of entities at this node
  */
 public record BootstrapSettings(
     String address,
@@ -40,7 +42,8 @@ public record BootstrapSettings(
     Optional<String> publicKey,
     Optional<Integer> httpPort,
     boolean joins,
-    List<String> plugins) {
+    List<String> plugins,
+    Supplier<SortedMap<String, Integer>> entities) {
   public BootstrapSettings {
     configured = Collections.unmodifiableSortedSet(new TreeSet<>(configured));
     expectedIds = Collections.unmodifiableSortedMap(new TreeMap<>(expectedIds));

@@ -99,7 +99,8 @@ final class HelloSender {
             settings.httpPort(),
             identity.start().id(),
             Optional.empty(),
-            Optional.of(settings.plugins()));
+            Optional.of(settings.plugins()),
+            Optional.of(settings.entities().get()));
     transport.tell(new Transport.SendTo(address, speaks));
     transport.tell(new Transport.SendTo(address, hello));
     greeted.put(address, book.round());

@@ -104,6 +104,7 @@ public final class Monitor {
       PeerLiveness heartbeats,
       Supplier<Latencies> syncTimes,
       IntSupplier stuckSagas,
+      Supplier<NodeReport.Entities> entities,
       Supplier<Optional<String>> damage,
       Clock clock,
       Meters meters) {}

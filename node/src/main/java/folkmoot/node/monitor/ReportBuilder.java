@@ -118,7 +118,8 @@ final class ReportBuilder {
             node.syncTimes().get(),
             Latencies.sum(commits),
             Optional.of(node.stuckSagas().getAsInt()),
-            crdtPercent);
+            crdtPercent,
+            Optional.of(node.entities().get()));
     commits.clear();
     return new NodeReport(
         ++sequence,

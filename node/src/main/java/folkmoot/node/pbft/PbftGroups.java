@@ -6,12 +6,15 @@ import folkmoot.node.engine.GroupRedirector;
 import folkmoot.node.engine.UnavailableEngine;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.pbft.Epoch;
 import folkmoot.protocol.pbft.Exchange;
 import folkmoot.protocol.pbft.PbftMessage.Reply;
+import folkmoot.protocol.pbft.PbftRules;
+import folkmoot.protocol.pbft.RequestRule;
 import folkmoot.protocol.pbft.Signed;
 import folkmoot.protocol.pbft.SignedMessage;
 import java.util.HexFormat;
@@ -20,6 +23,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -44,6 +48,7 @@ final class PbftGroups {
   private final LocalReplicas replicas;
   private final String publicKey;
   private final SortedMap<String, ActorRef<PbftClient.Command>> clients = new TreeMap<>();
+  private final SortedSet<String> ofEntities = new TreeSet<>();
 
   /** The members that keep the node from being ready; other threads use it, too. */
   private final Set<String> catchingUp;
@@ -205,8 +210,21 @@ final class PbftGroups {
     for (String group : new TreeSet<>(clients.keySet())) {
       if (engine.directory().group(group).isEmpty()) context.stop(clients.remove(group));
     }
+    ofEntities.clear();
+    wanted
+        .settings()
+        .forEach(
+            (id, settings) -> {
+              if (KeyspaceContent.of(settings) == KeyspaceContent.ENTITIES) ofEntities.add(id);
+            });
     replicas.set(wanted.groups());
     return Behaviors.same();
+  }
+
+  private PbftRules rulesOf(Keyspace.Group group) {
+    return ofEntities.contains(group.id())
+        ? dependencies.rules().with(RequestRule.ofEntities())
+        : dependencies.rules();
   }
 
   private Behavior<PbftReplica.Command> replicaOf(Keyspace.Group group) {
@@ -220,7 +238,7 @@ final class PbftGroups {
             storage,
             engine.self().nodeId(),
             engine.node(),
-            dependencies.rules(),
+            rulesOf(group),
             engine.transport(),
             engine.journal(),
             (replica, replyTo) ->

@@ -38,6 +38,8 @@ record PendingOperation(ClientRequest request, long deadlineNanos) {
       for (Transaction.Step step : steps) {
         if (step instanceof Transaction.Step.Put put) bytes += put.value().length;
         if (step instanceof Transaction.Step.PutFor put) bytes += put.value().length;
+        if (step instanceof Transaction.Step.Append append)
+          bytes += append.events().stream().mapToLong(event -> event.length).sum();
       }
     }
     return bytes;

@@ -1,8 +1,10 @@
 package folkmoot.node.plugin;
 
 import com.typesafe.config.Config;
+import folkmoot.entity.EntityProvider;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineHost;
+import folkmoot.node.entity.EntityCode;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -10,11 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.jar.JarFile;
@@ -33,6 +37,8 @@ public final class Plugins {
   private final Consumer<String> problems;
   private final List<Plugin> found = new ArrayList<>();
 
+  private final List<EntityCode<?, ?, ?>> entities = new ArrayList<>();
+
   private Plugins(Config config, Consumer<String> problems) {
     this.config = config;
     this.problems = problems;
@@ -50,10 +56,13 @@ public final class Plugins {
    */
   public static Plugins find(Config config, Consumer<String> problems) {
     Plugins plugins = new Plugins(config, problems);
-    plugins.load("on the class path", Plugins.class.getClassLoader());
+    plugins.load("on the class path", Plugins.class.getClassLoader(), false);
     String folder = config.getString("folkmoot.plugins-dir").strip();
     if (!folder.isEmpty()) plugins.loadFolder(folder);
     plugins.removeClashes();
+    plugins.removeEntityClashes();
+    String example = config.getString("folkmoot.entities.example-jar").strip();
+    if (!example.isEmpty()) plugins.loadExample(Path.of(example));
     return plugins;
   }
 
@@ -66,6 +75,17 @@ public final class Plugins {
     }
     plugins.removeClashes();
     return plugins;
+  }
+
+  /** Adds types of entities. They take the place of found ones with their names. */
+  public Plugins with(List<EntityCode<?, ?, ?>> types) {
+    entities.removeIf(other -> types.stream().anyMatch(type -> type.name().equals(other.name())));
+    entities.addAll(types);
+    return this;
+  }
+
+  public List<EntityCode<?, ?, ?>> entities() {
+    return List.copyOf(entities);
   }
 
   public List<Plugin> all() {
@@ -99,7 +119,10 @@ public final class Plugins {
 
   private void loadFolder(String folder) {
     try (Stream<Path> files = Files.list(Path.of(folder))) {
-      files.filter(file -> file.toString().endsWith(".jar")).sorted().forEach(this::loadJar);
+      files
+          .filter(file -> file.toString().endsWith(".jar"))
+          .sorted()
+          .forEach(jar -> loadJar(jar, false));
     } catch (IOException | InvalidPathException unreadable) {
       problems.accept(
           "PLUGINS_DIR (folkmoot.plugins-dir) is no folder that can be read: " + folder);
@@ -107,8 +130,12 @@ public final class Plugins {
   }
 
   /** Each jar has its own class loader, so the libraries inside two jars do not clash. */
-  private void loadJar(Path jar) {
-    String services = "META-INF/services/" + EnginePlugin.class.getName();
+  private void loadJar(Path jar, boolean isExample) {
+    String services =
+        "META-INF/services/"
+            + EnginePlugin.class.getName()
+            + " or "
+            + EntityProvider.class.getName();
     try {
       new JarFile(jar.toFile()).close();
       URLClassLoader classes =
@@ -120,23 +147,55 @@ public final class Plugins {
               return classes.findResources(name);
             }
           };
-      int before = found.size();
-      if (load(jar.toString(), onlyItsServices) && found.size() == before)
+      int before = count();
+      if (load(jar.toString(), onlyItsServices, isExample) && count() == before)
         refuse(jar.toString(), "it names no class in " + services);
-      if (found.size() == before) classes.close();
+      if (count() == before) classes.close();
     } catch (IOException broken) {
       refuse(jar.toString(), "it cannot be read as a jar: " + broken.getMessage());
     }
   }
 
-  private boolean load(String source, ClassLoader loader) {
+  /** The user's types take the place of those of the example. */
+  private void loadExample(Path jar) {
+    List<EntityCode<?, ?, ?>> own = entities();
+    loadJar(jar, true);
+    with(own);
+  }
+
+  private int count() {
+    return found.size() + entities.size();
+  }
+
+  private boolean load(String source, ClassLoader loader, boolean isExample) {
     return attempt(
         source,
-        () ->
-            found.addAll(
-                ServiceLoader.load(EnginePlugin.class, loader).stream()
-                    .map(provider -> Plugin.of(source, provider.get(), config))
-                    .toList()));
+        () -> {
+          List<Plugin> engines =
+              ServiceLoader.load(EnginePlugin.class, loader).stream()
+                  .map(provider -> Plugin.of(source, provider.get(), config))
+                  .toList();
+          List<EntityCode<?, ?, ?>> types = new ArrayList<>();
+          for (EntityProvider provider : ServiceLoader.load(EntityProvider.class, loader))
+            provider
+                .types()
+                .forEach(
+                    type ->
+                        types.add(isExample ? new EntityCode<>(type) : EntityCode.checked(type)));
+          found.addAll(engines);
+          entities.addAll(types);
+        });
+  }
+
+  /** Two jars with one type may be two versions, of which the wrong one could be chosen. */
+  private void removeEntityClashes() {
+    List<String> names = entities.stream().map(EntityCode::name).toList();
+    for (String name : new TreeSet<>(names)) {
+      if (Collections.frequency(names, name) == 1) continue;
+      entities.removeIf(type -> type.name().equals(name));
+      problems.accept(
+          "the entity type " + name + " is not used: two plug-ins have it; remove one of them");
+    }
   }
 
   /** Neither of two is used: they may be two versions, and the wrong one could harm the data. */

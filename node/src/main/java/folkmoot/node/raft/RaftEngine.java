@@ -70,7 +70,7 @@ public final class RaftEngine implements Engine, KeepsStates {
   private record Shared(SnapshotThrottle throttle, Timeouts timeouts, PlannedLeaders leaders) {}
 
   // It only wakes subscriptions. A history this short is gone before a flush would write it.
-  private static final HistoryBounds HISTORY_OF_STREAMS = new HistoryBounds(4000, 1 << 20);
+  private static final HistoryBounds SHORT_HISTORY = new HistoryBounds(4000, 1 << 20);
 
   private final Dependencies dependencies;
   private final CacheBudget logCacheBudget;
@@ -188,15 +188,9 @@ public final class RaftEngine implements Engine, KeepsStates {
 
   private RaftSettings.Memory memoryOf(Keyspace.Group group, EngineContext context) {
     RaftSettings.Memory usual = dependencies.settings().memory();
-    return context
-        .directory()
-        .find(Keyspace.nameOf(group.id()))
-        .filter(keyspace -> KeyspaceContent.of(keyspace.settings()) == KeyspaceContent.STREAMS)
-        .map(
-            streams ->
-                new RaftSettings.Memory(
-                    usual.idempotencyKeys(), usual.sessions(), HISTORY_OF_STREAMS))
-        .orElse(usual);
+    return context.directory().content(group.id()) == KeyspaceContent.KEYS
+        ? usual
+        : new RaftSettings.Memory(usual.idempotencyKeys(), usual.sessions(), SHORT_HISTORY);
   }
 
   private ActorRef<StateMachine.Command> spawnStateMachine(

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import folkmoot.crdt.update.Limits;
 import folkmoot.gateway.server.ConnectionLimit;
 import folkmoot.node.crdt.CrdtSettings;
+import folkmoot.node.entity.EntitySettings;
 import folkmoot.node.journal.JournalSettings;
 import folkmoot.node.raft.RaftEngine;
 import folkmoot.node.scrub.ScrubSettings;
@@ -49,6 +50,7 @@ public record NodeSettings(
     WatchSettings watch,
     CrdtSettings crdt,
     ScrubSettings scrub,
+    EntitySettings entities,
     Optional<Thresholds> monitor,
     boolean faults,
     boolean eventLoop,
@@ -86,6 +88,10 @@ public record NodeSettings(
             Setting.of(folkmoot, "scrub.interval")
                 .durationOrOff(Duration.ofSeconds(1), Duration.ofDays(7)),
             Setting.of(folkmoot, "scrub.rate").bytes(1 << 20, 1 << 30)),
+        new EntitySettings(
+            Setting.of(folkmoot, "entities.handler-timeout")
+                .duration(Duration.ofMillis(100), Duration.ofMinutes(1)),
+            Setting.of(folkmoot, "entities.max-backlog").count(1, 100_000_000)),
         monitor(folkmoot),
         Setting.of(folkmoot, "faults.enabled", "FAULTS_ENABLED").flag(),
         eventLoop(Setting.of(folkmoot, "event-loop")),

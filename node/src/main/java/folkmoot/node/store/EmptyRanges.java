@@ -2,14 +2,16 @@ package folkmoot.node.store;
 
 import java.util.Arrays;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 
 /**
  * Remembers a few ranges of keys without a record. A scan that begins in one need not step over the
  * tombstones in it, as the read of a trimmed stream would. The ranges do not overlap.
  */
 final class EmptyRanges {
-  private static final int MOST = 32;
+  private static final int MOST = 512;
 
   /** The key after each range, by its first key. */
   private final TreeMap<byte[], byte[]> ends = new TreeMap<>(Arrays::compareUnsigned);
@@ -28,9 +30,13 @@ final class EmptyRanges {
     Map.Entry<byte[], byte[]> before = ends.floorEntry(from);
     boolean joins = before != null && Arrays.compareUnsigned(from, before.getValue()) <= 0;
     byte[] first = joins ? before.getKey() : from;
-    ends.subMap(first, next).clear();
+    SortedMap<byte[], byte[]> covered = ends.subMap(first, next);
+    // A scan with a bound may have stopped inside of a known range.
+    byte[] end =
+        covered.values().stream().reduce(next, BinaryOperator.maxBy(Arrays::compareUnsigned));
+    covered.clear();
     if (ends.size() == MOST) ends.clear();
-    ends.put(first, next);
+    ends.put(first, end);
   }
 
   /** This key has a record now. */

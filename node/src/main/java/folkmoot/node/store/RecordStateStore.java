@@ -53,6 +53,11 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
   /** The content from a key on. */
   abstract RecordCursor from(byte[] key);
 
+  /** Returns the records from a key on. It may leave out those from {@code upper} on. */
+  RecordCursor between(byte[] lower, byte[] upper) {
+    return from(lower);
+  }
+
   /** Returns the records up to a key, in descending order. */
   abstract RecordCursor downFrom(byte[] key);
 
@@ -209,7 +214,7 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
     byte[] upper = RecordLayout.userKey(range.upper());
     long bytes = 0;
     int found = 0;
-    try (RecordCursor records = range.reverse() ? downFrom(upper) : from(lower)) {
+    try (RecordCursor records = range.reverse() ? downFrom(upper) : between(lower, upper)) {
       while (records.next()) {
         byte[] key = records.key();
         if (range.reverse() && Arrays.equals(key, upper)) continue;

@@ -1,5 +1,7 @@
 package folkmoot.node.store;
 
+import java.util.List;
+import org.rocksdb.AbstractNativeReference;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
@@ -7,6 +9,7 @@ import org.rocksdb.RocksIterator;
 final class RocksCursor implements RecordCursor {
   private final RocksIterator records;
   private final boolean descends;
+  private List<AbstractNativeReference> alsoClosed = List.of();
   private boolean begun;
 
   /** Takes the iterator over, and closes it. */
@@ -14,6 +17,12 @@ final class RocksCursor implements RecordCursor {
     this.records = records;
     this.descends = descends;
     seek(from);
+  }
+
+  /** Takes over what the iterator needs while it is open. */
+  RocksCursor closing(AbstractNativeReference... needed) {
+    alsoClosed = List.of(needed);
+    return this;
   }
 
   @Override
@@ -51,5 +60,6 @@ final class RocksCursor implements RecordCursor {
   @Override
   public void close() {
     records.close();
+    alsoClosed.forEach(AbstractNativeReference::close);
   }
 }

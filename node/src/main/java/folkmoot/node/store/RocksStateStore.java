@@ -16,6 +16,7 @@ import org.rocksdb.ReadTier;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import org.rocksdb.Slice;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
@@ -209,8 +210,27 @@ final class RocksStateStore extends RecordStateStore {
   RecordCursor from(byte[] key) {
     RocksIterator records = database.newIterator(family, scanning);
     RocksCursor stored = new RocksCursor(records, empty.skip(key), false);
-    if (own.garbage().tombstones() >= MANY_TOMBSTONES) rememberGap(key, records);
+    if (hasManyTombstones()) rememberGap(key, records, AFTER_ALL);
     return buffer.over(stored, key);
+  }
+
+  /**
+   * Without a bound, the search for the key after the last one steps over the tombstones of other
+   * ranges.
+   */
+  @Override
+  RecordCursor between(byte[] lower, byte[] upper) {
+    if (!hasManyTombstones()) return from(lower);
+    Slice bound = new Slice(upper);
+    ReadOptions bounded = new ReadOptions(scanning).setIterateUpperBound(bound);
+    RocksIterator records = database.newIterator(family, bounded);
+    RocksCursor stored = new RocksCursor(records, empty.skip(lower), false).closing(bounded, bound);
+    rememberGap(lower, records, upper);
+    return buffer.over(stored, lower);
+  }
+
+  private boolean hasManyTombstones() {
+    return own.garbage().tombstones() >= MANY_TOMBSTONES;
   }
 
   @Override
@@ -221,10 +241,10 @@ final class RocksStateStore extends RecordStateStore {
         (one, other) -> Arrays.compareUnsigned(other, one));
   }
 
-  private void rememberGap(byte[] from, RocksIterator sought) {
+  private void rememberGap(byte[] from, RocksIterator sought, byte[] end) {
     try {
       sought.status();
-      empty.add(from, sought.isValid() ? sought.key() : AFTER_ALL);
+      empty.add(from, sought.isValid() ? sought.key() : end);
     } catch (RocksDBException failed) {
       sought.close();
       throw RocksFailure.of("cannot scan", failed);

@@ -7,6 +7,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigResolveOptions;
 import folkmoot.node.crdt.CrdtSettings;
+import folkmoot.node.entity.EntitySettings;
 import folkmoot.node.journal.JournalSettings;
 import folkmoot.node.raft.RaftEngine;
 import folkmoot.node.raft.RaftSettings.Limits;
@@ -80,6 +81,7 @@ class NodeSettingsTest {
                 WatchSettings.DEFAULT,
                 CrdtSettings.DEFAULT,
                 new ScrubSettings(Optional.of(Duration.ofDays(1)), 16 << 20),
+                new EntitySettings(Duration.ofSeconds(1), 100_000),
                 Optional.of(
                     new Thresholds(
                         Duration.ofSeconds(1),

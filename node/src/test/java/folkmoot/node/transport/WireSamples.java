@@ -111,7 +111,8 @@ final class WireSamples {
             Optional.of(80),
             Optional.of(-1L),
             Optional.of(new Start("e", 3, Optional.of(4L))),
-            Optional.of(List.of("mirror"))));
+            Optional.of(List.of("mirror")),
+            Optional.of(new TreeMap<>(Map.of("account", 2)))));
     operations().forEach(it -> all.add(request(it)));
     faults().forEach(all::add);
     all.add(nodeReport());
@@ -317,6 +318,14 @@ final class WireSamples {
         new Operation.Inspect("ä"),
         new Operation.EngineCall(
             "put", "schlüssel", new TreeMap<>(Map.of("r", "größe")), bytes(100), true),
+        new Operation.Ask(
+            "account",
+            "änn",
+            "Deposit",
+            bytes(100),
+            new IdempotencyKey(new Digest(1, -1), new Digest(2, 3)),
+            60_000,
+            1),
         new Operation.Describe(100));
   }
 
@@ -420,6 +429,7 @@ final class WireSamples {
         new ClientReply.Inspected(42, Optional.empty(), new Digest(0, -1), SERVED),
         new ClientReply.EngineAnswer(
             42, 200, new TreeMap<>(Map.of("X-Context", "a")), bytes(100), SERVED),
+        new ClientReply.EntityAnswer(42, 200, bytes(100), true, new Point(1, 2), SERVED),
         new ClientReply.NotLeader(42, SERVED),
         new ClientReply.Unavailable(42, "no majority is heard", SERVED),
         new ClientReply.Unknown(42, "stepped down", SERVED),
@@ -474,7 +484,13 @@ final class WireSamples {
         1000,
         true,
         new NodeReport.Host(
-            5, Optional.of(DiskRoom.LOW), some, Latencies.NONE, Optional.of(2), Optional.of(81)),
+            5,
+            Optional.of(DiskRoom.LOW),
+            some,
+            Latencies.NONE,
+            Optional.of(2),
+            Optional.of(81),
+            Optional.of(new NodeReport.Entities(3, List.of("account")))),
         new NodeReport.Links(
             new TreeSet<>(List.of("n2")),
             new TreeSet<>(),

@@ -1,5 +1,6 @@
 package folkmoot.protocol.catalog;
 
+import folkmoot.protocol.Release;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -10,45 +11,68 @@ public enum KeyspaceContent {
   KEYS,
 
   /** Event streams, and keys that belong to a stream. */
-  STREAMS;
+  STREAMS,
+
+  /** The states, timers and messages of entities. */
+  ENTITIES;
 
   /** The name of the setting. A keyspace stores it only if it is not the default. */
   public static final String OPTION = "content";
 
   /** Earlier releases would serve the records of streams as keys. */
-  public static final int STREAMS_LEVEL = 10;
+  private static final int STREAMS_LEVEL = 10;
+
+  private static final int ENTITIES_LEVEL = 11;
 
   public static KeyspaceContent of(KeyspaceSettings settings) {
     return of(settings.options().getOrDefault(OPTION, ""));
   }
 
   public static KeyspaceContent of(String label) {
-    return label.equals("streams") ? STREAMS : KEYS;
+    return switch (label) {
+      case "streams" -> STREAMS;
+      case "entities" -> ENTITIES;
+      default -> KEYS;
+    };
+  }
+
+  /** Returns the level that all nodes need for such a keyspace. */
+  public int level() {
+    return switch (this) {
+      case KEYS -> Release.FIRST_LEVEL;
+      case STREAMS -> STREAMS_LEVEL;
+      case ENTITIES -> ENTITIES_LEVEL;
+    };
   }
 
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Returns the settings without the default, and with the write concern that streams have. */
+  /**
+   * Returns the settings without the default, and with the write concern that streams and entities
+   * have.
+   */
   public static KeyspaceSettings complete(KeyspaceSettings settings) {
     SortedMap<String, String> stored = new TreeMap<>(settings.options());
     stored.remove(OPTION, KEYS.label());
-    boolean needsConcern = of(settings) == STREAMS && settings.concern().isEmpty();
+    boolean needsConcern = of(settings) != KEYS && settings.concern().isEmpty();
     return (needsConcern ? settings.withConcern("majority") : settings).withOptions(stored);
   }
 
   public static Optional<InvalidSetting> check(KeyspaceSettings settings) {
     if (!settings.options().containsKey(OPTION)) return Optional.empty();
-    if (of(settings) == KEYS) return invalid(OPTION, "is keys or streams");
-    if (Integer.bitCount(settings.partitions()) != 1)
+    KeyspaceContent content = of(settings);
+    if (content == KEYS) return invalid(OPTION, "is keys, streams or entities");
+    if (content == STREAMS && Integer.bitCount(settings.partitions()) != 1)
       return invalid("partitions", "is a power of two for streams");
     if (settings.options().containsKey(Partitioning.OPTION))
       return invalid(
-          Partitioning.OPTION, "is not allowed for streams, whose names choose their partitions");
+          Partitioning.OPTION,
+          "is not allowed for " + content.label() + ", whose names choose their partitions");
     return settings.concern().equals(Optional.of("majority"))
         ? Optional.empty()
-        : invalid("w", "is majority for streams");
+        : invalid("w", "is majority for " + content.label());
   }
 
   private static Optional<InvalidSetting> invalid(String field, String reason) {

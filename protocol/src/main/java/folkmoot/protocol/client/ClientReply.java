@@ -32,6 +32,7 @@ import java.util.TreeMap;
   @JsonSubTypes.Type(value = ClientReply.MergedPage.class, name = "merged-page"),
   @JsonSubTypes.Type(value = ClientReply.Inspected.class, name = "inspected"),
   @JsonSubTypes.Type(value = ClientReply.EngineAnswer.class, name = "engine-answer"),
+  @JsonSubTypes.Type(value = ClientReply.EntityAnswer.class, name = "entity-answer"),
   @JsonSubTypes.Type(value = ClientReply.NotLeader.class, name = "not-leader"),
   @JsonSubTypes.Type(value = ClientReply.Unavailable.class, name = "unavailable"),
   @JsonSubTypes.Type(value = ClientReply.DiskFull.class, name = "disk-full"),
@@ -55,6 +56,7 @@ public sealed interface ClientReply
         ClientReply.MergedPage,
         ClientReply.Inspected,
         ClientReply.EngineAnswer,
+        ClientReply.EntityAnswer,
         ClientReply.NotLeader,
         ClientReply.Unavailable,
         ClientReply.DiskFull,
@@ -350,6 +352,18 @@ public sealed interface ClientReply
     }
   }
 
+  /**
+   * The committed answer to an {@link Operation.Ask}: a reply, a rejection or a failure.
+   *
+   * @param status of the HTTP response
+   * @param json its body, in UTF-8
+   * @param repeated true if an earlier attempt has committed it
+   * @param at an entry at or after its commit
+   */
+  record EntityAnswer(
+      long requestId, int status, byte[] json, boolean repeated, Point at, Served served)
+      implements ClientReply {}
+
   /** Not done, nothing applied: ask the leader, if one is known. */
   record NotLeader(long requestId, Served served) implements ClientReply {}
 
@@ -429,6 +443,7 @@ public sealed interface ClientReply
     if (this instanceof Page page) return page.given().at();
     if (this instanceof Counted counted) return counted.at();
     if (this instanceof Ran ran) return ran.at();
+    if (this instanceof EntityAnswer answer) return answer.at();
     return this instanceof Undone undone ? undone.at() : Point.NONE;
   }
 

@@ -38,13 +38,17 @@ import java.util.TreeMap;
   @JsonSubTypes.Type(value = Operation.ScanMerged.class, name = "scan-merged"),
   @JsonSubTypes.Type(value = Operation.Inspect.class, name = "inspect"),
   @JsonSubTypes.Type(value = Operation.EngineCall.class, name = "engine-call"),
+  @JsonSubTypes.Type(value = Operation.Ask.class, name = "ask"),
   @JsonSubTypes.Type(value = Operation.Describe.class, name = "describe")
 })
 public sealed interface Operation {
   /** True of what may have changed something once it was sent, whatever becomes of its answer. */
   @JsonIgnore
   default boolean changes() {
-    return this instanceof Write || this instanceof Merge || this instanceof DeleteMerged;
+    return this instanceof Write
+        || this instanceof Merge
+        || this instanceof DeleteMerged
+        || this instanceof Ask;
   }
 
   /** An operation that changes nothing, and is served by one replica. */
@@ -266,6 +270,26 @@ public sealed interface Operation {
       return mayChange;
     }
   }
+
+  /**
+   * Gives a command to an entity. It goes to the host of the entity, not to an engine. It may be
+   * repeated without a session, since its receipt is stored with its effect.
+   *
+   * @param command the simple name of its record
+   * @param body JSON in UTF-8
+   * @param key is the same for all attempts
+   * @param rememberMillis how long its receipt lives
+   * @param firstSentMillis when the first attempt was made, at the earliest
+   */
+  record Ask(
+      String type,
+      String id,
+      String command,
+      byte[] body,
+      IdempotencyKey key,
+      long rememberMillis,
+      long firstSentMillis)
+      implements Operation {}
 
   /**
    * Asks the replica of this node about itself; never forwarded.

@@ -1,10 +1,12 @@
 package folkmoot.protocol.membership;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.wire.WireMessage;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.regex.Pattern;
 
 /**
@@ -21,6 +23,8 @@ import java.util.regex.Pattern;
  * @param startId see {@link Start#id}
  * @param heard the latest start that the sender has heard at the address of the receiver
  * @param plugins the strategies that plug-ins add to the sender
+ * @param entities the versions of its types of entities, by their names; 0 for one whose workers
+ *     are stuck
  */
 public record Speaks(
     String diskId,
@@ -31,7 +35,8 @@ public record Speaks(
     Optional<Integer> httpPort,
     Optional<Long> startId,
     Optional<Start> heard,
-    Optional<List<String>> plugins)
+    Optional<List<String>> plugins,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<SortedMap<String, Integer>> entities)
     implements WireMessage {
   /** The channel on which a node expects it. */
   public static final String CHANNEL = "speaks";
@@ -76,7 +81,16 @@ public record Speaks(
       Optional<Long> startId,
       Optional<Start> heard) {
     this(
-        diskId, incarnation, level, release, publicKey, httpPort, startId, heard, Optional.empty());
+        diskId,
+        incarnation,
+        level,
+        release,
+        publicKey,
+        httpPort,
+        startId,
+        heard,
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** Returns the start of the sender. */
@@ -86,7 +100,16 @@ public record Speaks(
 
   public Speaks withHeard(Optional<Start> ofReceiver) {
     return new Speaks(
-        diskId, incarnation, level, release, publicKey, httpPort, startId, ofReceiver, plugins);
+        diskId,
+        incarnation,
+        level,
+        release,
+        publicKey,
+        httpPort,
+        startId,
+        ofReceiver,
+        plugins,
+        entities);
   }
 
   @Override

@@ -318,6 +318,20 @@ final class Diagnosis {
         "Read their errors with moot saga list --state stuck. Repair the cause, then use moot saga resolve.");
   }
 
+  RunbookStep stuckEntityHosts() {
+    return ofAlert(
+        "stuck handlers",
+        AlertType.ENTITY_HOST_STUCK,
+        "Find the loop or the wait in a thread dump, correct the handler, and restart the node.");
+  }
+
+  RunbookStep parkedCommands() {
+    return ofAlert(
+        "parked commands",
+        AlertType.ENTITY_PARKED,
+        "Read their errors with moot entity parked. Correct the handler, then retry or delete them.");
+  }
+
   private Alert alert(AlertType type) {
     return assessment.alerts().get(type);
   }

@@ -72,6 +72,8 @@ final class Measurements {
       case SLOW_WRITES -> slowest(seen, "writes", report -> operations(report, true));
       case SLOW_CONSENSUS -> slowest(seen, "commits", report -> List.of(report.host().consensus()));
       case SAGA_STUCK -> stuckSagas();
+      case ENTITY_HOST_STUCK -> stuckEntityHosts();
+      case ENTITY_PARKED -> parkedCommands();
       case HOT_KEY -> hotKey();
     };
   }
@@ -157,6 +159,40 @@ final class Measurements {
         stuck
             + (stuck == 1 ? " saga waits" : " sagas wait")
             + " for an operator, because a compensation has failed.");
+  }
+
+  private Measurement stuckEntityHosts() {
+    List<String> stuck = new ArrayList<>();
+    reports.forEach(
+        (node, report) ->
+            report
+                .host()
+                .entities()
+                .ifPresent(
+                    entities ->
+                        entities.stuckTypes().forEach(type -> stuck.add(type + " at " + node))));
+    return new Measurement(
+        stuck.size(),
+        stuck.isEmpty()
+            ? "No type of entities is stuck."
+            : "Handlers do not end, so these types no longer run: " + Phrases.list(stuck) + ".");
+  }
+
+  /** All members of a PBFT group count the same commands, so the counts are not added. */
+  private Measurement parkedCommands() {
+    int parked =
+        reports.values().stream()
+            .flatMap(report -> report.host().entities().stream())
+            .mapToInt(NodeReport.Entities::parked)
+            .max()
+            .orElse(0);
+    return new Measurement(
+        parked,
+        parked == 0
+            ? "No command of an entity is parked."
+            : "Messages or timers of entities have failed, and are parked: at least "
+                + parked
+                + ".");
   }
 
   private Measurement lag() {

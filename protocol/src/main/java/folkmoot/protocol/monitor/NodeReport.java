@@ -51,6 +51,7 @@ public record NodeReport(
    * @param consensus the times from proposal to commit in all its groups since the last report
    * @param stuckSagas 0 unless this node coordinates the sagas; empty below level 6
    * @param crdtPercent of their memory budget that the CRDT values take; empty below level 7
+   * @param entities empty below level 11
    */
   public record Host(
       long uptimeMs,
@@ -58,7 +59,20 @@ public record NodeReport(
       Latencies fsync,
       Latencies consensus,
       Optional<Integer> stuckSagas,
-      Optional<Integer> crdtPercent) {}
+      Optional<Integer> crdtPercent,
+      Optional<Entities> entities) {}
+
+  /**
+   * Describes what is wrong with entities.
+   *
+   * @param parked commands in the partitions that this node looks after
+   * @param stuckTypes those that it no longer offers
+   */
+  public record Entities(int parked, List<String> stuckTypes) {
+    public Entities {
+      stuckTypes = List.copyOf(stuckTypes);
+    }
+  }
 
   /**
    * Describes the links to other nodes.

@@ -2,12 +2,14 @@ package folkmoot.protocol.pbft;
 
 import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.once.Turn;
 import folkmoot.protocol.pbft.PbftMessage.Request;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.store.StoreCommandCodec;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Decides whether members execute a request. The client checks its own requests by the same rule
@@ -23,6 +25,15 @@ public interface RequestRule {
    * executed twice changes nothing the second time.
    */
   static RequestRule strict() {
+    return withAppends(0);
+  }
+
+  /** The same for a keyspace of entities, whose messages are events of streams. */
+  static RequestRule ofEntities() {
+    return withAppends(EntityLimits.APPENDS);
+  }
+
+  private static RequestRule withAppends(int mostEvents) {
     return (client, request) -> {
       if (request.operations().isEmpty()) return Optional.of("it has no operation");
       if (request.operations().size() > PbftLimits.OPERATIONS)
@@ -34,7 +45,7 @@ public interface RequestRule {
           commandBytes += write.command().length;
           Optional<StoreCommand> command = decode(write);
           if (command.isEmpty()) return Optional.of("it has an unreadable write");
-          Optional<String> objection = objection(client, command.get());
+          Optional<String> objection = objection(client, command.get(), mostEvents);
           if (objection.isPresent()) return objection;
           resultBytes += resultBytes(command.get());
         } else if (operation instanceof ClientOperation.Scan scan) {
@@ -69,7 +80,7 @@ public interface RequestRule {
         : 0;
   }
 
-  private static Optional<String> objection(String client, StoreCommand command) {
+  private static Optional<String> objection(String client, StoreCommand command, int mostEvents) {
     if (command instanceof StoreCommand.OpenSession open)
       return open.equals(new StoreCommand.OpenSession(PbftLimits.SESSIONS, Optional.of(client)))
           ? Optional.empty()
@@ -81,14 +92,24 @@ public interface RequestRule {
       return Optional.of("too many writes of the session are awaited");
     if (once.keyed().filter(key -> !key.keeping().equals(PbftLimits.IDEMPOTENCY_KEYS)).isPresent())
       return Optional.of("an idempotency key is to be remembered for another time");
-    // An append stores the name of its stream with each event, so a small request can be huge.
     if (once.change() instanceof StoreCommand.Transact transact
-        && Stream.of(true, false)
-            .flatMap(side -> transact.transaction().steps(side).stream())
-            .anyMatch(Transaction.Step.Append.class::isInstance))
+        && !mayAppend(transact.transaction(), mostEvents))
       return Optional.of("it appends to a stream");
     return once.change() instanceof StoreCommand.After
         ? Optional.of("a write depends on another group")
         : Optional.empty();
+  }
+
+  /** An append stores the name of its stream with each event, so a small request can be huge. */
+  private static boolean mayAppend(Transaction transaction, int mostEvents) {
+    int mostNameBytes = 80;
+    long events = 0;
+    for (boolean side : List.of(true, false))
+      for (Transaction.Step step : transaction.steps(side)) {
+        if (!(step instanceof Transaction.Step.Append append)) continue;
+        if (append.key().getBytes(StandardCharsets.UTF_8).length > mostNameBytes) return false;
+        events += Math.max(1, append.events().size());
+      }
+    return events <= mostEvents;
   }
 }

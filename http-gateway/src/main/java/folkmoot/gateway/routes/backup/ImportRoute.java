@@ -22,6 +22,8 @@ import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.data.VersionRule;
+import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.saga.SagaCodec;
 import folkmoot.protocol.saga.SagaStore;
 import folkmoot.protocol.saga.StepMarkerRule;
@@ -133,6 +135,9 @@ public record ImportRoute(PartitionRequest request) {
       if (key.startsWith(SagaStore.STEPS)) SagaCodec.steps(record.value());
     } else if (KeyspaceContent.of(request.keyspace().settings()) == KeyspaceContent.STREAMS) {
       checkOfStreams(record);
+    } else if (KeyspaceContent.of(request.keyspace().settings()) == KeyspaceContent.ENTITIES) {
+      if (Stored.read(() -> EntityKeys.check(key, record.value())).isEmpty())
+        throw invalid("a record is none of a keyspace of entities");
     } else if (request.keyspace().groupOf(key) != request.group()) {
       throw invalid("a key belongs to another partition");
     } else {

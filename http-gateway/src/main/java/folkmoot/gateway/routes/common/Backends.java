@@ -9,6 +9,7 @@ import folkmoot.protocol.client.FaultRequest;
 import folkmoot.protocol.client.WatchRequest;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -22,6 +23,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  * @param monitor of the node, unless it is turned off
  * @param peerUrls the HTTP addresses of the other nodes, to which the dashboard may connect
  * @param notMember says how to add this node while it is no member of its cluster
+ * @param entityTypes gives the versions at the nodes that answer, by type and then by node
  * @param meters where the parts of the node report
  */
 public record Backends(
@@ -32,6 +34,7 @@ public record Backends(
     Optional<Consumer<MonitorRequest>> monitor,
     Supplier<List<String>> peerUrls,
     Supplier<Optional<String>> notMember,
+    Supplier<SortedMap<String, SortedMap<String, Integer>>> entityTypes,
     PrometheusMeters meters) {
   public KeyspaceCache keyspaces() {
     return store.keyspaces();

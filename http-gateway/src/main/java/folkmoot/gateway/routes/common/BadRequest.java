@@ -2,6 +2,7 @@ package folkmoot.gateway.routes.common;
 
 import folkmoot.gateway.json.InvalidJson;
 import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.entity.EntityRefusals;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -60,6 +61,7 @@ public final class BadRequest extends Exception {
   /** As an engine says it. */
   public static BadRequest of(ClientReply.Refused refused) {
     int status = refused.code().equals(ClientReply.Refused.TOO_LARGE) ? 413 : 400;
+    if (refused.code().equals(EntityRefusals.UNKNOWN_TYPE)) status = 404;
     return new BadRequest(status, refused.reason(), refused.code());
   }
 

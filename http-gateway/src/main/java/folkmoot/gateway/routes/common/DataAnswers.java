@@ -11,6 +11,7 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.data.Precondition;
 import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.once.Keyed;
 import java.util.ArrayList;
 import java.util.List;
@@ -157,7 +158,8 @@ public final class DataAnswers {
   }
 
   /**
-   * Returns the headers for the answer to a read, a scan or a transaction; empty if it has failed.
+   * Returns the headers for the answer to a read, a scan, a transaction or a command; empty if it
+   * has failed.
    */
   public Optional<List<HttpHeader>> headersOfSuccess(RequestInfo request, Answer answer) {
     ClientReply reply = reply(answer);
@@ -167,6 +169,8 @@ public final class DataAnswers {
       return Optional.of(served(request, answer, absent.served(), absent.given()));
     if (reply instanceof ClientReply.Page page)
       return Optional.of(served(request, answer, page.served(), page.given()));
+    if (reply instanceof ClientReply.EntityAnswer told)
+      return Optional.of(replayed(served(request, answer, told.served()), told.repeated()));
     if (reply instanceof ClientReply.Ran ran)
       return Optional.of(
           replayed(served(request, answer, ran.served()), ran.firstLeader().isPresent()));
@@ -279,6 +283,7 @@ public final class DataAnswers {
   }
 
   private static String code(Answer.CannotServe no) {
+    if (EntityRefusals.isNoHost(no.reason())) return "no_entity_host";
     return no.reason().equals(ClientReply.DiskFull.REASON) ? "disk_full" : "unavailable";
   }
 

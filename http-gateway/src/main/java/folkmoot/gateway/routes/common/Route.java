@@ -37,6 +37,13 @@ public enum Route {
       "/v1/keyspaces/{keyspace}/streams/{id}/keys/{key}",
       "GET, HEAD, PUT, DELETE, OPTIONS",
       Right.DATA),
+  ENTITY("/v1/keyspaces/{keyspace}/entities/{type}/{id}", "GET, HEAD, OPTIONS", Right.DATA),
+  ENTITY_COMMAND(
+      "/v1/keyspaces/{keyspace}/entities/{type}/{id}/{command}", "POST, OPTIONS", Right.DATA),
+  ENTITY_TYPES("/v1/keyspaces/{keyspace}/entity-types", "GET, HEAD, OPTIONS", Right.DATA),
+  PARKED("/v1/keyspaces/{keyspace}/parked", "GET, HEAD, OPTIONS", Right.DATA),
+  PARKED_COMMAND("/v1/keyspaces/{keyspace}/parked/{id}", "DELETE, OPTIONS", Right.KEYSPACE_ADMIN),
+  PARKED_RETRY("/v1/keyspaces/{keyspace}/parked/{id}/retry", "POST, OPTIONS", Right.KEYSPACE_ADMIN),
   LOCKS("/v1/locks", "GET, HEAD, OPTIONS", Right.DATA),
   LOCK_WATCH("/v1/locks/{name}/watch", "GET, HEAD, OPTIONS", Right.DATA),
   STREAMS("/v1/streams", "GET, HEAD, OPTIONS", Right.DATA),
@@ -126,6 +133,7 @@ public enum Route {
         || this == EXPORT
         || this == IMPORT
         || needsKeyspaceOfStreams()
+        || needsKeyspaceOfEntities()
         || isService();
   }
 
@@ -134,6 +142,13 @@ public enum Route {
         || this == KEYSPACE_STREAM_SUBSCRIPTION
         || this == KEYSPACE_SUBSCRIPTION
         || this == STREAM_KEY;
+  }
+
+  public boolean needsKeyspaceOfEntities() {
+    return switch (this) {
+      case ENTITY, ENTITY_COMMAND, ENTITY_TYPES, PARKED, PARKED_COMMAND, PARKED_RETRY -> true;
+      default -> false;
+    };
   }
 
   private boolean isService() {
@@ -191,7 +206,8 @@ public enum Route {
   boolean operatesCluster() {
     return switch (this) {
       case NODES, NODE, DISK, RECOVERY, FAULTS, FAULT, RUNBOOK, EXPORT, IMPORT, VERIFY -> true;
-      case SAGAS, SAGA, SAGA_CANCEL, SAGA_RESOLVE -> true;
+      case SAGAS, SAGA, SAGA_CANCEL, SAGA_RESOLVE, PARKED_COMMAND, PARKED_RETRY -> true;
+      case ENTITY, ENTITY_COMMAND, ENTITY_TYPES, PARKED -> false;
       case LOCKS,
           LOCK_WATCH,
           STREAMS,
@@ -314,8 +330,18 @@ public enum Route {
       case "/export" -> EXPORT;
       case "/import" -> IMPORT;
       case "/verify" -> VERIFY;
-      default -> OTHER;
+      case "/entity-types" -> ENTITY_TYPES;
+      case "/parked" -> PARKED;
+      default -> ofEntities(path.substring(afterName + 1).split("/", -1));
     };
+  }
+
+  private static Route ofEntities(String[] segments) {
+    if (segments[0].equals("entities"))
+      return segments.length == 3 ? ENTITY : segments.length == 4 ? ENTITY_COMMAND : OTHER;
+    if (!segments[0].equals("parked")) return OTHER;
+    if (segments.length == 2) return PARKED_COMMAND;
+    return segments.length == 3 && segments[2].equals("retry") ? PARKED_RETRY : OTHER;
   }
 
   private static Route ofStream(String rest) {

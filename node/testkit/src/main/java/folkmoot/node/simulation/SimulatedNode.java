@@ -116,7 +116,8 @@ final class SimulatedNode implements NodeActors.Guardian {
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        Optional.of(actors.keyspaces.types().names()));
+        Optional.of(actors.keyspaces.types().names()),
+        actors.entities().map(entities -> entities.table().own()));
   }
 
   @Override

@@ -94,7 +94,8 @@ final class BootstrapFixture {
               Optional.empty(),
               Optional.empty(),
               joins,
-              List.of());
+              List.of(),
+              TreeMap::new);
       bootstrap =
           testKit.spawn(
               Bootstrap.create(

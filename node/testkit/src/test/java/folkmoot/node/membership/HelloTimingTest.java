@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
@@ -55,7 +56,8 @@ class HelloTimingTest {
             Optional.empty(),
             Optional.empty(),
             false,
-            List.of());
+            List.of(),
+            TreeMap::new);
     testKit.spawn(
         Bootstrap.create(settings, identity, transport.ref(), BootstrapRule.STRICT, parent.ref()));
     Transport.Register register = transport.expectMessageClass(Transport.Register.class);

@@ -171,7 +171,8 @@ class FounderSimulationTest {
               Optional.empty(),
               Optional.empty(),
               !join.isEmpty(),
-              List.of());
+              List.of(),
+              TreeMap::new);
       String name = id + "-" + ++starts;
       system.spawn(
           Behaviors.<Bootstrap.Outcome>setup(context -> node(context, name, settings, identity)),

@@ -3,6 +3,7 @@ package folkmoot.protocol.engine.pbft;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.InvalidSetting;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.catalog.KeyspaceRule;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.catalog.NodeLocation;
@@ -60,6 +61,16 @@ public enum PbftStrategy implements EngineType {
   }
 
   @Override
+  public int level(KeyspaceSettings settings) {
+    return Math.max(LEVEL, KeyspaceContent.of(settings).level());
+  }
+
+  @Override
+  public SortedSet<String> options() {
+    return new TreeSet<>(List.of(KeyspaceContent.OPTION));
+  }
+
+  @Override
   public boolean needsKeys() {
     return true;
   }
@@ -68,7 +79,8 @@ public enum PbftStrategy implements EngineType {
   public KeyspaceSettings complete(KeyspaceSettings settings, SortedSet<NodeLocation> sites) {
     boolean isOpen = settings.replicas() == KeyspaceSettings.USUAL;
     KeyspaceSettings complete = isOpen ? settings.withReplicas(USUAL_REPLICAS) : settings;
-    return settings.concern().isEmpty() ? complete.withConcern(CONCERN) : complete;
+    return KeyspaceContent.complete(
+        settings.concern().isEmpty() ? complete.withConcern(CONCERN) : complete);
   }
 
   @Override
@@ -90,7 +102,10 @@ public enum PbftStrategy implements EngineType {
       return invalid("partitions", "is 1: a \"pbft\" keyspace has one group");
     if (settings.concern().filter(w -> !w.equals(CONCERN)).isPresent())
       return invalid("w", "is to be left out: every write awaits a quorum of a \"pbft\" keyspace");
-    return Optional.empty();
+    return settings.options().containsKey(KeyspaceContent.OPTION)
+            && KeyspaceContent.of(settings) != KeyspaceContent.ENTITIES
+        ? invalid(KeyspaceContent.OPTION, "is keys or entities for a \"pbft\" keyspace")
+        : Optional.empty();
   }
 
   private static Optional<InvalidSetting> invalid(String field, String reason) {

@@ -52,9 +52,7 @@ public enum RaftStrategy implements EngineType {
 
   @Override
   public int level(KeyspaceSettings settings) {
-    return KeyspaceContent.of(settings) == KeyspaceContent.STREAMS
-        ? KeyspaceContent.STREAMS_LEVEL
-        : EngineType.super.level(settings);
+    return Math.max(KeyspaceContent.of(settings).level(), EngineType.super.level(settings));
   }
 
   @Override

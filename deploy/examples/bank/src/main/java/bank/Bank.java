@@ -1,0 +1,61 @@
+package bank;
+
+import folkmoot.entity.Effect;
+import folkmoot.entity.EntityContext;
+import folkmoot.entity.EntityProvider;
+import folkmoot.entity.EntityType;
+import java.time.Duration;
+import java.util.List;
+
+/** Accounts with transfers, now or by a timer. No money is lost or made, whichever node fails. */
+public final class Bank implements EntityProvider {
+  public sealed interface Command {}
+
+  public record Deposit(long amount) implements Command {}
+
+  public record Transfer(String to, long amount) implements Command {}
+
+  /** Makes a transfer later. An order with the same reference replaces this one. */
+  public record Order(String reference, Transfer transfer, long delayMillis) implements Command {}
+
+  public record Cancel(String reference) implements Command {}
+
+  /** The state and the reply. Each deposit and each transfer is a booking. */
+  public record Account(long balance, long bookings) {}
+
+  public static final EntityType<Command, Account, Account> TYPE =
+      EntityType.of(
+          "bank-account",
+          Command.class,
+          Account.class,
+          Account.class,
+          new Account(0, 0),
+          Bank::handle);
+
+  @Override
+  public List<EntityType<?, ?, ?>> types() {
+    return List.of(TYPE);
+  }
+
+  private static Effect<Account, Account> handle(
+      EntityContext<Command> context, Account account, Command command) {
+    if (command instanceof Deposit deposit) return book(account, deposit.amount(), 1);
+    if (command instanceof Transfer transfer) {
+      // A rejection drops this message, too.
+      context.send(TYPE, transfer.to(), new Deposit(transfer.amount()));
+      return book(account, transfer.amount(), -1);
+    }
+    if (command instanceof Order order)
+      context.schedule(order.reference(), Duration.ofMillis(order.delayMillis()), order.transfer());
+    if (command instanceof Cancel cancel) context.cancel(cancel.reference());
+    return Effect.reply(account);
+  }
+
+  private static Effect<Account, Account> book(Account account, long amount, int sign) {
+    if (amount < 1) return Effect.reject("invalid_amount", "An amount is 1 or more");
+    long balance = Math.addExact(account.balance(), sign * amount);
+    if (balance < 0) return Effect.reject("no_funds", "The balance is too low");
+    Account next = new Account(balance, account.bookings() + 1);
+    return Effect.persist(next, next);
+  }
+}

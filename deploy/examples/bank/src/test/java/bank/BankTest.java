@@ -1,0 +1,34 @@
+package bank;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import folkmoot.client.FolkmootException;
+import folkmoot.testkit.EntityCluster;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class BankTest {
+  @Test
+  void ordersAreMadeOnceUnderFaults() {
+    try (EntityCluster cluster =
+        EntityCluster.of(3).seed(42).partitions(2).types(Bank.TYPE).start()) {
+      var ann = cluster.entity(Bank.TYPE, "ann");
+      var bob = cluster.entity(Bank.TYPE, "bob");
+      cluster.await(ann.ask(new Bank.Deposit(100)));
+      cluster.await(ann.ask(new Bank.Order("rent", new Bank.Transfer("bob", 30), 5000)));
+      cluster.await(ann.ask(new Bank.Order("gift", new Bank.Transfer("bob", 5), 5000)));
+      cluster.await(ann.ask(new Bank.Cancel("gift")));
+
+      cluster.startFaults();
+      cluster.run(Duration.ofSeconds(10));
+      cluster.verify();
+
+      assertEquals(70, cluster.await(ann.state()).orElseThrow().balance());
+      assertEquals(30, cluster.await(bob.state()).orElseThrow().balance());
+      var refused = bob.ask(new Bank.Transfer("ann", 31));
+      assertEquals(
+          "no_funds", assertThrows(FolkmootException.class, () -> cluster.await(refused)).reason());
+    }
+  }
+}

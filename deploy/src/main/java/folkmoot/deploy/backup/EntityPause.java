@@ -1,0 +1,66 @@
+package folkmoot.deploy.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import folkmoot.protocol.backup.BackupRecord;
+import folkmoot.protocol.backup.ExportKind;
+import folkmoot.protocol.entity.EntityKeys;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Keeps the entities of a keyspace from running while it is restored. Its partitions are released
+ * in two rounds, so that a repeated restore knows whether some have run already.
+ *
+ * @param checksum of the backup
+ */
+record EntityPause(ClusterAccess cluster, String keyspace, int partitions, String checksum) {
+  static boolean isContent(BackupRecord record) {
+    return !record.key().equals(EntityKeys.PAUSED);
+  }
+
+  /**
+   * Tells whether an interrupted restore of this backup has loaded all, and has begun to release.
+   */
+  boolean isReleasing() {
+    return IntStream.range(0, partitions)
+        .anyMatch(
+            partition ->
+                ClusterAccess.repeating(
+                    () ->
+                        Export.forComparison(cluster, keyspace, partition, ExportKind.SNAPSHOT)
+                                .filter(
+                                    record ->
+                                        !isContent(record)
+                                            && Arrays.equals(record.value(), marker()))
+                                .next()
+                            != null));
+  }
+
+  void pause() {
+    write("true".getBytes(UTF_8));
+  }
+
+  void release() {
+    write(marker());
+  }
+
+  void finish() {
+    write("false".getBytes(UTF_8));
+  }
+
+  private byte[] marker() {
+    return ('"' + checksum + '"').getBytes(UTF_8);
+  }
+
+  private void write(byte[] value) {
+    for (int partition = 0; partition < partitions; partition++) {
+      try (PartitionWriter writer =
+          new PartitionWriter(cluster, keyspace, partition, ExportKind.SNAPSHOT)) {
+        writer.write(List.of(new BackupRecord(EntityKeys.PAUSED, value)));
+        writer.finish();
+      }
+    }
+  }
+}

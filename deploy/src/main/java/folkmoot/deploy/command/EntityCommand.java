@@ -1,0 +1,31 @@
+package folkmoot.deploy.command;
+
+import folkmoot.deploy.terminal.ExitCode;
+import folkmoot.deploy.terminal.Failure;
+import folkmoot.deploy.terminal.Terminal;
+import java.util.List;
+import picocli.CommandLine.Command;
+
+@Command(
+    name = "entity",
+    description = "Entities: actors with your code, whose state is replicated.",
+    synopsisSubcommandLabel = "COMMAND",
+    commandListHeading = "%nCommands:%n")
+final class EntityCommand extends MootCommand {
+  EntityCommand(Dependencies dependencies) {
+    super(dependencies);
+  }
+
+  static List<MootCommand> parts(Dependencies dependencies) {
+    return List.of(
+        new EntityAskCommand(dependencies),
+        new EntityGetCommand(dependencies),
+        new EntityTypesCommand(dependencies),
+        new EntityParkedCommand(dependencies));
+  }
+
+  @Override
+  ExitCode run(Terminal terminal) {
+    throw Failure.usage("entity: ask, get, types or parked (see `moot entity --help`)");
+  }
+}

@@ -1,0 +1,70 @@
+package folkmoot.client;
+
+import folkmoot.entity.EntityRef;
+import folkmoot.entity.EntityType;
+import folkmoot.entity.json.EntityJson;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+
+/** Asks an entity through the HTTP API. */
+record RemoteEntity<C, S, R>(Calls calls, String keyspace, EntityType<C, S, R> type, String id)
+    implements EntityRef<C, S, R> {
+  /** The nodes read these values, too, so the user's mapper is not used. */
+  private static final Values VALUES = new Values(EntityJson.MAPPER);
+
+  /** Nobody repeats a key of the client's own after the call has ended. */
+  private static final int REMEMBER_OWN_KEY_MILLIS = 60_000;
+
+  @Override
+  public CompletableFuture<R> ask(C command) {
+    return run(command, call -> call.withParameter("remember", REMEMBER_OWN_KEY_MILLIS));
+  }
+
+  @Override
+  public CompletableFuture<R> ask(C command, String idempotencyKey) {
+    return run(command, call -> call.withHeader(Call.KEY_HEADER, idempotencyKey));
+  }
+
+  private CompletableFuture<R> run(C command, UnaryOperator<Call> keyed) {
+    String name = command.getClass().getSimpleName();
+    return calls.ask(
+        () -> keyed.apply(call("POST", "/" + Text.escaped(name), VALUES.write(command))),
+        response -> VALUES.read(Fields.of(response.body()).json("reply"), type.replyClass()));
+  }
+
+  @Override
+  public CompletableFuture<Optional<S>> state(Consistency level) {
+    return calls.find(() -> level.addTo(call("GET", "", "")), this::decode);
+  }
+
+  private S decode(Fields found) {
+    try {
+      return EntityJson.state(
+          type,
+          (int) found.number("stateVersion"),
+          found.json("state").getBytes(StandardCharsets.UTF_8));
+    } catch (IOException unfit) {
+      throw FolkmootException.refused(
+          "invalid_value",
+          "The state of version " + found.number("stateVersion") + " does not fit " + type,
+          unfit);
+    }
+  }
+
+  private Call call(String method, String suffix, String body) {
+    return Call.of(
+        method,
+        "/v1/keyspaces/"
+            + Text.escaped(keyspace)
+            + "/entities/"
+            + type.name()
+            + "/"
+            + Text.escaped(id)
+            + suffix,
+        body,
+        Optional.of(new Call.Place(keyspace, Optional.of(type.name() + "|" + id))));
+  }
+}

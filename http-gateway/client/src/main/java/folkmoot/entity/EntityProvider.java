@@ -1,0 +1,8 @@
+package folkmoot.entity;
+
+import java.util.List;
+
+/** Gives a node the entity types of a jar, which names this class in {@code META-INF/services}. */
+public interface EntityProvider {
+  List<EntityType<?, ?, ?>> types();
+}

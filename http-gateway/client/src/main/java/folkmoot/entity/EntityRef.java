@@ -1,0 +1,28 @@
+package folkmoot.entity;
+
+import folkmoot.client.Consistency;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Names one entity. A call that fails has a {@link folkmoot.client.FolkmootException} as its cause;
+ * that of a rejection has the code {@code command_rejected}.
+ *
+ * @param <C> the commands
+ * @param <S> the state
+ * @param <R> the reply
+ */
+public interface EntityRef<C, S, R> {
+  /** Runs a command. It takes effect once, however many attempts the client needs. */
+  CompletableFuture<R> ask(C command);
+
+  /** Runs a command, or returns its first answer if this key was used in the last ten minutes. */
+  CompletableFuture<R> ask(C command, String idempotencyKey);
+
+  /** Reads the state linearizably. It is empty if the entity has persisted none. */
+  default CompletableFuture<Optional<S>> state() {
+    return state(Consistency.STRONG);
+  }
+
+  CompletableFuture<Optional<S>> state(Consistency level);
+}

@@ -1,0 +1,80 @@
+package folkmoot.entity.json;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.cfg.CoercionAction;
+import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.type.LogicalType;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import folkmoot.entity.EntityType;
+import java.io.IOException;
+
+/**
+ * Reads strictly: an unknown field or a value of another type is an error, and is never dropped.
+ */
+public final class EntityJson {
+  public static final ObjectMapper MAPPER =
+      JsonMapper.builder()
+          .addModules(
+              new Jdk8Module(),
+              new JavaTimeModule(),
+              new SimpleModule().addDeserializer(Class.class, new NoClasses()))
+          .polymorphicTypeValidator(BasicPolymorphicTypeValidator.builder().build())
+          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+          .enable(
+              DeserializationFeature.FAIL_ON_TRAILING_TOKENS,
+              DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+          .disable(
+              DeserializationFeature.ACCEPT_FLOAT_AS_INT,
+              DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
+          .disable(
+              SerializationFeature.WRITE_DATES_AS_TIMESTAMPS,
+              SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
+          .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
+          .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+          .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
+          .withCoercionConfig(
+              LogicalType.Textual,
+              text ->
+                  text.setCoercion(CoercionInputShape.Integer, CoercionAction.Fail)
+                      .setCoercion(CoercionInputShape.Float, CoercionAction.Fail)
+                      .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail))
+          .build();
+
+  /** A command of a client must also have all fields of primitive types. */
+  public static final ObjectReader OF_CLIENTS =
+      MAPPER.reader(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
+
+  /** Keeps requests from naming classes. */
+  private static final class NoClasses extends JsonDeserializer<Class<?>> {
+    @Override
+    public Class<?> deserialize(JsonParser parser, DeserializationContext context)
+        throws IOException {
+      return context.reportInputMismatch(Class.class, "a class cannot be named in JSON");
+    }
+  }
+
+  private EntityJson() {}
+
+  /** Reads a state that this version of the code or an older one has stored. */
+  public static <S> S state(EntityType<?, S, ?> type, int storedVersion, byte[] json)
+      throws IOException {
+    if (storedVersion >= type.version()) return MAPPER.readValue(json, type.stateClass());
+    JsonNode stored =
+        MAPPER.reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).readTree(json);
+    return MAPPER.treeToValue(type.migration().apply(storedVersion, stored), type.stateClass());
+  }
+}

@@ -1,0 +1,215 @@
+package folkmoot.gateway.routes.entities;
+
+import folkmoot.gateway.Answer;
+import folkmoot.gateway.json.InvalidJson;
+import folkmoot.gateway.json.JsonReader;
+import folkmoot.gateway.json.JsonWriter;
+import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.Body;
+import folkmoot.gateway.routes.common.Idempotency;
+import folkmoot.gateway.routes.common.Names;
+import folkmoot.gateway.routes.common.Parameters;
+import folkmoot.gateway.routes.common.PercentDecoding;
+import folkmoot.gateway.routes.common.RequestInfo;
+import folkmoot.gateway.routes.common.Responses;
+import folkmoot.gateway.routes.common.Route;
+import folkmoot.gateway.routes.common.RouteDependencies;
+import folkmoot.gateway.routes.common.ServiceQuery;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.IdempotencyKey;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.entity.EntityId;
+import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.EntityLimits;
+import folkmoot.protocol.entity.EntityRefusals;
+import folkmoot.protocol.entity.HostRule;
+import folkmoot.protocol.entity.StoredEntity;
+import folkmoot.protocol.once.Digest;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/** Gives commands to entities, reads their states, and lists their types. */
+public final class EntityRoute {
+  private static final List<String> OF_READS =
+      List.of("consistency", "timeout", "max_staleness", "max_lag", "region");
+  private static final Pattern TYPE = Pattern.compile("[a-z0-9-]{1,64}");
+  private static final byte[] NO_FIELDS = {'{', '}'};
+
+  private final RouteDependencies shared;
+  private final ParkedRoute parked;
+
+  /** The ids of this gateway's commands begin with it. */
+  private final long idPrefix = new SecureRandom().nextLong();
+
+  private final AtomicLong ids = new AtomicLong();
+
+  public EntityRoute(RouteDependencies shared) {
+    this.shared = shared;
+    this.parked = new ParkedRoute(shared);
+  }
+
+  /**
+   * Serves a route of a keyspace of entities.
+   *
+   * @param rest the path after {@code /entities/} or {@code /parked/}, still percent-encoded
+   */
+  public CompletionStage<HttpResponse> serve(
+      RequestInfo request, Body body, Route route, String rest) throws BadRequest {
+    if (!route.methods().contains(request.method() + ",")) throw BadRequest.method(route.methods());
+    request.conditions().requireNone();
+    if (!request.writes()) Idempotency.requireNone(request);
+    String[] segments = rest.split("/", -1);
+    return switch (route) {
+      case ENTITY_COMMAND ->
+          ask(request, entity(segments), PercentDecoding.decode(segments[2]), body);
+      case ENTITY -> read(request, entity(segments));
+      case ENTITY_TYPES -> types(request);
+      case PARKED -> parked.list(request);
+      default -> parked.remove(request, segments[0], route == Route.PARKED_RETRY);
+    };
+  }
+
+  private static EntityId entity(String[] segments) throws BadRequest {
+    String type = PercentDecoding.decode(segments[0]);
+    if (!TYPE.matcher(type).matches())
+      throw new BadRequest(
+          404,
+          "No node has this entity type: a name is 1 to 64 of a-z, 0-9 and -",
+          EntityRefusals.UNKNOWN_TYPE);
+    return new EntityId(
+        type,
+        Names.require(
+            PercentDecoding.decode(segments[1]), EntityLimits.ID_BYTES, "An id", "invalid_id"));
+  }
+
+  private CompletionStage<HttpResponse> ask(
+      RequestInfo request, EntityId entity, String command, Body body) throws BadRequest {
+    ServiceQuery query = new ServiceQuery(request.target().parameters());
+    query.allow("remember");
+    Names.require(
+        command, Names.MAX_BYTES, "The name of a command", EntityRefusals.INVALID_COMMAND);
+    byte[] sent = body.bytes(EntityLimits.MESSAGE_BYTES, "Command");
+    byte[] json = sent.length == 0 ? NO_FIELDS : sent;
+    try {
+      JsonReader.requireValue(json, shared.settings().limits().maxJsonDepth());
+    } catch (InvalidJson invalid) {
+      throw BadRequest.invalidJson(invalid);
+    }
+    Optional<IdempotencyKey> given = Idempotency.of(request, "entities", command, json);
+    long remember =
+        query.number(
+            "remember",
+            EntityLimits.LEAST_REMEMBER_MILLIS,
+            EntityLimits.MOST_REMEMBER_MILLIS,
+            EntityLimits.USUAL_REMEMBER_MILLIS);
+    Operation.Ask ask =
+        new Operation.Ask(
+            entity.type(),
+            entity.id(),
+            command,
+            json,
+            given.orElseGet(
+                () ->
+                    new IdempotencyKey(
+                        new Digest(idPrefix, ids.incrementAndGet()), new Digest(0, 0))),
+            given.isPresent() ? remember : EntityLimits.LEAST_REMEMBER_MILLIS,
+            System.currentTimeMillis() - Idempotency.attemptAge(request).orElse(0L));
+    return shared
+        .submitter()
+        .submit(
+            groupOf(request, entity),
+            ask,
+            shared.submitter().options(request, query.timeout(shared.settings().waits())))
+        .thenApply(
+            answer ->
+                answer.clientReply().orElse(null) instanceof ClientReply.EntityAnswer told
+                    ? shared
+                        .responses()
+                        .bytes(
+                            request,
+                            told.status(),
+                            ContentTypes.APPLICATION_JSON,
+                            told.json(),
+                            shared.answers().headersOfSuccess(request, answer).orElseThrow())
+                    : shared.answers().failure(request, answer));
+  }
+
+  private static String groupOf(RequestInfo request, EntityId entity) {
+    return request.keyspace().orElseThrow().groupOf(entity.toString()).id();
+  }
+
+  private CompletionStage<HttpResponse> read(RequestInfo request, EntityId entity)
+      throws BadRequest {
+    Parameters asked = Parameters.of(request.target(), OF_READS, shared.settings().waits());
+    ReadLevel level = asked.level().orElse(ReadLevel.STRONG);
+    return shared
+        .submitter()
+        .submit(
+            groupOf(request, entity),
+            new Operation.Read(EntityKeys.record(entity), level, 0, asked.bound(level)),
+            shared.submitter().options(request, asked.timeout()).withRegion(asked.region()))
+        .thenApply(
+            answer ->
+                shared
+                    .answers()
+                    .headersOfSuccess(request, answer)
+                    .map(served -> state(request, answer, served))
+                    .orElseGet(() -> shared.answers().failure(request, answer)));
+  }
+
+  private HttpResponse state(RequestInfo request, Answer answer, List<HttpHeader> served) {
+    if (answer.clientReply().orElseThrow() instanceof ClientReply.Found found) {
+      StoredEntity stored = StoredEntity.decode(found.value());
+      if (stored.hasState())
+        return shared
+            .responses()
+            .json(
+                request,
+                200,
+                new JsonWriter(stored.state().length + 80)
+                    .raw("state", stored.state())
+                    .field("stateVersion", stored.version())
+                    .field("version", found.version()),
+                served);
+    }
+    return shared
+        .responses()
+        .json(request, 404, Responses.error("Entity not found", "entity_not_found"), served);
+  }
+
+  private CompletionStage<HttpResponse> types(RequestInfo request) throws BadRequest {
+    new ServiceQuery(request.target().parameters()).allow();
+    List<JsonWriter> types = new ArrayList<>();
+    shared
+        .behind()
+        .entityTypes()
+        .get()
+        .forEach(
+            (type, versions) -> {
+              List<JsonWriter> nodes = new ArrayList<>();
+              List<String> stuck = new ArrayList<>();
+              versions.forEach(
+                  (node, version) -> {
+                    if (version == HostRule.STUCK) stuck.add(node);
+                    else nodes.add(new JsonWriter(48).field("id", node).field("version", version));
+                  });
+              types.add(
+                  new JsonWriter(160)
+                      .field("name", type)
+                      .objects("nodes", nodes)
+                      .list("stuck", stuck));
+            });
+    return CompletableFuture.completedFuture(
+        shared.responses().json(request, 200, new JsonWriter(256).objects("types", types)));
+  }
+}

@@ -1,0 +1,2 @@
+/** Serves the routes of keyspaces of entities. */
+package folkmoot.gateway.routes.entities;

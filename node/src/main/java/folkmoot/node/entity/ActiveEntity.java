@@ -1,0 +1,367 @@
+package folkmoot.node.entity;
+
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.data.Counters;
+import folkmoot.protocol.data.StepResult;
+import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.data.Transaction.Step;
+import folkmoot.protocol.entity.Asked;
+import folkmoot.protocol.entity.Due;
+import folkmoot.protocol.entity.EntityId;
+import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.EntityLimits;
+import folkmoot.protocol.entity.EntityRefusals;
+import folkmoot.protocol.entity.Input;
+import folkmoot.protocol.entity.Receipt;
+import folkmoot.protocol.entity.Stored;
+import folkmoot.protocol.entity.StoredEntity;
+import folkmoot.protocol.entity.Turn;
+import folkmoot.protocol.entity.TurnBuilder;
+import folkmoot.protocol.entity.TurnRule;
+import folkmoot.protocol.once.Digest;
+import folkmoot.protocol.token.Point;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/**
+ * Runs and commits the turns of one entity, one at a time, while that has commands. It makes one
+ * attempt for each {@link Take}; its host keeps the commands that remain.
+ */
+final class ActiveEntity {
+  sealed interface Command {}
+
+  /** Says what is done with the inputs. All but {@link #RUN} have only one. */
+  enum Task {
+    RUN,
+    /** Looks for the receipt of a command that is too old to run. */
+    LOOK_UP,
+    /** Counts an attempt at an inherited command, unless another process has made one. */
+    COUNT_FIRST,
+    COUNT_AGAIN
+  }
+
+  /**
+   * Begins a turn.
+   *
+   * @param failures the errors of the commands that must not run again, by their keys
+   */
+  record Take(Task task, List<Input> inputs, Map<String, String> failures) implements Command {}
+
+  /**
+   * A turn has ended. Inputs without a verdict are still open.
+   *
+   * @param verdicts by the indices of the inputs
+   * @param isUncertain true if open inputs may yet be committed
+   * @param trouble why the partition has not answered
+   */
+  record Ended(
+      Mailbox.Address address,
+      SortedMap<Integer, Verdict> verdicts,
+      boolean isUncertain,
+      Optional<String> trouble) {}
+
+  private record Loaded(EntityStore.Reply<List<EntityStore.Value>> reply) implements Command {}
+
+  private record Ran(TurnRun.Result result) implements Command {}
+
+  private record Committed(Turn turn, EntityStore.Reply<ClientReply.Ran> reply)
+      implements Command {}
+
+  private record Checked(Optional<Turn> doubtful, EntityStore.Reply<List<EntityStore.Value>> reply)
+      implements Command {}
+
+  private record AttemptsRead(EntityStore.Reply<List<EntityStore.Value>> reply)
+      implements Command {}
+
+  private enum Counted implements Command {
+    INSTANCE
+  }
+
+  /** What all entities of a type share. */
+  record Host(
+      EntityNode node,
+      EntityCode<?, ?, ?> code,
+      Workers workers,
+      EntityMeters meters,
+      ActorRef<EntityPartitions.Command> partitions,
+      Consumer<Ended> onEnded) {}
+
+  private static final int MOST_ATTEMPTS = 3;
+  private static final String PAUSED = "The keyspace is being restored";
+
+  private final Host host;
+  private final EntityNode node;
+  private final String group;
+  private final EntityId entity;
+  private final ActorRef<Command> self;
+
+  /** The record as it was last read or written. */
+  private Optional<EntityStore.Value> known = Optional.empty();
+
+  private Take take = new Take(Task.RUN, List.of(), Map.of());
+  private SortedMap<Integer, Verdict> verdicts = new TreeMap<>();
+  private boolean isUncertain;
+
+  private ActiveEntity(Host host, Mailbox.Address address, ActorRef<Command> self) {
+    this.host = host;
+    this.node = host.node();
+    this.group = address.group();
+    this.entity = address.entity();
+    this.self = self;
+  }
+
+  static Behavior<Command> create(Host host, Mailbox.Address address) {
+    return Behaviors.setup(
+        context ->
+            Behaviors.receiveMessage(
+                new ActiveEntity(host, address, context.getSelf())::onMessage));
+  }
+
+  private Behavior<Command> onMessage(Command command) {
+    if (command instanceof Take next) onTake(next);
+    else if (command instanceof Loaded loaded) whenRead(loaded.reply(), this::onLoaded);
+    else if (command instanceof Ran ran) onRan(ran.result());
+    else if (command instanceof Committed committed)
+      onCommitted(committed.turn(), committed.reply());
+    else if (command instanceof Checked checked)
+      whenRead(checked.reply(), values -> onChecked(checked.doubtful(), values));
+    else if (command instanceof AttemptsRead read) whenRead(read.reply(), this::onAttempts);
+    else end(new Verdict.Counted());
+    return Behaviors.same();
+  }
+
+  private void onTake(Take next) {
+    take = next;
+    verdicts = new TreeMap<>();
+    isUncertain = false;
+    if (take.task() == Task.LOOK_UP) check(Optional.empty());
+    else if (known.isPresent()) begin();
+    else
+      node.store()
+          .readNearby(group, EntityKeys.record(entity), reply -> self.tell(new Loaded(reply)));
+  }
+
+  private void whenRead(
+      EntityStore.Reply<List<EntityStore.Value>> reply, Consumer<List<EntityStore.Value>> then) {
+    reply.value().ifPresentOrElse(then, () -> end(Optional.of(reply.trouble())));
+  }
+
+  private void onLoaded(List<EntityStore.Value> values) {
+    known = Optional.of(values.get(0));
+    begin();
+  }
+
+  private void begin() {
+    EntityStore.Value value = known.orElseThrow();
+    Optional<StoredEntity> stored =
+        value.version() == 0
+            ? Optional.of(StoredEntity.NONE)
+            : Stored.read(() -> StoredEntity.decode(value.bytes()));
+    List<Input> readable =
+        take.inputs().stream()
+            .takeWhile(input -> input.message().version() <= host.code().version())
+            .toList();
+    Optional<Keyspace> keyspace = node.keyspace(group);
+    if (stored.filter(record -> record.version() <= host.code().version()).isEmpty()
+        || readable.isEmpty()
+        || keyspace.isEmpty()) {
+      known = Optional.empty();
+      end(
+          new Verdict.Held(
+              keyspace.isEmpty()
+                  ? "The keyspace was dropped"
+                  : EntityRefusals.noHost(
+                      "the entity needs a version of "
+                          + entity.type()
+                          + " above "
+                          + host.code().version())));
+    } else if (take.task() == Task.RUN) {
+      TurnBuilder builder =
+          new TurnBuilder(
+              node.setup().rules().turn(),
+              entity,
+              stored.get(),
+              value.version(),
+              target -> streamTo(keyspace.get(), target));
+      host.workers()
+          .submit(
+              new TurnRun(
+                  node,
+                  host.code(),
+                  group,
+                  builder,
+                  readable,
+                  take.failures(),
+                  node.random().nextLong(),
+                  result -> self.tell(new Ran(result))));
+    } else {
+      node.store().read(group, List.of(attemptsKey()), reply -> self.tell(new AttemptsRead(reply)));
+    }
+  }
+
+  private String streamTo(Keyspace keyspace, EntityId target) {
+    String other = keyspace.groupOf(target.toString()).id();
+    return other.equals(group)
+        ? EntityKeys.inbox(target.type())
+        : EntityKeys.outbox(EntityNode.partitionOf(other));
+  }
+
+  private void onRan(TurnRun.Result result) {
+    verdicts.putAll(result.verdicts());
+    long now = node.clock().wallMillis();
+    if (result.turn().isEmpty()
+        || take.inputs().stream()
+            .anyMatch(input -> input instanceof Asked asked && now > asked.lastRunMillis())) {
+      end(Optional.empty());
+      return;
+    }
+    Turn turn = result.turn().get();
+    TurnRule rule = node.setup().rules().turn();
+    boolean commits = rule.mustCommit(turn.changesAnything());
+    if (commits)
+      node.store()
+          .write(
+              group,
+              result.transaction().orElseThrow(),
+              reply -> {
+                if (rule.awaitsCommit()) self.tell(new Committed(turn, reply));
+              });
+    if (!commits || !rule.awaitsCommit()) decide(turn, Point.NONE);
+  }
+
+  private void onCommitted(Turn turn, EntityStore.Reply<ClientReply.Ran> reply) {
+    Optional<ClientReply.Ran> ran = reply.value();
+    if (ran.filter(ClientReply.Ran::succeeded).isPresent()) {
+      if (!turn.after().isSameAs(turn.before()))
+        known =
+            Optional.of(
+                new EntityStore.Value(
+                    ran.get().results().get(0).version(), turn.after().encode(), ran.get().at()));
+      host.meters().committed(turn);
+      announce(turn, ran.get().results());
+      decide(turn, ran.get().at());
+    } else if (ran.isPresent() || reply.isUncertain()) {
+      isUncertain = reply.isUncertain();
+      if (ran.isPresent()) host.meters().conflicts.add(1);
+      check(Optional.of(turn).filter(any -> isUncertain));
+    } else {
+      end(Optional.of(reply.trouble()));
+    }
+  }
+
+  private void announce(Turn turn, List<StepResult> results) {
+    boolean makesWork =
+        turn.taken().stream().anyMatch(taken -> !taken.effects().scheduled().isEmpty())
+            || turn.transaction().then().stream().anyMatch(Step.Append.class::isInstance);
+    if (!makesWork) return;
+    host.partitions().tell(new EntityPartitions.Appended(group, turn.transaction(), results));
+    turn.taken().stream()
+        .flatMap(
+            taken ->
+                taken.effects().scheduled().keySet().stream()
+                    .map(taken.effects().next().timers()::get))
+        .min(Long::compare)
+        .ifPresent(
+            dueMillis ->
+                host.partitions()
+                    .tell(new EntityPartitions.Scheduled(group, entity.type(), dueMillis)));
+  }
+
+  private void decide(Turn turn, Point at) {
+    int index = 0;
+    for (Turn.Taken taken : turn.taken()) {
+      while (verdicts.containsKey(index)) index++;
+      Digest request = taken.input() instanceof Asked asked ? asked.request() : new Digest(0, 0);
+      verdicts.put(
+          index,
+          new Verdict.Decided(
+              new Receipt(request, taken.effects().status(), taken.effects().json()), false, at));
+    }
+    end(Optional.empty());
+  }
+
+  /** Finds out which inputs were taken, and what the entity is now. */
+  private void check(Optional<Turn> doubtful) {
+    known = Optional.empty();
+    List<String> keys = new ArrayList<>(List.of(EntityKeys.record(entity), EntityKeys.PAUSED));
+    take.inputs().forEach(input -> keys.add(input.key()));
+    node.store().read(group, keys, reply -> self.tell(new Checked(doubtful, reply)));
+  }
+
+  private void onChecked(Optional<Turn> doubtful, List<EntityStore.Value> values) {
+    known = Optional.of(values.get(0));
+    doubtful.ifPresent(turn -> announce(turn, List.of()));
+    boolean isPaused = EntityKeys.isPaused(values.get(1).bytes());
+    for (int index = 0; index < take.inputs().size(); index++) {
+      Optional<Verdict> verdict =
+          isPaused
+              ? Optional.of(new Verdict.Held(PAUSED))
+              : verdict(take.inputs().get(index), values.get(index + 2));
+      if (verdict.isPresent()) verdicts.put(index, verdict.get());
+    }
+    end(Optional.empty());
+  }
+
+  private Optional<Verdict> verdict(Input input, EntityStore.Value value) {
+    if (input instanceof Due due) {
+      if (value.version() == due.version()) return Optional.empty();
+      return Optional.of(
+          value.version() == 0 ? new Verdict.Gone() : new Verdict.Held("The command was replaced"));
+    }
+    if (value.version() == 0)
+      return take.task() == Task.LOOK_UP ? Optional.of(new Verdict.Forgotten()) : Optional.empty();
+    return Optional.of(
+        Stored.read(() -> Receipt.decode(value.bytes()))
+            .<Verdict>map(receipt -> new Verdict.Decided(receipt, true, value.at()))
+            .orElseGet(Verdict.Forgotten::new));
+  }
+
+  private String attemptsKey() {
+    return EntityKeys.attempts((Due) take.inputs().get(0));
+  }
+
+  /**
+   * The command runs also if its count is lost: a count that is too high would park an innocent
+   * one.
+   */
+  private void onAttempts(List<EntityStore.Value> values) {
+    long attempts = Counters.decode(values.get(0).bytes());
+    if (attempts >= MOST_ATTEMPTS)
+      end(new Verdict.Failed(MOST_ATTEMPTS + " hosts have ended while they ran this command"));
+    else if (attempts > 0 && take.task() == Task.COUNT_FIRST) end(new Verdict.Suspect());
+    else
+      node.store()
+          .write(
+              group,
+              new Transaction(
+                  List.of(EntityKeys.notPaused()),
+                  List.of(
+                      new Step.PutFor(
+                          attemptsKey(),
+                          Counters.encode(attempts + 1),
+                          EntityLimits.MOST_REMEMBER_MILLIS)),
+                  List.of(),
+                  0),
+              reply -> self.tell(Counted.INSTANCE));
+  }
+
+  /** Ends the turn with a verdict on its first input. */
+  private void end(Verdict first) {
+    verdicts.put(0, first);
+    end(Optional.empty());
+  }
+
+  private void end(Optional<String> trouble) {
+    host.onEnded()
+        .accept(new Ended(new Mailbox.Address(group, entity), verdicts, isUncertain, trouble));
+  }
+}

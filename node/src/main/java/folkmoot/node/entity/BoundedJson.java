@@ -1,0 +1,47 @@
+package folkmoot.node.entity;
+
+import folkmoot.entity.json.EntityJson;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+
+/** Writes a value as JSON, and stops at a limit, so that a huge value costs little. */
+final class BoundedJson extends OutputStream {
+  private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(64);
+  private final int mostBytes;
+  private boolean isTooLarge;
+
+  private BoundedJson(int mostBytes) {
+    this.mostBytes = mostBytes;
+  }
+
+  /**
+   * Returns the JSON of a value.
+   *
+   * @param what begins the sentence of a refusal
+   */
+  static byte[] write(Object value, int mostBytes, String what) {
+    BoundedJson json = new BoundedJson(mostBytes);
+    try {
+      EntityJson.MAPPER.writeValue(json, value);
+      return json.bytes.toByteArray();
+    } catch (IOException failed) {
+      if (json.isTooLarge)
+        throw new LimitExceeded(what + " has more than " + (mostBytes >> 10) + " KiB as JSON");
+      throw new UncheckedIOException(failed);
+    }
+  }
+
+  @Override
+  public void write(int one) throws IOException {
+    write(new byte[] {(byte) one}, 0, 1);
+  }
+
+  @Override
+  public void write(byte[] some, int offset, int length) throws IOException {
+    isTooLarge |= bytes.size() + length > mostBytes;
+    if (isTooLarge) throw new IOException("too large");
+    bytes.write(some, offset, length);
+  }
+}

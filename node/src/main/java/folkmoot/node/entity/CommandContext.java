@@ -1,0 +1,141 @@
+package folkmoot.node.entity;
+
+import folkmoot.entity.EntityContext;
+import folkmoot.entity.EntityType;
+import folkmoot.gateway.outgoing.PathRule;
+import folkmoot.protocol.entity.Call;
+import folkmoot.protocol.entity.Effects;
+import folkmoot.protocol.entity.EntityId;
+import folkmoot.protocol.entity.EntityLimits;
+import folkmoot.protocol.entity.Message;
+import folkmoot.protocol.entity.Receipt;
+import folkmoot.protocol.entity.StoredEntity;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+
+/** Collects what a handler asks for during one command, and checks the limits. */
+final class CommandContext<C> implements EntityContext<C> {
+  private static final Duration LONGEST_DELAY = Duration.ofDays(36_500);
+
+  private final EntityType<C, ?, ?> type;
+  private final EntityCode.Invocation invocation;
+  private final SplittableRandom nonces;
+  private final RandomGenerator random;
+  private final SortedMap<String, Long> timers;
+  private final SortedMap<String, Message> scheduled = new TreeMap<>();
+  private final List<Message> sent = new ArrayList<>();
+  private final List<Call> calls = new ArrayList<>();
+
+  CommandContext(EntityType<C, ?, ?> type, EntityCode.Invocation invocation) {
+    this.type = type;
+    this.invocation = invocation;
+    this.nonces = new SplittableRandom(invocation.seed());
+    this.random = nonces.split();
+    this.timers = new TreeMap<>(invocation.stored().timers());
+  }
+
+  @Override
+  public String id() {
+    return invocation.message().to().id();
+  }
+
+  @Override
+  public Instant now() {
+    return Instant.ofEpochMilli(invocation.nowMillis());
+  }
+
+  @Override
+  public RandomGenerator random() {
+    return random;
+  }
+
+  @Override
+  public <T> void send(EntityType<T, ?, ?> target, String id, T command) {
+    requireName(id, "An id");
+    requireRoom();
+    sent.add(message(target, id, command));
+  }
+
+  @Override
+  public void schedule(String name, Duration delay, C command) {
+    requireName(name, "The name of a timer");
+    LimitExceeded.check(delay.compareTo(LONGEST_DELAY) <= 0, "A timer is due within 100 years");
+    LimitExceeded.check(
+        timers.size() < EntityLimits.TIMERS || timers.containsKey(name),
+        "An entity has at most " + EntityLimits.TIMERS + " timers");
+    scheduled.put(name, message(type, id(), command));
+    timers.put(
+        name,
+        invocation.nowMillis() + (delay.isNegative() ? 0 : delay.plusNanos(999_999).toMillis()));
+  }
+
+  @Override
+  public void cancel(String name) {
+    timers.remove(name);
+    scheduled.remove(name);
+  }
+
+  @Override
+  public void call(String participant, String path, Object body, C onSuccess, C onFailure) {
+    LimitExceeded.check(
+        invocation.participants().contains(participant),
+        "The participant \"" + participant + "\" is missing in folkmoot.participants");
+    PathRule.objection(path)
+        .ifPresent(
+            objection -> {
+              throw new LimitExceeded("The path of a call is not allowed: " + objection);
+            });
+    requireRoom();
+    calls.add(
+        new Call(
+            participant,
+            path,
+            BoundedJson.write(body, EntityLimits.MESSAGE_BYTES, "The body of a call"),
+            message(type, id(), onSuccess),
+            message(type, id(), onFailure)));
+  }
+
+  /** Drops all timers, also those of this command. */
+  void cancelAll() {
+    timers.clear();
+    scheduled.clear();
+  }
+
+  Effects accepted(byte[] state, byte[] answer) {
+    return new Effects(
+        new StoredEntity(type.version(), state, timers),
+        new TreeMap<>(scheduled),
+        List.copyOf(sent),
+        List.copyOf(calls),
+        Receipt.REPLIED,
+        answer,
+        "");
+  }
+
+  private <T> Message message(EntityType<T, ?, ?> target, String id, T command) {
+    return new Message(
+        nonces.nextLong(),
+        new EntityId(target.name(), id),
+        target.version(),
+        command.getClass().getSimpleName(),
+        BoundedJson.write(command, EntityLimits.MESSAGE_BYTES, "A message"));
+  }
+
+  private void requireRoom() {
+    LimitExceeded.check(
+        sent.size() + calls.size() < EntityLimits.MESSAGES,
+        "A command sends at most " + EntityLimits.MESSAGES + " messages and calls");
+  }
+
+  private static void requireName(String name, String what) {
+    LimitExceeded.check(
+        name != null && EntityLimits.isName(name),
+        what + " has 1 to " + EntityLimits.ID_BYTES + " bytes and no control characters");
+  }
+}

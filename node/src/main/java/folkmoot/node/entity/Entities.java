@@ -1,0 +1,196 @@
+package folkmoot.node.entity;
+
+import folkmoot.gateway.client.StoreClient;
+import folkmoot.gateway.outgoing.ParticipantClient;
+import folkmoot.node.time.Clock;
+import folkmoot.node.transport.Transport;
+import folkmoot.protocol.call.Participants;
+import folkmoot.protocol.catalog.KeyspaceContent;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.ClientRequest;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.Role;
+import folkmoot.protocol.entity.EntityLimits;
+import folkmoot.protocol.entity.EntityRefusals;
+import folkmoot.protocol.entity.EntityRules;
+import folkmoot.protocol.entity.HostRule;
+import folkmoot.protocol.metrics.Meters;
+import folkmoot.protocol.monitor.NodeReport;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Props;
+
+/**
+ * Starts the actors of entities on a node, and passes each command on to its host. Any thread may
+ * use it.
+ */
+public final class Entities implements Consumer<ClientRequest> {
+  /**
+   * Says what a node runs, and how.
+   *
+   * @param workers makes those of a type
+   * @param participants the names of those that handlers may call
+   * @param maxBacklog events in one stream, above which a partition refuses commands
+   */
+  public record Setup(
+      List<EntityCode<?, ?, ?>> types,
+      Function<EntityCode<?, ?, ?>, Workers> workers,
+      Set<String> participants,
+      int maxBacklog,
+      EntityRules rules,
+      EntityObserver observer) {}
+
+  /**
+   * The parts of the node that entities use.
+   *
+   * @param maxCommands of clients that wait at the host of one type
+   * @param presence a node that was not heard for so long hosts nothing
+   */
+  public record Dependencies(
+      StoreClient client,
+      ActorRef<Transport.Command> transport,
+      Participants participants,
+      ParticipantClient.Spawner spawner,
+      int maxCommands,
+      Duration presence,
+      Clock clock,
+      RandomGenerator random,
+      Meters meters) {}
+
+  private final EntityNode node;
+  private final ActorRef<EntityPartitions.Command> partitions;
+  private final SortedMap<String, ActorRef<EntityHost.Command>> hosts = new TreeMap<>();
+
+  public Entities(Setup setup, Dependencies parts) {
+    HostTable table =
+        new HostTable(
+            parts.client().self(), parts.client().keyspaces(), parts.clock(), parts.presence());
+    node =
+        new EntityNode(
+            setup,
+            new EntityStore(parts.client()),
+            table,
+            parts.participants(),
+            parts.clock(),
+            new Random(parts.random().nextLong()),
+            parts.meters(),
+            new ConcurrentSkipListMap<>(),
+            new ConcurrentSkipListMap<>());
+    partitions =
+        parts
+            .spawner()
+            .spawn(
+                EntityPartitions.create(node, parts.transport()),
+                "entity-partitions",
+                Props.empty());
+    for (EntityCode<?, ?, ?> code : setup.types()) {
+      table.offer(code.name(), code.version());
+      hosts.put(
+          code.name(),
+          parts
+              .spawner()
+              .spawn(
+                  EntityHost.create(node, code, partitions, parts.maxCommands()),
+                  "entities-" + code.name(),
+                  Props.empty()));
+    }
+    partitions.tell(new EntityPartitions.Start(hosts));
+  }
+
+  public HostTable table() {
+    return node.hosts();
+  }
+
+  /** Returns what the monitor must know. */
+  public NodeReport.Entities report() {
+    SortedMap<String, Integer> stuck = table().own();
+    stuck.values().removeIf(version -> version != HostRule.STUCK);
+    return new NodeReport.Entities(
+        node.parked().values().stream().mapToInt(Integer::intValue).sum(),
+        List.copyOf(stuck.keySet()));
+  }
+
+  /** Takes a request with an {@link Operation.Ask}. */
+  @Override
+  public void accept(ClientRequest request) {
+    refusal(request, (Operation.Ask) request.operation())
+        .ifPresentOrElse(
+            request.replyTo()::tell,
+            () ->
+                hosts
+                    .get(((Operation.Ask) request.operation()).type())
+                    .tell(new EntityHost.Ask(request)));
+  }
+
+  private Optional<ClientReply> refusal(ClientRequest request, Operation.Ask ask) {
+    long id = request.requestId();
+    String group = request.group();
+    if (node.keyspace(group)
+        .filter(keyspace -> KeyspaceContent.of(keyspace.settings()) == KeyspaceContent.ENTITIES)
+        .isEmpty())
+      return Optional.of(
+          new ClientReply.Unavailable(
+              id, "This node does not know the group", served(Optional.empty())));
+    // The gateway has checked this, but another node may lie.
+    if (!EntityLimits.isName(ask.id())
+        || ask.rememberMillis() < EntityLimits.LEAST_REMEMBER_MILLIS
+        || ask.rememberMillis() > EntityLimits.MOST_REMEMBER_MILLIS)
+      return Optional.of(
+          new ClientReply.Refused(
+              id, EntityRefusals.INVALID_COMMAND, "The id or remember is not allowed"));
+    boolean mayLie = table().mayLie(group);
+    Optional<String> host =
+        mayLie
+            ? Optional.of(node.self()).filter(self -> table().runsHere(ask.type()))
+            : table().host(group, ask.type());
+    if (host.filter(node.self()::equals).isPresent()) return Optional.empty();
+    if (table().isUnknown(ask.type()))
+      return Optional.of(
+          new ClientReply.Refused(
+              id, EntityRefusals.UNKNOWN_TYPE, "No node has the entity type " + ask.type()));
+    if (!mayLie && !table().candidates(group, ask.type()).isEmpty())
+      return Optional.of(new ClientReply.NotLeader(id, served(host)));
+    String cause =
+        mayLie
+            ? "the node that is asked hosts the entities of a pbft keyspace, and this one does not run "
+            : "no node that answers runs ";
+    return Optional.of(
+        new ClientReply.Unavailable(
+            id, EntityRefusals.noHost(cause + ask.type()), served(Optional.empty())));
+  }
+
+  private ClientReply.Served served(Optional<String> host) {
+    return new ClientReply.Served(node.self(), Role.FOLLOWER, host);
+  }
+
+  public void onCatalog() {
+    partitions.tell(new EntityPartitions.CatalogChanged());
+  }
+
+  /** The copy of a group at this node knows this leader, or none. */
+  public void onLeader(String group, Optional<String> nodeId) {
+    table().leaderIs(group, nodeId);
+    partitions.tell(new EntityPartitions.HostsChanged(Optional.of(group)));
+  }
+
+  /** Another node has named the versions of its types. */
+  public void onOffer(String nodeId, SortedMap<String, Integer> versions) {
+    if (table().heard(nodeId, versions))
+      partitions.tell(new EntityPartitions.HostsChanged(Optional.empty()));
+  }
+
+  public void onPeerDown(String nodeId) {
+    table().forget(nodeId);
+    partitions.tell(new EntityPartitions.HostsChanged(Optional.empty()));
+  }
+}

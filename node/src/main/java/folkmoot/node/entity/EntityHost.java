@@ -1,0 +1,263 @@
+package folkmoot.node.entity;
+
+import folkmoot.protocol.client.ClientRequest;
+import folkmoot.protocol.entity.Due;
+import folkmoot.protocol.entity.EntityRefusals;
+import folkmoot.protocol.entity.HostRule;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.ChildFailed;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.Terminated;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+
+/**
+ * Hosts the entities of one type. It starts an {@link ActiveEntity} for each that has commands, and
+ * stops it when its mailbox is empty. So an idle entity takes no memory.
+ */
+final class EntityHost {
+  sealed interface Command {}
+
+  record Ask(ClientRequest request) implements Command {}
+
+  /**
+   * Stored commands of one entity, in their order. Each is answered by {@link
+   * EntityScheduler.Done}.
+   *
+   * @param inherited the keys of those that were waiting when this node took over
+   */
+  record Deliver(
+      String group,
+      List<Due> commands,
+      Set<String> inherited,
+      ActorRef<EntityScheduler.Command> replyTo)
+      implements Command {}
+
+  private record TurnEnded(ActiveEntity.Ended ended) implements Command {}
+
+  private record Resume(Mailbox.Address address) implements Command {}
+
+  private enum Tick implements Command {
+    INSTANCE
+  }
+
+  /** Each active entity holds its state and a transaction. */
+  private static final int MAX_ACTIVE = 128;
+
+  /** Timers and messages have places of their own, so a flood of them leaves room for clients. */
+  private static final int MAX_IN_BACKGROUND = 64;
+
+  private static final int MAX_STUCK = 4;
+
+  private final ActorContext<Command> context;
+  private final TimerScheduler<Command> timers;
+  private final ActiveEntity.Host host;
+  private final Mailboxes mailboxes;
+  private final Set<Mailbox> ready = new LinkedHashSet<>();
+  private final Set<Mailbox> readyInBackground = new LinkedHashSet<>();
+  private final Set<Mailbox> suspects = new LinkedHashSet<>();
+  private Optional<Pending> onTrial = Optional.empty();
+  private int active;
+  private int inBackground;
+
+  private EntityHost(
+      ActorContext<Command> context,
+      TimerScheduler<Command> timers,
+      ActiveEntity.Host host,
+      int maxCommands) {
+    this.context = context;
+    this.timers = timers;
+    this.host = host;
+    this.mailboxes = new Mailboxes(host.node(), host.code(), maxCommands);
+  }
+
+  /**
+   * Creates the host of a type.
+   *
+   * @param maxCommands of clients, in all mailboxes
+   */
+  static Behavior<Command> create(
+      EntityNode node,
+      EntityCode<?, ?, ?> code,
+      ActorRef<EntityPartitions.Command> partitions,
+      int maxCommands) {
+    return Behaviors.setup(
+        context ->
+            Behaviors.withTimers(
+                timers -> {
+                  ActorRef<Command> self = context.getSelf();
+                  ActiveEntity.Host host =
+                      new ActiveEntity.Host(
+                          node,
+                          code,
+                          node.setup().workers().apply(code),
+                          new EntityMeters(node.meters(), code.name()),
+                          partitions,
+                          ended -> self.tell(new TurnEnded(ended)));
+                  return new EntityHost(context, timers, host, maxCommands).hosting();
+                }));
+  }
+
+  private Behavior<Command> hosting() {
+    return Behaviors.receive(Command.class)
+        .onAnyMessage(this::onMessage)
+        .onSignal(ChildFailed.class, EntityNode::escalate)
+        .onSignal(Terminated.class, stopped -> Behaviors.same())
+        .onSignal(
+            PostStop.class,
+            stopped -> {
+              host.workers().close();
+              return Behaviors.same();
+            })
+        .build();
+  }
+
+  private Behavior<Command> onMessage(Command command) {
+    if (command instanceof Ask ask) proceed(mailboxes.admit(ask.request()));
+    else if (command instanceof Deliver deliver) onDeliver(deliver);
+    else if (command instanceof TurnEnded turn) onEnded(turn.ended());
+    else if (command instanceof Resume resume) resume(mailboxes.of(resume.address()));
+    else onTick();
+    while (active < MAX_ACTIVE && !ready.isEmpty()) start(ready.iterator().next());
+    while (inBackground < MAX_IN_BACKGROUND && !readyInBackground.isEmpty())
+      start(readyInBackground.iterator().next());
+    if (!timers.isTimerActive(Tick.INSTANCE)
+        && (!(command instanceof Tick)
+            || mailboxes.size() > 0
+            || host.workers().stuck() > 0
+            || !isOffered())) timers.startSingleTimer(Tick.INSTANCE, HandlerPool.TICK);
+    return Behaviors.same();
+  }
+
+  private void onDeliver(Deliver deliver) {
+    Mailbox mailbox =
+        mailboxes.of(
+            new Mailbox.Address(deliver.group(), deliver.commands().get(0).message().to()));
+    for (Due due : deliver.commands())
+      mailbox.add(new Pending(due, deliver.inherited().contains(due.key()), deliver.replyTo()));
+    proceed(mailbox);
+  }
+
+  private void onEnded(ActiveEntity.Ended ended) {
+    Mailbox mailbox = mailboxes.of(ended.address());
+    List<Pending> turn = mailbox.endTurn();
+    for (int index = 0; index < turn.size(); index++) {
+      Pending pending = turn.get(index);
+      Verdict verdict = ended.verdicts().get(index);
+      pending.isUncertain |= ended.isUncertain();
+      if (verdict != null) mailboxes.settle(mailbox, pending, verdict);
+      else if (ended.trouble().isPresent() && pending.scheduler.isEmpty())
+        mailboxes.hold(mailbox, pending, ended.trouble().get());
+    }
+    if (!(ended.verdicts().get(0) instanceof Verdict.Counted)) endTrial(turn.get(0));
+    if (ended.trouble().isPresent() && !mailbox.isEmpty()) {
+      mailbox.isPaused = true;
+      timers.startSingleTimer(new Resume(mailbox.address), EntityNode.PAUSE);
+    }
+    // Others may wait for its place.
+    if (!(mailbox.isInBackground ? readyInBackground : ready).isEmpty()) stop(mailbox);
+    proceed(mailbox);
+  }
+
+  private void endTrial(Pending pending) {
+    if (!onTrial.equals(Optional.of(pending))) return;
+    onTrial = Optional.empty();
+    while (onTrial.isEmpty() && !suspects.isEmpty()) resume(suspects.iterator().next());
+  }
+
+  private void resume(Mailbox mailbox) {
+    suspects.remove(mailbox);
+    mailbox.isPaused = false;
+    proceed(mailbox);
+  }
+
+  /** Begins the next turn of an entity, lets it wait, or forgets it. */
+  private void proceed(Mailbox mailbox) {
+    if (mailbox.isInTurn()) return;
+    while (!mailbox.isEmpty() && !mayRun(mailbox)) {
+      Pending first = mailbox.first();
+      mailboxes.hold(
+          mailbox,
+          first,
+          EntityRefusals.noHost("the workers of " + host.code().name() + " are stuck"));
+      endTrial(first);
+    }
+    if (!mailbox.isEmpty() && !mailbox.isPaused && mailbox.first().trust == Pending.Trust.SUSPECT) {
+      onTrial = onTrial.or(() -> Optional.of(mailbox.first()));
+      mailbox.isPaused = !onTrial.equals(Optional.of(mailbox.first()));
+      if (mailbox.isPaused) suspects.add(mailbox);
+    }
+    if (mailbox.isEmpty() || mailbox.isPaused) rest(mailbox);
+    else if (mailbox.actor.isPresent())
+      mailbox.actor.get().tell(mailbox.beginTurn(host.node().clock().wallMillis()));
+    else (mailbox.ofClients() > 0 ? ready : readyInBackground).add(mailbox);
+  }
+
+  /** A command that has taken too long needs no worker of its own to fail. */
+  private boolean mayRun(Mailbox mailbox) {
+    return host.workers().stuck() < MAX_STUCK || mailbox.first().failure.isPresent();
+  }
+
+  private void rest(Mailbox mailbox) {
+    stop(mailbox);
+    ready.remove(mailbox);
+    readyInBackground.remove(mailbox);
+    if (!mailbox.isEmpty()) return;
+    mailboxes.forget(mailbox);
+    suspects.remove(mailbox);
+  }
+
+  private void start(Mailbox mailbox) {
+    readyInBackground.remove(mailbox);
+    mailbox.isInBackground = !ready.remove(mailbox);
+    if (mailbox.isInBackground) inBackground++;
+    else active++;
+    mailbox.actor = Optional.of(context.spawnAnonymous(ActiveEntity.create(host, mailbox.address)));
+    context.watch(mailbox.actor.get());
+    proceed(mailbox);
+  }
+
+  private void stop(Mailbox mailbox) {
+    if (mailbox.actor.isEmpty()) return;
+    context.stop(mailbox.actor.get());
+    mailbox.actor = Optional.empty();
+    if (mailbox.isInBackground) inBackground--;
+    else active--;
+  }
+
+  private boolean isOffered() {
+    return host.node().hosts().runsHere(host.code().name());
+  }
+
+  private void onTick() {
+    host.workers().check();
+    int stuck = host.workers().stuck();
+    if (isOffered() != (stuck < MAX_STUCK)) {
+      context
+          .getLog()
+          .warn(
+              "{} workers of the entity type {} are stuck, so this node {} it",
+              stuck,
+              host.code().name(),
+              isOffered() ? "no longer offers" : "offers");
+      host.node()
+          .hosts()
+          .offer(host.code().name(), isOffered() ? HostRule.STUCK : host.code().version());
+      host.partitions().tell(new EntityPartitions.HostsChanged(Optional.empty()));
+    }
+    for (Mailbox mailbox : mailboxes.all()) {
+      if (mailbox.ofClients() == 0) continue;
+      mailboxes.expire(mailbox);
+      proceed(mailbox);
+    }
+    host.meters().stuck.set(stuck);
+    host.meters().active.set(mailboxes.size());
+    host.meters().waiting.set(mailboxes.commandsOfClients());
+  }
+}

@@ -1,0 +1,239 @@
+package folkmoot.node.entity;
+
+import folkmoot.node.transport.Transport;
+import folkmoot.protocol.ByteReader;
+import folkmoot.protocol.ByteWriter;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.KeyspaceContent;
+import folkmoot.protocol.data.Counters;
+import folkmoot.protocol.data.StepResult;
+import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.data.Transaction.Step;
+import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.Stored;
+import folkmoot.protocol.metrics.Gauge;
+import folkmoot.protocol.metrics.MeterFamily;
+import folkmoot.protocol.wire.EngineMessage;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.ChildFailed;
+import org.apache.pekko.actor.typed.Terminated;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/**
+ * Keeps the schedulers and the outboxes of each partition of entities, and wakes those that have
+ * new work, here or at the host.
+ */
+final class EntityPartitions {
+  sealed interface Command {}
+
+  /** The hosts of this node, by their types. It comes first. */
+  record Start(SortedMap<String, ActorRef<EntityHost.Command>> hosts) implements Command {}
+
+  record CatalogChanged() implements Command {}
+
+  /** The host may be another one, in this group or in all. */
+  record HostsChanged(Optional<String> group) implements Command {}
+
+  /**
+   * A transaction may have appended to streams.
+   *
+   * @param results of its steps; none if its outcome is unknown
+   */
+  record Appended(String group, Transaction transaction, List<StepResult> results)
+      implements Command {}
+
+  record Scheduled(String group, String type, long dueMillis) implements Command {}
+
+  record ParkedChanged() implements Command {}
+
+  private record Received(Transport.Received received) implements Command {}
+
+  /** No plug-in can have this name. */
+  private static final String ENGINE = "_entities";
+
+  /**
+   * The actors of one partition.
+   *
+   * @param schedulers by the names of their queues
+   */
+  private record Partition(
+      ActorRef<Outboxes.Command> outboxes,
+      SortedMap<String, ActorRef<EntityScheduler.Command>> schedulers) {}
+
+  /** Tells another node that a queue has a command. */
+  private record Wake(String queue, long dueMillis) {}
+
+  private final ActorContext<Command> context;
+  private final EntityNode node;
+  private final ActorRef<Transport.Command> transport;
+  private final ActorRef<Backlogs.Command> backlogs;
+  private final Gauge parked;
+  private final SortedMap<String, Partition> partitions = new TreeMap<>();
+  private SortedMap<String, ActorRef<EntityHost.Command>> hosts = new TreeMap<>();
+
+  private EntityPartitions(
+      ActorContext<Command> context, EntityNode node, ActorRef<Transport.Command> transport) {
+    this.context = context;
+    this.node = node;
+    this.transport = transport;
+    this.backlogs = watched(Backlogs.create(node));
+    this.parked =
+        MeterFamily.of(node.meters(), EntityMeters.PREFIX)
+            .gauge(
+                "parked_commands",
+                "Messages and timers that wait for an operator in the partitions that this node leads, up to 100 in each.");
+    transport.tell(
+        new Transport.Register(
+            EngineMessage.channelOf(ENGINE),
+            context.messageAdapter(Transport.Received.class, Received::new)));
+  }
+
+  static Behavior<Command> create(EntityNode node, ActorRef<Transport.Command> transport) {
+    return Behaviors.setup(
+        context ->
+            Behaviors.receive(Command.class)
+                .onAnyMessage(new EntityPartitions(context, node, transport)::onMessage)
+                .onSignal(ChildFailed.class, EntityNode::escalate)
+                .onSignal(Terminated.class, stopped -> Behaviors.same())
+                .build());
+  }
+
+  private Behavior<Command> onMessage(Command command) {
+    if (command instanceof Start start) hosts = start.hosts();
+    else if (command instanceof CatalogChanged) followCatalog();
+    else if (command instanceof HostsChanged changed) onHostsChanged(changed.group());
+    else if (command instanceof Appended appended) onAppended(appended);
+    else if (command instanceof Scheduled timer) onScheduled(timer);
+    else if (command instanceof Received received) onReceived(received.received());
+    else parked.set(node.parked().values().stream().mapToInt(Integer::intValue).sum());
+    return Behaviors.same();
+  }
+
+  private <T> ActorRef<T> watched(Behavior<T> behavior) {
+    ActorRef<T> child = context.spawnAnonymous(behavior);
+    context.watch(child);
+    return child;
+  }
+
+  private void followCatalog() {
+    for (String group : List.copyOf(partitions.keySet())) {
+      if (node.keyspace(group).isPresent()) continue;
+      Partition dropped = partitions.remove(group);
+      context.stop(dropped.outboxes());
+      dropped.schedulers().values().forEach(context::stop);
+    }
+    for (Keyspace keyspace : node.store().client().keyspaces().all())
+      if (KeyspaceContent.of(keyspace.settings()) == KeyspaceContent.ENTITIES)
+        keyspace.groups().forEach(group -> partitions.computeIfAbsent(group.id(), this::open));
+  }
+
+  private Partition open(String group) {
+    SortedMap<String, ActorRef<EntityScheduler.Command>> schedulers = new TreeMap<>();
+    hosts.forEach(
+        (type, host) -> {
+          for (DueQueue queue : DueQueue.values())
+            schedulers.put(
+                queue.nameFor(type),
+                watched(
+                    EntityScheduler.create(
+                        node, new EntityScheduler.Subject(group, type, queue), host)));
+        });
+    return new Partition(watched(Outboxes.create(node, group, context.getSelf())), schedulers);
+  }
+
+  private void onHostsChanged(Optional<String> only) {
+    Collection<Partition> changed =
+        only.map(group -> partitions.subMap(group, group + '\0')).orElse(partitions).values();
+    for (Partition partition : changed) {
+      partition
+          .schedulers()
+          .values()
+          .forEach(scheduler -> scheduler.tell(EntityScheduler.Signal.HOST_CHANGED));
+      if (only.isPresent()) partition.outboxes().tell(new Outboxes.Poll());
+    }
+  }
+
+  private void onAppended(Appended appended) {
+    Partition partition = partitions.get(appended.group());
+    List<Step> steps = appended.transaction().then();
+    for (int index = 0; index < steps.size() && partition != null; index++) {
+      if (!(steps.get(index) instanceof Step.Append append)) continue;
+      String stream = append.key();
+      if (!appended.results().isEmpty())
+        backlogs.tell(
+            new Backlogs.Appended(
+                appended.group(),
+                stream,
+                append.events().size(),
+                Counters.decode(appended.results().get(index).value())));
+      String suffix = stream.substring(stream.indexOf('/') + 1);
+      if (stream.startsWith(EntityKeys.OUTBOXES))
+        partition.outboxes().tell(new Outboxes.Wake(Integer.parseInt(suffix)));
+      else if (!stream.equals(EntityKeys.PARKED))
+        wakeHost(appended.group(), suffix, new Wake(stream, 0));
+    }
+  }
+
+  private void onScheduled(Scheduled timer) {
+    if (timer.dueMillis() - node.clock().wallMillis() <= EntityScheduler.HORIZON.toMillis())
+      wakeHost(
+          timer.group(),
+          timer.type(),
+          new Wake(EntityKeys.timers(timer.type()), timer.dueMillis()));
+  }
+
+  /** A node without a copy does not know the leader, so it wakes a member, which passes it on. */
+  private void wakeHost(String group, String type, Wake wake) {
+    node.hosts()
+        .host(group, type)
+        .ifPresent(host -> send(host, group, type, wake, !node.store().isMember(group)));
+  }
+
+  private void send(String host, String group, String type, Wake wake, boolean isGuess) {
+    if (host.equals(node.self())) wakeHere(group, wake);
+    else
+      transport.tell(
+          new Transport.Send(
+              host,
+              new EngineMessage(
+                  ENGINE,
+                  group,
+                  new ByteWriter()
+                      .text(wake.queue())
+                      .number(wake.dueMillis())
+                      .text(type)
+                      .flag(isGuess)
+                      .toBytes())));
+  }
+
+  private void onReceived(Transport.Received received) {
+    EngineMessage message = (EngineMessage) received.message();
+    Stored.read(
+            () ->
+                ByteReader.<Runnable>readAll(
+                    message.body(),
+                    from -> {
+                      Wake wake = new Wake(from.text(), from.number());
+                      String type = from.text();
+                      String host =
+                          from.flag()
+                              ? node.hosts().host(message.group(), type).orElse(node.self())
+                              : node.self();
+                      return () -> send(host, message.group(), type, wake, false);
+                    }))
+        .ifPresent(Runnable::run);
+  }
+
+  private void wakeHere(String group, Wake wake) {
+    Optional.ofNullable(partitions.get(group))
+        .map(partition -> partition.schedulers().get(wake.queue()))
+        .ifPresent(scheduler -> scheduler.tell(new EntityScheduler.Wake(wake.dueMillis())));
+  }
+}

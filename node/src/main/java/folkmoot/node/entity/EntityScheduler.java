@@ -1,0 +1,276 @@
+package folkmoot.node.entity;
+
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.entity.Call;
+import folkmoot.protocol.entity.Due;
+import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.stream.StreamEvent;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+
+/**
+ * Finds the commands of one queue that are due, in one partition and for one type, and gives them
+ * to the host.
+ *
+ * <p>Each node with the code has one. That of the partition's host is active: it reads on from its
+ * last key when it is woken, and from the first key after each poll. The others only look at the
+ * first command, and step in if that stays. Two that are active do no harm.
+ */
+final class EntityScheduler {
+  sealed interface Command {}
+
+  /** There is a new command, which is due at this time; 0 for at once. */
+  record Wake(long dueMillis) implements Command {}
+
+  /**
+   * The host has finished with a command.
+   *
+   * @param isHeld true if it is still stored
+   */
+  record Done(Due due, boolean isHeld) implements Command {}
+
+  /** A call has ended, and this is the command for its entity. */
+  record Called(Due due) implements Command {}
+
+  enum Signal implements Command {
+    HOST_CHANGED,
+    POLL,
+    /** A timer is due, or a scan is to be repeated. */
+    ALARM
+  }
+
+  private record Scanned(Optional<ClientReply.Page> page) implements Command {}
+
+  private record Probed(Optional<ClientReply.Page> page) implements Command {}
+
+  /** Says whose commands a scheduler finds. */
+  record Subject(String group, String type, DueQueue queue) {}
+
+  /** A scan sees the timers that are due within this time. Later ones need no wake. */
+  static final Duration HORIZON = EntityNode.POLL.multipliedBy(2);
+
+  /** Timers that are due within this time are read together. */
+  private static final long GRAIN_MILLIS = 20;
+
+  /** After so many commands in a row that cannot run, it waits for the next poll. */
+  private static final int MOST_HELD = 128;
+
+  private final ActorContext<Command> context;
+  private final TimerScheduler<Command> timers;
+  private final EntityNode node;
+  private final Subject subject;
+  private final Deliveries deliveries;
+  private final Set<String> inherited = new TreeSet<>();
+
+  private Optional<String> cursor = Optional.empty();
+  private boolean isActive;
+  private boolean isScanning;
+  private boolean hasMore;
+  private boolean isWoken;
+  private boolean wantsRestart;
+  private long earliestWakeMillis = Long.MAX_VALUE;
+  private long alarmMillis = Long.MAX_VALUE;
+  private int leftToInherit;
+  private int heldInARow;
+
+  /** The first command at the last poll, and for how many polls it has been there. */
+  private String first = "";
+
+  private int firstPolls;
+
+  private EntityScheduler(
+      ActorContext<Command> context,
+      TimerScheduler<Command> timers,
+      EntityNode node,
+      Subject subject,
+      ActorRef<EntityHost.Command> host) {
+    this.context = context;
+    this.timers = timers;
+    this.node = node;
+    this.subject = subject;
+    this.deliveries =
+        new Deliveries(
+            subject.queue() == DueQueue.INBOX,
+            commands -> {
+              Set<String> some = new TreeSet<>();
+              for (Due due : commands) if (inherited.remove(due.key())) some.add(due.key());
+              host.tell(new EntityHost.Deliver(subject.group(), commands, some, context.getSelf()));
+            });
+  }
+
+  static Behavior<Command> create(
+      EntityNode node, Subject subject, ActorRef<EntityHost.Command> host) {
+    return Behaviors.setup(
+        context ->
+            Behaviors.withTimers(
+                timers -> {
+                  timers.startTimerWithFixedDelay(
+                      Signal.POLL,
+                      Signal.POLL,
+                      EntityNode.POLL.plusMillis(node.random().nextInt(1000)),
+                      EntityNode.POLL);
+                  context.getSelf().tell(Signal.HOST_CHANGED);
+                  return Behaviors.receiveMessage(
+                      new EntityScheduler(context, timers, node, subject, host)::onMessage);
+                }));
+  }
+
+  private Behavior<Command> onMessage(Command command) {
+    if (command instanceof Wake wake) onWake(wake.dueMillis());
+    else if (command instanceof Done done) onDone(done);
+    else if (command instanceof Called called) deliveries.add(called.due());
+    else if (command instanceof Scanned scanned) onScanned(scanned.page());
+    else if (command instanceof Probed probed) probed.page().ifPresent(this::onProbed);
+    else if (command == Signal.POLL) onPoll();
+    else if (command == Signal.HOST_CHANGED) setActive(isHost());
+    else {
+      alarmMillis = Long.MAX_VALUE;
+      isWoken = true;
+    }
+    deliveries.flush();
+    if (isActive
+        && !isScanning
+        && (hasMore || isWoken || wantsRestart)
+        && deliveries.room() > 0
+        && heldInARow < MOST_HELD) scan();
+    return Behaviors.same();
+  }
+
+  private boolean isHost() {
+    return node.hosts()
+        .host(subject.group(), subject.type())
+        .filter(node.self()::equals)
+        .isPresent();
+  }
+
+  private void setActive(boolean now) {
+    if (now && !isActive) {
+      isWoken = true;
+      wantsRestart = true;
+      leftToInherit = MOST_HELD;
+      inherited.clear();
+    }
+    isActive = now;
+  }
+
+  /** The sender takes this node for the host, so it is active until the next poll. */
+  private void onWake(long dueMillis) {
+    setActive(node.hosts().runsHere(subject.type()));
+    earliestWakeMillis = Math.min(earliestWakeMillis, dueMillis);
+    setAlarm(dueMillis);
+  }
+
+  private void setAlarm(long dueMillis) {
+    long now = node.clock().wallMillis();
+    if (dueMillis <= now) {
+      isWoken = true;
+    } else if (dueMillis < alarmMillis && dueMillis - now <= HORIZON.toMillis()) {
+      alarmMillis = dueMillis;
+      timers.startSingleTimer(
+          Signal.ALARM, Duration.ofMillis(Math.max(GRAIN_MILLIS, dueMillis - now)));
+    }
+  }
+
+  private void onDone(Done done) {
+    deliveries.done(done.due(), done.isHeld());
+    heldInARow = done.isHeld() ? heldInARow + 1 : 0;
+  }
+
+  private void onPoll() {
+    heldInARow = 0;
+    wantsRestart = true;
+    setActive(isHost());
+    boolean isCandidate =
+        node.store().isMember(subject.group())
+            || node.hosts().candidates(subject.group(), subject.type()).contains(node.self());
+    if (isActive || !isCandidate || !node.hosts().runsHere(subject.type())) return;
+    ActorRef<Command> self = context.getSelf();
+    node.store()
+        .scan(
+            subject.group(),
+            subject.queue().range(subject.type(), Optional.empty(), 1, node.clock().wallMillis()),
+            false,
+            page -> self.tell(new Probed(page)));
+  }
+
+  private void onProbed(ClientReply.Page page) {
+    String now =
+        page.items().isEmpty() ? "" : page.items().get(0).version() + page.items().get(0).key();
+    firstPolls = !now.isEmpty() && now.equals(first) ? firstPolls + 1 : 0;
+    first = now;
+    if (firstPolls >= subject.queue().patience) setActive(true);
+  }
+
+  /** A pass ends before the next one begins, so commands that cannot run starve no later ones. */
+  private void scan() {
+    if (wantsRestart && !hasMore) {
+      wantsRestart = false;
+      cursor = Optional.empty();
+      deliveries.restart();
+    }
+    if (subject.queue() == DueQueue.TIMERS && earliestWakeMillis != Long.MAX_VALUE)
+      cursor =
+          cursor.filter(
+              key -> key.compareTo(EntityKeys.timersFrom(subject.type(), earliestWakeMillis)) < 0);
+    ActorRef<Command> self = context.getSelf();
+    node.store()
+        .scan(
+            subject.group(),
+            subject
+                .queue()
+                .range(
+                    subject.type(),
+                    cursor,
+                    deliveries.room(),
+                    node.clock().wallMillis() + HORIZON.toMillis()),
+            isWoken || hasMore,
+            page -> self.tell(new Scanned(page)));
+    isScanning = true;
+    isWoken = false;
+    hasMore = false;
+    earliestWakeMillis = Long.MAX_VALUE;
+  }
+
+  private void onScanned(Optional<ClientReply.Page> page) {
+    isScanning = false;
+    long now = node.clock().wallMillis();
+    if (page.isEmpty()) {
+      setAlarm(now + EntityNode.PAUSE.toMillis());
+      return;
+    }
+    hasMore = page.get().more();
+    for (ScanRange.Item item : page.get().items()) {
+      Optional<Due> due = subject.queue().decode(subject.type(), item);
+      if (due.isPresent() && subject.queue() == DueQueue.TIMERS && due.get().atMillis() > now) {
+        setAlarm(due.get().atMillis());
+        hasMore = false;
+        break;
+      }
+      cursor = Optional.of(item.key());
+      if (due.isEmpty())
+        context.getLog().error("passes over a command in {} that cannot be read", subject.group());
+      else if (deliveries.begin(due.get(), item.value().length)) begin(due.get(), item);
+    }
+    if (!hasMore) leftToInherit = 0;
+  }
+
+  private void begin(Due due, ScanRange.Item item) {
+    if (leftToInherit > 0) {
+      leftToInherit--;
+      inherited.add(due.key());
+    }
+    if (subject.queue() != DueQueue.CALLS) deliveries.add(due);
+    else
+      context.spawnAnonymous(
+          CallAttempts.create(
+              node, due, Call.decode(StreamEvent.of(item).data()), context.getSelf()));
+  }
+}

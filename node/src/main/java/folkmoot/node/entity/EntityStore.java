@@ -1,0 +1,137 @@
+package folkmoot.node.entity;
+
+import folkmoot.gateway.Answer;
+import folkmoot.gateway.client.RequestOptions;
+import folkmoot.gateway.client.StoreClient;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.client.WriteConcern;
+import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.token.Point;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** Reads and writes the partitions of entities. Answers come on the thread of the gateway. */
+record EntityStore(StoreClient client) {
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+  /**
+   * A key as it was read.
+   *
+   * @param version 0 if it is absent; it has no bytes then
+   */
+  record Value(long version, byte[] bytes, Point at) {}
+
+  /** What was asked for, or why it is not there. */
+  record Reply<T>(Optional<T> value, Answer answer) {
+    /** Tells whether a write without a reply may be applied all the same. */
+    boolean isUncertain() {
+      return value.isEmpty()
+          && (answer instanceof Answer.Timeout
+              || answer.clientReply().filter(reply -> !reply.nothingApplied()).isPresent());
+    }
+
+    String trouble() {
+      return answer instanceof Answer.CannotServe cannot
+          ? cannot.reason()
+          : "The partition of the entity does not answer";
+    }
+  }
+
+  /** Tells whether this node keeps a copy, whose word it can trust. */
+  boolean isMember(String group) {
+    return client.keyspaces().group(group).filter(known -> known.isAt(client.self())).isPresent();
+  }
+
+  /** Reads from the copy of this node if it has one and that answers, and else linearizably. */
+  void readNearby(String group, String key, Consumer<Reply<List<Value>>> then) {
+    if (!isMember(group)) {
+      read(group, List.of(key), then);
+      return;
+    }
+    submit(
+        group,
+        new Operation.Read(key, ReadLevel.EVENTUAL, 0),
+        false,
+        answer -> {
+          Optional<Value> found = value(answer);
+          if (found.isPresent()) then.accept(new Reply<>(found.map(List::of), answer));
+          else read(group, List.of(key), then);
+        });
+  }
+
+  /** Reads each key linearizably, but not all at one instant. */
+  void read(String group, List<String> keys, Consumer<Reply<List<Value>>> then) {
+    SortedMap<Integer, Answer> answers = new TreeMap<>();
+    for (int next = 0; next < keys.size(); next++) {
+      int index = next;
+      submit(
+          group,
+          new Operation.Read(keys.get(index), ReadLevel.STRONG, 0),
+          true,
+          answer -> {
+            answers.put(index, answer);
+            if (answers.size() == keys.size()) then.accept(joined(answers.values()));
+          });
+    }
+  }
+
+  private static Reply<List<Value>> joined(Collection<Answer> answers) {
+    List<Value> values = new ArrayList<>();
+    for (Answer answer : answers) {
+      Optional<Value> value = value(answer);
+      if (value.isEmpty()) return new Reply<>(Optional.empty(), answer);
+      values.add(value.get());
+    }
+    return new Reply<>(Optional.of(values), answers.iterator().next());
+  }
+
+  private static Optional<Value> value(Answer answer) {
+    ClientReply reply = answer.clientReply().orElse(null);
+    if (reply instanceof ClientReply.Found found)
+      return Optional.of(new Value(found.version(), found.value(), found.seen()));
+    return reply instanceof ClientReply.Absent
+        ? Optional.of(new Value(0, new byte[0], reply.seen()))
+        : Optional.empty();
+  }
+
+  /**
+   * Scans a partition.
+   *
+   * @param isFresh false if the copy of this node will do, so that a group at rest stays so
+   */
+  void scan(
+      String group, ScanRange range, boolean isFresh, Consumer<Optional<ClientReply.Page>> then) {
+    boolean isStrong = isFresh || !isMember(group);
+    submit(
+        group,
+        new Operation.Scan(range, isStrong ? ReadLevel.STRONG : ReadLevel.EVENTUAL),
+        isStrong,
+        answer -> then.accept(reply(answer, ClientReply.Page.class)));
+  }
+
+  void write(String group, Transaction transaction, Consumer<Reply<ClientReply.Ran>> then) {
+    submit(
+        group,
+        new Operation.Transact(transaction, new WriteConcern.Majority()),
+        true,
+        answer -> then.accept(new Reply<>(reply(answer, ClientReply.Ran.class), answer)));
+  }
+
+  private static <T> Optional<T> reply(Answer answer, Class<T> type) {
+    return answer.clientReply().filter(type::isInstance).map(type::cast);
+  }
+
+  private void submit(
+      String group, Operation operation, boolean mayForward, Consumer<Answer> then) {
+    client.submit(group, operation, RequestOptions.of(TIMEOUT, mayForward, ""), then);
+  }
+}

@@ -1,0 +1,149 @@
+package folkmoot.node.entity;
+
+import folkmoot.gateway.KeyspaceCache;
+import folkmoot.node.time.Clock;
+import folkmoot.protocol.catalog.Catalog;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.engine.EngineType;
+import folkmoot.protocol.entity.HostRule;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/**
+ * Knows which nodes have which types of entities, and who leads the partitions. Any thread may use
+ * it.
+ */
+public final class HostTable {
+
+  private record Offer(SortedMap<String, Integer> versions, long heardNanos) {}
+
+  private final String self;
+  private final KeyspaceCache keyspaces;
+  private final Clock clock;
+  private final Duration presence;
+  private final SortedMap<String, Integer> own = new ConcurrentSkipListMap<>();
+  private final SortedMap<String, Offer> offers = new ConcurrentSkipListMap<>();
+  private final SortedMap<String, String> leaders = new ConcurrentSkipListMap<>();
+
+  HostTable(String self, KeyspaceCache keyspaces, Clock clock, Duration presence) {
+    this.self = self;
+    this.keyspaces = keyspaces;
+    this.clock = clock;
+    this.presence = presence;
+  }
+
+  /** Returns the versions of the types of this node, by their names. */
+  public SortedMap<String, Integer> own() {
+    return new TreeMap<>(own);
+  }
+
+  void offer(String type, int version) {
+    own.put(type, version);
+  }
+
+  /** Notes what another node has, and tells whether that is news. */
+  boolean heard(String nodeId, SortedMap<String, Integer> versions) {
+    Offer before = offers.put(nodeId, new Offer(versions, clock.nanos()));
+    return before == null || !isRecent(before) || !before.versions().equals(versions);
+  }
+
+  void forget(String nodeId) {
+    offers.remove(nodeId);
+    leaders.values().removeIf(nodeId::equals);
+  }
+
+  void leaderIs(String group, Optional<String> nodeId) {
+    nodeId.ifPresentOrElse(leader -> leaders.put(group, leader), () -> leaders.remove(group));
+  }
+
+  Optional<String> leader(String group) {
+    return Optional.ofNullable(leaders.get(group));
+  }
+
+  private boolean isRecent(Offer offer) {
+    return clock.nanos() - offer.heardNanos() < presence.toNanos();
+  }
+
+  /** Returns the versions at the nodes that were heard lately: by type, and then by node. */
+  public SortedMap<String, SortedMap<String, Integer>> all() {
+    SortedSet<String> types = new TreeSet<>(own.keySet());
+    offers.values().stream()
+        .filter(this::isRecent)
+        .forEach(offer -> types.addAll(offer.versions().keySet()));
+    SortedMap<String, SortedMap<String, Integer>> all = new TreeMap<>();
+    types.forEach(type -> all.put(type, versions(type)));
+    return all;
+  }
+
+  private SortedMap<String, Integer> versions(String type) {
+    SortedMap<String, Integer> versions = new TreeMap<>();
+    offers.forEach(
+        (nodeId, offer) -> {
+          if (offer.versions().containsKey(type) && isRecent(offer))
+            versions.put(nodeId, offer.versions().get(type));
+        });
+    if (own.containsKey(type)) versions.put(self, own.get(type));
+    return versions;
+  }
+
+  boolean runsHere(String type) {
+    return own.getOrDefault(type, HostRule.STUCK) != HostRule.STUCK;
+  }
+
+  boolean hasNewer(String type, int version) {
+    return versions(type).values().stream().anyMatch(other -> other > version);
+  }
+
+  /** Tells whether all nodes were heard, and none has the type. */
+  boolean isUnknown(String type) {
+    Optional<Keyspace> everywhere = keyspaces.find(Keyspace.DEFAULT);
+    SortedSet<String> nodes = new TreeSet<>();
+    everywhere.ifPresent(keyspace -> nodes.addAll(keyspace.groups().get(0).nodes()));
+    keyspaces
+        .catalog()
+        .flatMap(Catalog::topology)
+        .ifPresent(topology -> nodes.addAll(topology.nodes().keySet()));
+    nodes.remove(self);
+    return versions(type).isEmpty()
+        && nodes.stream().map(offers::get).allMatch(offer -> offer != null && isRecent(offer));
+  }
+
+  /** Returns the nodes that are fit to run a type in a group. */
+  SortedSet<String> candidates(String group, String type) {
+    return HostRule.candidates(versions(type), members(group));
+  }
+
+  SortedSet<String> members(String group) {
+    return keyspaces.group(group).map(Keyspace.Group::nodes).orElseGet(TreeSet::new);
+  }
+
+  /**
+   * Returns the node that runs a type in a group. There is none while the members elect a leader
+   * that may be it.
+   */
+  public Optional<String> host(String group, String type) {
+    SortedSet<String> candidates = candidates(group, type);
+    if (candidates.isEmpty()) return Optional.empty();
+    SortedSet<String> members = members(group);
+    boolean awaitsLeader =
+        leader(group).isEmpty()
+            && !mayLie(group)
+            && members.contains(self)
+            && members.contains(candidates.first());
+    return awaitsLeader ? Optional.empty() : Optional.of(HostRule.host(candidates, leader(group)));
+  }
+
+  /** Tells whether the strategy of a group expects nodes that lie. */
+  boolean mayLie(String group) {
+    return keyspaces
+        .strategy(group)
+        .flatMap(keyspaces.types()::find)
+        .filter(EngineType::needsKeys)
+        .isPresent();
+  }
+}

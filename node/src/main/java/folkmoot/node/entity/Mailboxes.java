@@ -1,0 +1,226 @@
+package folkmoot.node.entity;
+
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.ClientRequest;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.Role;
+import folkmoot.protocol.entity.Asked;
+import folkmoot.protocol.entity.Due;
+import folkmoot.protocol.entity.EntityId;
+import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.EntityRefusals;
+import folkmoot.protocol.entity.Message;
+import folkmoot.protocol.entity.Receipt;
+import folkmoot.protocol.once.Keyed;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * Keeps the mailboxes of one type within their limits, and answers for the commands that leave
+ * them.
+ */
+final class Mailboxes {
+  private static final int MAX_BYTES = 16 << 20;
+  private static final int MAX_REPETITIONS = 64;
+  private static final long RETRY_AFTER_MILLIS = 100;
+
+  private final EntityNode node;
+  private final EntityCode<?, ?, ?> code;
+  private final int maxCommands;
+  private final Map<Mailbox.Address, Mailbox> byAddress = new LinkedHashMap<>();
+  private int commands;
+  private int bytes;
+
+  /**
+   * Creates empty ones.
+   *
+   * @param maxCommands of clients, in all mailboxes
+   */
+  Mailboxes(EntityNode node, EntityCode<?, ?, ?> code, int maxCommands) {
+    this.node = node;
+    this.code = code;
+    this.maxCommands = maxCommands;
+  }
+
+  Mailbox of(Mailbox.Address address) {
+    return byAddress.computeIfAbsent(address, Mailbox::new);
+  }
+
+  void forget(Mailbox empty) {
+    byAddress.remove(empty.address, empty);
+  }
+
+  List<Mailbox> all() {
+    return List.copyOf(byAddress.values());
+  }
+
+  int size() {
+    return byAddress.size();
+  }
+
+  int commandsOfClients() {
+    return commands;
+  }
+
+  /** Adds a command of a client, or refuses it. A repetition waits for the first attempt. */
+  Mailbox admit(ClientRequest request) {
+    Operation.Ask ask = (Operation.Ask) request.operation();
+    EntityId entity = new EntityId(ask.type(), ask.id());
+    Asked asked =
+        new Asked(
+            new Message(0, entity, Message.FROM_CLIENT, ask.command(), ask.body()),
+            EntityKeys.receipt(entity, ask.key().name()),
+            ask.key().request(),
+            ask.rememberMillis(),
+            ask.firstSentMillis() + ask.rememberMillis() / 2);
+    Mailbox mailbox = of(new Mailbox.Address(request.group(), entity));
+    Optional<Pending> earlier = mailbox.find(asked);
+    boolean isBusy =
+        earlier.isPresent()
+            ? earlier.get().waiters() >= MAX_REPETITIONS
+            : commands >= maxCommands
+                || bytes >= MAX_BYTES
+                || mailbox.ofClients() >= Mailbox.CAPACITY
+                || node.full().containsKey(request.group());
+    if (isBusy) {
+      request.replyTo().tell(busy(request.requestId()));
+    } else if (earlier
+        .filter(first -> !((Asked) first.input).request().equals(asked.request()))
+        .isPresent()) {
+      request.replyTo().tell(reused(request.requestId(), mailbox));
+    } else {
+      earlier.orElseGet(() -> add(mailbox, asked)).await(request, node.clock().nanos());
+    }
+    return mailbox;
+  }
+
+  private Pending add(Mailbox mailbox, Asked asked) {
+    Pending pending = new Pending(asked);
+    mailbox.add(pending);
+    commands++;
+    bytes += asked.message().body().length;
+    return pending;
+  }
+
+  /** Acts on what a turn has found out about a command. */
+  void settle(Mailbox mailbox, Pending pending, Verdict verdict) {
+    if (verdict instanceof Verdict.Failed failed) {
+      pending.failure = Optional.of(failed.error());
+      pending.trust = Pending.Trust.TRUSTED;
+    } else if (verdict instanceof Verdict.Suspect) {
+      pending.trust = Pending.Trust.SUSPECT;
+    } else if (verdict instanceof Verdict.Counted) {
+      pending.trust = Pending.Trust.TRUSTED;
+    } else if (verdict instanceof Verdict.Held held) {
+      hold(mailbox, pending, held.reason());
+    } else if (remove(mailbox, pending)) {
+      pending.scheduler.ifPresentOrElse(
+          scheduler -> scheduler.tell(new EntityScheduler.Done((Due) pending.input, false)),
+          () -> answer(mailbox, pending, verdict));
+    }
+  }
+
+  private void answer(Mailbox mailbox, Pending pending, Verdict verdict) {
+    if (verdict instanceof Verdict.Decided decided) {
+      Receipt receipt = decided.receipt();
+      boolean isSame = receipt.request().equals(((Asked) pending.input).request());
+      pending.answer(
+          id ->
+              isSame
+                  ? new ClientReply.EntityAnswer(
+                      id,
+                      receipt.status(),
+                      receipt.json(),
+                      decided.isRepeated() && !pending.isUncertain,
+                      decided.at(),
+                      served(mailbox))
+                  : reused(id, mailbox));
+    } else if (!(verdict instanceof Verdict.Invalid invalid)) {
+      pending.answer(
+          id ->
+              new ClientReply.Conflict(
+                  id,
+                  Keyed.FORGOTTEN,
+                  "The first attempt is older than half of remember, or the clocks of the nodes differ by that much",
+                  served(mailbox)));
+    } else if (node.hosts().hasNewer(code.name(), code.version())) {
+      refuse(
+          mailbox,
+          pending,
+          id ->
+              new ClientReply.Unavailable(
+                  id,
+                  EntityRefusals.noHost("this node has an older version of " + code.name()),
+                  served(mailbox)));
+    } else {
+      refuse(
+          mailbox,
+          pending,
+          id -> new ClientReply.Refused(id, EntityRefusals.INVALID_COMMAND, invalid.error()));
+    }
+  }
+
+  /** Sends a command away for now, and with a stored one all others of its queue. */
+  void hold(Mailbox mailbox, Pending pending, String reason) {
+    if (!remove(mailbox, pending)) return;
+    if (pending.scheduler.isEmpty()) {
+      refuse(mailbox, pending, id -> new ClientReply.Unavailable(id, reason, served(mailbox)));
+      return;
+    }
+    ActorRef<EntityScheduler.Command> scheduler = pending.scheduler.get();
+    scheduler.tell(new EntityScheduler.Done((Due) pending.input, true));
+    for (Pending later : mailbox.waiting())
+      if (later.scheduler.equals(pending.scheduler) && remove(mailbox, later))
+        scheduler.tell(new EntityScheduler.Done((Due) later.input, true));
+  }
+
+  /** Refuses the commands that have waited until their deadline. */
+  void expire(Mailbox mailbox) {
+    long now = node.clock().nanos();
+    for (Pending pending : mailbox.waiting())
+      if (pending.isOverdue(now) && remove(mailbox, pending))
+        refuse(mailbox, pending, Mailboxes::busy);
+  }
+
+  private void refuse(Mailbox mailbox, Pending pending, LongFunction<ClientReply> notApplied) {
+    pending.answer(
+        pending.isUncertain
+            ? id ->
+                new ClientReply.Unknown(
+                    id, "The turn of the entity may yet be committed", served(mailbox))
+            : notApplied);
+  }
+
+  private boolean remove(Mailbox mailbox, Pending pending) {
+    if (!mailbox.remove(pending)) return false;
+    if (pending.scheduler.isEmpty()) {
+      commands--;
+      bytes -= pending.input.message().body().length;
+    }
+    return true;
+  }
+
+  private static ClientReply busy(long requestId) {
+    return new ClientReply.Overloaded(requestId, EntityRefusals.BUSY, RETRY_AFTER_MILLIS);
+  }
+
+  private ClientReply reused(long requestId, Mailbox mailbox) {
+    return new ClientReply.Conflict(
+        requestId,
+        "idempotency_key_reused",
+        "This Idempotency-Key was used for another request",
+        served(mailbox));
+  }
+
+  /** Names no other node as the leader, since the gateway would ask that one next. */
+  private ClientReply.Served served(Mailbox mailbox) {
+    boolean leads =
+        node.hosts().leader(mailbox.address.group()).filter(node.self()::equals).isPresent();
+    return new ClientReply.Served(
+        node.self(), leads ? Role.LEADER : Role.FOLLOWER, Optional.empty());
+  }
+}

@@ -1,0 +1,152 @@
+package folkmoot.node.entity;
+
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.entity.Due;
+import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.Message;
+import folkmoot.protocol.entity.RelayRule;
+import folkmoot.protocol.entity.Stored;
+import folkmoot.protocol.token.Point;
+import java.util.List;
+import java.util.Optional;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/**
+ * Moves the messages of one outbox to their partition by the {@link RelayRule}, and stops when it
+ * is empty.
+ */
+final class OutboxRelay {
+  sealed interface Command {}
+
+  private record Begin() implements Command {}
+
+  private record WatermarkRead(Optional<List<EntityStore.Value>> values) implements Command {}
+
+  private record Scanned(Optional<ClientReply.Page> page) implements Command {}
+
+  private record Copied(List<Due> page, Transaction transaction, Optional<ClientReply.Ran> ran)
+      implements Command {}
+
+  private record Trimmed(Optional<ClientReply.Ran> ran) implements Command {}
+
+  private final ActorContext<Command> context;
+  private final EntityNode node;
+  private final RelayRule rule;
+  private final ActorRef<EntityPartitions.Command> partitions;
+  private final String source;
+  private final String target;
+  private EntityStore.Value watermark = new EntityStore.Value(0, new byte[0], Point.NONE);
+
+  private OutboxRelay(
+      ActorContext<Command> context,
+      EntityNode node,
+      ActorRef<EntityPartitions.Command> partitions,
+      String source,
+      int target) {
+    this.context = context;
+    this.node = node;
+    this.rule = node.setup().rules().relay();
+    this.partitions = partitions;
+    this.source = source;
+    this.target = EntityNode.sibling(source, target);
+  }
+
+  static Behavior<Command> create(
+      EntityNode node, ActorRef<EntityPartitions.Command> partitions, String source, int target) {
+    return Behaviors.setup(
+        context -> {
+          OutboxRelay relay = new OutboxRelay(context, node, partitions, source, target);
+          context.getSelf().tell(new Begin());
+          return Behaviors.receive(Command.class)
+              .onMessage(Begin.class, begin -> relay.readWatermark())
+              .onMessage(
+                  WatermarkRead.class,
+                  read -> read.values().map(relay::onWatermark).orElseGet(relay::later))
+              .onMessage(
+                  Scanned.class,
+                  scanned -> scanned.page().map(relay::onPage).orElseGet(relay::later))
+              .onMessage(Copied.class, relay::onCopied)
+              .onMessage(
+                  Trimmed.class,
+                  trimmed ->
+                      trimmed.ran().filter(ClientReply.Ran::succeeded).isPresent()
+                          ? relay.scan()
+                          : relay.later())
+              .build();
+        });
+  }
+
+  /** After any doubt, the watermark must be read before the outbox. */
+  private Behavior<Command> later() {
+    context.scheduleOnce(EntityNode.PAUSE, context.getSelf(), new Begin());
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> readWatermark() {
+    ActorRef<Command> self = context.getSelf();
+    node.store()
+        .read(
+            target,
+            List.of(EntityKeys.watermark(EntityNode.partitionOf(source)), EntityKeys.PAUSED),
+            reply -> self.tell(new WatermarkRead(reply.value())));
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onWatermark(List<EntityStore.Value> values) {
+    watermark = values.get(0);
+    return EntityKeys.isPaused(values.get(1).bytes()) ? Behaviors.stopped() : scan();
+  }
+
+  private Behavior<Command> scan() {
+    ActorRef<Command> self = context.getSelf();
+    node.store()
+        .scan(
+            source,
+            RelayRule.firstPage(EntityNode.partitionOf(target)),
+            true,
+            page -> self.tell(new Scanned(page)));
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onPage(ClientReply.Page found) {
+    Optional<List<Due>> page =
+        Stored.read(
+            () -> found.items().stream().map(item -> Due.ofEvent(item, Message::decode)).toList());
+    if (page.isEmpty())
+      context.getLog().error("cannot read the outbox of {} for {}", source, target);
+    if (page.isEmpty() || page.get().isEmpty()) return Behaviors.stopped();
+    List<Due> copied = rule.copied(watermark.bytes(), page.get());
+    if (!copied.isEmpty()) return trim(copied);
+    if (Backlogs.isInboxFull(node, target)) return later();
+    ActorRef<Command> self = context.getSelf();
+    Transaction copy = rule.copy(EntityNode.partitionOf(source), watermark.version(), page.get());
+    node.store()
+        .write(target, copy, reply -> self.tell(new Copied(page.get(), copy, reply.value())));
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onCopied(Copied copied) {
+    Optional<ClientReply.Ran> ran = copied.ran().filter(ClientReply.Ran::succeeded);
+    // A copy of unknown outcome may have been applied, too.
+    partitions.tell(
+        new EntityPartitions.Appended(
+            target, copied.transaction(), ran.map(ClientReply.Ran::results).orElse(List.of())));
+    if (ran.isEmpty()) return later();
+    watermark =
+        new EntityStore.Value(
+            ran.get().results().get(0).version(),
+            rule.watermark(copied.page().get(copied.page().size() - 1)),
+            Point.NONE);
+    return trim(copied.page());
+  }
+
+  private Behavior<Command> trim(List<Due> copied) {
+    ActorRef<Command> self = context.getSelf();
+    node.store().write(source, rule.trim(copied), reply -> self.tell(new Trimmed(reply.value())));
+    return Behaviors.same();
+  }
+}

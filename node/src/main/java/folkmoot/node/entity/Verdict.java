@@ -1,0 +1,35 @@
+package folkmoot.node.entity;
+
+import folkmoot.protocol.entity.Receipt;
+import folkmoot.protocol.token.Point;
+
+/** What a turn has found out about one of its inputs. */
+sealed interface Verdict {
+  /**
+   * It is committed.
+   *
+   * @param isRepeated true if an earlier turn has done so
+   */
+  record Decided(Receipt receipt, boolean isRepeated, Point at) implements Verdict {}
+
+  /** A stored command is no longer there. */
+  record Gone() implements Verdict {}
+
+  /** A command of a client is not one of the type. */
+  record Invalid(String error) implements Verdict {}
+
+  /** This node cannot run it now. Later commands of its queue must wait, too. */
+  record Held(String reason) implements Verdict {}
+
+  /** It has no receipt, and is too old to run. */
+  record Forgotten() implements Verdict {}
+
+  /** The next turn must commit it as a failure, and must not run it. */
+  record Failed(String error) implements Verdict {}
+
+  /** Another process has begun with it, and may have died of it. */
+  record Suspect() implements Verdict {}
+
+  /** This process has counted its attempt, and may run it. */
+  record Counted() implements Verdict {}
+}

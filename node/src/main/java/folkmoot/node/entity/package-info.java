@@ -1,0 +1,21 @@
+/**
+ * Runs the user's entities. Their handlers run on worker threads, outside every log; only their
+ * effects are replicated.
+ *
+ * <table>
+ *   <caption>Actors</caption>
+ *   <tr><th>actor<th>one for each<th>does
+ *   <tr><td>{@code EntityHost}<td>type<td>keeps the mailboxes, and answers clients
+ *   <tr><td>{@code ActiveEntity}<td>entity with commands<td>runs and commits its turns
+ *   <tr><td>{@code EntityPartitions}<td>node<td>starts and wakes the actors below
+ *   <tr><td>{@code EntityScheduler}<td>partition, type and queue<td>gives timers, messages and the results of calls to the host
+ *   <tr><td>{@code CallAttempts}<td>open call<td>calls a participant
+ *   <tr><td>{@code Outboxes}<td>partition<td>starts relays, and counts parked commands
+ *   <tr><td>{@code OutboxRelay}<td>outbox with messages<td>moves them to another partition
+ *   <tr><td>{@code Backlogs}<td>node<td>finds the partitions that must refuse commands
+ * </table>
+ *
+ * <p>Beside forwarded commands, nodes send each other only {@code Wake}. If one is lost, a poll
+ * finds the work.
+ */
+package folkmoot.node.entity;

@@ -1,0 +1,190 @@
+package folkmoot.node.simulation;
+
+import folkmoot.node.entity.EntityCode;
+import folkmoot.node.entity.EntityObserver;
+import folkmoot.protocol.ByteWriter;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.data.Transaction.Step;
+import folkmoot.protocol.entity.Asked;
+import folkmoot.protocol.entity.Effects;
+import folkmoot.protocol.entity.Turn;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Replays the committed turns of each entity in order, and compares them with what was stored and
+ * what clients were told.
+ *
+ * <p>It adds a witness to the transaction of each turn. So the store itself tells which turns were
+ * committed, and in which order, on any engine.
+ */
+final class EntityJudge {
+  static final String WITNESSES = "witness/";
+
+  /** A turn that was sent, and the time of its host. */
+  private record Proposed(Turn turn, long wallMillis) {}
+
+  /**
+   * A command of a client, over all its attempts.
+   *
+   * @param answer empty if none has come
+   * @param mayBeApplied false if each attempt was told that it was not
+   */
+  record Told(
+      String key,
+      long invokedNanos,
+      long returnedNanos,
+      Optional<ClientReply.EntityAnswer> answer,
+      boolean mayBeApplied) {}
+
+  /** A command of a client that was committed, and its place among all commands. */
+  private record Commit(Asked asked, Effects effects, long place) {}
+
+  private final ViolationLog log;
+  private final List<Proposed> proposed = new ArrayList<>();
+  private final List<Told> told = new ArrayList<>();
+  private final Set<String> called = new HashSet<>();
+
+  EntityJudge(ViolationLog log) {
+    this.log = log;
+  }
+
+  EntityObserver observerAt(SimulatedMachine machine) {
+    return new EntityObserver() {
+      @Override
+      public void ran(EntityCode<?, ?, ?> code, EntityCode.Invocation invocation, Effects effects) {
+        log.check(
+            Arrays.equals(fingerprint(effects), fingerprint(code.run(invocation))),
+            "determinism: %s of %s has two results for one state; take time and chance from the context",
+            invocation.message().command(),
+            invocation.message().to());
+      }
+
+      @Override
+      public Transaction proposed(String group, Turn turn) {
+        log.note(
+            "%s proposes turn %s of %s: %s",
+            machine,
+            proposed.size(),
+            turn.entity(),
+            turn.taken().stream().map(taken -> taken.input().message().command()).toList());
+        List<Step> steps = new ArrayList<>(turn.transaction().then());
+        steps.add(new Step.Put(WITNESSES + proposed.size(), new byte[] {'0'}));
+        proposed.add(new Proposed(turn, machine.wallMillis()));
+        return new Transaction(turn.transaction().compare(), steps, List.of(), 0);
+      }
+    };
+  }
+
+  /** The text of an error may name an object by its address, so it does not count. */
+  private static byte[] fingerprint(Effects effects) {
+    ByteWriter all =
+        new ByteWriter()
+            .number(effects.status())
+            .block(effects.next().encode())
+            .block(effects.error().isEmpty() ? effects.json() : new byte[0]);
+    effects.scheduled().values().forEach(message -> all.block(message.encode()));
+    effects.sent().forEach(message -> all.block(message.encode()));
+    effects.calls().forEach(call -> all.block(call.encode()));
+    return all.toBytes();
+  }
+
+  void told(Told command) {
+    told.add(command);
+  }
+
+  List<Told> told() {
+    return told;
+  }
+
+  void called(String idempotencyKey) {
+    called.add(idempotencyKey);
+  }
+
+  /** Judges a cluster in which no message and no call waits. */
+  void judge(
+      List<ScanRange.Item> witnesses, List<ScanRange.Item> records, List<ScanRange.Item> timers) {
+    EntityReplay replay = new EntityReplay(log, called);
+    Map<String, List<Commit>> commits = new HashMap<>();
+    List<Proposed> committed =
+        witnesses.stream()
+            .sorted(Comparator.comparingLong(ScanRange.Item::version))
+            .map(item -> proposed.get(Integer.parseInt(item.key().substring(WITNESSES.length()))))
+            .toList();
+    long place = 0;
+    for (Proposed each : committed) {
+      replay.add(each.turn(), each.wallMillis());
+      for (Turn.Taken taken : each.turn().taken())
+        if (taken.input() instanceof Asked asked)
+          commits
+              .computeIfAbsent(asked.key(), first -> new ArrayList<>())
+              .add(new Commit(asked, taken.effects(), place++));
+    }
+    replay.finish(records, timers);
+    SortedMap<String, List<Told>> byKey = new TreeMap<>();
+    told.forEach(
+        command -> byKey.computeIfAbsent(command.key(), first -> new ArrayList<>()).add(command));
+    SortedMap<String, SortedMap<Long, Told>> byEntity = new TreeMap<>();
+    byKey.forEach(
+        (key, asks) -> {
+          List<Commit> own = commits.getOrDefault(key, List.of());
+          judgeCommand(key.replace('\1', '/'), asks, own);
+          if (asks.size() == 1 && own.size() == 1)
+            byEntity
+                .computeIfAbsent(
+                    own.get(0).asked().message().to().toString(), first -> new TreeMap<>())
+                .put(own.get(0).place(), asks.get(0));
+        });
+    byEntity.forEach(this::judgeOrder);
+  }
+
+  private void judgeCommand(String name, List<Told> asks, List<Commit> commits) {
+    // A key that is used again much later is a new command.
+    for (int index = 1; index < commits.size(); index++) {
+      Asked earlier = commits.get(index - 1).asked();
+      log.check(
+          commits.get(index).asked().lastRunMillis() - earlier.lastRunMillis()
+              > earlier.rememberMillis() / 2,
+          "once: the command %s was committed twice",
+          name);
+    }
+    log.check(
+        commits.isEmpty() || asks.stream().anyMatch(Told::mayBeApplied),
+        "not applied: the command %s was refused, and committed",
+        name);
+    for (Told ask : asks)
+      ask.answer()
+          .ifPresent(
+              answer ->
+                  log.check(
+                      commits.stream()
+                          .anyMatch(
+                              commit -> Arrays.equals(commit.effects().json(), answer.json())),
+                      "answer: the command %s was told %s, which no committed turn says",
+                      name,
+                      new String(answer.json(), StandardCharsets.UTF_8)));
+  }
+
+  private void judgeOrder(String entity, SortedMap<Long, Told> inOrderOfCommits) {
+    long latestInvocation = Long.MIN_VALUE;
+    for (Told command : inOrderOfCommits.values()) {
+      log.check(
+          command.answer().isEmpty() || command.returnedNanos() >= latestInvocation,
+          "linearizability: a command of %s was answered before one was asked that comes before it",
+          entity);
+      latestInvocation = Math.max(latestInvocation, command.invokedNanos());
+    }
+  }
+}

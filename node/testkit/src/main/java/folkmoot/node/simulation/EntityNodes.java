@@ -1,0 +1,268 @@
+package folkmoot.node.simulation;
+
+import folkmoot.gateway.outgoing.ParticipantClient;
+import folkmoot.node.Engines;
+import folkmoot.node.NodeRules;
+import folkmoot.node.engine.Engine;
+import folkmoot.node.entity.Entities;
+import folkmoot.node.entity.EntityCode;
+import folkmoot.node.entity.Workers;
+import folkmoot.node.store.StateStore;
+import folkmoot.protocol.call.CallRequest;
+import folkmoot.protocol.call.CallResult;
+import folkmoot.protocol.call.Participants;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.KeyspaceContent;
+import folkmoot.protocol.catalog.KeyspaceSettings;
+import folkmoot.protocol.client.CatalogReply;
+import folkmoot.protocol.client.CatalogRequest;
+import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.entity.Due;
+import folkmoot.protocol.entity.EntityId;
+import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.EntityRules;
+import folkmoot.protocol.entity.Parked;
+import folkmoot.protocol.stream.StreamEvent;
+import folkmoot.protocol.stream.StreamKeys;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** Nodes with one keyspace of entities, which is created through the real catalog. */
+final class EntityNodes extends SimulatedCluster {
+  static final String KEYSPACE = "entities";
+
+  /**
+   * Says what the nodes run.
+   *
+   * @param participants tell by path and body whether a call succeeds, by their names
+   * @param frames true for the real transport
+   */
+  record Parts(
+      String strategy,
+      int partitions,
+      List<EntityCode<?, ?, ?>> types,
+      SortedMap<String, BiPredicate<String, String>> participants,
+      int maxBacklog,
+      EntityRules rules,
+      boolean frames) {}
+
+  final EntityJudge judge;
+  private final Parts parts;
+  private final SortedMap<String, List<EntityCode<?, ?, ?>>> installed = new TreeMap<>();
+
+  EntityNodes(Machines.World world, Machines.Settings settings, Parts parts) {
+    super(world, settings);
+    this.parts = parts;
+    this.judge = new EntityJudge(world.findings());
+  }
+
+  /** From its next start on, a machine has these types instead of the usual ones. */
+  void install(SimulatedMachine machine, List<EntityCode<?, ?, ?>> types) {
+    installed.put(machine.voter.nodeId(), types);
+  }
+
+  @Override
+  SimulatedEnvironment environment(SimulatedMachine running) {
+    return new SimulatedEnvironment(running, world, NodeRules.STANDARD, parts.frames()) {
+      @Override
+      List<Engine> engines(Engines factory) {
+        return List.of(factory.raft(), factory.pbft());
+      }
+
+      @Override
+      public Optional<Entities.Setup> entities() {
+        return Optional.of(
+            new Entities.Setup(
+                installed.getOrDefault(self().nodeId(), parts.types()),
+                code -> Workers.INLINE,
+                parts.participants().keySet(),
+                parts.maxBacklog(),
+                parts.rules(),
+                judge.observerAt(machine)));
+      }
+
+      @Override
+      public Participants participants(ActorSystem<?> system, ParticipantClient.Spawner spawner) {
+        Random chance = machine.lot("calls");
+        return (request, result) ->
+            EntityNodes.this.world.after(
+                1 + chance.nextInt(50), () -> result.accept(answer(request)));
+      }
+    };
+  }
+
+  private CallResult answer(CallRequest request) {
+    judge.called(request.idempotencyKey());
+    try {
+      return parts
+              .participants()
+              .get(request.participant())
+              .test(request.path(), new String(request.body(), StandardCharsets.UTF_8))
+          ? new CallResult.Succeeded()
+          : new CallResult.Rejected("400");
+    } catch (RuntimeException failed) {
+      return new CallResult.Failed(CallResult.Cause.ERROR, failed.toString(), Duration.ZERO);
+    }
+  }
+
+  @Override
+  void onStarted(SimulatedNode node) {
+    node.startCatalog(machines().voters());
+  }
+
+  /** Returns when all nodes know the keyspace. */
+  @Override
+  void startAll() {
+    super.startAll();
+    KeyspaceSettings settings =
+        new KeyspaceSettings(
+            parts.strategy(),
+            KeyspaceSettings.USUAL,
+            parts.partitions(),
+            new TreeSet<>(),
+            Optional.empty(),
+            new TreeMap<>(Map.of(KeyspaceContent.OPTION, KeyspaceContent.ENTITIES.label())));
+    for (int attempt = 0; attempt < 120 && !isCreated() && world.findings().none(); attempt++) {
+      if (running(members().get(0)).actors.keyspaces.find(Keyspace.DEFAULT).isPresent())
+        askCatalog(
+            members().get(0),
+            replyTo ->
+                new CatalogRequest.Create(KEYSPACE, settings, Duration.ofSeconds(1), replyTo),
+            Duration.ofSeconds(1),
+            reply ->
+                reply
+                    .filter(CatalogReply.Refused.class::isInstance)
+                    .ifPresent(refused -> world.findings().violated("settings: %s", refused)));
+      world.time().runUntil(world.time().nowNanos() + 500_000_000L, world.findings()::none);
+    }
+    if (world.findings().none())
+      world.findings().check(isCreated(), "liveness: the keyspace is not created");
+  }
+
+  private boolean isCreated() {
+    return members().stream()
+        .allMatch(machine -> running(machine).actors.keyspaces.find(KEYSPACE).isPresent());
+  }
+
+  Optional<Keyspace> keyspace() {
+    return members().stream()
+        .flatMap(machine -> node(machine).stream())
+        .flatMap(node -> node.actors.keyspaces.find(KEYSPACE).stream())
+        .findFirst();
+  }
+
+  /** Returns a node that takes itself for the host of an entity. */
+  Optional<SimulatedMachine> hostOf(EntityId entity) {
+    return keyspace()
+        .flatMap(
+            keyspace ->
+                members().stream()
+                    .filter(
+                        machine ->
+                            node(machine)
+                                .flatMap(
+                                    node ->
+                                        node.actors
+                                            .entities()
+                                            .orElseThrow()
+                                            .table()
+                                            .host(
+                                                keyspace.groupOf(entity.toString()).id(),
+                                                entity.type()))
+                                .filter(machine.voter.nodeId()::equals)
+                                .isPresent())
+                    .findFirst());
+  }
+
+  @Override
+  public Optional<SimulatedMachine> primary() {
+    return parts.types().stream()
+        .findFirst()
+        .flatMap(type -> hostOf(new EntityId(type.name(), "0")));
+  }
+
+  /**
+   * Returns the keys with a prefix in all partitions, as the most advanced copy of each has them
+   * now.
+   */
+  SortedMap<String, List<ScanRange.Item>> stored(String prefix) {
+    SortedMap<String, List<ScanRange.Item>> byGroup = new TreeMap<>();
+    for (Keyspace.Group group : keyspace().map(Keyspace::groups).orElse(List.of()))
+      members().stream()
+          .filter(machine -> !machine.isClosing())
+          .flatMap(machine -> node(machine).stream())
+          .map(node -> node.store(group.id()))
+          .filter(Objects::nonNull)
+          .max(Comparator.comparingLong(StateStore::appliedIndex))
+          .ifPresent(
+              store ->
+                  byGroup.put(
+                      group.id(),
+                      store
+                          .scan(
+                              new ScanRange(
+                                  prefix, Optional.empty(), Integer.MAX_VALUE, Integer.MAX_VALUE))
+                          .items()));
+    return byGroup;
+  }
+
+  List<ScanRange.Item> storedInAll(String prefix) {
+    return stored(prefix).values().stream().flatMap(List::stream).toList();
+  }
+
+  List<Parked> parked() {
+    return storedInAll(StreamKeys.events(EntityKeys.PARKED)).stream()
+        .map(item -> Parked.decode(StreamEvent.of(item).data()))
+        .toList();
+  }
+
+  /** Returns the keys of the messages, calls and due timers that wait. */
+  List<String> unfinished() {
+    long now = members().stream().mapToLong(SimulatedMachine::wallMillis).min().orElseThrow();
+    return Stream.concat(
+            storedInAll("e/").stream()
+                .filter(item -> !item.key().startsWith(StreamKeys.events(EntityKeys.PARKED))),
+            storedInAll("t/").stream().filter(item -> Due.ofTimer(item).atMillis() < now))
+        .map(item -> item.key().replace('\1', '/'))
+        .toList();
+  }
+
+  /** Lets time pass until nothing waits, and has all that was committed judged. */
+  void drainAndJudge(Consumer<Duration> run) {
+    ViolationLog log = world.findings();
+    // A copy that has just started may lack what it had applied before.
+    run.accept(Duration.ofSeconds(5));
+    for (int step = 0; step < 3000 && log.none() && !unfinished().isEmpty(); step++)
+      run.accept(Duration.ofMillis(100));
+    if (log.none())
+      log.check(
+          unfinished().isEmpty(),
+          "liveness: these still wait: %s",
+          unfinished().stream().limit(10).toList());
+    if (log.none())
+      judge.judge(storedInAll(EntityJudge.WITNESSES), storedInAll("n/"), storedInAll("t/"));
+  }
+
+  /** Returns faults of all kinds that the seed draws. They have not begun. */
+  Faults faults(Selection selection, int pauseMillis) {
+    return new Faults(world, machines(), selection, pauseMillis) {
+      @Override
+      void strike(String id, Random chance) {
+        QuorumFaults.ANY.draw(chance).accept(new Fault(id, chance, this, 64 << 10));
+      }
+    };
+  }
+}

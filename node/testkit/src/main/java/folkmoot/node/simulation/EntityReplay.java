@@ -1,0 +1,172 @@
+package folkmoot.node.simulation;
+
+import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.entity.Call;
+import folkmoot.protocol.entity.Due;
+import folkmoot.protocol.entity.Effects;
+import folkmoot.protocol.entity.EntityId;
+import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.Message;
+import folkmoot.protocol.entity.StoredEntity;
+import folkmoot.protocol.entity.Turn;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Follows the states, timers, messages and calls of all entities through their committed turns. */
+final class EntityReplay {
+  /** A message, and its place among those of its sender. */
+  private record Sent(Message message, EntityId from, long place) {}
+
+  private final ViolationLog log;
+  private final Set<String> called;
+  private final SortedMap<String, StoredEntity> records = new TreeMap<>();
+
+  /** The nonces of the timers that are set, by their keys. */
+  private final SortedMap<String, Long> timers = new TreeMap<>();
+
+  private final Map<Long, Sent> sent = new LinkedHashMap<>();
+  private final List<Call> calls = new ArrayList<>();
+  private final List<Message> received = new ArrayList<>();
+
+  /**
+   * Begins with empty entities.
+   *
+   * @param called the idempotency keys that participants have seen
+   */
+  EntityReplay(ViolationLog log, Set<String> called) {
+    this.log = log;
+    this.called = called;
+  }
+
+  /** Takes the next turn of its partition, which its host has sent at this time. */
+  void add(Turn turn, long wallMillis) {
+    EntityId entity = turn.entity();
+    StoredEntity stored = records.getOrDefault(EntityKeys.record(entity), StoredEntity.NONE);
+    log.check(
+        stored.isSameAs(turn.before()),
+        "state: a turn of %s has run on %s, but the state was %s",
+        entity,
+        text(turn.before()),
+        text(stored));
+    for (Turn.Taken taken : turn.taken()) {
+      if (taken.input() instanceof Due due) take(due, wallMillis);
+      Effects effects = taken.effects();
+      stored
+          .timers()
+          .forEach(
+              (name, dueMillis) -> {
+                if (!dueMillis.equals(effects.next().timers().get(name)))
+                  timers.remove(EntityKeys.timer(entity, name, dueMillis));
+              });
+      effects
+          .scheduled()
+          .forEach(
+              (name, message) ->
+                  timers.put(
+                      EntityKeys.timer(entity, name, effects.next().timers().get(name)),
+                      message.nonce()));
+      effects
+          .sent()
+          .forEach(message -> sent.put(message.nonce(), new Sent(message, entity, sent.size())));
+      calls.addAll(effects.calls());
+      stored = effects.next();
+    }
+    if (stored.isEmpty()) records.remove(EntityKeys.record(entity));
+    else records.put(EntityKeys.record(entity), stored);
+  }
+
+  private void take(Due due, long wallMillis) {
+    if (due.timer().isEmpty()) {
+      received.add(due.message());
+      return;
+    }
+    log.check(
+        timers.remove(due.key(), due.message().nonce()),
+        "timer: %s of %s has fired, but was cancelled, replaced or has fired before",
+        due.timer().get(),
+        due.message().to());
+    log.check(
+        wallMillis >= due.atMillis(),
+        "timer: %s of %s has fired %s ms early",
+        due.timer().get(),
+        due.message().to(),
+        due.atMillis() - wallMillis);
+  }
+
+  /** Compares the end of the replay with what is stored. */
+  void finish(List<ScanRange.Item> storedRecords, List<ScanRange.Item> storedTimers) {
+    for (ScanRange.Item item : storedRecords) {
+      StoredEntity expected =
+          Objects.requireNonNullElse(records.remove(item.key()), StoredEntity.NONE);
+      log.check(
+          Arrays.equals(expected.encode(), item.value()),
+          "state: %s is not %s, as its turns have left it",
+          item.key(),
+          text(expected));
+    }
+    log.check(records.isEmpty(), "lost: %s are not stored", records.keySet());
+    log.check(
+        timers
+            .keySet()
+            .equals(storedTimers.stream().map(ScanRange.Item::key).collect(Collectors.toSet())),
+        "timer: %s are set, and %s are stored",
+        timers.size(),
+        storedTimers.size());
+    judgeMessages();
+  }
+
+  private void judgeMessages() {
+    Set<Long> arrived = new HashSet<>();
+    Map<List<EntityId>, Long> lastPlaces = new HashMap<>();
+    for (Message message : received) {
+      log.check(
+          arrived.add(message.nonce()),
+          "once: %s has come to %s twice",
+          message.command(),
+          message.to());
+      Sent origin = sent.get(message.nonce());
+      if (origin == null) continue;
+      Long before = lastPlaces.put(List.of(origin.from(), message.to()), origin.place());
+      log.check(
+          before == null || before <= origin.place(),
+          "order: the messages from %s to %s have overtaken each other",
+          origin.from(),
+          message.to());
+    }
+    for (Sent each : sent.values())
+      log.check(
+          arrived.remove(each.message().nonce()),
+          "lost: %s from %s has not come to %s",
+          each.message().command(),
+          each.from(),
+          each.message().to());
+    for (Call call : calls) {
+      boolean hasOneResult =
+          arrived.remove(call.onSuccess().nonce()) != arrived.remove(call.onFailure().nonce());
+      log.check(
+          hasOneResult && called.contains(call.idempotencyKey()),
+          "call: that of %s was not sent, or has not one result",
+          call.onSuccess().to());
+    }
+    log.check(
+        arrived.isEmpty(),
+        "stranger: %s messages have come that no committed turn has sent",
+        arrived.size());
+  }
+
+  private static String text(StoredEntity stored) {
+    return (stored.hasState() ? new String(stored.state(), StandardCharsets.UTF_8) : "none")
+        + (stored.timers().isEmpty() ? "" : " with " + stored.timers());
+  }
+}

@@ -1,0 +1,257 @@
+package folkmoot.node.simulation;
+
+import folkmoot.entity.json.EntityJson;
+import folkmoot.gateway.client.RequestOptions;
+import folkmoot.gateway.services.ServiceClient;
+import folkmoot.node.entity.EntityCode;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.data.Comparison;
+import folkmoot.protocol.data.Counters;
+import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.data.Transaction.Step;
+import folkmoot.protocol.entity.EntityId;
+import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.EntityRules;
+import folkmoot.protocol.entity.Parked;
+import folkmoot.protocol.entity.StoredEntity;
+import folkmoot.protocol.stream.StreamKeys;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+
+/**
+ * Simulates a bank of entities on Raft or PBFT. Some seeds have a node without the code, a rolling
+ * upgrade, short backlogs, or outboxes that use their numbers again.
+ */
+public final class EntitySimulation extends SimulationDriver {
+  private static final Duration FAULTY = Duration.ofSeconds(12);
+
+  /** Says what is run. */
+  public record Plan(EntityRules rules, Selection selection) {
+    public static final Plan USUAL = new Plan(EntityRules.STANDARD, Selection.ALL);
+  }
+
+  private final Random chance;
+  private final EntityNodes nodes;
+  private final EntityCalls calls;
+  private final Faults faults;
+  private final int accounts;
+  private final int partitions;
+  private final boolean upgrades;
+  private final boolean lacksCode;
+  private final String conditions;
+
+  /** What clients have paid in for certain, and what they may have paid in besides. */
+  private long deposited;
+
+  private long doubtful;
+
+  private EntitySimulation(long seed, Plan plan, Optional<Consumer<String>> trace) {
+    super(seed, trace);
+    chance = lots.of("conditions", 0);
+    boolean isPbft = seed % 5 == 0;
+    Machines.Settings machines =
+        Machines.Settings.draw(isPbft ? 4 : chance.nextInt(4) == 0 ? 5 : 3, 3000, chance);
+    partitions = isPbft ? 1 : 1 + chance.nextInt(3);
+    accounts = 2 + chance.nextInt(5);
+    upgrades = chance.nextInt(3) == 0;
+    lacksCode = chance.nextInt(3) == 0;
+    SortedMap<String, BiPredicate<String, String>> participants =
+        new TreeMap<>(Map.of(SimulatedBank.PARTICIPANT, (path, body) -> audit()));
+    EntityNodes.Parts parts =
+        new EntityNodes.Parts(
+            isPbft ? "pbft" : "raft",
+            partitions,
+            List.of(new EntityCode<>(SimulatedBank.FIRST)),
+            participants,
+            chance.nextInt(4) == 0 ? 30 : 100_000,
+            plan.rules(),
+            chance.nextInt(4) == 0);
+    nodes = new EntityNodes(world, machines, parts);
+    if (lacksCode) nodes.install(nodes.members().get(0), List.of());
+    calls = new EntityCalls(nodes);
+    int pause = new int[] {400, 1500, 4000}[chance.nextInt(3)];
+    faults = nodes.faults(plan.selection(), pause);
+    conditions =
+        parts.strategy()
+            + ", "
+            + machines
+            + ", partitions="
+            + partitions
+            + ", accounts="
+            + accounts
+            + ", upgrades="
+            + upgrades
+            + ", lacksCode="
+            + lacksCode
+            + ", maxBacklog="
+            + parts.maxBacklog()
+            + ", pause="
+            + pause;
+  }
+
+  /**
+   * Runs one seed to its end, or to the first violation, and gives {@code trace} a line for each
+   * event.
+   */
+  public static Simulation.Report run(long seed, Plan plan, Optional<Consumer<String>> trace) {
+    return new EntitySimulation(seed, plan, trace).runSeed();
+  }
+
+  private boolean audit() {
+    if (chance.nextInt(3) == 0) throw new IllegalStateException("503");
+    return chance.nextBoolean();
+  }
+
+  @Override
+  Setup setup() {
+    return new Setup(nodes, faults, conditions);
+  }
+
+  @Override
+  void disturb() {
+    for (int client = 1; client <= 5; client++) start(new Customer("customer-" + client));
+    faults.begin();
+    if (upgrades)
+      nodes.members().stream()
+          .skip(lacksCode ? 1 : 0)
+          .forEach(
+              machine ->
+                  faults.later(chance.nextInt((int) FAULTY.toMillis()), () -> upgrade(machine)));
+    if (partitions > 1) faults.later(1000, this::rewindOutbox);
+    go(FAULTY);
+  }
+
+  private void upgrade(SimulatedMachine machine) {
+    faults.count("upgrade");
+    nodes.install(machine, List.of(new EntityCode<>(SimulatedBank.SECOND)));
+    nodes.machines().stop(machine);
+  }
+
+  /** Lets an empty outbox use its last numbers again, as the restore of an older backup does. */
+  private void rewindOutbox() {
+    faults.later(500 + chance.nextInt(2000), this::rewindOutbox);
+    String outbox = EntityKeys.outbox(chance.nextInt(partitions));
+    nodes
+        .stored(StreamKeys.version(outbox))
+        .forEach(
+            (group, counters) ->
+                counters.forEach(
+                    counter -> {
+                      long last = Counters.decode(counter.value());
+                      Transaction rewind =
+                          new Transaction(
+                              List.of(
+                                  Comparison.ofVersion(
+                                      counter.key(), Comparison.Relation.EQ, counter.version()),
+                                  Comparison.of(
+                                      StreamKeys.event(outbox, last), Comparison.Relation.ABSENT)),
+                              List.of(
+                                  new Step.Put(
+                                      counter.key(),
+                                      Counters.encode(Math.max(0, last - 1 - chance.nextInt(3))))),
+                              List.of(),
+                              0);
+                      faults.count("outbox_rewound");
+                      nodes
+                          .node(chance.nextInt(nodes.members().size()))
+                          .ifPresent(
+                              node ->
+                                  node.actors.client.submit(
+                                      group,
+                                      ServiceClient.write(rewind),
+                                      RequestOptions.of(Duration.ofSeconds(1)),
+                                      answer -> {}));
+                    }));
+  }
+
+  private final class Customer extends ClientLoop {
+    Customer(String name) {
+      super(nodes, name, 150);
+    }
+
+    @Override
+    void act() {
+      SimulatedBank.Command command =
+          SimulatedBank.draw(random, Integer.toString(random.nextInt(accounts)));
+      calls.ask(
+          new EntityId(SimulatedBank.FIRST.name(), Integer.toString(random.nextInt(accounts))),
+          command.getClass().getSimpleName(),
+          EntityJson.MAPPER.valueToTree(command).toString().getBytes(StandardCharsets.UTF_8),
+          Optional.empty(),
+          result -> {
+            boolean isAnswered =
+                result
+                    .last()
+                    .clientReply()
+                    .filter(ClientReply.EntityAnswer.class::isInstance)
+                    .isPresent();
+            long amount = command instanceof SimulatedBank.Deposit deposit ? deposit.amount() : 0;
+            if (isAnswered) deposited += amount;
+            else if (result.isUncertain()) doubtful += amount;
+            end(isAnswered);
+          });
+    }
+  }
+
+  @Override
+  void settle() {
+    goUntil(() -> unserved().isEmpty(), Duration.ofMillis(500), 120);
+  }
+
+  @Override
+  void judge() {
+    nodes.drainAndJudge(this::go);
+    if (!log.none()) return;
+    long money = 0;
+    for (ScanRange.Item item : nodes.storedInAll("n/")) {
+      StoredEntity stored = StoredEntity.decode(item.value());
+      if (!stored.hasState()) continue;
+      money += field(stored.state(), "balance");
+      log.check(
+          field(stored.state(), "migrations") == stored.version() - 1,
+          "migration: %s was not migrated once",
+          item.key());
+    }
+    for (Parked parked : nodes.parked()) {
+      faults.count(parked.message().command().equals("Break") ? "parked" : "parked_as_suspect");
+      if (parked.message().command().equals("Deposit"))
+        money += field(parked.message().body(), "amount");
+    }
+    log.check(
+        deposited <= money && money <= deposited + doubtful,
+        "money: the bank has %s, but %s were paid in, and %s more may have been",
+        money,
+        deposited,
+        doubtful);
+  }
+
+  private static long field(byte[] json, String name) {
+    try {
+      return EntityJson.MAPPER.readTree(json).path(name).asLong();
+    } catch (IOException malformed) {
+      throw new UncheckedIOException(malformed);
+    }
+  }
+
+  @Override
+  Totals totals() {
+    List<EntityJudge.Told> told = nodes.judge.told();
+    return new Totals(
+        told.size(),
+        told.stream().filter(each -> each.answer().isPresent()).count(),
+        told.stream().filter(each -> each.answer().isEmpty() && each.mayBeApplied()).count(),
+        lostWrites(),
+        0);
+  }
+}

@@ -1,0 +1,209 @@
+package folkmoot.node.simulation;
+
+import folkmoot.client.transport.Response;
+import folkmoot.gateway.Answer;
+import folkmoot.gateway.json.JsonWriter;
+import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.node.entity.EntityCode;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.entity.EntityId;
+import folkmoot.protocol.entity.EntityRefusals;
+import folkmoot.protocol.entity.EntityRules;
+import folkmoot.protocol.entity.Parked;
+import folkmoot.protocol.entity.StoredEntity;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/** Lets {@code folkmoot.testkit.EntityCluster} drive simulated nodes. It is no published API. */
+public final class ScriptedEntities implements AutoCloseable {
+  /**
+   * Says what is simulated.
+   *
+   * @param participants tell by path and body whether a call succeeds, by their names
+   */
+  public record Settings(
+      long seed,
+      int nodes,
+      String strategy,
+      int partitions,
+      List<EntityCode<?, ?, ?>> types,
+      SortedMap<String, BiPredicate<String, String>> participants,
+      int maxBacklog) {}
+
+  private static final int FAULT_PAUSE_MILLIS = 1500;
+
+  private final Machines.World world;
+  private final EntityNodes nodes;
+  private final EntityCalls calls;
+  private final LivelockInvariant livelock;
+  private Optional<Faults> faults = Optional.empty();
+  private int openCalls;
+
+  /** Starts the nodes, and returns when they have the keyspace. */
+  public ScriptedEntities(Settings settings) {
+    world = Machines.World.of(settings.seed(), Optional.empty());
+    nodes =
+        new EntityNodes(
+            world,
+            new Machines.Settings(settings.nodes(), 0, 0, SimulatedConnections.Kind.PROMPT),
+            new EntityNodes.Parts(
+                settings.strategy(),
+                settings.partitions(),
+                settings.types(),
+                settings.participants(),
+                settings.maxBacklog(),
+                EntityRules.STANDARD,
+                false));
+    calls = new EntityCalls(nodes);
+    livelock = new LivelockInvariant(world.time(), world.findings());
+    nodes.startAll();
+  }
+
+  public List<String> nodeIds() {
+    return nodes.members().stream().map(machine -> machine.voter.nodeId()).toList();
+  }
+
+  /** Runs a command, and tells the answer as the HTTP API would. */
+  public void ask(
+      EntityId entity,
+      String command,
+      byte[] body,
+      Optional<String> idempotencyKey,
+      Consumer<Response> then) {
+    openCalls++;
+    calls.ask(
+        entity,
+        command,
+        body,
+        idempotencyKey,
+        result -> {
+          openCalls--;
+          then.accept(
+              result.last().clientReply().orElse(null) instanceof ClientReply.EntityAnswer answer
+                  ? response(answer.status(), answer.json())
+                  : failure(result));
+        });
+  }
+
+  public void read(
+      EntityId entity, ReadLevel level, Consumer<StoredEntity> then, Consumer<Response> otherwise) {
+    calls.read(
+        entity,
+        level,
+        result -> {
+          ClientReply reply = result.last().clientReply().orElse(null);
+          if (reply instanceof ClientReply.Found found)
+            then.accept(StoredEntity.decode(found.value()));
+          else if (reply instanceof ClientReply.Absent) then.accept(StoredEntity.NONE);
+          else otherwise.accept(failure(new EntityCalls.Result(result.last(), false)));
+        });
+  }
+
+  private static Response failure(EntityCalls.Result result) {
+    ClientReply reply = result.last().clientReply().orElse(null);
+    if (result.isUncertain())
+      return error(504, "write_quorum_not_reached", "No answer before the deadline");
+    if (reply instanceof ClientReply.Refused refused)
+      return error(BadRequest.of(refused).status(), refused.code(), refused.reason());
+    if (reply instanceof ClientReply.Conflict conflict)
+      return error(409, conflict.code(), conflict.reason());
+    if (reply instanceof ClientReply.Overloaded overloaded)
+      return error(429, overloaded.limit(), "Limit reached");
+    return result.last() instanceof Answer.CannotServe cannot
+            && EntityRefusals.isNoHost(cannot.reason())
+        ? error(503, "no_entity_host", cannot.reason())
+        : error(503, "unavailable", "No node can serve");
+  }
+
+  private static Response error(int status, String code, String text) {
+    return response(status, new JsonWriter(100).field("error", text).field("code", code).toBytes());
+  }
+
+  private static Response response(int status, byte[] json) {
+    return new Response(status, Map.of(), new String(json, StandardCharsets.UTF_8));
+  }
+
+  /** Lets time pass until the condition holds, something is violated, or the limit is reached. */
+  public void runUntil(BooleanSupplier condition, Duration limit) {
+    world
+        .time()
+        .runUntil(
+            world.time().nowNanos() + limit.toNanos(),
+            () -> livelock.allIsWell() && !condition.getAsBoolean());
+  }
+
+  public Optional<String> hostOf(EntityId entity) {
+    return nodes.hostOf(entity).map(machine -> machine.voter.nodeId());
+  }
+
+  private SimulatedMachine machine(String nodeId) {
+    if (!nodeIds().contains(nodeId))
+      throw new IllegalArgumentException("there is no node " + nodeId + ", only " + nodeIds());
+    return nodes.machines().member(nodeId);
+  }
+
+  public void crash(String nodeId) {
+    nodes.machines().crash(machine(nodeId));
+  }
+
+  public void start(String nodeId) {
+    nodes.machines().start(machine(nodeId));
+  }
+
+  public void install(String nodeId, List<EntityCode<?, ?, ?>> types) {
+    nodes.install(machine(nodeId), types);
+  }
+
+  public void pause(String nodeId, Duration span) {
+    nodes.machines().pause(machine(nodeId), Math.toIntExact(span.toMillis()));
+  }
+
+  public void isolate(String nodeId) {
+    world.network().cutOff(machine(nodeId).address());
+  }
+
+  public void startFaults() {
+    if (faults.isPresent()) return;
+    faults = Optional.of(nodes.faults(Selection.ALL, FAULT_PAUSE_MILLIS));
+    faults.get().begin();
+  }
+
+  public void heal() {
+    faults.ifPresent(Faults::heal);
+    faults = Optional.empty();
+    world.network().healAll();
+  }
+
+  public List<Parked> parked() {
+    return nodes.parked();
+  }
+
+  /** Heals, starts all nodes, lets all work end, and judges. */
+  public void judge() {
+    heal();
+    nodeIds().forEach(this::start);
+    runUntil(() -> openCalls == 0, Duration.ofMinutes(1));
+    if (world.findings().none()) nodes.drainAndJudge(span -> runUntil(() -> false, span));
+  }
+
+  public List<String> violations() {
+    return world.findings().violations();
+  }
+
+  public List<String> trace() {
+    return world.findings().trace();
+  }
+
+  @Override
+  public void close() {
+    nodes.close();
+  }
+}

@@ -1,0 +1,240 @@
+package folkmoot.testkit;
+
+import folkmoot.entity.EntityRef;
+import folkmoot.entity.EntityType;
+import folkmoot.node.entity.EntityCode;
+import folkmoot.node.simulation.ScriptedEntities;
+import folkmoot.protocol.entity.EntityId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Runs the user's entities on simulated nodes, with the code of real ones. It has no threads,
+ * sockets or files, and its time passes only in {@link #await}, {@link #run} and {@link #verify}.
+ * The same seed and the same calls do the same.
+ *
+ * <p>Each command runs twice, and both results must be equal. A handler runs on the thread of the
+ * test, so no time limit stops it.
+ */
+public final class EntityCluster implements AutoCloseable {
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  private final long seed;
+  private final ScriptedEntities cluster;
+
+  private EntityCluster(ScriptedEntities.Settings settings) {
+    this.seed = settings.seed();
+    this.cluster = new ScriptedEntities(settings);
+  }
+
+  /** Begins to describe a cluster of 1 to 9 nodes, named {@code node-1} and so on. */
+  public static Builder of(int nodes) {
+    if (nodes < 1 || nodes > 9)
+      throw new IllegalArgumentException("a cluster has 1 to 9 nodes, not " + nodes);
+    return new Builder(nodes);
+  }
+
+  /** Describes a cluster with one keyspace of entities. */
+  public static final class Builder {
+    private final int nodes;
+    private final List<EntityType<?, ?, ?>> types = new ArrayList<>();
+    private final SortedMap<String, BiPredicate<String, String>> participants = new TreeMap<>();
+    private long seed = 1;
+    private String strategy = "raft";
+    private int partitions = 1;
+    private int maxBacklog = 100_000;
+
+    private Builder(int nodes) {
+      this.nodes = nodes;
+    }
+
+    public Builder seed(long seed) {
+      this.seed = seed;
+      return this;
+    }
+
+    /** Chooses {@code raft}, which is the default, {@code single} or {@code pbft}. */
+    public Builder strategy(String strategy) {
+      this.strategy = strategy;
+      return this;
+    }
+
+    public Builder partitions(int partitions) {
+      this.partitions = partitions;
+      return this;
+    }
+
+    /** Sets {@code folkmoot.entities.max-backlog}. */
+    public Builder maxBacklog(int maxBacklog) {
+      this.maxBacklog = maxBacklog;
+      return this;
+    }
+
+    /** Adds types that all nodes have. */
+    public Builder types(EntityType<?, ?, ?>... more) {
+      types.addAll(List.of(more));
+      return this;
+    }
+
+    /**
+     * Adds a participant that handlers may call.
+     *
+     * @param succeeds gets the path and the JSON of each attempt. False is a rejection; after an
+     *     exception the call is repeated.
+     */
+    public Builder participant(String name, BiPredicate<String, String> succeeds) {
+      participants.put(name, succeeds);
+      return this;
+    }
+
+    /**
+     * Starts the nodes, and creates the keyspace.
+     *
+     * @throws IllegalArgumentException if real nodes would refuse a type or the keyspace
+     */
+    public EntityCluster start() {
+      EntityCluster started =
+          new EntityCluster(
+              new ScriptedEntities.Settings(
+                  seed,
+                  nodes,
+                  strategy,
+                  partitions,
+                  code(types),
+                  new TreeMap<>(participants),
+                  maxBacklog));
+      if (started.cluster.violations().isEmpty()) return started;
+      started.close();
+      throw new IllegalArgumentException(
+          "the cluster does not start: " + started.cluster.violations().get(0));
+    }
+  }
+
+  private static List<EntityCode<?, ?, ?>> code(List<EntityType<?, ?, ?>> types) {
+    if (types.stream().map(EntityType::name).distinct().count() < types.size())
+      throw new IllegalArgumentException("two entity types have one name: " + types);
+    return types.stream().<EntityCode<?, ?, ?>>map(EntityCode::checked).toList();
+  }
+
+  public List<String> nodes() {
+    return cluster.nodeIds();
+  }
+
+  /** Names an entity. Its calls go to any node, and are repeated for 20 s of simulated time. */
+  public <C, S, R> EntityRef<C, S, R> entity(EntityType<C, S, R> type, String id) {
+    return new SimulatedEntity<>(cluster, type, new EntityId(type.name(), id));
+  }
+
+  /**
+   * Lets time pass until a future completes, and returns its value.
+   *
+   * @throws folkmoot.client.FolkmootException if a call has failed
+   */
+  public <T> T await(CompletableFuture<T> future) {
+    runUntil(future::isDone, "the future has not completed");
+    try {
+      return future.join();
+    } catch (CompletionException failed) {
+      throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
+    }
+  }
+
+  public void run(Duration span) {
+    cluster.runUntil(() -> false, span);
+    requireSound();
+  }
+
+  /**
+   * Lets time pass until a node hosts an entity of this cluster, and returns that node. With PBFT
+   * it is the one that runs the timers.
+   */
+  public String hostOf(EntityRef<?, ?, ?> entity) {
+    EntityId id = ((SimulatedEntity<?, ?, ?>) entity).id();
+    runUntil(() -> cluster.hostOf(id).isPresent(), "no node hosts " + id);
+    return cluster.hostOf(id).orElseThrow();
+  }
+
+  private void runUntil(BooleanSupplier condition, String otherwise) {
+    cluster.runUntil(condition, PATIENCE);
+    requireSound();
+    if (!condition.getAsBoolean())
+      throw new PromiseBroken(seed, List.of(otherwise + " within a minute"), cluster.trace());
+  }
+
+  /** The machine stops at once, and may lose what it has not synced. */
+  public void crash(String node) {
+    cluster.crash(node);
+  }
+
+  /** Starts a node that is down. */
+  public void restart(String node) {
+    cluster.start(node);
+  }
+
+  /** Crashes a node, and starts it with these types and no others. */
+  public void upgrade(String node, EntityType<?, ?, ?>... types) {
+    cluster.install(node, code(List.of(types)));
+    cluster.crash(node);
+    cluster.start(node);
+  }
+
+  /** The process does not run for a time, and then gets all that has come meanwhile. */
+  public void pause(String node, Duration span) {
+    cluster.pause(node, span);
+  }
+
+  /** Cuts a node off from all others. Clients still reach it. */
+  public void isolate(String node) {
+    cluster.isolate(node);
+  }
+
+  /**
+   * Lets the seed draw crashes, pauses, partitions, lost messages and faults of disks, until {@link
+   * #heal}.
+   */
+  public void startFaults() {
+    cluster.startFaults();
+  }
+
+  /** Ends the drawn faults, and mends all links. */
+  public void heal() {
+    cluster.heal();
+  }
+
+  /** Describes the messages and timers whose handlers have failed. */
+  public List<String> parked() {
+    return cluster.parked().stream()
+        .map(
+            parked ->
+                parked.message().command() + " of " + parked.message().to() + ": " + parked.error())
+        .toList();
+  }
+
+  /**
+   * Heals, starts all nodes, and waits until no call, message or due timer is left. Then it replays
+   * the committed turns of each entity in order.
+   *
+   * @throws PromiseBroken if a command, a timer or a message was lost, repeated or out of order
+   */
+  public void verify() {
+    cluster.judge();
+    requireSound();
+  }
+
+  private void requireSound() {
+    if (!cluster.violations().isEmpty())
+      throw new PromiseBroken(seed, cluster.violations(), cluster.trace());
+  }
+
+  @Override
+  public void close() {
+    cluster.close();
+  }
+}

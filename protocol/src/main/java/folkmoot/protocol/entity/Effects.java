@@ -1,0 +1,27 @@
+package folkmoot.protocol.entity;
+
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What one command has come to.
+ *
+ * @param next the record of the entity afterwards
+ * @param scheduled the commands of the timers that it has set, by their names
+ * @param status and {@code json} are its answer, as in a {@link Receipt}
+ * @param error why it has failed; empty text if it has not
+ */
+public record Effects(
+    StoredEntity next,
+    SortedMap<String, Message> scheduled,
+    List<Message> sent,
+    List<Call> calls,
+    int status,
+    byte[] json,
+    String error) {
+  /** Describes a command that is rejected or has failed. */
+  public static Effects none(StoredEntity unchanged, int status, byte[] json, String error) {
+    return new Effects(unchanged, new TreeMap<>(), List.of(), List.of(), status, json, error);
+  }
+}

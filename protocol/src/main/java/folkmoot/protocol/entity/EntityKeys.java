@@ -1,0 +1,111 @@
+package folkmoot.protocol.entity;
+
+import folkmoot.protocol.data.Comparison;
+import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.once.Digest;
+import folkmoot.protocol.stream.StreamKeys;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Base64;
+
+/**
+ * Names the keys and streams of a partition of entities. Ids and names have no control characters.
+ */
+public final class EntityKeys {
+  /** Is {@code true} while a backup is restored. No turn and no relay commits meanwhile. */
+  public static final String PAUSED = "paused";
+
+  /** The stream of the messages and timers whose handlers have failed. */
+  public static final String PARKED = "parked";
+
+  public static final String INBOXES = "in/";
+  public static final String OUTBOXES = "out/";
+
+  private static final int DIGITS = 19;
+  private static final byte[] TRUE = "true".getBytes(StandardCharsets.US_ASCII);
+
+  private EntityKeys() {}
+
+  public static String record(EntityId entity) {
+    return "n/" + entity;
+  }
+
+  public static String receipt(EntityId entity, Digest commandId) {
+    return "r/" + entity + '\1' + text(commandId);
+  }
+
+  /** Returns the prefix of the timers of a type. They sort by time. */
+  public static String timers(String type) {
+    return "t/" + type + "/";
+  }
+
+  /** Returns the least key of the timers that are due at this time or later. */
+  public static String timersFrom(String type, long dueMillis) {
+    String digits = Long.toString(dueMillis);
+    return timers(type) + "0".repeat(DIGITS - digits.length()) + digits;
+  }
+
+  public static String timer(EntityId entity, String name, long dueMillis) {
+    return timersFrom(entity.type(), dueMillis) + '\1' + entity.id() + '\1' + name;
+  }
+
+  /** Returns the stream of the messages that wait for the entities of a type. */
+  public static String inbox(String type) {
+    return INBOXES + type;
+  }
+
+  /** Returns the stream of the messages that wait to be copied to another partition. */
+  public static String outbox(int target) {
+    return OUTBOXES + target;
+  }
+
+  public static String calls(String type) {
+    return "call/" + type;
+  }
+
+  /** Returns the key that names the last message which was copied from another partition. */
+  public static String watermark(int source) {
+    return "w/" + source;
+  }
+
+  /** Returns the key that counts the hosts which have begun with a stored command. */
+  public static String attempts(Due due) {
+    return "a/" + due.version() + "/" + text(Digest.of(due.key().getBytes(StandardCharsets.UTF_8)));
+  }
+
+  /**
+   * Reads a record of a backup as its kind is read, and returns what it holds.
+   *
+   * @throws IllegalArgumentException if it is none of a keyspace of entities
+   */
+  public static Object check(String key, byte[] value) {
+    ScanRange.Item item = new ScanRange.Item(key, 0, value);
+    if (key.startsWith("n/")) return StoredEntity.decode(value);
+    if (key.startsWith("r/")) return Receipt.decode(value);
+    if (key.startsWith("t/")) return Due.ofTimer(item);
+    if (key.startsWith(StreamKeys.events(PARKED)))
+      return Due.ofEvent(item, data -> Parked.decode(data).message());
+    if (key.startsWith("e/" + calls("")))
+      return Due.ofEvent(item, data -> Call.decode(data).onFailure());
+    if (key.startsWith("e/")) return Due.ofEvent(item, Message::decode);
+    if (key.matches("(?s)[apsw]/.*") || key.equals(PAUSED) || key.equals(StreamKeys.LAST_POSITION))
+      return value;
+    throw new IllegalArgumentException("an unknown key");
+  }
+
+  public static Comparison notPaused() {
+    return Comparison.ofValue(PAUSED, Comparison.Relation.NE, TRUE);
+  }
+
+  public static boolean isPaused(byte[] value) {
+    return Arrays.equals(value, TRUE);
+  }
+
+  private static String text(Digest digest) {
+    return Base64.getUrlEncoder()
+        .withoutPadding()
+        .encodeToString(
+            ByteBuffer.allocate(Digest.BYTES).putLong(digest.high()).putLong(digest.low()).array());
+  }
+}

@@ -1,0 +1,42 @@
+package folkmoot.protocol.entity;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/** Holds the limits above which a command fails. */
+public final class EntityLimits {
+  public static final int ID_BYTES = 128;
+  public static final int STATE_BYTES = 128 << 10;
+
+  /** Of a command, a reply or a message. */
+  public static final int MESSAGE_BYTES = 32 << 10;
+
+  public static final int TIMERS = 16;
+
+  /** Messages and calls of one command. */
+  public static final int MESSAGES = 64;
+
+  /** A request of a PBFT group has at most 256 KiB. */
+  public static final int TURN_BYTES = 240 << 10;
+
+  public static final int TURN_COMMANDS = 64;
+
+  /** Events that one transaction appends. */
+  public static final int APPENDS = 256;
+
+  public static final long LEAST_REMEMBER_MILLIS = 60_000;
+  public static final long USUAL_REMEMBER_MILLIS = 600_000;
+  public static final long MOST_REMEMBER_MILLIS = 86_400_000;
+
+  private EntityLimits() {}
+
+  /** Tells whether a text can be an id or the name of a timer. */
+  public static boolean isName(String text) {
+    return !text.isEmpty()
+        && text.getBytes(UTF_8).length <= ID_BYTES
+        && text.codePoints()
+            .noneMatch(
+                point ->
+                    Character.isISOControl(point)
+                        || Character.getType(point) == Character.SURROGATE);
+  }
+}

@@ -1,0 +1,20 @@
+package folkmoot.protocol.entity;
+
+/** Names the refusals of hosts that the HTTP API tells apart. */
+public final class EntityRefusals {
+  public static final String UNKNOWN_TYPE = "entity_type_not_found";
+  public static final String INVALID_COMMAND = "invalid_command";
+  public static final String BUSY = "entity_busy";
+
+  private static final String NO_HOST = "No node can host the entity: ";
+
+  private EntityRefusals() {}
+
+  public static String noHost(String cause) {
+    return NO_HOST + cause;
+  }
+
+  public static boolean isNoHost(String reason) {
+    return reason.startsWith(NO_HOST);
+  }
+}

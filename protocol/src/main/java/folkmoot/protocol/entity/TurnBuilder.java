@@ -1,0 +1,172 @@
+package folkmoot.protocol.entity;
+
+import folkmoot.protocol.data.Comparison;
+import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.data.Transaction.Step;
+import folkmoot.protocol.stream.StreamEvent;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/** Joins the effects of commands of one entity in one transaction, as long as they fit. */
+public final class TurnBuilder {
+  /** What a step or a comparison takes beside its key and its value, at most. */
+  private static final int OVERHEAD_BYTES = 24;
+
+  private final TurnRule rule;
+  private final EntityId entity;
+  private final StoredEntity before;
+  private final Function<EntityId, String> streamTo;
+  private final List<Comparison> comparisons = new ArrayList<>();
+  private final List<Step> steps = new ArrayList<>();
+  private final SortedMap<String, List<byte[]>> appends = new TreeMap<>();
+  private final List<Turn.Taken> taken = new ArrayList<>();
+  private final SortedSet<String> changedTimers = new TreeSet<>();
+  private StoredEntity present;
+  private int bytes;
+  private int events;
+
+  /**
+   * @param version of the key of {@code before}; 0 if there is none
+   * @param streamTo gives the inbox or the outbox for the messages to an entity
+   */
+  public TurnBuilder(
+      TurnRule rule,
+      EntityId entity,
+      StoredEntity before,
+      long version,
+      Function<EntityId, String> streamTo) {
+    this.rule = rule;
+    this.entity = entity;
+    this.before = before;
+    this.present = before;
+    this.streamTo = streamTo;
+    comparisons.add(EntityKeys.notPaused());
+    comparisons.addAll(rule.requiresRecord(entity, version));
+  }
+
+  /** Returns the record after the commands so far. */
+  public StoredEntity present() {
+    return present;
+  }
+
+  public boolean isEmpty() {
+    return taken.isEmpty();
+  }
+
+  /**
+   * Comparisons see only the state before the turn, so a timer that it has changed must wait for
+   * the next one.
+   */
+  public boolean mayTake(Input input) {
+    return !(input instanceof Due due && due.timer().filter(changedTimers::contains).isPresent());
+  }
+
+  /** Adds a command. Returns false, and changes nothing, if there is no room for it. */
+  public boolean add(Input input, Effects effects) {
+    List<Step> own = new ArrayList<>(consumption(input, effects));
+    List<String> timers = timerSteps(effects, own);
+    List<Step.Append> appended = appends(input, effects);
+    int more = size(input.key()) + size(own) + size(appended);
+    if (bytes + more + recordBytes(effects.next()) > EntityLimits.TURN_BYTES
+        || events + appended.size() > EntityLimits.APPENDS) return false;
+
+    bytes += more;
+    events += appended.size();
+    comparisons.addAll(rule.requires(input));
+    steps.addAll(own);
+    for (Step.Append append : appended)
+      appends.computeIfAbsent(append.key(), first -> new ArrayList<>()).addAll(append.events());
+    changedTimers.addAll(timers);
+    taken.add(new Turn.Taken(input, effects));
+    present = effects.next();
+    return true;
+  }
+
+  private List<Step> consumption(Input input, Effects effects) {
+    if (!(input instanceof Asked asked)) return ((Due) input).deletion();
+    if (!rule.keepsReceipt(effects.status())) return List.of();
+    Receipt receipt = new Receipt(asked.request(), effects.status(), effects.json());
+    return List.of(new Step.PutFor(asked.key(), receipt.encode(), asked.rememberMillis()));
+  }
+
+  /** Adds the steps for the timers that end or begin, and returns their names. */
+  private List<String> timerSteps(Effects effects, List<Step> into) {
+    List<String> names = new ArrayList<>(effects.scheduled().keySet());
+    present
+        .timers()
+        .forEach(
+            (name, dueMillis) -> {
+              if (dueMillis.equals(effects.next().timers().get(name))) return;
+              into.add(new Step.Delete(EntityKeys.timer(entity, name, dueMillis)));
+              names.add(name);
+            });
+    effects
+        .scheduled()
+        .forEach(
+            (name, command) ->
+                into.add(
+                    new Step.Put(
+                        EntityKeys.timer(entity, name, effects.next().timers().get(name)),
+                        command.encode())));
+    return names;
+  }
+
+  private List<Step.Append> appends(Input input, Effects effects) {
+    List<Step.Append> appended = new ArrayList<>();
+    for (Message message : effects.sent())
+      appended.add(append(streamTo.apply(message.to()), message.encode()));
+    for (Call call : effects.calls())
+      appended.add(append(EntityKeys.calls(entity.type()), call.encode()));
+    if (input instanceof Due && effects.status() == Receipt.FAILED)
+      appended.add(
+          append(EntityKeys.PARKED, new Parked(input.message(), effects.error()).encode()));
+    return appended;
+  }
+
+  /** Returns the step that adds one message, call or parked command to its stream. */
+  public static Step.Append append(String stream, byte[] data) {
+    return new Step.Append(stream, List.of(StreamEvent.proposed("", data)));
+  }
+
+  private static int recordBytes(StoredEntity stored) {
+    return stored.state().length
+        + (stored.timers().size() + 8) * (EntityLimits.ID_BYTES + OVERHEAD_BYTES);
+  }
+
+  private static int size(String key) {
+    return key.getBytes(StandardCharsets.UTF_8).length + OVERHEAD_BYTES;
+  }
+
+  private static int size(List<? extends Step> some) {
+    int size = 0;
+    for (Step step : some) {
+      size += size(step.key());
+      if (step instanceof Step.Put put) size += put.value().length;
+      if (step instanceof Step.PutFor put) size += put.value().length;
+      if (step instanceof Step.Append append) size += append.events().get(0).length;
+    }
+    return size;
+  }
+
+  /** Ends the turn. If it changes the record, that is its first step. */
+  public Turn build() {
+    List<Step> all = new ArrayList<>();
+    String key = EntityKeys.record(entity);
+    if (!present.isSameAs(before))
+      all.add(present.isEmpty() ? new Step.Delete(key) : new Step.Put(key, present.encode()));
+    all.addAll(steps);
+    appends.forEach((stream, some) -> all.add(new Step.Append(stream, some)));
+    return new Turn(
+        entity,
+        before,
+        List.copyOf(taken),
+        new Transaction(comparisons, all, List.of(), 0),
+        !all.stream().allMatch(Step.PutFor.class::isInstance));
+  }
+}

@@ -1,0 +1,37 @@
+package folkmoot.protocol.entity;
+
+import folkmoot.protocol.data.Comparison;
+import java.util.List;
+
+/** Decides what makes a turn safe. The simulation breaks each of these decisions. */
+public interface TurnRule {
+  TurnRule STANDARD = new TurnRule() {};
+
+  /** A host may be deposed, and its state old. Only a commit shows that it is not. */
+  default boolean mustCommit(boolean changesAnything) {
+    return true;
+  }
+
+  /** No answer leaves before its turn is committed. */
+  default boolean awaitsCommit() {
+    return true;
+  }
+
+  /** Without a receipt, a delayed attempt could succeed after a rejection or a failure was told. */
+  default boolean keepsReceipt(int status) {
+    return true;
+  }
+
+  default List<Comparison> requiresRecord(EntityId entity, long version) {
+    return List.of(
+        Comparison.ofVersion(EntityKeys.record(entity), Comparison.Relation.EQ, version));
+  }
+
+  /** A message may have been taken, and a timer may have been cancelled or replaced. */
+  default List<Comparison> requires(Input input) {
+    return List.of(
+        input instanceof Due due
+            ? due.isThere()
+            : Comparison.of(input.key(), Comparison.Relation.ABSENT));
+  }
+}
