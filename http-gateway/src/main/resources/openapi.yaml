@@ -858,7 +858,7 @@ paths:
                   description: Copies of each partition, at most as many as there are nodes. Not given, 3, or all of fewer nodes; 1 for `single`; 4 for `pbft`.
                 partitions: { type: integer, minimum: 1, maximum: 256, default: 1 }
                 partitionBy: { enum: [key, tag], default: key, description: "With tag, only the text in the first braces of a key chooses its partition." }
-                content: { enum: [keys, streams], default: keys, description: "What a Raft keyspace holds." }
+                content: { enum: [keys, streams, entities], default: keys, description: "What a Raft keyspace holds. One of PBFT holds keys or entities." }
                 members:
                   type: array
                   items: { type: string }
@@ -1119,7 +1119,7 @@ paths:
       summary: Run a runbook. It changes nothing, and takes at most 10 s.
       operationId: runRunbook
       parameters:
-        - { name: name, in: path, required: true, schema: { enum: [replication-lag, split-brain, consistency, contention, stuck-sagas, capacity] }, description: "The runbook." }
+        - { name: name, in: path, required: true, schema: { enum: [replication-lag, split-brain, consistency, contention, stuck-sagas, entities, capacity] }, description: "The runbook." }
         - { name: keyspace, in: query, required: false, schema: { type: string }, description: "Compare the copies of this keyspace only." }
         - { name: deep, in: query, required: false, schema: { type: boolean }, description: "Compare all keys, not the first 100 of each partition." }
       responses:
@@ -1773,6 +1773,123 @@ paths:
       tags: [services]
       responses:
         "200": { $ref: "#/components/responses/Deleted" }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/entities/{type}/{id}:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { name: type, in: path, required: true, schema: { type: string, pattern: "^[a-z0-9-]{1,64}$" } }
+      - { name: id, in: path, required: true, schema: { type: string, minLength: 1 }, description: "At most 128 bytes, without control characters." }
+      - { $ref: "#/components/parameters/consistency" }
+      - { $ref: "#/components/parameters/maxStaleness" }
+      - { $ref: "#/components/parameters/maxLag" }
+      - { $ref: "#/components/parameters/region" }
+      - { $ref: "#/components/parameters/sessionToken" }
+      - { $ref: "#/components/parameters/timeout" }
+      - { $ref: "#/components/parameters/forward" }
+    get:
+      summary: Read the state of an entity, by default at `strong`.
+      operationId: readEntity
+      tags: [entities]
+      responses:
+        "200":
+          description: "The state."
+          content: { application/json: { schema: { $ref: "#/components/schemas/EntityState" } } }
+        "404":
+          description: "entity_not_found"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/entities/{type}/{id}/{command}:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { name: type, in: path, required: true, schema: { type: string, pattern: "^[a-z0-9-]{1,64}$" } }
+      - { name: id, in: path, required: true, schema: { type: string, minLength: 1 }, description: "At most 128 bytes, without control characters." }
+      - { name: command, in: path, required: true, schema: { type: string }, description: "The simple name of its record." }
+      - { name: remember, in: query, schema: { type: integer, minimum: 60000, maximum: 86400000, default: 600000 }, description: "Milliseconds for which the answer to an Idempotency-Key is kept." }
+      - { $ref: "#/components/parameters/sessionToken" }
+      - { $ref: "#/components/parameters/timeout" }
+      - { $ref: "#/components/parameters/forward" }
+      - { $ref: "#/components/parameters/idempotencyKey" }
+      - { $ref: "#/components/parameters/attemptAge" }
+    post:
+      summary: Give a command to an entity.
+      operationId: askEntity
+      tags: [entities]
+      requestBody: { description: "The fields of the command, at most 32 KiB.", content: { application/json: { schema: { type: object, additionalProperties: true } } } }
+      responses:
+        "200":
+          description: "The reply."
+          content: { application/json: { schema: { $ref: "#/components/schemas/EntityReply" } } }
+        "404":
+          description: "entity_type_not_found"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        "409":
+          description: "command_rejected with its reason, or idempotency_key_reused."
+          content: { application/json: { schema: { $ref: "#/components/schemas/EntityRejection" } } }
+        "422":
+          description: "handler_failed"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/entity-types:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { $ref: "#/components/parameters/timeout" }
+    get:
+      summary: List the types of entities at the nodes that answer.
+      operationId: listEntityTypes
+      tags: [entities]
+      responses:
+        "200":
+          description: "The types."
+          content: { application/json: { schema: { $ref: "#/components/schemas/EntityTypes" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/parked:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { $ref: "#/components/parameters/timeout" }
+      - { name: limit, in: query, schema: { type: integer, minimum: 1 }, description: "As of a scan." }
+      - { name: cursor, in: query, schema: { type: string }, description: "From the page before." }
+    get:
+      summary: List the messages and timers whose handlers have failed.
+      operationId: listParked
+      tags: [entities]
+      responses:
+        "200":
+          description: "A page."
+          content: { application/json: { schema: { $ref: "#/components/schemas/ParkedPage" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/parked/{id}:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { name: id, in: path, required: true, schema: { type: string }, description: "As the list of parked commands has it." }
+      - { $ref: "#/components/parameters/timeout" }
+    delete:
+      summary: Delete a parked command.
+      operationId: deleteParked
+      tags: [entities]
+      responses:
+        "200":
+          description: "It is no longer parked."
+          content: { application/json: { schema: { $ref: "#/components/schemas/ParkedRemoved" } } }
+        "404":
+          description: "parked_not_found"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/parked/{id}/retry:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { name: id, in: path, required: true, schema: { type: string }, description: "As the list of parked commands has it." }
+      - { $ref: "#/components/parameters/timeout" }
+    post:
+      summary: Give a parked command to its entity again.
+      operationId: retryParked
+      tags: [entities]
+      responses:
+        "200":
+          description: "It is no longer parked."
+          content: { application/json: { schema: { $ref: "#/components/schemas/ParkedRemoved" } } }
+        "404":
+          description: "parked_not_found"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
         default: { $ref: "#/components/responses/ServiceFailure" }
   /v1/consumers/{name}:
     parameters:
@@ -2540,7 +2657,7 @@ components:
         r: { type: string, description: "Only of a quorum keyspace: how many copies answer a read that does not say." }
         conflicts: { enum: [siblings, lww, merge], description: "Only of a quorum keyspace." }
         partitionBy: { enum: [key, tag], description: "Only of a strategy with partitions." }
-        content: { enum: [keys, streams], description: "Only of a Raft keyspace." }
+        content: { enum: [keys, streams, entities], description: "Only of a Raft or PBFT keyspace." }
         next: { type: object, description: "After a change: the w and r that count when the moves have ended." }
         promises: { type: string, description: "What it promises, and what it does not, in a sentence." }
         canLoseNodes: { type: integer, format: int32, description: How many of the nodes of a partition may be lost while it serves. }
@@ -2673,6 +2790,64 @@ components:
         mode: *mode
     Name: { type: string, minLength: 1, maxLength: 200, description: "At most 200 bytes, without control characters." }
     Success:
+      type: object
+      required: [success]
+      properties:
+        success: { const: true }
+    EntityReply:
+      type: object
+      required: [reply]
+      properties:
+        reply: { description: "Any JSON value." }
+    EntityRejection:
+      type: object
+      required: [error, code, outcome]
+      properties:
+        error: { type: string }
+        code: { type: string }
+        reason: { type: string }
+        outcome: { const: not_applied }
+    EntityState:
+      type: object
+      required: [state, stateVersion, version]
+      properties:
+        state: { description: "Any JSON value." }
+        stateVersion: { type: integer, format: int32, description: "Of the code that has written it." }
+        version: { type: integer, format: int64 }
+    EntityTypes:
+      type: object
+      required: [types]
+      properties:
+        types:
+          type: array
+          items:
+            type: object
+            required: [name, nodes, stuck]
+            properties:
+              name: { type: string }
+              nodes:
+                type: array
+                items: { type: object, required: [id, version], properties: { id: { type: string }, version: { type: integer, format: int32 } } }
+              stuck: { type: array, items: { type: string }, description: "The nodes that no longer offer it." }
+    ParkedPage:
+      type: object
+      required: [parked, cursor]
+      properties:
+        parked:
+          type: array
+          items:
+            type: object
+            required: [id, type, entity, command, body, error, at]
+            properties:
+              id: { type: string }
+              type: { type: string }
+              entity: { type: string }
+              command: { type: string }
+              body: { description: "The fields of the command." }
+              error: { type: string }
+              at: { type: integer, format: int64 }
+        cursor: { type: [string, "null"] }
+    ParkedRemoved:
       type: object
       required: [success]
       properties:
@@ -3046,6 +3221,12 @@ components:
         consensus: { $ref: "#/components/schemas/Latencies", description: "From proposal to commit." }
         stuckSagas: { type: [integer, "null"], format: int32, description: "0 unless this node coordinates the sagas." }
         crdtPercent: { type: [integer, "null"], format: int32, description: "How much of their memory budget the CRDT values take." }
+        entities:
+          type: [object, "null"]
+          required: [parked, stuckTypes]
+          properties:
+            parked: { type: integer, format: int32, description: "In the partitions that this node leads, up to 100 in each." }
+            stuckTypes: { type: array, items: { type: string } }
     LinksReport:
       type: object
       required: [hears, reaches, faults]
@@ -3166,6 +3347,7 @@ components:
       properties:
         keyspace: { type: string }
         strategy: { type: string }
+        content: { enum: [keys, streams, entities] }
         replicas: { type: integer, format: int32 }
         partitions: { type: integer, format: int32 }
         writes: { enum: [available, diverging, unknown, degraded, rejecting] }

@@ -11,6 +11,7 @@ import { logsPanel } from './logs.js';
 import { overviewPanel } from './overview.js';
 import { onRedraw, redraw, update } from './redraw.js';
 import { requestPanel } from './request.js';
+import { entitiesPanel } from './entities.js';
 import { servicesPanel } from './services.js';
 import { signInPage, signOutButton } from './sign-in.js';
 import { connect, home } from './streams.js';
@@ -34,6 +35,7 @@ const PANELS = [
   ['#alerts', 'Alerts', alertsPanel],
   ['#key', 'Key', keyPanel],
   ['#services', 'Services', servicesPanel],
+  ['#entities', 'Entities', entitiesPanel],
   ['#logs', 'Logs', logsPanel],
   ['#latency', 'Latency', latencyPanel],
   ['#conflicts', 'Conflicts', conflictsPanel],

@@ -127,7 +127,7 @@ function shown({ node, timeMs, copies, levels, calls, error }) {
 
 /** @param {import('./app.js').Scene} scene */
 export function keyPanel({ view, target }) {
-  const offered = view.keyspaces.filter(({ keyspace }) => keyspace !== '_services');
+  const offered = view.keyspaces.filter(({ keyspace, content }) => keyspace !== '_services' && content !== 'entities');
   const chosen = offered.find(({ keyspace }) => keyspace === state.keyspace) ?? offered[0];
   return html`<section id="copies">
     <h2>One key over all replicas</h2>

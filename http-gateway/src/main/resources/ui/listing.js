@@ -8,6 +8,7 @@ import { foldedCommands, problem, table } from './widgets.js';
  * @typedef {object} Listing  Says how a list is read and shown.
  * @property {string} path  with a query
  * @property {string} field  the field of an answer that has the items
+ * @property {boolean} [isWhole]  true if one answer has all items
  * @property {string[]} headings
  * @property {(item: any) => any[]} row
  *
@@ -24,7 +25,7 @@ const PAGE_ITEMS = 25;
  */
 export async function loadPage(state, node, listing, cursor = '') {
   const after = cursor && `&cursor=${encodeURIComponent(cursor)}`;
-  const call = { node, path: `${listing.path}&limit=${PAGE_ITEMS}${after}` };
+  const call = { node, path: listing.isWhole ? listing.path : `${listing.path}&limit=${PAGE_ITEMS}${after}` };
   const page = { listing, call, items: null, cursor: null, error: '' };
   update(state, { page });
   const answer = await send(call);

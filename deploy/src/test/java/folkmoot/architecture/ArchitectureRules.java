@@ -102,7 +102,10 @@ final class ArchitectureRules {
   }
 
   private static ArchRule everyClassHasAModule() {
-    String[] modules = MODULES.stream().map(ArchitectureRules::all).toArray(String[]::new);
+    String[] modules =
+        Stream.concat(MODULES.stream(), Stream.of("entity"))
+            .map(ArchitectureRules::all)
+            .toArray(String[]::new);
     return classes()
         .should()
         .resideInAnyPackage(modules)
@@ -163,11 +166,11 @@ final class ArchitectureRules {
   private static ArchRule onlyJacksonInClient() {
     return noClasses()
         .that()
-        .resideInAPackage(all("client"))
+        .resideInAnyPackage(all("client"), all("entity"))
         .should()
         .dependOnClassesThat()
         .resideOutsideOfPackages(
-            "java..", "javax.net.ssl..", "com.fasterxml.jackson..", all("client"))
+            "java..", "javax.net.ssl..", "com.fasterxml.jackson..", all("client"), all("entity"))
         .as("the client stands on the JDK and Jackson");
   }
 
@@ -219,6 +222,7 @@ final class ArchitectureRules {
                         "folkmoot.protocol.client",
                         "folkmoot.protocol.data",
                         "folkmoot.protocol.engine",
+                        "folkmoot.protocol.entity",
                         // The API of CRDT keyspaces has routes of its own.
                         "folkmoot.protocol.engine.crdt",
                         "folkmoot.protocol.faults",

@@ -65,6 +65,7 @@ class ArchitectureTest {
             "crdt",
             "deploy",
             "embedded",
+            "entity",
             "gateway",
             "node",
             "pekko",

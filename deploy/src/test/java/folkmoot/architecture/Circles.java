@@ -31,11 +31,11 @@ final class Circles extends ArchCondition<JavaClass> {
   @Override
   public void init(Collection<JavaClass> house) {
     imports.clear();
-    for (JavaClass inside : house) imports.put(inside.getPackageName(), new TreeSet<>());
+    for (JavaClass inside : house) imports.put(packageOf(inside), new TreeSet<>());
     for (JavaClass inside : house) {
       for (Dependency dependency : inside.getDirectDependenciesFromSelf()) {
-        String target = dependency.getTargetClass().getPackageName();
-        if (imports.containsKey(target)) imports.get(inside.getPackageName()).add(target);
+        String target = packageOf(dependency.getTargetClass());
+        if (imports.containsKey(target)) imports.get(packageOf(inside)).add(target);
       }
     }
   }
@@ -43,8 +43,8 @@ final class Circles extends ArchCondition<JavaClass> {
   @Override
   public void check(JavaClass inside, ConditionEvents events) {
     for (Dependency dependency : inside.getDirectDependenciesFromSelf()) {
-      String from = inside.getPackageName();
-      String to = dependency.getTargetClass().getPackageName();
+      String from = packageOf(inside);
+      String to = packageOf(dependency.getTargetClass());
       if (!from.equals(to) && reachable(to).contains(from)) {
         events.add(SimpleConditionEvent.satisfied(dependency, dependency.getDescription()));
       }
@@ -61,5 +61,15 @@ final class Circles extends ArchCondition<JavaClass> {
       }
     }
     return reached;
+  }
+
+  /**
+   * The published API of the client is two packages that name each other, and its mapper belongs to
+   * them.
+   */
+  private static String packageOf(JavaClass type) {
+    return type.getPackageName().startsWith("folkmoot.entity")
+        ? "folkmoot.client"
+        : type.getPackageName();
   }
 }

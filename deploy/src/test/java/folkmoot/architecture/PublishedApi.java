@@ -26,6 +26,7 @@ final class PublishedApi {
       """
       embedded.EmbeddedNode client.FolkmootClient client.FolkmootException
       pekko.FolkmootSetup pekko.FolkmootSources pekko.FolkmootReadJournal pekko.ScalaReadJournal
+      entity.EntityProvider testkit.EntityCluster
       testkit.Moot testkit.PromiseBroken testkit.EngineContract testkit.PluginContract testkit.PluginCluster
       node.simulation.EngineSimulation node.simulation.SeedRunner node.plugin.EnginePlugin node.plugin.PlainRequests
       node.engine.GroupRedirector node.statemachine.StateMachine node.statemachine.WriteCommands

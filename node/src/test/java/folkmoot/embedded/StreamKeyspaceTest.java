@@ -57,7 +57,7 @@ class StreamKeyspaceTest {
       quoteCharacter = '"',
       textBlock =
           """
-      POST /v1/keyspaces | {'name':'x','content':'files'} | 400 | is keys or streams
+      POST /v1/keyspaces | {'name':'x','content':'files'} | 400 | is keys, streams or entities
       POST /v1/keyspaces | {'name':'x','content':'streams','partitions':3} | 400 | power of two
       POST /v1/keyspaces | {'name':'x','content':'streams','w':1} | 400 | is majority
       POST /v1/keyspaces | {'name':'x','content':'streams','partitionBy':'tag'} | 400 | partitionBy

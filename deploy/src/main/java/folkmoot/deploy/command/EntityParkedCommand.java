@@ -56,11 +56,11 @@ final class EntityParkedCommand extends EntitySubcommand {
   private ExitCode list(Terminal terminal) {
     List<JsonNode> found = new ArrayList<>();
     for (String after = "0-0"; after != null && found.size() <= limit; ) {
-      Reply reply = client().read(path("parked") + "?" + KeyPath.query("after", after));
+      Reply reply = client().read(path("parked") + "?" + KeyPath.query("cursor", after));
       if (!reply.answer().ok()) return tell(reply, false, body -> {}, terminal);
       JsonNode page = reply.answer().json();
       page.path("parked").forEach(found::add);
-      after = page.path("next").textValue();
+      after = page.path("cursor").textValue();
     }
     List<JsonNode> shown = found.subList(0, Math.min(limit, found.size()));
     Table table = new Table("ID", "TYPE", "ENTITY", "COMMAND", "ERROR");

@@ -242,6 +242,17 @@ class DashboardIT {
     click(page, "Services");
     click(page, "List");
     shows(page, "Services", "#service-lists", MARKUP);
+    assertThat(
+            Http.send(
+                    cluster.port(1),
+                    "POST",
+                    "/v1/keyspaces?timeout=9000",
+                    "{\"name\":\"bank\",\"content\":\"entities\"}")
+                .ok())
+        .isTrue();
+    click(page, "Entities");
+    click(page, "List");
+    shows(page, "Entities", "#entity-lists", "node-1: 1");
     shows(page, "Conflicts", "#conflict-rates", MARKUP);
     shows(page, "Latency", "#levels", "carts");
     click(page, "Logs");

@@ -21,7 +21,7 @@ class DemoIT {
   @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(3);
 
   @Test
-  void itTellsSixPhasesAndLeavesNothingBehind() {
+  void itTellsSevenPhasesAndLeavesNothingBehind() {
     try {
       assertThat(ground.moot("up", "-n", "3", "--regions", "worldwide").code()).isZero();
       assertThat(ground.moot("put", "mine", "1").code()).isZero();
@@ -36,7 +36,13 @@ class DemoIT {
       }
       assertThat(phases)
           .containsExactly(
-              "operations", "levels", "a saga", "a node is lost", "a partition", "final status");
+              "operations",
+              "levels",
+              "a saga",
+              "entities",
+              "a node is lost",
+              "a partition",
+              "final status");
       assertThat(told.get("promises").size()).isGreaterThan(20);
       assertThat(told.get("operations").asInt()).isGreaterThan(100);
       assertThat(told.get("succeeded").asDouble() / told.get("operations").asDouble())
@@ -47,11 +53,11 @@ class DemoIT {
     }
   }
 
-  /** One node was started again, by the demo; all else is what it was. */
+  /** Some nodes were started again, by the demo; all else is what it was. */
   private static void asItWas(List<Long> before, JsonNode told) {
     List<Long> after = pids();
     after.retainAll(before);
-    assertThat(after).as("one node was killed and came back").hasSize(2);
+    assertThat(after).as("one or two nodes were killed and came back").hasSizeBetween(1, 2);
     ClusterSnapshot clusterSnapshot = ClusterSnapshot.of(ground.cluster());
     Poll.until("one leads", PATIENCE, () -> ClusterSnapshot.of(ground.cluster()).agreed());
     String leader = "";

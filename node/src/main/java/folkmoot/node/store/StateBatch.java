@@ -16,6 +16,7 @@ import folkmoot.protocol.watch.HistoryBounds;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -50,9 +51,10 @@ final class StateBatch {
   private final Map<ByteBuffer, Optional<byte[]>> changed = new LinkedHashMap<>();
   private final ExpiryChanges expiries;
   private final ChangeHistory history;
-  // A transaction reads a key that it compares several times.
-  private byte[] lastKey = NOTHING;
-  private Optional<byte[]> lastValue = Optional.empty();
+
+  /** The heads of stored records that were looked up: a transaction needs each several times. */
+  private final Map<ByteBuffer, Optional<byte[]>> heads = new HashMap<>();
+
   private long logTime;
   private boolean mayHaveExpired;
   private long earliestPut = RecordLayout.NEVER;
@@ -277,7 +279,7 @@ final class StateBatch {
    * @param from nothing before it is left
    */
   Optional<byte[]> firstExpiry(byte[] from) {
-    return expiries.first(from);
+    return expiries.first(from, logTime);
   }
 
   /** Takes away what expires by this record, unless it was put anew since. */
@@ -319,11 +321,15 @@ final class StateBatch {
   Optional<byte[]> value(byte[] key) {
     Optional<byte[]> known = changed.get(ByteBuffer.wrap(key));
     if (known != null) return known;
-    if (!Arrays.equals(key, lastKey)) {
-      lastValue = Optional.ofNullable(before.value(key));
-      lastKey = key;
-    }
-    return lastValue;
+    ByteBuffer wrapped = ByteBuffer.wrap(key);
+    if (Optional.empty().equals(heads.get(wrapped))) return Optional.empty();
+    Optional<byte[]> value = Optional.ofNullable(before.value(key));
+    heads.put(wrapped, value.map(StateBatch::headOf));
+    return value;
+  }
+
+  private static byte[] headOf(byte[] record) {
+    return Arrays.copyOf(record, Math.min(record.length, RecordLayout.HEAD_BYTES));
   }
 
   /** A user's key as the batch has left it. Its version lacks the base. */
@@ -344,7 +350,11 @@ final class StateBatch {
   private byte[] head(byte[] stored) {
     Optional<byte[]> known = changed.get(ByteBuffer.wrap(stored));
     if (known != null) return known.orElse(null);
-    return Arrays.equals(stored, lastKey) ? lastValue.orElse(null) : before.head(stored);
+    return heads
+        .computeIfAbsent(
+            ByteBuffer.wrap(stored),
+            first -> Optional.ofNullable(before.head(stored)).map(StateBatch::headOf))
+        .orElse(null);
   }
 
   /** The version of a user's key with the base, 0 if there is none. */
@@ -354,7 +364,8 @@ final class StateBatch {
   }
 
   private boolean has(byte[] key) {
-    Optional<byte[]> known = changed.get(ByteBuffer.wrap(key));
+    ByteBuffer wrapped = ByteBuffer.wrap(key);
+    Optional<byte[]> known = changed.getOrDefault(wrapped, heads.get(wrapped));
     return known != null ? known.isPresent() : before.has(key);
   }
 }

@@ -19,6 +19,7 @@ import java.util.function.Predicate;
 public record Availability(
     String keyspace,
     String strategy,
+    String content,
     int replicas,
     int partitions,
     State writes,
@@ -79,6 +80,7 @@ public record Availability(
     return new Availability(
         keyspace,
         strategy,
+        content,
         replicas,
         partitions,
         writes.and(other.writes),

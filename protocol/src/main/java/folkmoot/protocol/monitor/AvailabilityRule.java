@@ -1,6 +1,7 @@
 package folkmoot.protocol.monitor;
 
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.client.DiskRoom;
 import folkmoot.protocol.client.Role;
@@ -155,6 +156,7 @@ public final class AvailabilityRule {
     return new Availability(
         keyspace.name(),
         settings.strategy(),
+        KeyspaceContent.of(settings).label(),
         keyspace.groups().get(0).settled().size(),
         settings.partitions(),
         states.get(0),

@@ -64,14 +64,12 @@ record ParkedRoute(RouteDependencies shared) {
 
   CompletionStage<HttpResponse> list(RequestInfo request) throws BadRequest {
     ServiceQuery query = new ServiceQuery(request.target().parameters());
-    query.allow("after", "limit");
+    query.allow("cursor", "limit");
     Place after =
-        Place.parse(request, query.text("after").orElse("0-0"))
+        Place.parse(request, query.text("cursor").orElse("0-0"))
             .orElseThrow(
                 () ->
-                    BadRequest.bad(
-                        "The parameter after must be the id of a parked command",
-                        "invalid_parameter"));
+                    BadRequest.bad("cursor is not one that this list has told", "invalid_cursor"));
     return list(
         request,
         after,
@@ -107,7 +105,7 @@ record ParkedRoute(RouteDependencies shared) {
                       .objects(
                           "parked",
                           events.stream().map(event -> written(after.partition(), event)).toList())
-                      .field("next", next.map(Place::toString).orElse(null));
+                      .field("cursor", next.map(Place::toString).orElse(null));
               return CompletableFuture.completedFuture(shared.responses().json(request, 200, body));
             });
   }

@@ -26,7 +26,8 @@ class MutantSeedsTest {
                 PbftSimulationTest.hunts(),
                 QuorumSimulationTest.hunts(),
                 FounderSimulationTest.hunts(),
-                StoreWorkloadsTest.hunts())
+                StoreWorkloadsTest.hunts(),
+                EntitySimulationTest.hunts())
             .flatMap(all -> all)
             .toList();
     if (System.getProperty("folkmoot.mutants", "").equals("write")) MutantSeeds.write(find(hunts));

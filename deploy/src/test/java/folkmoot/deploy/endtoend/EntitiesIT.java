@@ -1,0 +1,131 @@
+package folkmoot.deploy.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Runs the example bank from {@code PLUGINS_DIR} on real nodes, of which the first lacks it. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long")
+@Tag("waiting")
+class EntitiesIT {
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  @RegisterExtension
+  static final LocalClusterExtension ground =
+      LocalClusterExtension.forNodes(4, "-Dfolkmoot.entities.example-jar=");
+
+  @BeforeAll
+  static void start() throws IOException {
+    Files.copy(
+        ground.installation().exampleBank(),
+        Files.createDirectories(ground.file("plugins")).resolve("bank.jar"));
+    moot("up -n 4 --timeout 120");
+    moot("keyspace create bank --content entities --partitions 2");
+  }
+
+  /** Starts nodes with the jar. */
+  private static Said moot(String line) {
+    Said said =
+        line.matches("(up|check) .*")
+            ? ground.moot(
+                Map.of(
+                    "PLUGINS_DIR",
+                    ground.file("plugins").toString(),
+                    "MOOT_NODE_1_OPTS",
+                    "-Dfolkmoot.plugins-dir="),
+                line.split(" "))
+            : ground.moot(line.replace('\'', '"').split(" "));
+    assertThat(said.code()).as("%s", said).isZero();
+    return said;
+  }
+
+  private static void awaitBalance(String keyspace, String id, int balance) {
+    Poll.untilAsserted(
+        PATIENCE,
+        () ->
+            assertThat(moot("entity get " + keyspace + " bank-account " + id).out())
+                .contains("\"balance\":" + balance + ","));
+  }
+
+  @Test
+  @Order(1)
+  void theBankRunsOnRaftAndOnPbft() {
+    moot("keyspace create ledger --content entities --strategy pbft");
+    for (String keyspace : List.of("bank", "ledger")) {
+      String ann = "entity ask " + keyspace + " bank-account ann ";
+      assertThat(moot(ann + "Deposit {'amount':10} --retry-for 60").out())
+          .contains("{\"balance\":10,\"bookings\":1}");
+      moot(ann + "Transfer {'to':'bob','amount':3}");
+      moot(ann + "Order {'reference':'rent','transfer':{'to':'bob','amount':4},'delayMillis':100}");
+      awaitBalance(keyspace, "bob", 7);
+    }
+    assertThat(moot("entity types bank").out())
+        .contains("node-2", "node-3", "node-4")
+        .doesNotContain("node-1");
+    assertThat(
+            Http.send(
+                    ground.port(1),
+                    "POST",
+                    "/v1/keyspaces/bank/entities/bank-account/bob/Transfer",
+                    "{\"to\":\"ann\",\"amount\":8}")
+                .text())
+        .contains("no_funds");
+    assertThat(
+            Http.send(
+                    ground.port(1),
+                    "POST",
+                    "/v1/keyspaces/ledger/entities/bank-account/bob/Cancel?timeout=200",
+                    "{}")
+                .text())
+        .contains("no_entity_host");
+  }
+
+  @Test
+  @Order(2)
+  void theCheckFindsNothingWhileAHostIsKilled() {
+    JsonNode check =
+        moot("check --keyspace bank --seconds 3 --clients 4 --nemesis kill --fault-interval 1000 --fault-duration 1000 --json")
+            .json();
+    assertThat(check.get("verdicts").findValuesAsText("verdict"))
+        .containsExactly("pass", "pass", "pass");
+    assertThat(check.get("operations").asInt()).isGreaterThan(10);
+  }
+
+  @Test
+  @Order(3)
+  void aBackupHasStatesParkedCommandsAndTimers() {
+    moot("entity ask bank bank-account cy Deposit {'amount':" + Long.MAX_VALUE + "}");
+    moot("entity ask bank bank-account ann Transfer {'to':'cy','amount':1}");
+    Poll.untilAsserted(
+        PATIENCE,
+        () -> assertThat(moot("entity parked bank").out()).contains("cy", "long overflow"));
+    moot(
+        "entity ask bank bank-account ann Order {'reference':'gift','transfer':{'to':'dee','amount':2},'delayMillis':6000}");
+    String file = ground.file("bank.backup").toString();
+    moot("backup " + file + " --keyspace bank");
+    moot("restore " + file + " --keyspace bank=copy");
+    awaitBalance("copy", "dee", 2);
+    awaitBalance("copy", "ann", 0);
+    moot(
+        "entity parked copy --delete "
+            + moot("entity parked copy --json").json().at("/parked/0/id").asText());
+    assertThat(moot("entity parked copy --json").json().get("parked")).isEmpty();
+    assertThat(ground.moot("restore", file, "--keyspace", "bank=copy").code())
+        .as("the copy has changed")
+        .isEqualTo(4);
+  }
+}

@@ -1,0 +1,148 @@
+package folkmoot.node.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import folkmoot.protocol.data.Comparison;
+import folkmoot.protocol.data.Counters;
+import folkmoot.protocol.data.Transaction.Step;
+import folkmoot.protocol.entity.Asked;
+import folkmoot.protocol.entity.Due;
+import folkmoot.protocol.entity.EntityId;
+import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.Input;
+import folkmoot.protocol.entity.Receipt;
+import folkmoot.protocol.entity.RelayRule;
+import folkmoot.protocol.entity.TurnRule;
+import folkmoot.protocol.stream.StreamKeys;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The bank of entities keeps its promises under all faults, and each broken rule is found. */
+@Tag("slow")
+@Tag("long")
+class EntitySimulationTest {
+  private static final int SEEDS = 6;
+  private static final MutationTarget<EntitySimulation.Plan> SIMULATION =
+      new MutationTarget<>(
+          EntitySimulation.Plan.USUAL,
+          (seed, plan) -> EntitySimulation.run(seed, plan, Optional.empty()).violations());
+
+  private static Simulation.Report run(long seed) {
+    return EntitySimulation.run(seed, EntitySimulation.Plan.USUAL, Optional.empty());
+  }
+
+  @Test
+  void noPromiseIsBroken() {
+    List<Simulation.Report> reports =
+        LongStream.rangeClosed(1, SEEDS).parallel().mapToObj(EntitySimulationTest::run).toList();
+    assertThat(reports)
+        .allSatisfy(
+            report -> assertThat(report.violations()).as("seed %d", report.seed()).isEmpty());
+    assertThat(reports)
+        .flatMap(report -> report.faults().keySet())
+        .contains("crash", "upgrade", "outbox_rewound", "parked");
+    assertThat(run(1)).as("the same seed").isEqualTo(reports.get(0));
+  }
+
+  static Stream<MutantHunt> hunts() {
+    Map<String, Object> all = new LinkedHashMap<>();
+    turns(all);
+    relays(all);
+    return all.entrySet().stream()
+        .map(each -> SIMULATION.hunt("entities: " + each.getKey(), each.getValue()));
+  }
+
+  private static void turns(Map<String, Object> all) {
+    all.put(
+        "a turn that changes nothing is not committed",
+        new TurnRule() {
+          @Override
+          public boolean mustCommit(boolean changesAnything) {
+            return changesAnything;
+          }
+        });
+    all.put(
+        "a rejection gets no receipt",
+        new TurnRule() {
+          @Override
+          public boolean keepsReceipt(int status) {
+            return status == Receipt.REPLIED;
+          }
+        });
+    all.put(
+        "a reply leaves before the commit",
+        new TurnRule() {
+          @Override
+          public boolean awaitsCommit() {
+            return false;
+          }
+        });
+    all.put(
+        "the version of the record is not compared",
+        new TurnRule() {
+          @Override
+          public List<Comparison> requiresRecord(EntityId entity, long version) {
+            return List.of();
+          }
+        });
+    all.put("a receipt is not looked for", unchecked(Asked.class::isInstance));
+    all.put(
+        "a timer need not be there",
+        unchecked(input -> input instanceof Due due && due.timer().isPresent()));
+    all.put(
+        "a message need not be there",
+        unchecked(input -> input instanceof Due due && due.timer().isEmpty()));
+  }
+
+  private static TurnRule unchecked(Predicate<Input> isTrusted) {
+    return new TurnRule() {
+      @Override
+      public List<Comparison> requires(Input input) {
+        return isTrusted.test(input) ? List.of() : STANDARD.requires(input);
+      }
+    };
+  }
+
+  private static void relays(Map<String, Object> all) {
+    // A second stands for a day beside a fault of a few seconds.
+    all.put(
+        "a watermark expires as a receipt does",
+        new RelayRule() {
+          @Override
+          public Step remember(int source, byte[] watermark) {
+            return new Step.PutFor(EntityKeys.watermark(source), watermark, 1000);
+          }
+        });
+    all.put(
+        "a watermark has only a number",
+        new RelayRule() {
+          @Override
+          public byte[] watermark(Due last) {
+            return Counters.encode(StreamKeys.numberOf(last.key()));
+          }
+        });
+    all.put(
+        "a watermark is not compared",
+        new RelayRule() {
+          @Override
+          public List<Comparison> requiresWatermark(int source, long version) {
+            return List.of();
+          }
+        });
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("hunts")
+  void theSimulationFindsIt(MutantHunt hunt) {
+    hunt.run();
+  }
+}
