@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
+import folkmoot.gateway.json.ByteSearch;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.Keyspace;
 import java.io.IOException;
@@ -45,7 +46,8 @@ public final class Backup {
    * @param chosen the names of keyspaces; none stands for all
    */
   public static Manifest write(
-      ClusterAccess cluster, List<String> chosen, Path file, Terminal terminal) throws IOException {
+      ClusterAccess cluster, List<String> chosen, Path file, boolean compresses, Terminal terminal)
+      throws IOException {
     Path spooled = Files.createTempFile(file.toAbsolutePath().getParent(), "moot-", ".part");
     try (FileChannel spool =
             FileChannel.open(
@@ -53,7 +55,7 @@ public final class Backup {
                 StandardOpenOption.READ,
                 StandardOpenOption.WRITE,
                 StandardOpenOption.DELETE_ON_CLOSE);
-        BackupWriter writer = new BackupWriter(file)) {
+        BackupWriter writer = new BackupWriter(file, compresses)) {
       writer.finish(new Backup(cluster, writer, spool, terminal).all(chosen));
     } catch (UncheckedIOException failed) {
       throw failed.getCause();
@@ -113,7 +115,8 @@ public final class Backup {
       while (export.hasPage()) {
         byte[] lines = export.nextPage();
         out.write(lines);
-        for (byte each : lines) if (each == '\n') records++;
+        for (int at = 0; at < lines.length; records++)
+          at = ByteSearch.lineFeed(lines, at, lines.length) + 1;
         terminal.progress(
             "reading " + name, "partition " + partition + ": " + records + " records");
       }

@@ -13,19 +13,29 @@ import java.util.zip.ZipOutputStream;
 
 /** Writes the file of a backup. It is valid only after {@link #finish}. */
 final class BackupWriter implements Closeable {
+  private static final int BLOCK_BYTES = 256 << 10;
+
   private final Path path;
   private final ZipOutputStream zip;
 
-  BackupWriter(Path path) throws IOException {
+  BackupWriter(Path path, boolean compresses) throws IOException {
     this.path = path;
-    zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(path), 64 << 10));
-    zip.setLevel(Deflater.BEST_SPEED);
+    zip =
+        new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(path), BLOCK_BYTES)) {
+          {
+            // With its own 512 bytes it would call zlib two million times for a GiB.
+            buf = new byte[BLOCK_BYTES];
+          }
+        };
+    zip.setLevel(compresses ? Deflater.BEST_SPEED : Deflater.NO_COMPRESSION);
     zip.setComment(Checksum.PLACEHOLDER);
   }
 
   void add(String keyspace, int partition, InputStream lines) throws IOException {
     zip.putNextEntry(new ZipEntry(Manifest.fileOf(keyspace, partition)));
-    lines.transferTo(zip);
+    byte[] block = new byte[BLOCK_BYTES];
+    for (int read = lines.read(block); read >= 0; read = lines.read(block))
+      zip.write(block, 0, read);
   }
 
   void finish(Manifest manifest) throws IOException {

@@ -1,6 +1,7 @@
 package folkmoot.deploy.backup;
 
 import folkmoot.gateway.json.BackupLine;
+import folkmoot.gateway.json.ByteSearch;
 import folkmoot.protocol.backup.BackupRecord;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -27,7 +28,7 @@ final class StoredRecords implements Records {
     line.reset();
     while (filled >= 0) {
       int start = at;
-      while (at < filled && buffer[at] != '\n') at++;
+      at = ByteSearch.lineFeed(buffer, at, filled);
       line.write(buffer, start, at - start);
       if (at++ < filled) return BackupLine.read(line.toByteArray());
       if (line.size() > LONGEST_LINE)

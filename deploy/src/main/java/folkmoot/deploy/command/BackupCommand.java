@@ -31,6 +31,9 @@ final class BackupCommand extends BackupFileCommand {
       description = "Only these keyspaces; _services names the services (all).")
   List<String> keyspaces = List.of();
 
+  @Option(names = "--compress", description = "Compresses the file, which takes much longer.")
+  boolean compresses;
+
   BackupCommand(Dependencies dependencies) {
     super(dependencies);
   }
@@ -64,7 +67,7 @@ final class BackupCommand extends BackupFileCommand {
   private void write(Path folder, Terminal terminal) throws IOException {
     Path part = temporaryFile(folder);
     try (ClusterAccess cluster = connect()) {
-      Manifest manifest = Backup.write(cluster, keyspaces, part, terminal);
+      Manifest manifest = Backup.write(cluster, keyspaces, part, compresses, terminal);
       long bytes = Files.size(part);
       publish(part);
       warn(manifest.warnings(), terminal);

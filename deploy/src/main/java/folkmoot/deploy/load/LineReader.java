@@ -1,6 +1,7 @@
 package folkmoot.deploy.load;
 
 import folkmoot.deploy.text.TextEncoding;
+import folkmoot.gateway.json.ByteSearch;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -14,7 +15,7 @@ final class LineReader {
 
   private static final int END = -1;
 
-  private final BufferedInputStream in;
+  private final Blocks in;
   private final TextEncoding encoding;
   private Position position = Position.START;
 
@@ -24,7 +25,7 @@ final class LineReader {
    * @param text its first bytes tell the encoding
    */
   LineReader(InputStream text) throws IOException {
-    in = new BufferedInputStream(text, 1 << 16);
+    in = new Blocks(text);
     in.mark(TextEncoding.TELLING_BYTES);
     encoding = TextEncoding.of(in.readNBytes(TextEncoding.TELLING_BYTES));
     in.reset();
@@ -38,6 +39,29 @@ final class LineReader {
    */
   record Position(long line, long offset) {
     static final Position START = new Position(0, 0);
+  }
+
+  /** Lets lines of UTF-8 be read a block at a time. */
+  private static final class Blocks extends BufferedInputStream {
+    Blocks(InputStream text) {
+      super(text, 1 << 16);
+    }
+
+    /**
+     * Reads up to the end of a line, keeps no more than a line may have, and returns its length.
+     */
+    long readLine(ByteArrayOutputStream line) throws IOException {
+      long length = 0;
+      // Reading a byte fills the buffer.
+      while (read() != END) {
+        int end = ByteSearch.lineEnd(buf, --pos, count);
+        if (length <= LONGEST_LINE) line.write(buf, pos, end - pos);
+        length += end - pos;
+        pos = end;
+        if (end < count) break;
+      }
+      return length;
+    }
   }
 
   /** Where the next line begins. */
@@ -60,7 +84,7 @@ final class LineReader {
    */
   byte[] next() throws BadLine, IOException {
     ByteArrayOutputStream line = new ByteArrayOutputStream(256);
-    long length = 0;
+    long length = encoding == TextEncoding.UTF_8 ? in.readLine(line) : 0;
     int unit = nextUnit();
     while (unit != END && unit != '\n' && unit != '\r') {
       if (length <= LONGEST_LINE) encoding.write(unit, line);

@@ -38,7 +38,7 @@ class BackupFileTest {
             ExportKind.SNAPSHOT,
             JsonNodeFactory.instance.objectNode(),
             List.of(new Manifest.Part("shop.2.0", 9, listed, List.of())));
-    try (BackupWriter writer = new BackupWriter(folder.resolve("whole"))) {
+    try (BackupWriter writer = new BackupWriter(folder.resolve("whole"), true)) {
       writer.add("shop", 0, new ByteArrayInputStream(lines.toByteArray()));
       writer.finish(new Manifest(format, "today", List.of(entry), List.of()));
     }

@@ -32,7 +32,7 @@ public final class BackupLine {
   }
 
   private static boolean isPlain(byte[] value) {
-    for (byte each : value) if (each == '\n' || each == '\r') return false;
+    if (ByteSearch.lineEnd(value, 0, value.length) < value.length) return false;
     try {
       return JsonParts.next(new JsonReader(value, MAX_DEPTH), value).length == value.length;
     } catch (InvalidJson binary) {
@@ -66,8 +66,8 @@ public final class BackupLine {
   /** Splits a text at line breaks, and leaves out empty lines. */
   public static List<byte[]> split(byte[] text, int mostLines) {
     List<byte[]> lines = new ArrayList<>();
-    for (int start = 0, at = 0; at <= text.length; at++) {
-      if (at < text.length && text[at] != '\n' && text[at] != '\r') continue;
+    for (int start = 0; start < text.length; ) {
+      int at = ByteSearch.lineEnd(text, start, text.length);
       if (at > start) lines.add(Arrays.copyOfRange(text, start, at));
       if (lines.size() > mostLines)
         throw new IllegalArgumentException("at most " + mostLines + " lines are allowed");

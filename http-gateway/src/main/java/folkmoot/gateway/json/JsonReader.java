@@ -2,7 +2,7 @@ package folkmoot.gateway.json;
 
 import java.nio.charset.StandardCharsets;
 
-/** Walks over one JSON text, byte by byte, without building anything of it. */
+/** Walks over one JSON text without building anything of it. */
 public final class JsonReader {
   private final byte[] text;
   private final int maxDepth;
@@ -122,6 +122,7 @@ public final class JsonReader {
     if (peek() != '"') throw invalid("a string expected");
     at++;
     while (true) {
+      at = ByteSearch.endOfPlainText(text, at, text.length);
       int c = peek();
       if (c == '"') {
         at++;
@@ -132,10 +133,8 @@ public final class JsonReader {
         int length = Utf8.length(text, at, text.length);
         if (length == 0) throw invalid("bytes that are not UTF-8, in which JSON is sent,");
         at += length;
-      } else if (c < ' ') {
-        throw invalid("a control character in a string");
       } else {
-        at++;
+        throw invalid("a control character in a string");
       }
     }
   }
