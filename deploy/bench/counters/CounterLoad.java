@@ -95,14 +95,15 @@ final class CounterLoad {
 
   /**
    * Asks every 10 ms without waiting, so no timeout of the client counts. It ends when answers have
-   * flowed for so many seconds.
+   * flowed for so many seconds, or after two minutes without one.
    */
   private static long longestGapMillis(Client client, String verb, long seconds)
       throws InterruptedException {
     AtomicLong last = new AtomicLong(System.nanoTime());
     AtomicLong longest = new AtomicLong();
     for (long began = last.get();
-        last.get() - began - longest.get() < TimeUnit.SECONDS.toNanos(seconds);
+        last.get() - began - longest.get() < TimeUnit.SECONDS.toNanos(seconds)
+ && System.nanoTime() - last.get() < TimeUnit.MINUTES.toNanos(2);
         Thread.sleep(10))
       client
           .send(verb, 0, 0)
@@ -111,6 +112,6 @@ final class CounterLoad {
                 long now = System.nanoTime();
                 longest.accumulateAndGet(now - last.getAndSet(now), Math::max);
               });
-    return TimeUnit.NANOSECONDS.toMillis(longest.get());
+    return TimeUnit.NANOSECONDS.toMillis(Math.max(longest.get(), System.nanoTime() - last.get()));
   }
 }

@@ -61,7 +61,7 @@ public final class ShardedCounters extends EventSourcedBehavior<Object, Long, Lo
         pekko.cluster {
           seed-nodes = [%s]
           roles = [%s]
-          role.host.min-nr-of-members = 3
+          role.host.min-nr-of-members = 2
           downing-provider-class = org.apache.pekko.cluster.sbr.SplitBrainResolverProvider
         }
         """

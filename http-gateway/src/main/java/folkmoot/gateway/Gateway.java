@@ -355,9 +355,8 @@ public final class Gateway {
     for (long number : List.copyOf(flights.keySet())) {
       PendingRequest pending = flights.get(number);
       boolean waits = pending.askedNode().filter(down.nodeId()::equals).isPresent();
-      if (!waits || !pending.journey().mayForward() || !pending.journey().isRepeatable()) continue;
-      flights.remove(number);
-      take(policy.onDeath(pending.journey(), now), pending.journey(), pending.client(), now);
+      if (waits && pending.journey().mayForward() && pending.journey().isRepeatable())
+        again(number, now);
     }
     return Behaviors.same();
   }
@@ -365,7 +364,9 @@ public final class Gateway {
   private void again(long number, long now) {
     PendingRequest pending = flights.remove(number);
     pending.askedNode().ifPresent(pending.client().group()::doesNotLead);
-    take(policy.onDue(pending.journey(), now), pending.journey(), pending.client(), now);
+    NextAction action =
+        policy.leave(pending.journey(), pending.askedNode(), state -> policy.onDue(state, now));
+    take(action, pending.journey(), pending.client(), now);
   }
 
   private Behavior<Command> onLeader(LeaderIs leader) {
@@ -376,7 +377,11 @@ public final class Gateway {
       if (!pending.client().group().id().equals(leader.group()) || !isMoved(pending, leader))
         continue;
       flights.remove(number);
-      NextAction action = policy.onLeader(pending.journey(), leader.nodeId(), now);
+      NextAction action =
+          policy.leave(
+              pending.journey(),
+              pending.askedNode(),
+              state -> policy.onLeader(state, leader.nodeId(), now));
       take(action, pending.journey(), pending.client(), now);
     }
     return Behaviors.same();

@@ -42,9 +42,9 @@ record RequestState(
    * @param hops how many attempts since the last pause
    * @param pauses how often it has paused
    * @param repeats how often it was asked again for want of an answer
-   * @param deaths how many nodes have ended while they had it
+   * @param silent the first other node that has left an attempt unanswered
    */
-  record Tries(int hops, int pauses, int repeats, int deaths) {}
+  record Tries(int hops, int pauses, int repeats, Optional<String> silent) {}
 
   static RequestState begin(
       Operation operation, boolean defaultConcern, boolean mayForward, long deadline) {
@@ -55,7 +55,7 @@ record RequestState(
         deadline,
         false,
         Optional.empty(),
-        new Tries(0, 0, 0, 0),
+        new Tries(0, 0, 0, Optional.empty()),
         Optional.empty(),
         Optional.empty());
   }
@@ -96,7 +96,7 @@ record RequestState(
 
   /** An attempt leaves now. */
   RequestState sent(long nextDue) {
-    Tries more = new Tries(tries.hops() + 1, tries.pauses(), tries.repeats(), tries.deaths());
+    Tries more = new Tries(tries.hops() + 1, tries.pauses(), tries.repeats(), tries.silent());
     return going(true, nextDue, uncertain, more);
   }
 
@@ -105,22 +105,26 @@ record RequestState(
         false,
         nextDue,
         uncertain,
-        new Tries(0, tries.pauses() + 1, tries.repeats(), tries.deaths()));
+        new Tries(0, tries.pauses() + 1, tries.repeats(), tries.silent()));
   }
 
   /** One whose attempt is not waited for any longer. */
   RequestState repeated() {
-    Tries more = new Tries(0, tries.pauses(), tries.repeats() + 1, tries.deaths());
+    Tries more = new Tries(0, tries.pauses(), tries.repeats() + 1, tries.silent());
     return going(false, deadline(), isWrite(), more);
   }
 
-  /** The node that was asked has ended. */
-  RequestState afterDeath() {
+  /** This node was asked, and has not answered. */
+  RequestState leftBy(String nodeId) {
     return going(
         asked,
         due,
         uncertain,
-        new Tries(tries.hops(), tries.pauses(), tries.repeats(), tries.deaths() + 1));
+        new Tries(
+            tries.hops(),
+            tries.pauses(),
+            tries.repeats(),
+            tries.silent().or(() -> Optional.of(nodeId))));
   }
 
   private RequestState going(boolean nowAsked, long nextDue, boolean nowUncertain, Tries nowTries) {
@@ -151,7 +155,7 @@ record RequestState(
         deadline(),
         uncertain,
         retryUntil,
-        new Tries(0, tries.pauses(), tries.repeats(), tries.deaths()),
+        new Tries(0, tries.pauses(), tries.repeats(), tries.silent()),
         last,
         reason);
   }

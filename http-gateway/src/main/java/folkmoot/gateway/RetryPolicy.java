@@ -15,6 +15,7 @@ import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.client.WriteConcern;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Decides the next step of one operation: send it to a node, wait, or answer the client. It is a
@@ -87,13 +88,18 @@ final class RetryPolicy {
   }
 
   /**
-   * The node that was asked has ended. A command may have caused that, so it goes to one more node
-   * at most.
+   * Gives up an attempt, and goes on as {@code next} says. A command may have ended or stalled its
+   * host, so it goes to one more at most.
+   *
+   * @param asked the other node that has the attempt, if any has
    */
-  NextAction onDeath(RequestState state, long now) {
-    return state.operation() instanceof Operation.Ask && state.tries().deaths() > 0
-        ? new NextAction.Finish(new Answer.Timeout())
-        : onDue(state.afterDeath(), now);
+  NextAction leave(
+      RequestState state, Optional<String> asked, Function<RequestState, NextAction> next) {
+    if (asked.isEmpty() || !(state.operation() instanceof Operation.Ask)) return next.apply(state);
+    RequestState left = state.leftBy(asked.get());
+    return left.tries().silent().equals(asked)
+        ? next.apply(left)
+        : new NextAction.Finish(new Answer.Timeout());
   }
 
   /**

@@ -43,6 +43,9 @@ class EntitiesTest {
 
   private static final AtomicBoolean IS_BROKEN = new AtomicBoolean(true);
   private static final AtomicBoolean SPINS = new AtomicBoolean();
+  private static final int THREADS = Math.max(4, Runtime.getRuntime().availableProcessors());
+  private static final Semaphore DROP = new Semaphore(0);
+  private static final EntityType<Act, String, String> DROPPED = tricks("dropped");
   private static final Semaphore GATE = new Semaphore(0);
   private static final EntityType<Act, String, String> TRICKS = tricks("tricks");
   private static final EntityType<Act, String, String> LOOPS = tricks("loops");
@@ -61,6 +64,15 @@ class EntitiesTest {
   private static Effect<String, String> handle(EntityContext<Act> context, String state, Act act) {
     switch (act.what()) {
       case "throw" -> throw new IllegalStateException("<b>on purpose</b>");
+      case "odd exception" ->
+          throw new IllegalStateException() {
+            private static final long serialVersionUID = 1;
+
+            @Override
+            public String getMessage() {
+              throw new UnsupportedOperationException();
+            }
+          };
       case "recurse" -> depth(0);
       case "spin" -> {
         while (SPINS.get()) Thread.onSpinWait();
@@ -69,6 +81,9 @@ class EntitiesTest {
         GATE.acquireUninterruptibly();
         GATE.release();
       }
+      case "wait for the drop later" ->
+          context.schedule("t", Duration.ZERO, new Act("wait for the drop"));
+      case "wait for the drop" -> DROP.acquireUninterruptibly();
       case "huge state" -> {
         return Effect.persist("x".repeat(128 << 10), "");
       }
@@ -107,6 +122,7 @@ class EntitiesTest {
                 Accounts.TYPE,
                 TRICKS,
                 LOOPS,
+                DROPPED,
                 EntityType.of(
                     "typed",
                     Typed.class,
@@ -253,6 +269,7 @@ class EntitiesTest {
   @CsvSource({
     "throw, on purpose",
     "recurse, StackOverflowError",
+    "odd exception, UnsupportedOperationException",
     "huge state, state has more than 128 KiB",
     "huge reply, reply has more than 32 KiB",
     "huge turn, more than 240 KiB",
@@ -277,12 +294,29 @@ class EntitiesTest {
   void endlessLoopsFailAndFourOfThemWithdrawTheirType() {
     SPINS.set(true);
     try {
-      for (int loop = 0; loop < 4; loop++) {
+      for (int repetition = 0; repetition < 4; repetition++) {
         assertThat(within(bank.entity(LOOPS, "loop").ask(new Act("x"))))
-            .isEqualTo("x;".repeat(loop));
-        assertThat(failure(bank.entity(LOOPS, "loop").ask(new Act("spin"))))
+            .isEqualTo("x;".repeat(repetition));
+        assertThat(failure(bank.entity(LOOPS, "loop").ask(new Act("spin"), "same")))
             .hasMessageContaining("used the CPU for more than 500 ms");
       }
+      List<CompletableFuture<JsonNode>> burst =
+          IntStream.range(0, 3 * THREADS)
+              .mapToObj(
+                  each ->
+                      node.client()
+                          .call(
+                              "POST",
+                              "/v1/keyspaces/bank/entities/loops/" + each + "/Act",
+                              "{\"what\":\"spin\"}"))
+              .toList();
+      Nodes.await(
+          "the end of the burst",
+          () ->
+              burst.stream().filter(CompletableFuture::isDone).count() >= THREADS
+                  && Nodes.metric(node, "folkmoot_entities_active", "loops") == 0);
+      assertThat(Nodes.metric(node, "folkmoot_entities_stuck_workers", "loops"))
+          .isBetween(4.0, 3.0 + THREADS);
       assertThat(send("POST ~/entities/loops/other/Act?timeout=300", "{'what':'x'}"))
           .startsWith("503 ")
           .contains("no_entity_host");
@@ -342,6 +376,25 @@ class EntitiesTest {
     assertThat(asked.stream().map(Nodes::within).filter(String::isEmpty)).hasSize(200);
     Nodes.await(
         "idle entities", () -> Nodes.metric(node, "folkmoot_entities_active", "tricks") == 0);
+  }
+
+  @Test
+  void theTimersOfADroppedKeyspaceEnd() {
+    within(node.client().createKeyspace("gone", Map.of("content", "entities")));
+    within(
+        node.client()
+            .keyspace("gone")
+            .entity(DROPPED, "a")
+            .ask(new Act("wait for the drop later")));
+    Nodes.await(
+        "the timer",
+        () ->
+            Nodes.metric(node, "folkmoot_entities_active", "dropped") == 1
+                && DROP.hasQueuedThreads());
+    within(node.client().call("DELETE", "/v1/keyspaces/gone", ""));
+    DROP.release();
+    Nodes.await(
+        "an idle host", () -> Nodes.metric(node, "folkmoot_entities_active", "dropped") == 0);
   }
 
   @Test

@@ -96,6 +96,7 @@ final class ActiveEntity {
       Consumer<Ended> onEnded) {}
 
   private static final int MOST_ATTEMPTS = 3;
+  private static final String DROPPED = "The keyspace was dropped";
   private static final String PAUSED = "The keyspace is being restored";
 
   private final Host host;
@@ -143,7 +144,8 @@ final class ActiveEntity {
     take = next;
     verdicts = new TreeMap<>();
     isUncertain = false;
-    if (take.task() == Task.LOOK_UP) check(Optional.empty());
+    if (node.keyspace(group).isEmpty()) end(new Verdict.Held(DROPPED));
+    else if (take.task() == Task.LOOK_UP) check(Optional.empty());
     else if (known.isPresent()) begin();
     else
       node.store()
@@ -178,7 +180,7 @@ final class ActiveEntity {
       end(
           new Verdict.Held(
               keyspace.isEmpty()
-                  ? "The keyspace was dropped"
+                  ? DROPPED
                   : EntityRefusals.noHost(
                       "the entity needs a version of "
                           + entity.type()
@@ -195,8 +197,7 @@ final class ActiveEntity {
       host.workers()
           .submit(
               new TurnRun(
-                  node,
-                  host.code(),
+                  host,
                   group,
                   builder,
                   readable,
@@ -336,7 +337,7 @@ final class ActiveEntity {
   private void onAttempts(List<EntityStore.Value> values) {
     long attempts = Counters.decode(values.get(0).bytes());
     if (attempts >= MOST_ATTEMPTS)
-      end(new Verdict.Failed(MOST_ATTEMPTS + " hosts have ended while they ran this command"));
+      end(new Verdict.Failed(MOST_ATTEMPTS + " more hosts have ended while they ran this command"));
     else if (attempts > 0 && take.task() == Task.COUNT_FIRST) end(new Verdict.Suspect());
     else
       node.store()

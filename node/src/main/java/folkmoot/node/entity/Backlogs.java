@@ -1,12 +1,14 @@
 package folkmoot.node.entity;
 
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.stream.StreamKeys;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -16,7 +18,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * Finds the streams that have reached their limit. Now and then it looks whether the event is still
- * there that came that many events before a new one, and looks again until it has gone.
+ * there that came that many events before a new one. Only then does it count, since events go in
+ * any order. It counts a full stream again until that is shorter.
  */
 final class Backlogs {
   sealed interface Command {}
@@ -24,17 +27,28 @@ final class Backlogs {
   /** The events up to {@code last} were appended to a stream. */
   record Appended(String group, String stream, int count, long last) implements Command {}
 
-  private record Probe(String group, String stream, long number) implements Command {}
+  private record Subject(String group, String stream) {}
 
-  private record Probed(Probe probe, Optional<List<EntityStore.Value>> values) implements Command {}
+  private record Probed(Subject subject, Optional<List<EntityStore.Value>> values)
+      implements Command {}
 
-  private static final Duration AGAIN = Duration.ofSeconds(1);
+  private record Count(Subject subject) implements Command {}
+
+  private record Counted(Subject subject, long before, Optional<ClientReply.Page> page)
+      implements Command {}
+
+  private record Rested(Subject subject) implements Command {}
+
+  /** A count reads up to all keys of a stream. */
+  private static final Duration BETWEEN_COUNTS = Duration.ofSeconds(2);
+
+  private static final int PAGE_KEYS = 4096;
 
   private final ActorContext<Command> context;
   private final EntityNode node;
 
-  /** The latest probe of each stream that is looked at. */
-  private final Map<List<String>, Probe> probes = new HashMap<>();
+  /** The streams that are looked at. */
+  private final Set<Subject> busy = new HashSet<>();
 
   private Backlogs(ActorContext<Command> context, EntityNode node) {
     this.context = context;
@@ -43,14 +57,7 @@ final class Backlogs {
 
   static Behavior<Command> create(EntityNode node) {
     return Behaviors.setup(
-        context -> {
-          Backlogs backlogs = new Backlogs(context, node);
-          return Behaviors.receive(Command.class)
-              .onMessage(Appended.class, backlogs::onAppended)
-              .onMessage(Probe.class, backlogs::send)
-              .onMessage(Probed.class, backlogs::onProbed)
-              .build();
-        });
+        context -> Behaviors.receiveMessage(new Backlogs(context, node)::onMessage));
   }
 
   static boolean isInboxFull(EntityNode node, String group) {
@@ -58,53 +65,76 @@ final class Backlogs {
         .anyMatch(stream -> stream.startsWith(EntityKeys.INBOXES));
   }
 
-  private Behavior<Command> onAppended(Appended appended) {
-    int limit = node.setup().maxBacklog();
-    int step = Math.max(1, limit / 100);
-    if (appended.last() < limit
-        || appended.last() / step == (appended.last() - appended.count()) / step)
-      return Behaviors.same();
-    Probe probe = new Probe(appended.group(), appended.stream(), appended.last() - limit + 1);
-    return probes.put(List.of(probe.group(), probe.stream()), probe) == null
-        ? send(probe)
-        : Behaviors.same();
+  private Behavior<Command> onMessage(Command command) {
+    if (command instanceof Appended appended) onAppended(appended);
+    else if (command instanceof Probed probed) onProbed(probed);
+    else if (command instanceof Count count) count(count.subject(), 0, Optional.empty());
+    else if (command instanceof Counted counted) onCounted(counted);
+    else busy.remove(((Rested) command).subject());
+    return Behaviors.same();
   }
 
-  private Behavior<Command> send(Probe earlier) {
-    Probe probe = probes.get(List.of(earlier.group(), earlier.stream()));
+  private void onAppended(Appended appended) {
+    int limit = node.setup().maxBacklog();
+    int step = Math.max(1, limit / 100);
+    Subject subject = new Subject(appended.group(), appended.stream());
+    if (appended.last() < limit
+        || appended.last() / step == (appended.last() - appended.count()) / step
+        || !busy.add(subject)) return;
     ActorRef<Command> self = context.getSelf();
     node.store()
         .read(
-            probe.group(),
-            List.of(StreamKeys.event(probe.stream(), probe.number())),
-            reply -> self.tell(new Probed(probe, reply.value())));
-    return Behaviors.same();
+            subject.group(),
+            List.of(StreamKeys.event(subject.stream(), appended.last() - limit + 1)),
+            reply -> self.tell(new Probed(subject, reply.value())));
   }
 
-  private Behavior<Command> onProbed(Probed probed) {
-    Probe probe = probed.probe();
-    boolean isGone =
-        node.keyspace(probe.group()).isEmpty()
-            || probed.values().filter(values -> values.get(0).version() == 0).isPresent();
-    if (isGone || probed.values().isPresent()) mark(probe, !isGone);
-    if (!isGone) context.scheduleOnce(AGAIN, context.getSelf(), probe);
-    else if (!probes.remove(List.of(probe.group(), probe.stream()), probe)) return send(probe);
-    return Behaviors.same();
+  private void onProbed(Probed probed) {
+    if (probed.values().filter(values -> values.get(0).version() == 0).isPresent())
+      busy.remove(probed.subject());
+    else count(probed.subject(), 0, Optional.empty());
   }
 
-  private void mark(Probe probe, boolean isFull) {
+  private void count(Subject subject, long before, Optional<String> after) {
+    ActorRef<Command> self = context.getSelf();
+    node.store()
+        .scan(
+            subject.group(),
+            EntityStore.keys(StreamKeys.events(subject.stream()), after, PAGE_KEYS),
+            true,
+            page -> self.tell(new Counted(subject, before, page)));
+  }
+
+  private void onCounted(Counted counted) {
+    Subject subject = counted.subject();
+    List<ScanRange.Item> items = counted.page().map(ClientReply.Page::items).orElse(List.of());
+    long count = counted.before() + items.size();
+    boolean isFull = count >= node.setup().maxBacklog();
+    if (!isFull && counted.page().filter(ClientReply.Page::more).isPresent()) {
+      count(subject, count, Optional.of(items.get(items.size() - 1).key()));
+      return;
+    }
+    boolean isKnown = counted.page().isPresent() || node.keyspace(subject.group()).isEmpty();
+    if (isKnown) mark(subject, isFull);
+    context.scheduleOnce(
+        BETWEEN_COUNTS,
+        context.getSelf(),
+        isFull || !isKnown ? new Count(subject) : new Rested(subject));
+  }
+
+  private void mark(Subject subject, boolean isFull) {
     SortedSet<String> streams =
-        new TreeSet<>(node.full().getOrDefault(probe.group(), new TreeSet<>()));
-    if (!(isFull ? streams.add(probe.stream()) : streams.remove(probe.stream()))) return;
+        new TreeSet<>(node.full().getOrDefault(subject.group(), new TreeSet<>()));
+    if (!(isFull ? streams.add(subject.stream()) : streams.remove(subject.stream()))) return;
     context
         .getLog()
         .warn(
             "the stream {} of {} is {} its limit of {}",
-            probe.stream(),
-            probe.group(),
+            subject.stream(),
+            subject.group(),
             isFull ? "at" : "below",
             node.setup().maxBacklog());
-    if (streams.isEmpty()) node.full().remove(probe.group());
-    else node.full().put(probe.group(), streams);
+    if (streams.isEmpty()) node.full().remove(subject.group());
+    else node.full().put(subject.group(), streams);
   }
 }

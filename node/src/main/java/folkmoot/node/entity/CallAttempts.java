@@ -5,9 +5,12 @@ import folkmoot.protocol.call.CallRequest;
 import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.entity.Call;
 import folkmoot.protocol.entity.Due;
+import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.saga.Attempts;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -22,18 +25,26 @@ final class CallAttempts {
 
   private record Again() implements Command {}
 
+  private record Checked(Optional<List<EntityStore.Value>> paused) implements Command {}
+
   private static final int RETRIES = 10;
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final ActorContext<Command> context;
   private final EntityNode node;
+  private final String group;
   private final Call call;
   private final Consumer<Message> onEnd;
   private Attempts attempts = Attempts.NONE;
   private int pauses;
 
   private CallAttempts(
-      ActorContext<Command> context, EntityNode node, Call call, Consumer<Message> onEnd) {
+      ActorContext<Command> context,
+      EntityNode node,
+      String group,
+      Call call,
+      Consumer<Message> onEnd) {
+    this.group = group;
     this.context = context;
     this.node = node;
     this.call = call;
@@ -41,21 +52,42 @@ final class CallAttempts {
   }
 
   static Behavior<Command> create(
-      EntityNode node, Due due, Call call, ActorRef<EntityScheduler.Command> scheduler) {
+      EntityNode node,
+      String group,
+      Due due,
+      Call call,
+      ActorRef<EntityScheduler.Command> scheduler) {
     return Behaviors.setup(
         context -> {
           CallAttempts attempts =
               new CallAttempts(
                   context,
                   node,
+                  group,
                   call,
                   command -> scheduler.tell(new EntityScheduler.Called(due.with(command))));
           context.getSelf().tell(new Again());
           return Behaviors.receive(Command.class)
-              .onMessage(Again.class, again -> attempts.send())
+              .onMessage(Again.class, again -> attempts.check())
+              .onMessage(Checked.class, attempts::onChecked)
               .onMessage(Answered.class, answered -> attempts.onResult(answered.result()))
               .build();
         });
+  }
+
+  private Behavior<Command> check() {
+    ActorRef<Command> self = context.getSelf();
+    node.store()
+        .read(group, List.of(EntityKeys.PAUSED), reply -> self.tell(new Checked(reply.value())));
+    return Behaviors.same();
+  }
+
+  /** Nothing is sent during a restore, nor by a node that is cut off. */
+  private Behavior<Command> onChecked(Checked checked) {
+    if (checked.paused().filter(values -> !EntityKeys.isPaused(values.get(0).bytes())).isPresent())
+      return send();
+    context.scheduleOnce(EntityNode.POLL, context.getSelf(), new Again());
+    return Behaviors.same();
   }
 
   private Behavior<Command> send() {

@@ -53,8 +53,6 @@ final class EntityHost {
   /** Timers and messages have places of their own, so a flood of them leaves room for clients. */
   private static final int MAX_IN_BACKGROUND = 64;
 
-  private static final int MAX_STUCK = 4;
-
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
   private final ActiveEntity.Host host;
@@ -182,10 +180,7 @@ final class EntityHost {
     if (mailbox.isInTurn()) return;
     while (!mailbox.isEmpty() && !mayRun(mailbox)) {
       Pending first = mailbox.first();
-      mailboxes.hold(
-          mailbox,
-          first,
-          EntityRefusals.noHost("the workers of " + host.code().name() + " are stuck"));
+      mailboxes.hold(mailbox, first, EntityRefusals.stuck(host.code().name()));
       endTrial(first);
     }
     if (!mailbox.isEmpty() && !mailbox.isPaused && mailbox.first().trust == Pending.Trust.SUSPECT) {
@@ -201,7 +196,7 @@ final class EntityHost {
 
   /** A command that has taken too long needs no worker of its own to fail. */
   private boolean mayRun(Mailbox mailbox) {
-    return host.workers().stuck() < MAX_STUCK || mailbox.first().failure.isPresent();
+    return host.workers().stuck() < Workers.MAX_STUCK || mailbox.first().failure.isPresent();
   }
 
   private void rest(Mailbox mailbox) {
@@ -238,7 +233,7 @@ final class EntityHost {
   private void onTick() {
     host.workers().check();
     int stuck = host.workers().stuck();
-    if (isOffered() != (stuck < MAX_STUCK)) {
+    if (isOffered() != (stuck < Workers.MAX_STUCK)) {
       context
           .getLog()
           .warn(

@@ -271,6 +271,10 @@ final class EntityScheduler {
     else
       context.spawnAnonymous(
           CallAttempts.create(
-              node, due, Call.decode(StreamEvent.of(item).data()), context.getSelf()));
+              node,
+              subject.group(),
+              due,
+              Call.decode(StreamEvent.of(item).data()),
+              context.getSelf()));
   }
 }

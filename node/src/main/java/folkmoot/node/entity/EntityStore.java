@@ -118,6 +118,12 @@ record EntityStore(StoreClient client) {
         answer -> then.accept(reply(answer, ClientReply.Page.class)));
   }
 
+  /** Returns a range that reads no values. */
+  static ScanRange keys(String prefix, Optional<String> after, int limit) {
+    return new ScanRange(prefix, after, limit, 1 << 17)
+        .within(ScanRange.Bounds.NONE.with(ScanRange.Content.KEYS));
+  }
+
   void write(String group, Transaction transaction, Consumer<Reply<ClientReply.Ran>> then) {
     submit(
         group,

@@ -77,13 +77,20 @@ public final class HandlerPool implements Workers {
       isGivenUp = true;
       replace(1);
       thread.interrupt();
-      job.onTimeout(
+      job.onGivenUp(
           index,
           isBusy
               ? "The handler has used the CPU for more than " + cpuLimit.toMillis() + " ms"
               : "The handler has waited for more than "
                   + TICK.multipliedBy(mostChecks).toSeconds()
                   + " s");
+    }
+
+    /** A turn without an end would block its entity for ever. */
+    synchronized void fail(Throwable escaped) {
+      if (!isGivenUp)
+        job.onGivenUp(
+            Math.max(0, index), "The handler has failed: " + escaped.getClass().getName());
     }
 
     synchronized void end() {
@@ -100,6 +107,8 @@ public final class HandlerPool implements Workers {
           running.add(run);
           try {
             job.run(run::mayBegin);
+          } catch (RuntimeException | Error escaped) {
+            run.fail(escaped);
           } finally {
             running.remove(run);
             run.end();

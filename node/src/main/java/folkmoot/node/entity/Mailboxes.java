@@ -26,12 +26,20 @@ import org.apache.pekko.actor.typed.ActorRef;
 final class Mailboxes {
   private static final int MAX_BYTES = 16 << 20;
   private static final int MAX_REPETITIONS = 64;
+  private static final int MAX_GIVEN_UP = 64;
   private static final long RETRY_AFTER_MILLIS = 100;
 
   private final EntityNode node;
   private final EntityCode<?, ?, ?> code;
   private final int maxCommands;
   private final Map<Mailbox.Address, Mailbox> byAddress = new LinkedHashMap<>();
+
+  /**
+   * The errors of the latest commands that were given up, by their keys: a repetition would cost
+   * another thread.
+   */
+  private final Map<String, String> givenUp = new LinkedHashMap<>();
+
   private int commands;
   private int bytes;
 
@@ -100,6 +108,7 @@ final class Mailboxes {
 
   private Pending add(Mailbox mailbox, Asked asked) {
     Pending pending = new Pending(asked);
+    pending.failure = Optional.ofNullable(givenUp.get(asked.key()));
     mailbox.add(pending);
     commands++;
     bytes += asked.message().body().length;
@@ -110,6 +119,8 @@ final class Mailboxes {
   void settle(Mailbox mailbox, Pending pending, Verdict verdict) {
     if (verdict instanceof Verdict.Failed failed) {
       pending.failure = Optional.of(failed.error());
+      givenUp.put(pending.input.key(), failed.error());
+      if (givenUp.size() > MAX_GIVEN_UP) givenUp.remove(givenUp.keySet().iterator().next());
       pending.trust = Pending.Trust.TRUSTED;
     } else if (verdict instanceof Verdict.Suspect) {
       pending.trust = Pending.Trust.SUSPECT;

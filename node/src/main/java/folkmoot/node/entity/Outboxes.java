@@ -1,7 +1,6 @@
 package folkmoot.node.entity;
 
 import folkmoot.protocol.client.ClientReply;
-import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.stream.StreamKeys;
@@ -112,7 +111,7 @@ final class Outboxes {
     node.store()
         .scan(
             group,
-            keys(StreamKeys.events(EntityKeys.PARKED), Optional.empty(), MOST_COUNTED),
+            EntityStore.keys(StreamKeys.events(EntityKeys.PARKED), Optional.empty(), MOST_COUNTED),
             false,
             page -> self.tell(new ParkedFound(page)));
     return findNext(Optional.empty());
@@ -120,13 +119,9 @@ final class Outboxes {
 
   private Behavior<Command> findNext(Optional<String> after) {
     ActorRef<Command> self = context.getSelf();
-    node.store().scan(group, keys(ALL, after, 1), false, page -> self.tell(new Found(page)));
+    node.store()
+        .scan(group, EntityStore.keys(ALL, after, 1), false, page -> self.tell(new Found(page)));
     return Behaviors.same();
-  }
-
-  private static ScanRange keys(String prefix, Optional<String> after, int limit) {
-    return new ScanRange(prefix, after, limit, 1 << 16)
-        .within(ScanRange.Bounds.NONE.with(ScanRange.Content.KEYS));
   }
 
   private Behavior<Command> onFound(Optional<ClientReply.Page> page) {
@@ -136,9 +131,7 @@ final class Outboxes {
     if (outbox.isEmpty()) return Behaviors.same();
     Stored.read(() -> Integer.valueOf(outbox.get().substring(EntityKeys.OUTBOXES.length())))
         .ifPresent(this::onWake);
-    return findNext(
-        Optional.of(
-            StreamKeys.events(outbox.get()) + Character.toString(Character.MAX_CODE_POINT)));
+    return findNext(Optional.of(StreamKeys.events(outbox.get()).replace('\1', '\2')));
   }
 
   private Behavior<Command> onParked(Optional<ClientReply.Page> page) {

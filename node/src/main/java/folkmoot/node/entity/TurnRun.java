@@ -4,6 +4,7 @@ import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityLimits;
+import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.entity.Input;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.entity.Turn;
@@ -24,8 +25,7 @@ import java.util.function.IntPredicate;
  * @param seed of the random numbers of all commands
  */
 record TurnRun(
-    EntityNode node,
-    EntityCode<?, ?, ?> code,
+    ActiveEntity.Host host,
     String group,
     TurnBuilder builder,
     List<Input> inputs,
@@ -58,16 +58,27 @@ record TurnRun(
     for (int index = 0; index < inputs.size() && builder.mayTake(inputs.get(index)); index++) {
       if (!mayBegin.test(index)) return;
       Input input = inputs.get(index);
+      // The job may have waited while others got stuck.
+      if (host.workers().stuck() >= Workers.MAX_STUCK && !failures.containsKey(input.key())) {
+        verdicts.put(index, new Verdict.Held(EntityRefusals.stuck(host.code().name())));
+        break;
+      }
       Effects effects = effects(input, seeds.nextLong());
       if (effects.status() == EntityCode.INVALID)
         verdicts.put(index, new Verdict.Invalid(effects.error()));
-      else if (!add(input, effects)) break;
+      else if (!add(input, effects)) {
+        if (builder.isEmpty())
+          verdicts.put(index, new Verdict.Held("The stored entity or command exceeds the limits"));
+        break;
+      }
     }
     if (!mayBegin.test(Workers.END)) return;
     Optional<Turn> turn = builder.isEmpty() ? Optional.empty() : Optional.of(builder.build());
     then.accept(
         new Result(
-            turn, turn.map(built -> node.setup().observer().proposed(group, built)), verdicts));
+            turn,
+            turn.map(built -> host.node().setup().observer().proposed(group, built)),
+            verdicts));
   }
 
   private Effects effects(Input input, long ownSeed) {
@@ -78,11 +89,11 @@ record TurnRun(
         new EntityCode.Invocation(
             stored,
             input.message(),
-            node.clock().wallMillis(),
+            host.node().clock().wallMillis(),
             ownSeed,
-            node.setup().participants());
-    Effects effects = code.run(invocation);
-    node.setup().observer().ran(code, invocation, effects);
+            host.node().setup().participants());
+    Effects effects = host.code().run(invocation);
+    host.node().setup().observer().ran(host.code(), invocation, effects);
     return effects;
   }
 
@@ -102,7 +113,7 @@ record TurnRun(
   }
 
   @Override
-  public void onTimeout(int index, String error) {
+  public void onGivenUp(int index, String error) {
     then.accept(
         new Result(
             Optional.empty(),

@@ -7,6 +7,9 @@ public interface Workers {
   /** Runs each job at once on the caller's thread, for the simulator. */
   Workers INLINE = job -> job.run(step -> true);
 
+  /** With so many stuck threads, no more commands of the type run. */
+  int MAX_STUCK = 4;
+
   /** The last step of a job. It runs none of the user's code. */
   int END = -1;
 
@@ -20,8 +23,8 @@ public interface Workers {
      */
     void run(IntPredicate mayBegin);
 
-    /** This command takes too long, and the job is given up. */
-    void onTimeout(int index, String error);
+    /** This command takes too long or has ended its thread, and the job is given up. */
+    void onGivenUp(int index, String error);
   }
 
   void submit(Job job);

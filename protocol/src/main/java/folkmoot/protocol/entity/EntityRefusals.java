@@ -14,6 +14,10 @@ public final class EntityRefusals {
     return NO_HOST + cause;
   }
 
+  public static String stuck(String type) {
+    return noHost("the workers of " + type + " are stuck");
+  }
+
   public static boolean isNoHost(String reason) {
     return reason.startsWith(NO_HOST);
   }

@@ -47,6 +47,10 @@ class AlertsTest {
       case MINORITY -> cluster.cut(1, 2);
       case NO_LEADER -> cluster.replica(1, GROUP, 8, 0);
       case SAGA_STUCK -> cluster.node(3).stuckSagas = Optional.of(1);
+      case ENTITY_HOST_STUCK ->
+          cluster.node(2).entities = Optional.of(new NodeReport.Entities(0, List.of("account")));
+      case ENTITY_PARKED ->
+          cluster.node(3).entities = Optional.of(new NodeReport.Entities(1, List.of()));
       case CRDT_MEMORY -> cluster.node(2).crdtPercent = Optional.of(80);
       case DISK_LOW -> cluster.node(2).room = DiskRoom.LOW;
       case NO_REDUNDANCY -> cluster.cut(4, 5);

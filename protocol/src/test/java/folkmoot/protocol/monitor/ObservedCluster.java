@@ -64,6 +64,7 @@ final class ObservedCluster {
     int silentReplicas;
     Optional<Integer> stuckSagas = Optional.empty();
     Optional<Integer> crdtPercent = Optional.of(79);
+    Optional<NodeReport.Entities> entities = Optional.empty();
     List<EngineReport.Moving> moving = List.of();
 
     NodeReport report() {
@@ -78,7 +79,7 @@ final class ObservedCluster {
                   consensus,
                   stuckSagas,
                   crdtPercent,
-                  Optional.empty()),
+                  entities),
               new NodeReport.Links(reaches, reaches, faults),
               NodeReport.Groups.of(replicas, silentReplicas, moving),
               traffic,

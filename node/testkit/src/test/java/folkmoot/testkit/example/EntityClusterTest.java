@@ -51,6 +51,8 @@ class EntityClusterTest {
       case "flood" ->
           IntStream.range(0, 20)
               .forEach(each -> context.send(SECOND, "sink", new Act(Integer.toString(each % 10))));
+      case "newer" -> context.send(SECOND, "sink", new Act("x"));
+      case "same" -> context.send(FIRST, "near", new Act("x"));
       case "delete" -> {
         return Effect.delete("1");
       }
@@ -190,6 +192,18 @@ class EntityClusterTest {
   }
 
   @Test
+  void oneOldMessageDoesNotFillAnInbox() {
+    try (EntityCluster cluster = EntityCluster.of(1).maxBacklog(5).types(FIRST).start()) {
+      var source = cluster.entity(FIRST, "source");
+      cluster.await(source.ask(new Act("newer")));
+      for (int message = 0; message < 10; message++) cluster.await(source.ask(new Act("same")));
+      cluster.run(Duration.ofSeconds(1));
+      assertThat(cluster.await(cluster.entity(FIRST, "near").state()))
+          .contains(new Old("x ".repeat(10)));
+    }
+  }
+
+  @Test
   void aMessageThatEndsThreeHostsIsParkedAndItsNeighboursAreNot() {
     List<EntityCluster> running = new ArrayList<>();
     AtomicInteger deaths = new AtomicInteger();
@@ -222,7 +236,8 @@ class EntityClusterTest {
       cluster.verify();
       assertThat(deaths).hasValue(4);
       assertThat(cluster.parked())
-          .containsExactly("Act of poison|die: 3 hosts have ended while they ran this command");
+          .containsExactly(
+              "Act of poison|die: 3 more hosts have ended while they ran this command");
     }
   }
 
