@@ -13,6 +13,9 @@ import java.util.stream.Collectors;
  * lib/}, and class-data archives, if they were made for this folder.
  */
 public record Installation(Path folder) {
+  /** From Java 25 on, the archive of a node is an AOT cache, which also has method profiles. */
+  public static final boolean HAS_AOT_CACHE = Runtime.version().feature() >= 25;
+
   public Path libraries() {
     return folder.resolve("lib");
   }
@@ -42,7 +45,7 @@ public record Installation(Path folder) {
   }
 
   public Path nodeArchive() {
-    return folder.resolve("folkmoot.jsa");
+    return folder.resolve(HAS_AOT_CACHE ? "folkmoot.aot" : "folkmoot.jsa");
   }
 
   public Path commandArchive() {

@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 
 /**
  * The class-data archives of the command and of a node. A JVM that is used for a moment, as it will
@@ -19,7 +21,7 @@ import java.util.concurrent.TimeUnit;
  * <p>An archive holds for exactly this Java and these jars. Without it everything works and starts
  * slower, so that a failure here is told and does not fail the build.
  */
-final class Archives {
+public final class Archives {
   private static final int PATIENCE_SECONDS = 180;
 
   private final Installation installation;
@@ -28,8 +30,22 @@ final class Archives {
     this.installation = installation;
   }
 
-  /** Makes both anew, unless nothing they depend on has changed. */
-  static void refresh(Installation installation, Set<String> jars)
+  /** Makes the archives of the installation in a folder, for {@code bin/folkmoot --train}. */
+  public static void main(String[] arguments) throws InterruptedException {
+    Installation installation = new Installation(Path.of(arguments[0]));
+    try {
+      Path jars = installation.libraries().resolve("tools.classpath");
+      System.exit(refresh(installation, new TreeSet<>(Files.readAllLines(jars))) ? 0 : 1);
+    } catch (IOException failed) {
+      System.err.println("folkmoot: the archives cannot be made: " + failed);
+      System.exit(1);
+    }
+  }
+
+  /**
+   * Makes both anew, unless nothing they depend on has changed. Returns false if one is missing.
+   */
+  static boolean refresh(Installation installation, Set<String> jars)
       throws IOException, InterruptedException {
     Path key = installation.folder().resolve("archives.key");
     List<String> dependsOn = dependsOn(installation, jars);
@@ -38,22 +54,29 @@ final class Archives {
             && Files.readAllLines(key).equals(dependsOn)
             && Files.exists(installation.commandArchive())
             && Files.exists(installation.nodeArchive());
-    if (fresh) return;
+    if (fresh) return true;
     Files.deleteIfExists(key);
     Archives archives = new Archives(installation);
     boolean command =
         archives.make(
             "the command",
             installation.commandArchive(),
-            installation.commandClassPath(),
-            list -> Training.command(installation, list));
+            list -> Training.command(installation, list),
+            (list, archive) -> archives.dumping(list, archive, installation.commandClassPath()));
     boolean node =
-        archives.make(
-            "nodes",
-            installation.nodeArchive(),
-            installation.nodeClassPath(),
-            list -> Training.node(installation, list));
+        Installation.HAS_AOT_CACHE
+            ? archives.make(
+                "nodes",
+                installation.nodeArchive(),
+                recorded -> Training.nodeUnderLoad(installation, recorded),
+                archives::caching)
+            : archives.make(
+                "nodes",
+                installation.nodeArchive(),
+                list -> Training.node(installation, list),
+                (list, archive) -> archives.dumping(list, archive, installation.nodeClassPath()));
     if (command && node) Changed.lines(key, dependsOn);
+    return command && node;
   }
 
   /** Something that leaves a list of classes at a path. */
@@ -61,7 +84,8 @@ final class Archives {
     void list(Path classList) throws IOException, InterruptedException, TrainingFailed;
   }
 
-  private boolean make(String what, Path archive, Path classPath, Lister lister)
+  private boolean make(
+      String what, Path archive, Lister lister, BiFunction<Path, Path, List<String>> writer)
       throws IOException, InterruptedException {
     Path classList = archive.resolveSibling(archive.getFileName() + ".classes");
     Path next = Changed.next(archive);
@@ -69,7 +93,7 @@ final class Archives {
     Files.deleteIfExists(archive);
     try {
       lister.list(classList);
-      dump(classList, next, installation.classPath(classPath));
+      write(writer.apply(classList, next), next);
       Changed.replace(next, archive);
       return true;
     } catch (TrainingFailed e) {
@@ -85,15 +109,30 @@ final class Archives {
     }
   }
 
-  private static void dump(Path classList, Path archive, String classPath)
+  private List<String> dumping(Path classList, Path archive, Path classPath) {
+    return List.of(
+        Installation.java().toString(),
+        "-XX:+UseSerialGC",
+        "-Xshare:dump",
+        "-XX:SharedClassListFile=" + classList,
+        "-XX:SharedArchiveFile=" + archive,
+        "-cp",
+        installation.classPath(classPath));
+  }
+
+  /** A cache fits only the module options with which it was made, so the launcher makes it. */
+  private List<String> caching(Path configuration, Path cache) {
+    return installation.nodeCommand(
+        List.of(
+            "-XX:AOTMode=create",
+            "-XX:AOTConfiguration=" + configuration,
+            "-XX:AOTCache=" + cache));
+  }
+
+  private static void write(List<String> command, Path archive)
       throws IOException, InterruptedException, TrainingFailed {
     Path log = Files.createTempFile("folkmoot-archive", ".log");
     try {
-      List<String> command = new ArrayList<>(List.of(Installation.java().toString()));
-      command.addAll(List.of("-XX:+UseSerialGC", "-Xshare:dump"));
-      command.add("-XX:SharedClassListFile=" + classList);
-      command.add("-XX:SharedArchiveFile=" + archive);
-      command.addAll(List.of("-cp", classPath));
       Process process =
           new ProcessBuilder(command)
               .redirectErrorStream(true)

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** Short lives of a node and of the command, in which the JVM lists the classes they used. */
 final class Training {
@@ -48,37 +49,75 @@ final class Training {
     }
   }
 
-  /**
-   * Lets two nodes found a cluster, take a write, answer reads, and stop: what the leader needs,
-   * what the follower needs, and what lies between them.
-   */
+  /** Lists the classes of a leader, of a follower, and of what lies between them. */
   static void node(Installation installation, Path classList)
       throws IOException, InterruptedException, TrainingFailed {
+    withCluster(
+        cluster -> {
+          run(
+              installation,
+              cluster,
+              node -> List.of("-XX:DumpLoadedClassList=" + classList(node)),
+              any -> {});
+          ClassLists.merge(cluster.nodes().stream().map(Training::classList).toList(), classList);
+        });
+  }
+
+  /** Records the classes and the method profiles of a node under load, as JEP 515 describes. */
+  static void nodeUnderLoad(Installation installation, Path configuration)
+      throws IOException, InterruptedException, TrainingFailed {
+    List<String> recording = List.of("-XX:AOTMode=record", "-XX:AOTConfiguration=" + configuration);
+    withCluster(
+        cluster ->
+            run(
+                installation,
+                cluster,
+                node -> node.equals(cluster.nodes().get(0)) ? recording : List.of(),
+                running -> TrainingLoad.run(running.nodes())));
+  }
+
+  private interface Step {
+    void run(Cluster cluster) throws IOException, InterruptedException, TrainingFailed;
+  }
+
+  private static void withCluster(Step step)
+      throws IOException, InterruptedException, TrainingFailed {
     Path folder = Files.createTempDirectory("folkmoot-training");
-    Cluster cluster = Cluster.plan("training", Placement.OCEAN, 2, freePort(), folder);
-    Map<ClusterNode, Process> processes = new LinkedHashMap<>();
     try {
-      for (ClusterNode node : cluster.nodes()) {
-        processes.put(node, started(installation, cluster, node));
-      }
-      for (ClusterNode node : cluster.nodes()) awaitReady(processes.get(node), node);
-      for (ClusterNode node : cluster.nodes()) use(node);
-      processes.values().forEach(Process::destroy);
-      for (ClusterNode node : cluster.nodes()) {
-        requireEnd(processes.get(node), "the node", node.log());
-      }
-      ClassLists.merge(cluster.nodes().stream().map(Training::classList).toList(), classList);
+      step.run(Cluster.plan("training", Placement.OCEAN, 2, freePort(), folder));
     } finally {
-      for (Process process : processes.values()) process.destroyForcibly().waitFor();
       Folders.remove(folder);
     }
   }
 
-  private static Process started(Installation installation, Cluster cluster, ClusterNode node)
+  /** Lets the nodes found a cluster, take a write, answer reads, bear a load, and stop. */
+  private static void run(
+      Installation installation,
+      Cluster cluster,
+      Function<ClusterNode, List<String>> options,
+      Step load)
+      throws IOException, InterruptedException, TrainingFailed {
+    Map<ClusterNode, Process> processes = new LinkedHashMap<>();
+    try {
+      for (ClusterNode node : cluster.nodes()) {
+        processes.put(node, started(installation.nodeCommand(options.apply(node)), cluster, node));
+      }
+      for (ClusterNode node : cluster.nodes()) awaitReady(processes.get(node), node);
+      for (ClusterNode node : cluster.nodes()) use(node);
+      load.run(cluster);
+      processes.values().forEach(Process::destroy);
+      for (ClusterNode node : cluster.nodes()) {
+        requireEnd(processes.get(node), "the node", node.log());
+      }
+    } finally {
+      for (Process process : processes.values()) process.destroyForcibly().waitFor();
+    }
+  }
+
+  private static Process started(List<String> command, Cluster cluster, ClusterNode node)
       throws IOException {
     Files.createDirectories(node.data());
-    List<String> listing = List.of("-XX:DumpLoadedClassList=" + classList(node));
-    ProcessBuilder builder = process(installation.nodeCommand(listing), node.log());
+    ProcessBuilder builder = process(command, node.log());
     builder.environment().remove("HOST");
     builder.environment().putAll(NodeProcess.settings(cluster, node));
     return builder.start();

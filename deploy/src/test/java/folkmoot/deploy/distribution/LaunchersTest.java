@@ -115,6 +115,19 @@ class LaunchersTest {
   }
 
   @Test
+  void theAotCacheIsUsedOnlyWhereTheJvmTakesIt() throws IOException {
+    String cache = "-XX:AOTCache=" + Files.createFile(home.resolve("folkmoot.aot")).toRealPath();
+    String archive =
+        "-XX:SharedArchiveFile=" + Files.createFile(home.resolve("folkmoot.jsa")).toRealPath();
+    assertThat(argumentsOf(25, "bin/folkmoot")).contains(cache).doesNotContain(archive);
+    assertThat(argumentsOf(24, "bin/folkmoot")).contains(archive).doesNotContain(cache);
+    assertThat(argumentsOf(25, "bin/folkmoot", "-Xshare:auto"))
+        .contains(archive)
+        .doesNotContain(cache);
+    assertThat(argumentsOf(25, "bin/folkmoot", "-XX:AOTMode=off")).doesNotContain(archive, cache);
+  }
+
+  @Test
   void argumentsStayWhole() throws IOException {
     String jars = home.resolve("lib/a.jar") + ":" + home.resolve("lib/folkmoot-runtime-1.2.jar");
     assertThat(argumentsOf(17, "bin/folkmoot", "-Da=b c*", "-Dd=$(e)"))
