@@ -16,6 +16,7 @@ import folkmoot.node.forwarding.Forwarder;
 import folkmoot.node.forwarding.ForwarderSettings;
 import folkmoot.node.heartbeat.HeartbeatSender;
 import folkmoot.node.heartbeat.HeartbeatTable;
+import folkmoot.node.heartbeat.HeartbeatTargets;
 import folkmoot.node.journal.Journal;
 import folkmoot.node.raft.RaftReplica;
 import folkmoot.node.saga.SagaCoordinator;
@@ -84,6 +85,7 @@ public final class NodeActors {
   private final Guardian guardian;
   private final NodeEnvironment environment;
   private final ActorRef<HeartbeatSender.Command> heartbeats;
+  private final HeartbeatTargets heartbeatTargets;
   private final ActorRef<GroupStorage.Command> storage;
   private final ActorRef<SagaCoordinator.Leads> sagas;
   private volatile Optional<Entities> entities = Optional.empty();
@@ -121,9 +123,11 @@ public final class NodeActors {
                 environment.rules().raft().watch(),
                 environment.meters()),
             "watches");
+    heartbeatTargets = new HeartbeatTargets(self(), this::nodesOf);
     heartbeats =
         start(
-            HeartbeatSender.create(heartbeatTable, settings.raft().timing().heartbeat(), transport),
+            HeartbeatSender.create(
+                heartbeatTable, heartbeatTargets, settings.raft().timing().heartbeat(), transport),
             "heart");
     List<Engine> all = chosen.apply(new Engines(environment, peers, guardian));
     keyspaces = new KeyspaceCache(peers, Engines.typesOf(all));
@@ -147,6 +151,10 @@ public final class NodeActors {
 
   private String self() {
     return environment.self().nodeId();
+  }
+
+  private Optional<SortedSet<String>> nodesOf(String group) {
+    return keyspaces.group(group).map(Keyspace.Group::nodes);
   }
 
   /** The routes call this from any thread. */
@@ -270,8 +278,13 @@ public final class NodeActors {
             environment.settings().presence(),
             environment.random(),
             environment.clock(),
-            listener.andThen(known -> entities.ifPresent(Entities::onCatalog)));
+            listener.andThen(known -> onCatalog()));
     catalog = Optional.of(start(Keyspaces.create(dependencies), "catalog"));
+  }
+
+  private void onCatalog() {
+    heartbeatTargets.onCatalog();
+    entities.ifPresent(Entities::onCatalog);
   }
 
   /** Returns false if the catalog has not started. */
@@ -287,10 +300,9 @@ public final class NodeActors {
   public void onRaftNotice(RaftReplica.Notice notice) {
     SagaCoordinator.Leads.of(notice).ifPresent(sagas::tell);
     leadsCatalog(notice).ifPresent(leads -> tellCatalog(new Keyspaces.LeaderIs(leads)));
-    if (notice instanceof RaftReplica.Closed closed)
-      entities.ifPresent(hosts -> hosts.onLeader(closed.group(), Optional.empty()));
+    if (notice instanceof RaftReplica.Closed closed) onLeader(closed.group(), Optional.empty());
     if (notice instanceof RaftReplica.RoleChanged changed) {
-      entities.ifPresent(hosts -> hosts.onLeader(changed.group(), changed.view().leaderId()));
+      onLeader(changed.group(), changed.view().leaderId());
       gateway.tell(
           changed
               .view()
@@ -307,6 +319,11 @@ public final class NodeActors {
     } else if (notice instanceof RaftReplica.Flushed flushed) {
       tellCatalog(new Keyspaces.Flushed(flushed.index()));
     }
+  }
+
+  private void onLeader(String group, Optional<String> leader) {
+    heartbeatTargets.onLeader(group, leader);
+    entities.ifPresent(hosts -> hosts.onLeader(group, leader));
   }
 
   /** Tells whether this node leads the group of the catalog, if the notice says so. */

@@ -14,8 +14,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Sends one heartbeat to each other node, for all idle Raft groups together, and records the
- * heartbeats of the others in {@link HeartbeatTable}.
+ * Sends one heartbeat to other nodes, for all idle Raft groups together, and records the heartbeats
+ * of the others in {@link HeartbeatTable}.
  */
 public final class HeartbeatSender {
   /** What it is told. */
@@ -28,15 +28,26 @@ public final class HeartbeatSender {
     }
   }
 
+  /** A timer of Pekko is late by up to this time. */
+  private static final Duration SCHEDULER_TICK = Duration.ofMillis(10);
+
   private record Beat() implements Command {}
 
   private record Heard(Transport.Received received) implements Command {}
 
   private final HeartbeatTable heartbeatTable;
+  private final HeartbeatTargets targets;
+  private final Duration interval;
   private final ActorRef<Transport.Command> transport;
   private SortedSet<Voter> others = new TreeSet<>();
 
-  private HeartbeatSender(HeartbeatTable heartbeatTable, ActorRef<Transport.Command> transport) {
+  private HeartbeatSender(
+      HeartbeatTable heartbeatTable,
+      HeartbeatTargets targets,
+      Duration interval,
+      ActorRef<Transport.Command> transport) {
+    this.targets = targets;
+    this.interval = interval;
     this.heartbeatTable = heartbeatTable;
     this.transport = transport;
   }
@@ -46,17 +57,19 @@ public final class HeartbeatSender {
    * @param interval between two beats
    */
   public static Behavior<Command> create(
-      HeartbeatTable heartbeatTable, Duration interval, ActorRef<Transport.Command> transport) {
+      HeartbeatTable heartbeatTable,
+      HeartbeatTargets targets,
+      Duration interval,
+      ActorRef<Transport.Command> transport) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers ->
-                    new HeartbeatSender(heartbeatTable, transport)
-                        .beating(context, timers, interval)));
+                    new HeartbeatSender(heartbeatTable, targets, interval, transport)
+                        .beating(context, timers)));
   }
 
-  private Behavior<Command> beating(
-      ActorContext<Command> context, TimerScheduler<Command> timers, Duration interval) {
+  private Behavior<Command> beating(ActorContext<Command> context, TimerScheduler<Command> timers) {
     ActorRef<Transport.Received> ear = context.messageAdapter(Transport.Received.class, Heard::new);
     transport.tell(new Transport.Register(NodeHeartbeat.CHANNEL, ear));
     timers.startTimerWithFixedDelay(new Beat(), interval);
@@ -70,12 +83,15 @@ public final class HeartbeatSender {
   private Behavior<Command> onOthers(Others next) {
     for (Voter before : others) if (!next.others().contains(before)) heartbeatTable.forget(before);
     others = next.others();
+    // A heartbeat waits for its turn, and so does its echo.
+    int waits = Math.max(0, HeartbeatTargets.beatsPerRound(others.size()) - 1);
+    heartbeatTable.setLag(interval.plus(SCHEDULER_TICK).multipliedBy(2L * waits));
     return Behaviors.same();
   }
 
   private Behavior<Command> onBeat() {
     long number = heartbeatTable.beat();
-    for (Voter other : others) {
+    for (Voter other : targets.next(others)) {
       NodeHeartbeat heartbeat = new NodeHeartbeat(number, heartbeatTable.numberOf(other));
       transport.tell(new Transport.Send(other.nodeId(), heartbeat));
     }

@@ -2,6 +2,7 @@ package folkmoot.node.heartbeat;
 
 import folkmoot.node.time.Clock;
 import folkmoot.protocol.raft.Voter;
+import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -23,6 +24,7 @@ public final class HeartbeatTable implements PeerLiveness {
   private final long[] sentNanos = new long[REMEMBERED];
   private final long firstNumber;
   private long latest;
+  private volatile Duration lag = Duration.ZERO;
 
   /**
    * @param incarnation the number of this start of the node on its disk, from 1
@@ -48,6 +50,15 @@ public final class HeartbeatTable implements PeerLiveness {
   public OptionalLong answeredNanos(Voter voter) {
     Peer peer = peers.get(voter);
     return peer == null ? OptionalLong.empty() : peer.answeredNanos();
+  }
+
+  @Override
+  public Duration lag() {
+    return lag;
+  }
+
+  void setLag(Duration next) {
+    lag = next;
   }
 
   /** The number of the next beat, which is now. */

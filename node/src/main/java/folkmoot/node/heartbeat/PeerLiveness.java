@@ -1,6 +1,7 @@
 package folkmoot.node.heartbeat;
 
 import folkmoot.protocol.raft.Voter;
+import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
@@ -31,6 +32,11 @@ public interface PeerLiveness {
 
   /** When the latest pulse was sent of which its node has said that it came; empty if none was. */
   OptionalLong answeredNanos(Voter voter);
+
+  /** Returns how much older these times may be for a node that is no partner of this one. */
+  default Duration lag() {
+    return Duration.ZERO;
+  }
 
   /** Which start of its node the pulse was of that came last; 0 for none. */
   long life(Voter voter);

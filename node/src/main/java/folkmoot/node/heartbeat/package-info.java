@@ -6,7 +6,7 @@
  * <table>
  * <caption>Messages</caption>
  * <tr><th>message</th><th>sender</th><th>receiver</th><th>purpose</th></tr>
- * <tr><td>NodeHeartbeat</td><td>HeartbeatSender</td><td>HeartbeatSender of every other node</td>
+ * <tr><td>NodeHeartbeat</td><td>HeartbeatSender</td><td>HeartbeatSender of other nodes</td>
  *     <td>this node runs; the latest heartbeat that it got from the receiver</td></tr>
  * <tr><td>HeartbeatSender.Others</td><td>node</td><td>HeartbeatSender</td>
  *     <td>the nodes to send to</td></tr>

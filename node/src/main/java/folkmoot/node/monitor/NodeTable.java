@@ -151,7 +151,9 @@ final class NodeTable {
   }
 
   private boolean isRecent(OptionalLong nanos) {
-    return nanos.isPresent() && node.clock().nanos() - nanos.getAsLong() < silenceNanos;
+    return nanos.isPresent()
+        && node.clock().nanos() - nanos.getAsLong()
+            < silenceNanos + node.heartbeats().lag().toNanos();
   }
 
   /** Tells whether this node reaches other nodes than its last report says. */

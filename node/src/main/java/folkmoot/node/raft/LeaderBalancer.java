@@ -75,7 +75,8 @@ public final class LeaderBalancer {
     SortedMap<String, Steady> next = new TreeMap<>();
     for (Voter other : others) {
       OptionalLong answered = heartbeats.answeredNanos(other);
-      if (answered.isEmpty() || now - answered.getAsLong() > INTERVAL.toNanos()) continue;
+      if (answered.isEmpty()
+          || now - answered.getAsLong() > INTERVAL.plus(heartbeats.lag()).toNanos()) continue;
       Steady before = steady.get(other.nodeId());
       long life = heartbeats.life(other);
       next.put(

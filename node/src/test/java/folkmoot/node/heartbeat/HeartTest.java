@@ -9,6 +9,7 @@ import folkmoot.protocol.membership.NodeHeartbeat;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
@@ -28,7 +29,12 @@ class HeartTest {
   private final TestProbe<Transport.Command> transport = kit.createTestProbe();
   private final HeartbeatTable heartbeatTable = new HeartbeatTable(Clock.system(), 3);
   private final ActorRef<HeartbeatSender.Command> heartbeatSender =
-      kit.spawn(HeartbeatSender.create(heartbeatTable, BEAT, transport.ref()));
+      kit.spawn(
+          HeartbeatSender.create(
+              heartbeatTable,
+              new HeartbeatTargets("a", group -> Optional.empty()),
+              BEAT,
+              transport.ref()));
 
   @AfterEach
   void stop() {
