@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Holds the pages about the library to the example project, which continuous integration runs. */
+/** Holds the pages about the library to the examples, which continuous integration runs. */
 class LibraryPageTest {
   private static String example() throws IOException {
     Path project = Path.of("examples/embedded");
@@ -20,7 +20,7 @@ class LibraryPageTest {
     try (Stream<Path> files = Files.list(project.resolve("src/main/java/example"))) {
       for (Path file : files.toList()) all.append(Files.readString(file));
     }
-    return all.toString();
+    return all + Files.readString(Path.of("../node/src/test/java/folkmoot/embedded/Accounts.java"));
   }
 
   private static List<String> matches(String regex, String text) {

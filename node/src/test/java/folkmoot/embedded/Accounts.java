@@ -30,6 +30,7 @@ public final class Accounts implements EntityProvider {
     return Effect.persist(new Account(next), next);
   }
 
+  @Override
   public List<EntityType<?, ?, ?>> types() {
     return List.of(TYPE);
   }

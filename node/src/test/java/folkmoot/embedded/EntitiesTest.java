@@ -400,6 +400,7 @@ class EntitiesTest {
   @Test
   void aTypeThatCannotWorkIsRefusedAtOnce(@TempDir Path folder) {
     record Odd(int count) {
+      @SuppressWarnings({"UnusedMethod", "EffectivelyPrivate"}) // Jackson calls it.
       public boolean isEmpty() {
         return count == 0;
       }

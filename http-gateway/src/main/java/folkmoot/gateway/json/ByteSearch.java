@@ -9,7 +9,7 @@ public final class ByteSearch {
   private static final VarHandle WORDS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
   private static final long ONES = 0x0101010101010101L;
-  private static final long HIGH_BITS = ONES * 0x80;
+  private static final long HIGH_BITS = ONES << 7;
 
   private ByteSearch() {}
 

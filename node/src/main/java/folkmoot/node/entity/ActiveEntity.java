@@ -269,7 +269,7 @@ final class ActiveEntity {
         .flatMap(
             taken ->
                 taken.effects().scheduled().keySet().stream()
-                    .map(taken.effects().next().timers()::get))
+                    .map(name -> taken.effects().next().timers().get(name)))
         .min(Long::compare)
         .ifPresent(
             dueMillis ->

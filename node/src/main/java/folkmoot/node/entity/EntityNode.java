@@ -57,6 +57,7 @@ record EntityNode(
   }
 
   /** Makes a parent, and so the node, fail with a child that it watches. */
+  @SuppressWarnings("DoNotCallSuggester") // It is a handler of a signal.
   static <T> Behavior<T> escalate(ChildFailed failed) {
     throw new IllegalStateException(failed.getRef().path().name() + " has failed", failed.cause());
   }

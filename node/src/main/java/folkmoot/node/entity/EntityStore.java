@@ -28,6 +28,7 @@ record EntityStore(StoreClient client) {
    *
    * @param version 0 if it is absent; it has no bytes then
    */
+  @SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
   record Value(long version, byte[] bytes, Point at) {}
 
   /** What was asked for, or why it is not there. */

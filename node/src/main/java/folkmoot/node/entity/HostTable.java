@@ -110,7 +110,9 @@ public final class HostTable {
         .ifPresent(topology -> nodes.addAll(topology.nodes().keySet()));
     nodes.remove(self);
     return versions(type).isEmpty()
-        && nodes.stream().map(offers::get).allMatch(offer -> offer != null && isRecent(offer));
+        && nodes.stream()
+            .map(node -> offers.get(node))
+            .allMatch(offer -> offer != null && isRecent(offer));
   }
 
   /** Returns the nodes that are fit to run a type in a group. */

@@ -93,7 +93,7 @@ final class Outboxes {
   private Behavior<Command> onStopped(Terminated stopped) {
     int target =
         relays.entrySet().stream()
-            .filter(each -> each.getValue().equals(stopped.getRef()))
+            .filter(each -> each.getValue().path().equals(stopped.getRef().path()))
             .findFirst()
             .orElseThrow()
             .getKey();

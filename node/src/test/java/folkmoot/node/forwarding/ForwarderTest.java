@@ -389,6 +389,7 @@ class ForwarderTest {
                 SERVED),
             new ClientReply.Inspected(1, Optional.empty(), new Digest(2, 3), SERVED),
             new ClientReply.EngineAnswer(1, 200, new TreeMap<>(), new byte[1], SERVED),
+            new ClientReply.EntityAnswer(1, 200, new byte[1], true, new Point(2, 3), SERVED),
             new ClientReply.NotLeader(1, SERVED),
             new ClientReply.Unavailable(1, "why", SERVED),
             new ClientReply.Unknown(1, "why", List.of("node-3"), SERVED),

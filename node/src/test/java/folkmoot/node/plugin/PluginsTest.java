@@ -70,7 +70,13 @@ class PluginsTest {
   private Plugins find(Path where) {
     return Plugins.find(
         ConfigFactory.parseMap(
-            Map.of("folkmoot.plugins-dir", where.toString(), "folkmoot.engines.sound.share", 2)),
+            Map.of(
+                "folkmoot.plugins-dir",
+                where.toString(),
+                "folkmoot.entities.example-jar",
+                "",
+                "folkmoot.engines.sound.share",
+                2)),
         problems::add);
   }
 

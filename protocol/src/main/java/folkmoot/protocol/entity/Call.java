@@ -9,6 +9,7 @@ import java.util.HexFormat;
  *
  * @param body JSON in UTF-8
  */
+@SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
 public record Call(
     String participant, String path, byte[] body, Message onSuccess, Message onFailure) {
   public String idempotencyKey() {

@@ -12,6 +12,7 @@ import java.util.TreeMap;
  * @param status and {@code json} are its answer, as in a {@link Receipt}
  * @param error why it has failed; empty text if it has not
  */
+@SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
 public record Effects(
     StoredEntity next,
     SortedMap<String, Message> scheduled,

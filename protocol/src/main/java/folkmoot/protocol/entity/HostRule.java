@@ -31,6 +31,6 @@ public final class HostRule {
 
   /** Returns the leader if it is a candidate, and else the first one. */
   public static String host(SortedSet<String> candidates, Optional<String> leader) {
-    return leader.filter(candidates::contains).orElse(candidates.first());
+    return leader.filter(node -> candidates.contains(node)).orElse(candidates.first());
   }
 }

@@ -11,6 +11,7 @@ import folkmoot.protocol.ByteWriter;
  * @param command the simple name of its record
  * @param body JSON in UTF-8
  */
+@SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
 public record Message(long nonce, EntityId to, int version, String command, byte[] body) {
   public static final int FROM_CLIENT = 0;
 

@@ -10,6 +10,7 @@ import folkmoot.protocol.once.Digest;
  * @param request the digest of the command
  * @param status and {@code json} are those of the HTTP API
  */
+@SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
 public record Receipt(Digest request, int status, byte[] json) {
   public static final int REPLIED = 200;
   public static final int REJECTED = 409;

@@ -14,6 +14,7 @@ import java.util.TreeMap;
  * @param state JSON in UTF-8; no bytes if the entity has persisted none
  * @param timers the times at which they are due, by their names
  */
+@SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
 public record StoredEntity(int version, byte[] state, SortedMap<String, Long> timers) {
   public static final StoredEntity NONE = new StoredEntity(0, new byte[0], new TreeMap<>());
 

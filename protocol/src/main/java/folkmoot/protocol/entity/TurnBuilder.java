@@ -7,8 +7,8 @@ import folkmoot.protocol.stream.StreamEvent;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -26,7 +26,7 @@ public final class TurnBuilder {
   private final List<Step> steps = new ArrayList<>();
   private final SortedMap<String, List<byte[]>> appends = new TreeMap<>();
   private final List<Turn.Taken> taken = new ArrayList<>();
-  private final SortedSet<String> changedTimers = new TreeSet<>();
+  private final Set<String> changedTimers = new TreeSet<>();
   private StoredEntity present;
   private int bytes;
   private int events;
