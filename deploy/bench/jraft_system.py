@@ -4,7 +4,6 @@ import glob
 import itertools
 import json
 import os
-import shutil
 import socket
 import subprocess
 
@@ -32,12 +31,11 @@ class Jraft(systems.Cluster):
                 *(f"--add-opens=java.base/{name}=ALL-UNNAMED" for name in OPENS), "-cp", path]
         if os.getuid() == 0:  # as bin/folkmoot does
             java += ["-XX:ThreadPriorityPolicy=1", "-XX:CompilerThreadPriority=3"]
-        batch = ["chrt", "--batch", "0"] if shutil.which("chrt") else []  # as `moot up` does
         first = processes.free_ports(self.nodes)
         self.ports = [first + node for node in range(self.nodes)]
         addresses = ",".join(f"127.0.0.1:{port}" for port in self.ports)
         for node, port in enumerate(self.ports):
-            arguments = [*batch, *java, "JraftNode", addresses, str(port), os.path.join(self.folder, f"n{node}")]
+            arguments = [*java, "JraftNode", addresses, str(port), os.path.join(self.folder, f"n{node}")]
             self.commands[node] = processes.Command(arguments, dict(os.environ), self.folder)
             self.again(node)
         for node in range(self.nodes):

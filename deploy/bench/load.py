@@ -72,6 +72,7 @@ class Load:
         machine = processes.machine_seconds()
         cpu = sum(processes.cpu_seconds(pid) for pid in cluster.pids)
         compiler = sum(processes.compiler_seconds(pid) for pid in cluster.pids)
+        threads = [processes.thread_seconds(pid) for pid in cluster.pids]
         client = spent_by_children()
         said = self.run(cluster, seconds)
         client = said.get("client_cpu_s", spent_by_children() - client)
@@ -79,12 +80,15 @@ class Load:
         cpu = sum(processes.cpu_seconds(pid) for pid in cluster.pids) - cpu
         machine = [after - before for before, after in zip(machine, processes.machine_seconds())]
         fsyncs = cluster.fsyncs() - fsyncs
+        busiest = [processes.busiest_thread(before, processes.thread_seconds(pid))
+                   for before, pid in zip(threads, cluster.pids)]
         resident = [processes.resident_mib(pid) for pid in cluster.pids]
         return {"system": cluster.name, "nodes": cluster.nodes, "operation": self.operation,
                 **({"level": self.level} if self.level else {}),
                 **({"keyspace": self.keyspace} if self.keyspace else {}),
                 "target": self.target, "connections": self.connections, "keys": self.keys,
-                "value_bytes": self.value_bytes, "at": at,
+                "value_bytes": self.value_bytes, "at": at, "busiest_threads": busiest,
+                "anonymous_mib": [processes.resident_mib(pid, "RssAnon") for pid in cluster.pids],
                 "compiler_pct": round(100 * max(compiler, 0) / cpu) if cpu else None,
                 **record(said, cpu, client, machine, fsyncs, resident)}
 

@@ -1,5 +1,6 @@
 """Processes and the machine, as /proc tells of them."""
 import os
+import shutil
 import signal
 import socket
 import subprocess
@@ -7,6 +8,9 @@ import time
 
 TICKS = os.sysconf("SC_CLK_TCK")
 DEATH_PATIENCE = 10.0
+COMPILERS = ("C1 Compiler", "C2 Compiler")
+# All servers get the scheduling policy that `moot up` gives its nodes.
+BATCH = ["chrt", "--batch", "0"] if shutil.which("chrt") else []
 
 # What this process has started itself: whoever ends one has to hear of its end.
 CHILDREN = {}
@@ -19,9 +23,9 @@ def cpu_seconds(pid):
     return (int(fields[11]) + int(fields[12])) / TICKS
 
 
-def compiler_seconds(pid):
-    """Of that, what a JVM's compiler threads have taken."""
-    total = 0.0
+def thread_seconds(pid):
+    """The same for each thread, by its id and name."""
+    threads = {}
     for thread in os.listdir(f"/proc/{pid}/task"):
         try:
             with open(f"/proc/{pid}/task/{thread}/stat", encoding="utf-8") as stat:
@@ -30,15 +34,27 @@ def compiler_seconds(pid):
             continue  # It has ended meanwhile.
         name = said[said.index("(") + 1:said.rindex(")")]
         fields = said.rsplit(")", 1)[1].split()
-        if name.startswith(("C1 Compiler", "C2 Compiler")):
-            total += (int(fields[11]) + int(fields[12])) / TICKS
-    return total
+        threads[thread, name] = (int(fields[11]) + int(fields[12])) / TICKS
+    return threads
 
 
-def resident_mib(pid):
+def compiler_seconds(pid):
+    """Returns the CPU time of a JVM's compiler threads."""
+    return sum(seconds for (_, name), seconds in thread_seconds(pid).items() if name.startswith(COMPILERS))
+
+
+def busiest_thread(before, after):
+    """Returns the name and the share in % of the thread that took most CPU time. Compilers do not count."""
+    taken = {thread: seconds - before.get(thread, 0) for thread, seconds in after.items()
+             if not thread[1].startswith(COMPILERS)}
+    busiest = max(taken, key=taken.get)
+    return busiest[1], round(100 * taken[busiest] / max(sum(taken.values()), 1 / TICKS), 1)
+
+
+def resident_mib(pid, field="VmRSS"):
     with open(f"/proc/{pid}/status", encoding="utf-8") as status:
         for line in status:
-            if line.startswith("VmRSS:"):
+            if line.startswith(field + ":"):
                 return round(int(line.split()[1]) / 1024, 1)
     return 0.0
 
@@ -96,7 +112,7 @@ class Command:
         """In a session of its own: Ctrl-C is for the driver, which ends it. Its process id."""
         with open(log, "ab") as out:
             child = subprocess.Popen(
-                self.arguments, env=self.environment, cwd=self.folder, stdin=subprocess.DEVNULL,
+                [*BATCH, *self.arguments], env=self.environment, cwd=self.folder, stdin=subprocess.DEVNULL,
                 stdout=out, stderr=subprocess.STDOUT, start_new_session=True)
         CHILDREN[child.pid] = child
         return child.pid

@@ -37,6 +37,8 @@ WORKS = {
     "one": against_etcd(Load(connections=1)),
     "five": against_etcd(Load(), nodes=5),
     "many": against_etcd(Load(connections=256)),
+    "large": against_etcd(Load(keys=1000, value_bytes=64 << 10)),
+    "busiest": Work({"folkmoot": (("wide", 3, 0), Load(connections=256))}),
     "jraft": against_jraft("jraft", Load()),
     "jraft-get": against_jraft("jraft", Load("get"), KEYS),
     "jraft-batching": against_jraft("batching", Load()),
@@ -68,7 +70,7 @@ TRIALS = ("failover", "restart", "steady", "killed", "pbft_views", "pbft_failove
           "quorum_catch_up")
 
 # These works run first and in this order, so that each finds the warm clusters of the one before.
-SHARING = ("put", "many", "one", "spread", "failover", "get-leader", "get-follower", "session",
+SHARING = ("put", "many", "one", "spread", "large", "failover", "get-leader", "get-follower", "session",
            "pbft", "pbft-one", "pbft_views", "pbft_failover", "quorum", "quorum-spread", "quorum_failover")
 
 
@@ -136,6 +138,8 @@ ROWS = [
     Row("put-cpu", "CPU seconds per 1000 of these puts, all servers", "put", field("cpu_s_per_1000"), 0.33, 0.28),
     Row("memory", "resident memory of a node during these puts, MiB", "put", lambda record: max(record["rss_mib"]),
         350, 280, unit=" MiB", over=None, pick=max),
+    Row("memory-own", "the same without mapped files, MiB", "put", lambda record: max(record["anonymous_mib"]),
+        227, 180, unit=" MiB", over=None, pick=max),
     Row("spread", "puts/s at all nodes, compared with all at the leader", "spread", rps, 0.7, 0.9, more=True,
         side="spread", over="leader"),
     Row("get-leader", "linearizable gets/s at the leader", "get-leader", rps, 4.0, 5.0, more=True),
@@ -144,6 +148,9 @@ ROWS = [
     Row("one", "median latency of puts by one connection, ms", "one", field("p50_ms"), 0.9, 0.6),
     Row("five", "puts/s at the leader of 5 nodes", "five", rps, 2.5, 3.5, more=True),
     Row("many", "puts/s by 256 connections", "many", rps, 2.5, 3.5, more=True),
+    Row("large", "puts/s of 64 KiB", "large", rps, 0.8, 1.5, more=True),
+    Row("busiest", "share of the busiest thread in the CPU of a node that is set up for 16 cores, %", "busiest",
+        lambda record: max(share for _, share in record["busiest_threads"]), 25, 10, unit=" %", over=None),
     Row("failover", "time without an acknowledged write after SIGKILL of the leader, median, ms", "failover", outage,
         150, 80, unit=" ms", over=None),
     Row("failover-worst", "the same, longest, ms", "failover", outage, 600, 300, unit=" ms", over=None,

@@ -153,6 +153,7 @@ class Folkmoot(Cluster):
     get_template = ("GET", "/key/{key}?consistency=strong", "")
     base64 = False
     up_options = ("--no-faults",)
+    node_options = ""
 
     def start(self):
         first = processes.free_ports(self.nodes, REMOTE_OFFSET)
@@ -164,7 +165,8 @@ class Folkmoot(Cluster):
         self.commands = [processes.Command.of(pid) for pid in self.pids]
 
     def environment(self):
-        return dict(os.environ, MOOT_HOME=self.folder)
+        options = os.environ.get("MOOT_NODE_OPTS", "") + " " + self.node_options
+        return dict(os.environ, MOOT_HOME=self.folder, MOOT_NODE_OPTS=options.strip())
 
     def moot(self, *arguments):
         done = subprocess.run(
@@ -287,10 +289,14 @@ class Unmonitored(Folkmoot):
     """The same nodes with their monitor turned off."""
 
     name = "unmonitored"
+    node_options = "-Dfolkmoot.monitor.enabled=false"
 
-    def environment(self):
-        options = os.environ.get("MOOT_NODE_OPTS", "") + " -Dfolkmoot.monitor.enabled=false"
-        return dict(super().environment(), MOOT_NODE_OPTS=options)
+
+class Wide(Folkmoot):
+    """The nodes believe that they have 16 cores, and have the heap for them."""
+
+    name = "wide"
+    node_options = "-XX:ActiveProcessorCount=16 -Xmx1g"
 
 
 class Merging(Folkmoot):
@@ -516,7 +522,7 @@ def require_done(connection, method, path, body):
 
 
 SYSTEMS = {"folkmoot": Folkmoot, "etcd": Etcd, "worldwide": Worldwide, "sharded": Sharded, "merging": Merging,
-           "unmonitored": Unmonitored,
+           "unmonitored": Unmonitored, "wide": Wide,
            "pbft": Pbft, "quorum": Quorum, "severed": Severed}
 
 # Those that stand beside each other; the others are Folkmoot elsewhere.

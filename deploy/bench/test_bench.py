@@ -158,6 +158,11 @@ class Machine(unittest.TestCase):
         while not holds():
             self.assertLess(time.monotonic(), deadline)
 
+    def test_the_busiest_thread_is_no_compiler(self):
+        before = {("1", "loop"): 50, ("2", "pool"): 1}
+        after = {("1", "loop"): 51, ("2", "pool"): 4, ("3", "C2 CompilerThre"): 9}
+        self.assertEqual(processes.busiest_thread(before, after), ("pool", 75))
+
     def test_ports_are_free_in_a_row(self):
         first = processes.free_ports(3, 10000)
         self.assertTrue(all(processes.is_free(first + i + more) for i in range(3) for more in (0, 10000)))

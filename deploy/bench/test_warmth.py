@@ -64,6 +64,15 @@ class Sharing(unittest.TestCase):
         self.run_rows("put", "spread", "many")
         self.assertEqual([each.seconds for each in Noting.all], [[60, 12, 3, 12], [60, 12, 3, 12, 3, 60, 12, 12]])
 
+    def test_a_warm_up_goes_on_until_the_compilers_are_quiet(self):
+        cluster = Noting(3)
+        cluster.pids = [1]
+        compiled = {60: 30, 70: 32, 80: 32.6, 90: 33}
+        with mock.patch("processes.cpu_seconds", lambda _: sum(cluster.seconds)), \
+                mock.patch("processes.compiler_seconds", lambda _: compiled[sum(cluster.seconds)]):
+            warmth.warm_up(cluster, Load(), 60)
+        self.assertEqual(cluster.seconds, [60, 10, 10, 10])
+
     def test_a_warm_cluster_is_not_compared_with_a_new_one(self):
         self.run_rows("put", "jraft")
         self.assertEqual([each.seconds for each in Noting.all], [[60, 12]] * 4)

@@ -1,7 +1,11 @@
 """Decides how long a cluster is warmed up, and keeps a change of the leader out of the runs."""
 import sys
 
+import processes
+
 SETTLE = 3
+QUIET_SHARE = 0.05
+MOST_ROUNDS = 24
 
 
 def say(text):
@@ -14,13 +18,31 @@ def path(cluster, load):
 
 
 def warm_up(cluster, load, seconds, settle=SETTLE):
-    """The whole time for a kind of load that is new to the cluster, else only `settle` seconds."""
+    """
+    A kind of load that is new to the cluster runs for `seconds`, and then in rounds of a sixth of that until the
+    compilers are quiet. Any other runs only for `settle` seconds.
+    """
     taken = path(cluster, load)
     if taken in cluster.warm_paths:
         seconds = min(seconds, settle)
     say(f"warming up {cluster.name} for {seconds} s")
     load.run(cluster, seconds)
+    if taken not in cluster.warm_paths and seconds >= 6 and compiler_seconds(cluster):
+        await_quiet(cluster, load, seconds // 6)
     cluster.warm_paths.add(taken)
+
+
+def compiler_seconds(cluster):
+    return sum(map(processes.compiler_seconds, cluster.pids))
+
+
+def await_quiet(cluster, load, seconds):
+    for _ in range(MOST_ROUNDS):
+        compiler, cpu = compiler_seconds(cluster), sum(map(processes.cpu_seconds, cluster.pids))
+        load.run(cluster, seconds)
+        if compiler_seconds(cluster) - compiler < QUIET_SHARE * (sum(map(processes.cpu_seconds, cluster.pids)) - cpu):
+            return
+    say(f"the compilers of {cluster.name} are still busy")
 
 
 def measure(cluster, load, seconds, warmup):

@@ -20,12 +20,13 @@ import java.io.File;
 import java.io.Serializable;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** One counter as a state machine of SOFAJRaft, with its default settings, which sync the log. */
-@SuppressWarnings("DefaultPackage")
+@SuppressWarnings({"DefaultPackage", "FutureReturnValueIgnored"})
 public final class JraftCounter extends StateMachineAdapter
     implements RpcProcessor<JraftCounter.Add> {
   private static final String GROUP = "counter";
@@ -85,6 +86,15 @@ public final class JraftCounter extends StateMachineAdapter
     RouteTable routes = RouteTable.getInstance();
     routes.updateConfiguration(GROUP, members);
     while (!routes.refreshLeader(client, GROUP, 5000).isOk()) Thread.sleep(200);
+    // The leader may change while other systems use the cores.
+    Executors.newSingleThreadExecutor()
+        .submit(
+            () -> {
+              while (true) {
+                Thread.sleep(1000);
+                routes.refreshLeader(client, GROUP, 5000);
+              }
+            });
     CounterLoad.serve(
         (verb, counter, argument) -> {
           CompletableFuture<Object> reply = new CompletableFuture<>();
