@@ -73,6 +73,7 @@ end
 function init()
   math.randomseed(os.time() * 100 + number)
   wrk.headers['Content-Type'] = 'application/json'
+  if VALUE_BYTES > 1024 and env('BENCH_PREFER') ~= 'no' then wrk.headers['Prefer'] = 'return=minimal' end
   if env('BENCH_TOKEN') then wrk.headers['X-Session-Token'] = env('BENCH_TOKEN') end
   if env('BENCH_AUTHORIZATION') ~= '' then wrk.headers['Authorization'] = env('BENCH_AUTHORIZATION') end
   prepare()

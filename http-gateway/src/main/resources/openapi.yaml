@@ -81,6 +81,7 @@ paths:
     put:
       summary: Set a key to any JSON value, stored byte by byte as it is in UTF-8.
       operationId: putKey
+      parameters: [{ $ref: "#/components/parameters/prefer" }]
       requestBody: &value
         required: true
         content: { application/json: { schema: {} } }
@@ -164,6 +165,7 @@ paths:
     put:
       summary: Set a key to any JSON value.
       operationId: putKeyOfKeyspace
+      parameters: [{ $ref: "#/components/parameters/prefer" }]
       requestBody: *value
       responses:
         "200": { $ref: "#/components/responses/WrittenOrCopied" }
@@ -2139,6 +2141,11 @@ components:
         For a repetition with an `Idempotency-Key`: the milliseconds since the first attempt. If the key may have been
         forgotten since, the answer is 504 `idempotency_key_forgotten`, and this attempt is not applied.
       schema: { type: integer, format: int64, minimum: 0 }
+    prefer:
+      name: Prefer
+      in: header
+      description: RFC 7240. With `return=minimal` the answer omits `value`. Quorum keyspaces ignore it.
+      schema: { type: string }
     ifMatch:
       name: If-Match
       in: header
@@ -2230,7 +2237,7 @@ components:
         application/json:
           schema: &written
             type: object
-            required: [success, key, value, leaderId, achievedQuorum, writeQuorum, version]
+            required: [success, key, leaderId, achievedQuorum, writeQuorum, version]
             properties:
               success: { const: true }
               key: { type: string }

@@ -55,6 +55,16 @@ class StoreTest {
   }
 
   @Test
+  void aPutOmitsTheValueForAClientThatPrefersIt() {
+    for (String wish : List.of("return=minimal", "wait=5, Return = \"minimal\"; a"))
+      assertThat(names(json(door.put("/key/short", "1", "Prefer", wish))))
+          .containsExactly(
+              "success", "key", "leaderId", "achievedQuorum", "writeQuorum", "version");
+    for (String wish : List.of("return=representation", "return=minimally", "x-return=minimal"))
+      assertThat(names(json(door.put("/key/short", "1", "Prefer", wish)))).contains("value");
+  }
+
+  @Test
   void aGetAnswersWithTheValueAsItWasPut() {
     door.put("/key/b", "{\"x\": [1, 2.50],\"x\":\"\\u00e4\"}");
     HttpResponse<String> get = door.get("/key/b");

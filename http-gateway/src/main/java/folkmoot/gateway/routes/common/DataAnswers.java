@@ -58,15 +58,16 @@ public final class DataAnswers {
   public HttpResponse put(RequestInfo request, String key, byte[] value, Answer answer) {
     if (!(reply(answer) instanceof ClientReply.Written written))
       return failure(request, key, answer);
+    boolean echoes = !request.prefersMinimal();
     JsonWriter body =
-        new JsonWriter(value.length + key.length() + 160)
+        new JsonWriter((echoes ? value.length : 0) + key.length() + 160)
             .field("success", true)
-            .field("key", key)
-            .raw("value", value)
-            .field("leaderId", leader(written))
-            .field("achievedQuorum", true)
-            .field("writeQuorum", written.copies())
-            .field("version", written.version());
+            .field("key", key);
+    if (echoes) body.raw("value", value);
+    body.field("leaderId", leader(written))
+        .field("achievedQuorum", true)
+        .field("writeQuorum", written.copies())
+        .field("version", written.version());
     return responses.json(
         request, 200, body, served(request, answer, written), etag(written.version()));
   }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.apache.pekko.http.javadsl.model.AttributeKey;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
@@ -59,6 +60,8 @@ public record RequestInfo(
   static final List<String> NOT_OFFERED = List.of("X-Causal-Context");
 
   private static final int MAX_REQUEST_ID = 128;
+  private static final Pattern MINIMAL =
+      Pattern.compile("(?i)(^|,)\\s*return\\s*=\\s*\"?minimal\"?\\s*($|[,;])");
 
   public static RequestInfo of(HttpRequest request, RequestIds ids) {
     String requestId = null;
@@ -164,6 +167,11 @@ public record RequestInfo(
   public RequestInfo reading() throws BadRequest {
     if (!method.equals("GET")) throw BadRequest.method(Route.STATUS.methods());
     return this;
+  }
+
+  /** Tells whether the client asks for a short answer, as RFC 7240 §4.2 says. */
+  public boolean prefersMinimal() {
+    return headers.apply("prefer").filter(value -> MINIMAL.matcher(value).find()).isPresent();
   }
 
   /** True for methods after which a client must know whether anything was applied. */
