@@ -5,6 +5,7 @@ import folkmoot.testkit.PluginContract;
 import org.junit.jupiter.api.Tag;
 
 @Tag("slow")
+@Tag("long")
 class PowContractTest extends PluginContract {
   @Override
   protected EnginePlugin plugin() {

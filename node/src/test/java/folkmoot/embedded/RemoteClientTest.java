@@ -4,6 +4,7 @@ import folkmoot.client.FolkmootClient;
 import org.junit.jupiter.api.Tag;
 
 @Tag("slow")
+@Tag("long")
 class RemoteClientTest extends ClientContract {
   @Override
   FolkmootClient clientOf(EmbeddedNode started) {

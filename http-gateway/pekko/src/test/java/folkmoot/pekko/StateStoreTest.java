@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
+@Tag("long")
 class StateStoreTest {
   private static final ActorSystem system = Fixture.application("states", "");
 

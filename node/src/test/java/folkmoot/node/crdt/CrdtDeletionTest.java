@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("long")
 class CrdtDeletionTest {
   private static final Breadth LOCAL = new Breadth.Local();
   private static final Breadth MAJORITY = new Breadth.Majority();
