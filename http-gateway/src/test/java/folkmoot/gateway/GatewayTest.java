@@ -8,13 +8,16 @@ import folkmoot.protocol.client.ClientReply.Unavailable;
 import folkmoot.protocol.client.ClientReply.Written;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Forward;
+import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.Precondition;
 import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.once.Digest;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.PostStop;
@@ -69,6 +72,21 @@ class GatewayTest extends GatewayFixture {
     forwarder.receiveMessage();
     gateway.run(new Gateway.PeerDown("node-3"));
     asked();
+    nothingMoreLeaves();
+  }
+
+  @Test
+  void aCommandThatMayHaveEndedTwoHostsGoesToNoThird() {
+    IdempotencyKey key = new IdempotencyKey(new Digest(1, 1), new Digest(2, 2), Optional.empty());
+    CompletableFuture<Answer> answer =
+        submit(new Operation.Ask("account", "ann", "Deposit", new byte[0], key, 60_000, 0));
+    for (String host : List.of("node-2", "node-3")) {
+      ClientRequest here = asked();
+      reply(here, notLeader(here, "node-1", host));
+      assertThat(forwarder.receiveMessage().toNode()).isEqualTo(host);
+      gateway.run(new Gateway.PeerDown(host));
+    }
+    assertThat(answer.getNow(null)).isInstanceOf(Answer.Timeout.class);
     nothingMoreLeaves();
   }
 
