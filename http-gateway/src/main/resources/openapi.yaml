@@ -1848,7 +1848,7 @@ paths:
     parameters:
       - { $ref: "#/components/parameters/keyspace" }
       - { $ref: "#/components/parameters/timeout" }
-      - { name: limit, in: query, schema: { type: integer, minimum: 1 }, description: "As of a scan." }
+      - { name: limit, in: query, schema: { type: integer, format: int32, minimum: 1 }, description: "As of a scan." }
       - { name: cursor, in: query, schema: { type: string }, description: "From the page before." }
     get:
       summary: List the messages and timers whose handlers have failed.
@@ -2834,7 +2834,7 @@ components:
               name: { type: string }
               nodes:
                 type: array
-                items: { type: object, required: [id, version], properties: { id: { type: string }, version: { type: integer, format: int32 } } }
+                items: { type: object, required: [id, version], properties: { id: { type: string }, version: { type: integer, format: int64 } } }
               stuck: { type: array, items: { type: string }, description: "The nodes that no longer offer it." }
     ParkedPage:
       type: object
@@ -3229,11 +3229,13 @@ components:
         stuckSagas: { type: [integer, "null"], format: int32, description: "0 unless this node coordinates the sagas." }
         crdtPercent: { type: [integer, "null"], format: int32, description: "How much of their memory budget the CRDT values take." }
         entities:
-          type: [object, "null"]
-          required: [parked, stuckTypes]
-          properties:
-            parked: { type: integer, format: int32, description: "In the partitions that this node leads, up to 100 in each." }
-            stuckTypes: { type: array, items: { type: string } }
+          anyOf:
+            - type: "null"
+            - type: object
+              required: [parked, stuckTypes]
+              properties:
+                parked: { type: integer, format: int32, description: "In the partitions that this node leads, up to 100 in each." }
+                stuckTypes: { type: array, items: { type: string } }
     LinksReport:
       type: object
       required: [hears, reaches, faults]

@@ -123,7 +123,7 @@ public final class NodeActors {
                 environment.rules().raft().watch(),
                 environment.meters()),
             "watches");
-    heartbeatTargets = new HeartbeatTargets(self(), this::nodesOf);
+    heartbeatTargets = new HeartbeatTargets(self(), this::nodesOf, peers::pluginReadsHeartbeats);
     heartbeats =
         start(
             HeartbeatSender.create(

@@ -64,7 +64,7 @@ record NodeHost(
 
   @Override
   public PeerLiveness heartbeats() {
-    return peers.heartbeats();
+    return peers.heartbeatsForPlugin();
   }
 
   @Override

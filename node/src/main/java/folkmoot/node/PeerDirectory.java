@@ -34,6 +34,7 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations {
   private final PeerLiveness pulses;
   private final Supplier<String> notReady;
   private volatile long networkErrors;
+  private volatile boolean pluginReadsHeartbeats;
   private volatile String notJoined = Membership.NOT_JOINED;
 
   /**
@@ -115,6 +116,16 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations {
   @Override
   public PeerLiveness heartbeats() {
     return pulses;
+  }
+
+  PeerLiveness heartbeatsForPlugin() {
+    pluginReadsHeartbeats = true;
+    return pulses;
+  }
+
+  /** Such a plug-in may rely on each heartbeat of any node. */
+  boolean pluginReadsHeartbeats() {
+    return pluginReadsHeartbeats;
   }
 
   @Override

@@ -77,6 +77,8 @@ class MetricsTest {
     promised.removeIf(each -> each.startsWith(PbftMetricsTest.PREFIX));
     // These nodes have no participants; ParticipantClientTest has one.
     promised.removeIf(each -> each.startsWith("folkmoot_participant_"));
+    // They have no type of entities either; EntitiesTest has some.
+    promised.removeIf(each -> each.startsWith("folkmoot_entities_") && !each.contains("parked"));
     SortedSet<String> there =
         new TreeSet<>(nodes.metrics(nodes.withRole(true)).families().keySet());
     there.removeIf(each -> !each.startsWith("folkmoot_"));

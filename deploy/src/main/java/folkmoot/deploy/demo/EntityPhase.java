@@ -20,6 +20,10 @@ final class EntityPhase implements Phase {
         .say(
             "An entity is an actor with your code and a replicated state. These are the accounts of deploy/examples/bank.");
     scene.command("keyspace", "create", Scene.BANK, "--content", "entities");
+    if (lacksExample(scene)) {
+      scene.narrator().say("These nodes run without that example, so this phase is left out.");
+      return;
+    }
     ask(scene, "Deposit", "{\"amount\":100}");
     ask(scene, "Transfer", "{\"to\":\"bob\",\"amount\":30}");
     String reason =
@@ -57,6 +61,17 @@ final class EntityPhase implements Phase {
             balances.equals("ann 20, bob 80"),
             balances);
     scene.command("keyspace", "drop", Scene.BANK);
+  }
+
+  /** A node that has the type refuses an unknown command in other words. */
+  private static boolean lacksExample(Scene scene) {
+    return scene
+        .moot()
+        .run("entity", "ask", Scene.BANK, TYPE, "ann", "None", "{}")
+        .result()
+        .path("error")
+        .asText()
+        .startsWith("No node has the entity type");
   }
 
   private static void ask(Scene scene, String command, String fields) {

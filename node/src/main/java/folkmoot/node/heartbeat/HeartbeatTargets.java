@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -23,6 +24,7 @@ public final class HeartbeatTargets {
 
   private final String self;
   private final Function<String, Optional<? extends Collection<String>>> nodesOfGroup;
+  private final BooleanSupplier allArePartners;
   private final Map<String, String> leaders = new ConcurrentHashMap<>();
   private volatile boolean hasChanged;
   private final Set<String> partners = new HashSet<>();
@@ -35,8 +37,11 @@ public final class HeartbeatTargets {
    * @param nodesOfGroup is empty for a group that may have a copy on every node
    */
   public HeartbeatTargets(
-      String self, Function<String, Optional<? extends Collection<String>>> nodesOfGroup) {
+      String self,
+      Function<String, Optional<? extends Collection<String>>> nodesOfGroup,
+      BooleanSupplier allArePartners) {
     this.self = self;
+    this.allArePartners = allArePartners;
     this.nodesOfGroup = nodesOfGroup;
   }
 
@@ -58,7 +63,8 @@ public final class HeartbeatTargets {
 
   /** Returns the receivers of the next heartbeat. */
   List<Voter> next(SortedSet<Voter> others) {
-    if (others.size() <= OTHERS_PER_BEAT) return List.copyOf(others);
+    if (others.size() <= OTHERS_PER_BEAT || allArePartners.getAsBoolean())
+      return List.copyOf(others);
     if (hasChanged) findPartners();
     List<Voter> targets = new ArrayList<>();
     turn = (turn + 1) % beatsPerRound(others.size());

@@ -32,7 +32,7 @@ class HeartTest {
       kit.spawn(
           HeartbeatSender.create(
               heartbeatTable,
-              new HeartbeatTargets("a", group -> Optional.empty()),
+              new HeartbeatTargets("a", group -> Optional.empty(), () -> false),
               BEAT,
               transport.ref()));
 

@@ -14,8 +14,10 @@ import org.junit.jupiter.api.Test;
 
 class HeartbeatTargetsTest {
   private final Map<String, List<String>> groups = new HashMap<>();
+  private boolean allArePartners;
   private final HeartbeatTargets targets =
-      new HeartbeatTargets("n0", group -> Optional.ofNullable(groups.get(group)));
+      new HeartbeatTargets(
+          "n0", group -> Optional.ofNullable(groups.get(group)), () -> this.allArePartners);
 
   /** Counts the heartbeats that each node of a cluster gets in 100 beats. */
   private Map<String, Integer> heartbeats(int nodes) {
@@ -58,6 +60,12 @@ class HeartbeatTargetsTest {
 
     targets.onLeader("led", Optional.empty());
     assertThat(partners()).containsExactly("n3");
+  }
+
+  @Test
+  void aPlugInMayAskForAllHeartbeats() {
+    allArePartners = true;
+    assertThat(partners()).hasSize(99);
   }
 
   @Test

@@ -1,7 +1,6 @@
 package folkmoot.protocol.membership;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.wire.WireMessage;
 import java.util.List;
@@ -36,7 +35,7 @@ public record Speaks(
     Optional<Long> startId,
     Optional<Start> heard,
     Optional<List<String>> plugins,
-    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<SortedMap<String, Integer>> entities)
+    Optional<SortedMap<String, Integer>> entities)
     implements WireMessage {
   /** The channel on which a node expects it. */
   public static final String CHANNEL = "speaks";
