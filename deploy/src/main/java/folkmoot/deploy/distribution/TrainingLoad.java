@@ -18,7 +18,9 @@ import java.util.concurrent.ThreadLocalRandom;
  * Loads nodes with the usual requests, so that their JVMs find the code that is worth compiling.
  */
 final class TrainingLoad {
+  /** A slow machine serves fewer requests in this time, so its cache has fewer profiles. */
   private static final Duration LENGTH = Duration.ofSeconds(30);
+
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final int CONNECTIONS = 32;
   private static final int KEYS = 10_000;

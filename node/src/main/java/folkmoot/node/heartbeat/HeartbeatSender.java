@@ -28,7 +28,7 @@ public final class HeartbeatSender {
     }
   }
 
-  /** A timer of Pekko is late by up to this time. */
+  /** Pekko rounds each delay up to its tick. On a starved node a timer is later still. */
   private static final Duration SCHEDULER_TICK = Duration.ofMillis(10);
 
   private record Beat() implements Command {}
