@@ -5,6 +5,7 @@ import folkmoot.protocol.client.QuorumSize;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -133,8 +134,25 @@ public record GatewaySettings(
 
   private static final String PATH = "folkmoot.gateway";
   private static final int MIB = 1 << 20;
+  private static final int CORES_PER_EVENT_LOOP = 4;
+  private static final int MOST_EVENT_LOOPS = 64;
   private static final Duration MILLI = Duration.ofMillis(1);
   private static final Duration MINUTE = Duration.ofMinutes(1);
+
+  /**
+   * Returns the number of threads that read and write HTTP connections.
+   *
+   * @throws IllegalArgumentException if its setting is not allowed
+   */
+  public static int eventLoops(Config root) {
+    SettingsReader block = new SettingsReader(root, PATH + ".server");
+    if (!block.texts("event-loops").equals(List.of("auto")))
+      return block.integer("event-loops", 1, MOST_EVENT_LOOPS);
+    return Math.max(
+        1,
+        Math.min(
+            MOST_EVENT_LOOPS, Runtime.getRuntime().availableProcessors() / CORES_PER_EVENT_LOOP));
+  }
 
   /**
    * Reads the block once.
@@ -144,6 +162,7 @@ public record GatewaySettings(
    */
   public static GatewaySettings read(Config root, Identity self) {
     SettingsReader block = new SettingsReader(root, PATH);
+    eventLoops(root);
     Waits waits = waits(block);
     Server server = server(new SettingsReader(root, PATH + ".server"), waits);
     return new GatewaySettings(

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Counts the connections within the limit, and keeps some spare places free for those beyond it, so
- * that probes are answered and other clients are refused at once. Only the event loop uses it,
+ * that probes are answered and other clients are refused at once. Only the accepting loop uses it,
  * except for {@link #isFull}.
  */
 final class ConnectionPlaces {
@@ -65,8 +65,7 @@ final class ConnectionPlaces {
     if (sweeps != null) return;
     sweeps =
         connection
-            .socket()
-            .eventLoop()
+            .acceptor()
             .scheduleWithFixedDelay(this::sweep, SWEEP_MILLIS, SWEEP_MILLIS, TimeUnit.MILLISECONDS);
   }
 

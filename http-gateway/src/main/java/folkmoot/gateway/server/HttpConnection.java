@@ -3,6 +3,7 @@ package folkmoot.gateway.server;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Route;
 import io.netty.channel.Channel;
+import io.netty.util.concurrent.EventExecutor;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -146,6 +147,11 @@ final class HttpConnection implements Attributes.Attribute {
     return socket;
   }
 
+  /** Returns the loop that has accepted the connection, and counts it. */
+  EventExecutor acceptor() {
+    return socket.parent().eventLoop();
+  }
+
   CompletionStage<HttpResponse> serve(HttpRequest request) {
     isServing = true;
     hasPartOfHead = false;
@@ -181,10 +187,12 @@ final class HttpConnection implements Attributes.Attribute {
     if (logic != null) inStream.invoke(logic::finish);
   }
 
-  /** Runs a task on the event loop when the stream has handled all bytes that were read so far. */
+  /**
+   * Runs a task on the accepting loop when the stream has handled all bytes that were read so far.
+   */
   void afterReceived(Runnable task) {
     if (closed.isDone()) task.run();
-    else inStream.invoke(() -> socket.eventLoop().execute(task));
+    else inStream.invoke(() -> acceptor().execute(task));
   }
 
   /** Answers the request that is under way, if there is one, with {@code last}. */

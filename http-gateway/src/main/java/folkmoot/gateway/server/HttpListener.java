@@ -1,16 +1,20 @@
 package folkmoot.gateway.server;
 
+import folkmoot.gateway.GatewaySettings;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.AttributeKey;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
@@ -49,10 +53,21 @@ final class HttpListener {
   private static final int MOST_ACCEPTS_PER_POLL = 4;
 
   /**
-   * One arena, with chunks of 512 KiB. The adaptive default allocates native memory all the time.
+   * Each loop takes an arena, with chunks of 512 KiB. The adaptive default allocates native memory
+   * all the time.
    */
   private static final ByteBufAllocator BUFFERS =
-      new PooledByteBufAllocator(true, 1, 1, 8192, 6, 64, 16, false);
+      new PooledByteBufAllocator(
+          true,
+          1,
+          Math.max(1, Runtime.getRuntime().availableProcessors() / 4),
+          8192,
+          6,
+          64,
+          16,
+          false);
+
+  private static final AttributeKey<ExcessConnection> EXCESS = AttributeKey.valueOf("excess");
 
   private final ActorSystem<?> system;
   private final HttpConnection.Limits limits;
@@ -67,7 +82,7 @@ final class HttpListener {
   private volatile Channel binding;
   private volatile boolean isFinishing;
 
-  /** Connections whose stream does not run yet. Only the event loop uses it. */
+  /** Connections whose stream does not run yet. Only the accepting loop uses it. */
   private int starting;
 
   HttpListener(
@@ -88,9 +103,11 @@ final class HttpListener {
 
   /** Opens the port; fails if that is not possible. */
   CompletionStage<InetSocketAddress> bind(String host, int port, int backlog) {
+    SocketLoops loops =
+        SocketLoops.of(system, GatewaySettings.eventLoops(system.settings().config()));
     ChannelFuture bound =
         new ServerBootstrap()
-            .group(EventLoop.of(system).sockets())
+            .group(loops.acceptor(), loops.connections())
             .channel(NioServerSocketChannel.class)
             .option(ChannelOption.SO_BACKLOG, backlog)
             .option(ChannelOption.RECVBUF_ALLOCATOR, accepts.maxMessagesPerRead(acceptsPerPoll()))
@@ -101,6 +118,14 @@ final class HttpListener {
             .childOption(
                 ChannelOption.RECVBUF_ALLOCATOR,
                 new FixedRecvByteBufAllocator(SocketStage.CHUNK_BYTES).maxMessagesPerRead(1))
+            .handler(
+                new ChannelInboundHandlerAdapter() {
+                  @Override
+                  public void channelRead(ChannelHandlerContext context, Object socket) {
+                    count((SocketChannel) socket);
+                    context.fireChannelRead(socket);
+                  }
+                })
             .childHandler(
                 new ChannelInitializer<SocketChannel>() {
                   @Override
@@ -119,14 +144,15 @@ final class HttpListener {
     return address;
   }
 
-  /** Runs on the event loop. */
-  private void serve(SocketChannel socket) {
+  /**
+   * Gives a new socket its place, before the next one is accepted. It runs on the accepting loop.
+   */
+  private void count(SocketChannel socket) {
     Optional<ExcessConnection> excess =
         places.isFull()
             ? Optional.of(new ExcessConnection(socket, tls.isPresent()))
             : Optional.empty();
-    TlsStarter.Turns turns = excess.isPresent() ? excess.get() : TlsStarter.Turns.IGNORED;
-    tls.ifPresent(engines -> socket.pipeline().addLast(new TlsStarter(engines, turns)));
+    excess.ifPresent(socket.attr(EXCESS)::set);
     Function<HttpRequest, CompletionStage<HttpResponse>> answers =
         excess.isEmpty() ? routes.ordinary() : request -> answer(socket, excess.get(), request);
     HttpConnection connection =
@@ -135,14 +161,26 @@ final class HttpListener {
     connections.put(socket, connection);
     starting++;
     onConnectionsChanged(socket.parent());
+  }
+
+  /** Runs on the loop of the socket. */
+  private void serve(SocketChannel socket) {
+    HttpConnection connection = connections.get(socket);
+    Optional<ExcessConnection> excess = Optional.ofNullable(socket.attr(EXCESS).get());
+    TlsStarter.Turns turns = excess.isPresent() ? excess.get() : TlsStarter.Turns.IGNORED;
+    tls.ifPresent(engines -> socket.pipeline().addLast(new TlsStarter(engines, turns)));
     socket
         .closeFuture()
         .addListener(
-            closed -> {
-              connections.remove(socket);
-              places.release(connection);
-              onConnectionsChanged(socket.parent());
-            });
+            closed ->
+                connection
+                    .acceptor()
+                    .execute(
+                        () -> {
+                          connections.remove(socket);
+                          places.release(connection);
+                          onConnectionsChanged(socket.parent());
+                        }));
     connection.closed().thenRun(() -> closeWhenIdle(socket));
     streams
         .start(connection)
@@ -151,14 +189,14 @@ final class HttpListener {
               excess.ifPresent(ExcessConnection::started);
               onStarted(connection, failure == null);
             },
-            socket.eventLoop());
+            connection.acceptor());
   }
 
   /** Answers on a connection that was beyond the limit when it came. A place may be free by now. */
   private CompletionStage<HttpResponse> answer(
       SocketChannel socket, ExcessConnection state, HttpRequest request) {
     if (state.isAdmitted()) return routes.ordinary().apply(request);
-    return CompletableFuture.supplyAsync(() -> admits(socket, state), socket.eventLoop())
+    return CompletableFuture.supplyAsync(() -> admits(socket, state), socket.parent().eventLoop())
         .thenComposeAsync(
             isAdmitted ->
                 isAdmitted
@@ -170,7 +208,7 @@ final class HttpListener {
             system.executionContext());
   }
 
-  /** Runs on the event loop. */
+  /** Runs on the accepting loop. */
   private boolean admits(SocketChannel socket, ExcessConnection state) {
     if (state.isAdmitted() || places.tryToAdmit(connections.get(socket))) return true;
     state.requested();

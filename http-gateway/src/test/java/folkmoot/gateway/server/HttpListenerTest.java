@@ -3,6 +3,7 @@ package folkmoot.gateway.server;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.ConfigFactory;
 import folkmoot.protocol.metrics.Meters;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -19,11 +20,12 @@ import org.apache.pekko.http.javadsl.settings.ServerSettings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The listener takes one connection at a time. */
+/** The listener takes one connection at a time, on two loops in turn. */
 class HttpListenerTest {
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
-  private final ActorTestKit kit = ActorTestKit.create();
+  private final ActorTestKit kit =
+      ActorTestKit.create(ConfigFactory.parseString("folkmoot.gateway.server.event-loops = 2"));
   private final InetSocketAddress address =
       new HttpListener(
               kit.system(),

@@ -1,6 +1,7 @@
 package folkmoot.gateway.routes.common;
 
 import folkmoot.gateway.GatewaySettings;
+import java.util.concurrent.Executor;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
@@ -24,11 +25,16 @@ public record RouteDependencies(
     Responses responses = new Responses(headers, nodeId);
     SessionTokens tokens = new SessionTokens(backends.keyspaces());
     Regions regions = new Regions(backends.keyspaces());
+    // On a large machine the one gateway actor must not write all responses.
+    Executor responders =
+        GatewaySettings.eventLoops(system.settings().config()) > 1
+            ? system.executionContext()
+            : Runnable::run;
     return new RouteDependencies(
         system,
         settings,
         backends,
-        new StoreCalls(backends.store(), tokens, regions),
+        new StoreCalls(backends.store(), tokens, regions, responders),
         responses,
         new DataAnswers(responses, tokens),
         new RequestLog(settings.slowRequest()));

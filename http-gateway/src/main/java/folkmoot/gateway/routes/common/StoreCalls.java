@@ -14,10 +14,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/** Turns the headers of a request into options, and calls the {@link StoreClient}. */
-public record StoreCalls(StoreClient store, SessionTokens tokens, Regions regions) {
+/**
+ * Turns the headers of a request into options, and calls the {@link StoreClient}.
+ *
+ * @param responders turn the answers into responses
+ */
+public record StoreCalls(
+    StoreClient store, SessionTokens tokens, Regions regions, Executor responders) {
   public CompletionStage<Answer> read(
       RequestInfo request, Operation.Query read, Optional<String> region, Duration timeout)
       throws BadRequest {
@@ -102,9 +108,9 @@ public record StoreCalls(StoreClient store, SessionTokens tokens, Regions region
         : ask(answer -> store.execute(request.keyspace().get(), operation, options, answer));
   }
 
-  private static CompletionStage<Answer> ask(Consumer<Consumer<Answer>> call) {
+  private CompletionStage<Answer> ask(Consumer<Consumer<Answer>> call) {
     CompletableFuture<Answer> answer = new CompletableFuture<>();
-    call.accept(answer::complete);
+    call.accept(told -> responders.execute(() -> answer.complete(told)));
     return answer;
   }
 }
