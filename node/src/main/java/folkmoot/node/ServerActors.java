@@ -9,6 +9,7 @@ import folkmoot.node.faults.FaultInjector;
 import folkmoot.node.faults.FaultInjectorSettings;
 import folkmoot.node.membership.Bootstrap;
 import folkmoot.node.membership.BootstrapSettings;
+import folkmoot.node.membership.HelloTurns;
 import folkmoot.node.membership.Membership;
 import folkmoot.node.membership.MembershipSettings;
 import folkmoot.node.membership.PekkoCluster;
@@ -190,6 +191,10 @@ final class ServerActors implements NodeActors.Guardian {
             data.identity(),
             node.transport,
             BootstrapRule.STRICT,
+            new HelloTurns(
+                node.heartbeatTable,
+                environment.clock()::nanos,
+                settings.membership().helloIntervalSettled()),
             context.messageAdapter(Bootstrap.Outcome.class, Node.Bootstrapped::new)),
         "bootstrap",
         Props.empty());

@@ -12,6 +12,7 @@ import folkmoot.protocol.membership.Successions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -112,6 +113,7 @@ public final class Bootstrap {
   private final Identity identity;
   private final ActorRef<Transport.Command> transport;
   private final HelloSender hellos;
+  private final HelloTurns turns;
   private final HelloFilter filter;
   private final BootstrapRule rule;
   private final ActorRef<? super Outcome> parent;
@@ -131,7 +133,9 @@ public final class Bootstrap {
       Identity identity,
       ActorRef<Transport.Command> transport,
       BootstrapRule rule,
+      HelloTurns turns,
       ActorRef<? super Outcome> parent) {
+    this.turns = turns;
     this.context = context;
     this.timers = timers;
     this.settings = settings;
@@ -153,11 +157,23 @@ public final class Bootstrap {
       ActorRef<Transport.Command> transport,
       BootstrapRule rule,
       ActorRef<? super Outcome> parent) {
+    return create(settings, identity, transport, rule, HelloTurns.none(), parent);
+  }
+
+  /** The same for a node that sends heartbeats. */
+  public static Behavior<Command> create(
+      BootstrapSettings settings,
+      Identity identity,
+      ActorRef<Transport.Command> transport,
+      BootstrapRule rule,
+      HelloTurns turns,
+      ActorRef<? super Outcome> parent) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers ->
-                    new Bootstrap(context, timers, settings, identity, transport, rule, parent)
+                    new Bootstrap(
+                            context, timers, settings, identity, transport, rule, turns, parent)
                         .start()));
   }
 
@@ -383,7 +399,10 @@ public final class Bootstrap {
               !book.roster().has(hello.self().nodeId())
                   && !hello.equals(knownPeers.latest().get(hello.address())));
     }
-    hellos.sendToAll(knownPeers, false);
+    List<Hello> confirmed =
+        turns.confirmed(seen.values().stream().filter(filter::isOfOwnCluster).toList());
+    confirmed.forEach(hello -> see(hello, false));
+    hellos.sendRound(knownPeers, turns, confirmed);
     hellos.closeIdleLinks();
     return Behaviors.same();
   }

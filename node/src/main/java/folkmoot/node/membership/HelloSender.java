@@ -8,6 +8,7 @@ import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.membership.Successions;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -56,10 +57,27 @@ final class HelloSender {
    * @param unasked true for news, which nobody need answer
    */
   void sendToAll(KnownPeers heard, boolean unasked) {
+    Hello hello = hello(heard, unasked);
+    addresses(heard).forEach(address -> send(address, hello));
+  }
+
+  /**
+   * Sends the regular Hello. Of the peers that heartbeats have confirmed, it goes to those whose
+   * turn it is.
+   */
+  void sendRound(KnownPeers heard, HelloTurns turns, List<Hello> confirmed) {
+    Hello hello = hello(heard, false);
+    Set<String> leftOut = turns.nextRound(confirmed, List.of(hello, speaks()));
+    for (String address : addresses(heard)) {
+      if (leftOut.contains(address)) greeted.put(address, book.round());
+      else send(address, hello);
+    }
+  }
+
+  private SortedSet<String> addresses(KnownPeers heard) {
     SortedSet<String> addresses = book.expected();
     if (identity.founding().isPresent()) addresses.addAll(heard.latest().keySet());
-    Hello hello = hello(heard, unasked);
-    addresses.forEach(address -> send(address, hello));
+    return addresses;
   }
 
   /** Asks the addresses that this node has just learned. */
@@ -89,21 +107,23 @@ final class HelloSender {
 
   /** The level and the key go first: the receiver of a Hello knows them already. */
   private void send(String address, Hello hello) {
-    Speaks speaks =
-        new Speaks(
-            identity.voter().diskId(),
-            identity.incarnation(),
-            Release.CURRENT.level(),
-            Release.CURRENT.name(),
-            settings.publicKey(),
-            settings.httpPort(),
-            identity.start().id(),
-            Optional.empty(),
-            Optional.of(settings.plugins()),
-            Optional.of(settings.entities().get()));
-    transport.tell(new Transport.SendTo(address, speaks));
+    transport.tell(new Transport.SendTo(address, speaks()));
     transport.tell(new Transport.SendTo(address, hello));
     greeted.put(address, book.round());
+  }
+
+  private Speaks speaks() {
+    return new Speaks(
+        identity.voter().diskId(),
+        identity.incarnation(),
+        Release.CURRENT.level(),
+        Release.CURRENT.name(),
+        settings.publicKey(),
+        settings.httpPort(),
+        identity.start().id(),
+        Optional.empty(),
+        Optional.of(settings.plugins()),
+        Optional.of(settings.entities().get()));
   }
 
   private Hello hello(KnownPeers heard, boolean answer) {

@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
@@ -116,6 +117,7 @@ public final class Monitor {
   private final ActorRef<FaultReply> faultReplies;
   private final NodeTable nodes;
   private final ReportBuilder builder;
+  private final ReportPace pace = new ReportPace();
   private final EventLog events;
   private final MonitorMeters meters;
   private final List<Consumer<Assessment>> waiting = new ArrayList<>();
@@ -248,9 +250,11 @@ public final class Monitor {
     NodeReport report = builder.build(ticksToReport * TICK.toMillis(), watchedTicks > 0);
     nodes.reported(node.self().nodeId(), report);
     meters.count(report);
-    NodeReport bounded = report.bounded();
-    for (String peer : nodes.greetedPeers())
-      node.transport().tell(new Transport.Send(peer, bounded));
+    SortedSet<String> peers = nodes.greetedPeers();
+    pace.outgoing(report, peers.size(), ticksToReport < IDLE_TICKS)
+        .ifPresent(
+            outgoing ->
+                peers.forEach(peer -> node.transport().tell(new Transport.Send(peer, outgoing))));
     Assessment assessment = assess();
     waiting.forEach(answer -> answer.accept(assessment));
     waiting.clear();

@@ -187,6 +187,11 @@ public record NodeReport(
         acknowledged);
   }
 
+  public NodeReport withNextInMs(long millis) {
+    return new NodeReport(
+        sequence, millis, watched, host, links, groups, traffic, conflicts, checks, acknowledged);
+  }
+
   /**
    * Returns false if the disk or a replica may be in trouble and this report does not describe it.
    */

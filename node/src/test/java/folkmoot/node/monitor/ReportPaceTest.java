@@ -1,0 +1,80 @@
+package folkmoot.node.monitor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import folkmoot.protocol.client.DiskRoom;
+import folkmoot.protocol.monitor.Checks;
+import folkmoot.protocol.monitor.Latencies;
+import folkmoot.protocol.monitor.NodeReport;
+import folkmoot.protocol.monitor.Traffic;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+class ReportPaceTest {
+  private static final Traffic BUSY =
+      new Traffic(
+          5000,
+          List.of(new Traffic.Series("default", true, "majority", Latencies.NONE, 1, 0, 0, 0)),
+          List.of(),
+          0);
+
+  private final ReportPace pace = new ReportPace();
+  private long sequence;
+
+  private NodeReport report(DiskRoom disk, Traffic traffic) {
+    NodeReport.Host host =
+        new NodeReport.Host(
+            ++sequence,
+            Optional.of(disk),
+            Latencies.NONE,
+            Latencies.NONE,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+    return new NodeReport(
+        sequence,
+        5000,
+        false,
+        host,
+        new NodeReport.Links(new TreeSet<>(), new TreeSet<>(), List.of()),
+        NodeReport.Groups.of(new TreeMap<>(), 0, List.of()),
+        traffic,
+        List.of(),
+        Checks.NONE,
+        new TreeMap<>());
+  }
+
+  private Optional<Long> idle(int peers) {
+    return pace.outgoing(report(DiskRoom.values()[0], Traffic.NONE), peers, false)
+        .map(NodeReport::nextInMs);
+  }
+
+  @Test
+  void inAClusterOfFiveEveryReportGoesOut() {
+    for (int round = 0; round < 3; round++) assertThat(idle(4)).contains(5000L);
+  }
+
+  @Test
+  void anIdleNodeAmongAHundredKeepsItsLongerPromise() {
+    for (int round = 0; round < 60; round++)
+      assertThat(idle(99)).isEqualTo(round % 25 == 0 ? Optional.of(125_000L) : Optional.empty());
+  }
+
+  @Test
+  void aChangeARequestOrAViewerEndsTheSilence() {
+    idle(99);
+    assertThat(pace.outgoing(report(DiskRoom.values()[1], Traffic.NONE), 99, false)).isPresent();
+    idle(99);
+    assertThat(
+            pace.outgoing(report(DiskRoom.values()[0], BUSY), 99, false).map(NodeReport::nextInMs))
+        .contains(5000L);
+    idle(99);
+    assertThat(
+            pace.outgoing(report(DiskRoom.values()[0], Traffic.NONE), 99, true)
+                .map(NodeReport::nextInMs))
+        .contains(5000L);
+  }
+}
