@@ -784,6 +784,10 @@ paths:
         in: query
         description: With an empty body, gives all keys of the partition versions that no cluster has given before. Not for _services.
         schema: { type: string, enum: [new] }
+      - name: mode
+        in: query
+        description: Loads the records as sorted files, and empties the history of changes, which ends watches. It needs a Raft keyspace of keys, and writes format 12.
+        schema: { type: string, enum: [bulk] }
       - $ref: "#/components/parameters/idempotencyKey"
       - $ref: "#/components/parameters/attemptAge"
     post:

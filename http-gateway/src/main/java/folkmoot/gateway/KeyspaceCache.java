@@ -1,5 +1,6 @@
 package folkmoot.gateway;
 
+import folkmoot.protocol.Release;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceContent;
@@ -146,6 +147,12 @@ public final class KeyspaceCache {
 
   public Optional<Keyspace> find(String name) {
     return catalog.flatMap(known -> known.find(name));
+  }
+
+  /** Returns the format level of the catalog as this node knows it. */
+  public int level() {
+    Optional<Catalog> known = catalog;
+    return known.isPresent() ? known.get().level() : Release.FIRST_LEVEL;
   }
 
   /** Returns the catalog as this node knows it. */

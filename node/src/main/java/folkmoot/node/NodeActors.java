@@ -131,6 +131,7 @@ public final class NodeActors {
             "heart");
     List<Engine> all = chosen.apply(new Engines(environment, peers, guardian));
     keyspaces = new KeyspaceCache(peers, Engines.typesOf(all));
+    peers.readFormatLevelFrom(keyspaces::level);
     engines = startEngines(all);
     storage =
         guardian.spawn(

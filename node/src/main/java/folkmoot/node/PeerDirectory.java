@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /** What the parts of a node want to know of each other for its status; read from any thread. */
@@ -34,6 +35,7 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations {
   private final PeerLiveness pulses;
   private final Supplier<String> notReady;
   private volatile long networkErrors;
+  private volatile IntSupplier formatLevel = () -> Release.FIRST_LEVEL;
   private volatile boolean pluginReadsHeartbeats;
   private volatile String notJoined = Membership.NOT_JOINED;
 
@@ -173,6 +175,15 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations {
 
   void networkErrors(long count) {
     networkErrors = count;
+  }
+
+  void readFormatLevelFrom(IntSupplier source) {
+    formatLevel = source;
+  }
+
+  @Override
+  public int formatLevel() {
+    return formatLevel.getAsInt();
   }
 
   @Override

@@ -112,7 +112,7 @@ class ScrubTest {
   void aVerificationLeavesTheOnlyStateInPlace() throws IOException {
     try (LocalNodes nodes = new LocalNodes(1, folder, OFTEN)) {
       // A start reads the first and the last block into the cache, where no damage reaches them.
-      String block = '"' + "x".repeat(70_000) + '"';
+      String block = '"' + "x".repeat(15_000) + '"';
       for (String key : List.of("a", "b", "cold", "d", "e"))
         send(nodes, "PUT", "/key/" + key, key.equals("cold") ? VALUE : block);
       nodes.restart(0);

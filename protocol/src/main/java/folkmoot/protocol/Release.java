@@ -24,9 +24,10 @@ public record Release(String name, int level) {
    * takes urgent frames apart from bulk data, and reads large sets and maps in a compact form.
    * Level 8 has a base of versions. Level 9 has tags, bounds of scans, changes of keyspaces,
    * results of sagas, and fields and lifetimes in quorum keyspaces. Level 10 has keyspaces of
-   * streams, and level 11 those of entities.
+   * streams, and level 11 those of entities. Level 12 reads forwarded puts in binary, loads keys in
+   * bulk, and keeps a large value once for its key and the history.
    */
-  public static final int LEVEL = 11;
+  public static final int LEVEL = 12;
 
   /** This version. Classes that are in no jar have no name of a build. */
   public static final Release CURRENT =

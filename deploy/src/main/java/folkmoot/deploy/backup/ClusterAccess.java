@@ -15,7 +15,9 @@ import folkmoot.deploy.terminal.Terminal;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -26,7 +28,11 @@ public final class ClusterAccess implements Closeable {
 
   private final List<ClusterNode> nodes;
   private final Duration patience;
-  private final RetryingClient reads;
+  private final Map<String, List<String>> leaders = new HashMap<>();
+  private RetryingClient reads;
+
+  /** New connections begin with this node. The threads of parallel writes read it. */
+  private volatile int first;
 
   /**
    * @param patience how long one request is repeated
@@ -71,7 +77,34 @@ public final class ClusterAccess implements Closeable {
   }
 
   RetryingClient newClient() {
-    return new RetryingClient(nodes, 0, patience, "restore", perhapsApplied -> {});
+    return new RetryingClient(nodes, first, patience, "restore", perhapsApplied -> {});
+  }
+
+  /**
+   * Sends the next requests to the node that led a partition lately, which saves forwarding their
+   * data.
+   */
+  void turnTo(String keyspace, int partition) {
+    if (nodes.size() == 1) return;
+    List<String> known = leaders.computeIfAbsent(keyspace, this::leaders);
+    int leader =
+        partition < known.size()
+            ? nodes.stream().map(ClusterNode::id).toList().indexOf(known.get(partition))
+            : -1;
+    if (leader < 0 || leader == first) return;
+    first = leader;
+    reads.close();
+    reads = newClient();
+  }
+
+  /** Returns none for a keyspace that is hidden or gone. */
+  private List<String> leaders(String keyspace) {
+    List<String> ids = new ArrayList<>();
+    get(keyspace, path(keyspace))
+        .json()
+        .path("groups")
+        .forEach(group -> ids.add(group.path("leader").asText()));
+    return ids;
   }
 
   static String path(String keyspace) {

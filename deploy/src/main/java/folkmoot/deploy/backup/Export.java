@@ -29,6 +29,7 @@ final class Export {
     this.keyspace = keyspace;
     this.path =
         ClusterAccess.path(keyspace) + "/export?purpose=" + purpose + "&partition=" + partition;
+    cluster.turnTo(keyspace, partition);
     this.first = cluster.get(keyspace, path);
     if (isRefused("not_found"))
       throw Failure.of(

@@ -39,6 +39,7 @@ record PartitionRestore(
     ClusterAccess.repeat(
         () ->
             compare(
+                false,
                 key -> {
                   if (MissingWrites.of(kind, key).isEmpty())
                     throw Failure.of(
@@ -58,6 +59,7 @@ record PartitionRestore(
     ClusterAccess.repeat(
         () ->
             compare(
+                true,
                 key -> {
                   long soon = System.currentTimeMillis() + CLOCK_DIFFERENCE.toMillis();
                   if (!missing(key).stream().allMatch(record -> record.isExpiredAt(soon))
@@ -86,6 +88,7 @@ record PartitionRestore(
     AtomicLong keys = new AtomicLong();
     try (PartitionWriter writer = new PartitionWriter(cluster, keyspace, partition, kind)) {
       compare(
+          true,
           key -> {
             if (keys.get() % 1000 == 0)
               terminal.progress(
@@ -101,11 +104,12 @@ record PartitionRestore(
     return MissingWrites.of(kind, key).orElseThrow(() -> changed(key));
   }
 
-  private void compare(Consumer<RecordPair> visitor) {
+  private void compare(boolean toEnd, Consumer<RecordPair> visitor) {
     RecordPair.join(
         backup.get(),
         Export.forComparison(cluster, keyspace, partition, kind).filter(isCompared),
         kind,
+        toEnd,
         visitor);
   }
 

@@ -21,6 +21,11 @@ final class PartitionWriter implements AutoCloseable {
   /** A PBFT request has at most 256 KiB. */
   private static final int BATCH_BYTES = 192 << 10;
 
+  private static final int BULK_BATCH_BYTES = 1 << 20;
+
+  /** A bulk import ends watches and needs format 12, so a small partition does without it. */
+  private static final int BULK_AFTER_BYTES = 2 << 20;
+
   private static final int BATCH_RECORDS = 1000;
 
   private final String keyspace;
@@ -29,9 +34,13 @@ final class PartitionWriter implements AutoCloseable {
   private final ParallelWrites writes;
   private final Set<String> tooLarge = ConcurrentHashMap.newKeySet();
   private final ByteArrayOutputStream batch = new ByteArrayOutputStream();
+  private final ClusterAccess cluster;
   private int batched;
+  private long sentBytes;
+  private boolean isBulk;
 
   PartitionWriter(ClusterAccess cluster, String keyspace, int partition, ExportKind kind) {
+    this.cluster = cluster;
     this.keyspace = keyspace;
     this.partition = partition;
     this.kind = kind;
@@ -46,7 +55,9 @@ final class PartitionWriter implements AutoCloseable {
       writes.start(bytes, client -> update(records, client));
       return;
     }
-    if (batch.size() + bytes > BATCH_BYTES || batched + records.size() > BATCH_RECORDS) sendBatch();
+    long keyBytes = 3L * records.size() * records.get(0).key().length();
+    if (batch.size() + bytes + keyBytes > (isBulk ? BULK_BATCH_BYTES : BATCH_BYTES)
+        || batched + records.size() > BATCH_RECORDS) sendBatch();
     records.forEach(record -> BackupLine.write(record, batch));
     batched += records.size();
   }
@@ -56,12 +67,31 @@ final class PartitionWriter implements AutoCloseable {
     byte[] body = batch.toByteArray();
     batch.reset();
     batched = 0;
-    String path = ClusterAccess.path(keyspace) + "/import?partition=" + partition;
+    String path = importPath(isBulk);
+    // Two batches are under way, so the nodes store one while they receive the next.
     writes.start(
-        body.length,
+        Math.min(body.length, BULK_BATCH_BYTES / 2),
         client ->
             ClusterAccess.requireOk(
                 keyspace, ClusterAccess.settled(keyspace, client.deliver("POST", path, body))));
+    if (sentBytes < BULK_AFTER_BYTES && sentBytes + body.length >= BULK_AFTER_BYTES)
+      isBulk = offersBulk();
+    sentBytes += body.length;
+  }
+
+  private String importPath(boolean inBulk) {
+    return ClusterAccess.path(keyspace)
+        + "/import?partition="
+        + partition
+        + (inBulk ? "&mode=bulk" : "");
+  }
+
+  /** Older releases refuse it, and so do most kinds of keyspaces. */
+  private boolean offersBulk() {
+    try (RetryingClient client = cluster.newClient()) {
+      return ClusterAccess.settled(keyspace, client.deliver("POST", importPath(true), new byte[0]))
+          .ok();
+    }
   }
 
   private void update(List<BackupRecord> records, RetryingClient client) {

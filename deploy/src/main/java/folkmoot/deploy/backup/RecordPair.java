@@ -16,10 +16,22 @@ record RecordPair(List<BackupRecord> wanted, List<BackupRecord> present) {
 
   /** Visits every key of either side once, in order. */
   static void join(Records backup, Records cluster, ExportKind kind, Consumer<RecordPair> visitor) {
+    join(backup, cluster, kind, true, visitor);
+  }
+
+  /**
+   * @param toEnd false ends with the last key of the cluster
+   */
+  static void join(
+      Records backup,
+      Records cluster,
+      ExportKind kind,
+      boolean toEnd,
+      Consumer<RecordPair> visitor) {
     Comparator<BackupRecord> order = Comparator.nullsLast(Records.order(kind));
     BackupRecord wanted = backup.next();
     BackupRecord present = cluster.next();
-    while (wanted != null || present != null) {
+    while ((toEnd && wanted != null) || present != null) {
       BackupRecord first = order.compare(wanted, present) <= 0 ? wanted : present;
       RecordPair pair = new RecordPair(new ArrayList<>(), new ArrayList<>());
       for (; order.compare(wanted, first) == 0; wanted = backup.next()) pair.wanted().add(wanted);

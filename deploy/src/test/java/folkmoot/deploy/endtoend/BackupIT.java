@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -131,6 +132,26 @@ class BackupIT {
     moot(0, "restore", file, "--keyspace=shop=copy");
     assertThat(Http.get(port, KEYSPACES + "copy/keys/stock").rawField("value")).contains("9");
     assertThat(Http.get(port, KEYSPACES + "shop/keys/stock").rawField("value")).contains("77");
+  }
+
+  @Test
+  @Order(3)
+  void aLargePartitionIsRestoredInBulk() throws IOException {
+    List<String> lines =
+        IntStream.range(0, 4000)
+            .mapToObj(
+                key -> "{\"key\":\"k" + key + "\",\"value\":\"" + "v".repeat(1000) + key + "\"}")
+            .toList();
+    moot(0, "keyspace", "create", "large");
+    moot(0, "load", Files.write(ground.file("large.jsonl"), lines).toString(), "--keyspace=large");
+    moot(0, "backup", file + ".large", "--keyspace=large");
+    moot(0, "restore", file + ".large", "--keyspace=large=loaded");
+    assertThat(Http.get(port, KEYSPACES + "loaded/keys/k999").text()).contains("v999");
+    assertThat(Http.get(port, KEYSPACES + "loaded/watch?from=1").status())
+        .as("the history was bypassed")
+        .isEqualTo(410);
+    for (String keyspace : List.of("large", "loaded"))
+      Http.send(port, "DELETE", KEYSPACES + keyspace, "");
   }
 
   @Test

@@ -74,11 +74,15 @@ final class BodyReader {
   /** The body, if it has at most so many bytes; more are read and forgotten. */
   private CompletionStage<Body> read(HttpRequest request, int most) {
     GatewaySettings.Server server = settings.server();
-    boolean hopeless =
-        request.entity().getContentLengthOption().orElse(0)
-            > Math.max(most, server.maxDiscardedBytes());
+    long announced = request.entity().getContentLengthOption().orElse(0);
+    boolean hopeless = announced > Math.max(most, server.maxDiscardedBytes());
     if (hopeless) return CompletableFuture.completedFuture(new Body.TooLarge());
-    BodySink sink = new BodySink(most, server.maxDiscardedBytes(), server.bodyTimeout());
+    BodySink sink =
+        new BodySink(
+            most,
+            (int) Math.min(most, announced),
+            server.maxDiscardedBytes(),
+            server.bodyTimeout());
     return request.entity().withoutSizeLimit().getDataBytes().runWith(sink, system);
   }
 }

@@ -1,8 +1,9 @@
 package folkmoot.gateway.routes;
 
 import folkmoot.gateway.routes.common.Body;
-import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.scaladsl.model.EntityStreamException;
@@ -29,10 +30,15 @@ final class BodySink
   private final Inlet<ByteString> in = Inlet.create("BodySink.in");
   private final SinkShape<ByteString> shape = SinkShape.of(in);
   private final int limit;
+  private final int announced;
   private final long discardLimit;
   private final Duration within;
 
-  BodySink(int limit, long discardLimit, Duration within) {
+  /**
+   * @param announced the size that the client has told, up to the limit; 0 if it has told none
+   */
+  BodySink(int limit, int announced, long discardLimit, Duration within) {
+    this.announced = announced;
     this.limit = limit;
     this.discardLimit = discardLimit;
     this.within = within;
@@ -58,7 +64,7 @@ final class BodySink
 
   private final class Logic extends TimerGraphStageLogic {
     private final CompletableFuture<Body> verdict;
-    private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
+    private byte[] kept = new byte[0];
     private long seen;
 
     Logic(CompletableFuture<Body> verdict) {
@@ -74,8 +80,7 @@ final class BodySink
 
             @Override
             public void onUpstreamFinish() {
-              verdict.complete(
-                  seen <= limit ? new Body.Whole(kept.toByteArray()) : new Body.TooLarge());
+              verdict.complete(seen <= limit ? new Body.Whole(whole()) : new Body.TooLarge());
               completeStage();
             }
 
@@ -104,9 +109,22 @@ final class BodySink
       verdict.complete(new Body.Broken());
     }
 
+    private byte[] whole() {
+      return seen == kept.length ? kept : Arrays.copyOf(kept, (int) seen);
+    }
+
+    private void keep(ByteString piece) {
+      int needed = (int) seen + piece.size();
+      if (needed > kept.length)
+        kept =
+            Arrays.copyOf(
+                kept, Math.min(limit, Math.max(needed, Math.max(announced, 2 * kept.length))));
+      piece.copyToBuffer(ByteBuffer.wrap(kept, (int) seen, piece.size()));
+    }
+
     private void take(ByteString piece) {
+      if (seen + piece.size() <= limit) keep(piece);
       seen += piece.size();
-      if (seen <= limit) kept.writeBytes(piece.toArrayUnsafe());
       if (seen > discardLimit && seen > limit) verdict.complete(new Body.TooLarge());
       if (!verdict.isDone()) pull(in);
     }

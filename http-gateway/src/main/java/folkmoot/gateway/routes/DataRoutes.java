@@ -47,6 +47,7 @@ final class DataRoutes {
   private final KeyspaceRoute keyspaces;
   private final Offers offers;
   private final KeyRoute keys;
+  private final LargeValues largeValues;
   private final BatchRoute batches;
   private final ScanRoute scans;
   private final IncrementRoute increments;
@@ -73,6 +74,7 @@ final class DataRoutes {
     this.keyspaces = keyspaces;
     this.offers = new Offers(directory.types());
     this.keys = new KeyRoute(settings, gateway, answers);
+    this.largeValues = new LargeValues(gate);
     this.batches = new BatchRoute(settings, gateway, answers);
     this.scans =
         new ScanRoute(
@@ -184,6 +186,7 @@ final class DataRoutes {
   private CompletionStage<HttpResponse> key(
       RequestInfo request, Body body, String segment, ReadLevel defaultLevel) throws BadRequest {
     if (segment.indexOf('/') >= 0) throw BadRequest.notFound();
+    largeValues.observe(request, body);
     return keys.serve(request, body, segment, defaultLevel);
   }
 }

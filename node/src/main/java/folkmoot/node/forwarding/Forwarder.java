@@ -7,6 +7,7 @@ import folkmoot.protocol.client.Forward;
 import folkmoot.protocol.client.Forwarded;
 import folkmoot.protocol.metrics.Meters;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
@@ -27,6 +28,9 @@ public final class Forwarder {
   /** When to try again after {@code Overloaded}: about as long as a write may take. */
   private static final long RETRY_AFTER_MILLIS = 100;
 
+  /** One timer forgets all operations, a little after their time. */
+  private static final Duration TICK = Duration.ofMillis(100);
+
   private sealed interface Command {}
 
   /**
@@ -44,15 +48,15 @@ public final class Forwarder {
 
   private record Answered(ClientReply reply) implements Command {}
 
-  private record AskedExpired(long forwardId) implements Command {}
-
-  private record ServedExpired(long number) implements Command {}
+  private enum Tick implements Command {
+    TICK
+  }
 
   /** An operation of this node's gateway that awaits the answer of {@code node}. */
-  private record Asked(String node, ClientRequest request) {}
+  private record Asked(String node, ClientRequest request, long lastTick) {}
 
   /** An operation of another gateway that awaits the answer of this node's engine. */
-  private record Served(String address, Forwarded.Request request) {}
+  private record Served(String address, Forwarded.Request request, long lastTick) {}
 
   private final TimerScheduler<Command> timers;
   private final ForwarderSettings settings;
@@ -66,6 +70,7 @@ public final class Forwarder {
   private final TreeMap<Long, Served> served = new TreeMap<>();
   private final ReplayWindow requests = new ReplayWindow();
   private long lastNumber;
+  private long ticks;
 
   private Forwarder(
       ActorContext<Command> context,
@@ -114,8 +119,7 @@ public final class Forwarder {
         .onMessage(Carry.class, this::onCarry)
         .onMessage(Received.class, this::onReceived)
         .onMessage(Answered.class, this::onAnswered)
-        .onMessage(AskedExpired.class, this::onAskedExpired)
-        .onMessage(ServedExpired.class, this::onServedExpired)
+        .onMessageEquals(Tick.TICK, this::onTick)
         .build();
   }
 
@@ -128,9 +132,9 @@ public final class Forwarder {
       return Behaviors.same();
     }
     long forwardId = ++lastNumber;
-    asked.put(forwardId, new Asked(carry.forward().toNode(), request));
+    asked.put(forwardId, new Asked(carry.forward().toNode(), request, lastTick(timeLeft)));
     meters.out.begins(asked.size());
-    timers.startSingleTimer(new AskedExpired(forwardId), new AskedExpired(forwardId), timeLeft);
+
     transport.tell(
         new Transport.Send(
             carry.forward().toNode(),
@@ -170,15 +174,15 @@ public final class Forwarder {
       return;
     }
     if (served.size() == settings.inFlight()) {
-      answer(new Served(received.fromAddress(), request), overloaded(request.requestId()));
+      answer(new Served(received.fromAddress(), request, ticks), overloaded(request.requestId()));
       return;
     }
     log.taken(request);
     // Replies name nothing but a number, and the numbers of two gateways may be equal.
     long number = ++lastNumber;
-    served.put(number, new Served(received.fromAddress(), request));
+    served.put(number, new Served(received.fromAddress(), request, lastTick(timeLeft)));
     meters.in.begins(served.size());
-    timers.startSingleTimer(new ServedExpired(number), new ServedExpired(number), timeLeft);
+
     dependencies
         .engine()
         .accept(
@@ -201,7 +205,7 @@ public final class Forwarder {
     }
     asked.remove(reply.forwardId());
     meters.out.ends(asked.size());
-    timers.cancel(new AskedExpired(reply.forwardId()));
+
     ClientRequest request = waiting.request();
     request.replyTo().tell(ReplyNumbering.reply(reply.reply(), request.requestId()));
   }
@@ -211,22 +215,33 @@ public final class Forwarder {
     Served waiting = served.remove(number);
     if (waiting == null) return Behaviors.same();
     meters.in.ends(served.size());
-    timers.cancel(new ServedExpired(number));
+
     log.answered(waiting.request(), answered.reply());
     answer(waiting, answered.reply());
     return Behaviors.same();
   }
 
-  private Behavior<Command> onAskedExpired(AskedExpired expired) {
-    if (asked.remove(expired.forwardId()) != null) meters.out.expires(asked.size());
-    return Behaviors.same();
+  /** Starts the timer if it rests, and returns the tick by which this time has surely passed. */
+  private long lastTick(Duration timeLeft) {
+    if (!timers.isTimerActive(Tick.TICK)) timers.startTimerWithFixedDelay(Tick.TICK, TICK);
+    return ticks + 1 + (timeLeft.toNanos() + TICK.toNanos() - 1) / TICK.toNanos();
   }
 
-  private Behavior<Command> onServedExpired(ServedExpired expired) {
-    Served unanswered = served.remove(expired.number());
-    if (unanswered == null) return Behaviors.same();
-    meters.in.expires(served.size());
-    log.unanswered(unanswered.request());
+  private Behavior<Command> onTick() {
+    ticks++;
+    for (Iterator<Asked> all = asked.values().iterator(); all.hasNext(); ) {
+      if (all.next().lastTick() > ticks) continue;
+      all.remove();
+      meters.out.expires(asked.size());
+    }
+    for (Iterator<Served> all = served.values().iterator(); all.hasNext(); ) {
+      Served waiting = all.next();
+      if (waiting.lastTick() > ticks) continue;
+      all.remove();
+      meters.in.expires(served.size());
+      log.unanswered(waiting.request());
+    }
+    if (asked.isEmpty() && served.isEmpty()) timers.cancel(Tick.TICK);
     return Behaviors.same();
   }
 

@@ -104,7 +104,7 @@ final class FollowerFeed {
       return;
     }
     roundNanos = now;
-    send(beat);
+    send(beat, beat);
   }
 
   long releasedIndex() {
@@ -116,12 +116,22 @@ final class FollowerFeed {
     return lacksRound;
   }
 
+  /**
+   * Entries stand in for an optional heartbeat only if the follower then waits at most one and a
+   * half intervals.
+   */
+  void heartbeat(Replicator.Beat beat, boolean isOptional) {
+    boolean entriesFlow =
+        isOptional && (isHolding() || replica.clock().nanos() - batchNanos < heartbeatNanos / 2);
+    send(beat, entriesFlow ? new Replicator.OptionalBeat(beat) : beat);
+  }
+
   /** Sends a round, behind all held entries. */
-  void send(Replicator.Beat beat) {
+  private void send(Replicator.Beat beat, Replicator.Command command) {
     release();
     lacksRound = false;
     released = beat.log();
-    replicator.tell(beat);
+    replicator.tell(command);
   }
 
   void setSpareForReads(boolean spare) {

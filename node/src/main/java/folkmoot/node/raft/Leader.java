@@ -41,6 +41,7 @@ final class Leader extends ReplicaRole {
   private final Replicators replicators;
   private final LeadershipTransfer transfer;
   private boolean hasCaughtUp;
+  private boolean historyRefers;
 
   Leader(Replica replica) {
     super(replica);
@@ -139,7 +140,7 @@ final class Leader extends ReplicaRole {
       replica.candidacy().demand(false);
       beatEvery(replica.settings().timing().rest());
     }
-    rounds.heartbeat();
+    rounds.heartbeatTick();
     if (transfer.isUnderWay()) transfer.goOn();
     else reconfigure();
   }
@@ -312,6 +313,7 @@ final class Leader extends ReplicaRole {
       replica.stats().committed(pending.unappliedIn(before + 1, committed));
       replica.replicatedLog().commit(committed);
       replicators.committed(committed);
+
       if (proposals.isDue()) appendProposals();
       else replicators.announceCommit();
       rounds.open();
@@ -334,9 +336,15 @@ final class Leader extends ReplicaRole {
 
   /** How much is remembered of changes stands in the log: what this leader was told is to go. */
   private void keepHistory() {
-    HistoryBounds wanted = replica.settings().memory().history();
+    historyRefers = replica.storageEvents().historyKept().refers() || mayRefer();
+    HistoryBounds configured = replica.settings().memory().history();
+    HistoryBounds wanted = historyRefers ? configured.withReferences() : configured;
     if (!wanted.equals(replica.storageEvents().historyKept()))
       onPropose(new RaftReplica.Propose(new StoreCommand.KeepHistory(wanted)));
+  }
+
+  private boolean mayRefer() {
+    return replica.facts().formatLevel() >= HistoryBounds.REFERENCES_LEVEL;
   }
 
   @Override
@@ -348,6 +356,7 @@ final class Leader extends ReplicaRole {
 
   @Override
   void onWrite(ClientRequest request, Operation.Write write) {
+    if (hasCaughtUp && !historyRefers && mayRefer()) keepHistory();
     writes.accept(request, write);
   }
 

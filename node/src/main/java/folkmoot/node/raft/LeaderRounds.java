@@ -19,6 +19,9 @@ final class LeaderRounds {
   /** When {@link #keepFresh} last looked at the answers. */
   private long refreshedNanos;
 
+  /** Entries may stand in for the heartbeat that is being sent. */
+  private boolean isOptional;
+
   /**
    * @param configuration returns the voters whose answers count
    */
@@ -50,12 +53,23 @@ final class LeaderRounds {
     reads.heartbeat();
   }
 
+  /**
+   * Sends the regular heartbeat. At a crowded node the heartbeats of all groups would outnumber the
+   * entries.
+   */
+  void heartbeatTick() {
+    isOptional = reads.size() == 0 && !quiescence.isOn() && replica.replicatedLog().isCrowded();
+    heartbeat();
+    isOptional = false;
+  }
+
   private void broadcast(long round, boolean isHeartbeat) {
     replica.observer().round(replica.self(), term, round);
     followers.roundSent(round, replica.clock().nanos());
     replicators.beat(
         new Replicator.Beat(
-            round, replica.log().terms(), replica.commitIndex(), isHeartbeat, quiescence.isOn()));
+            round, replica.log().terms(), replica.commitIndex(), isHeartbeat, quiescence.isOn()),
+        isOptional);
   }
 
   void add(ReadIndexBatches.Waiter read) {

@@ -7,6 +7,7 @@ import folkmoot.node.store.CacheBudget;
 import folkmoot.node.store.StateStore.Versioned;
 import folkmoot.node.time.Clock;
 import folkmoot.node.transport.Transport;
+import folkmoot.protocol.Release;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.metrics.Meters;
@@ -216,6 +217,11 @@ public final class RaftReplica {
     /** Why the node is not ready, whatever its replicas are: one sentence, empty if it is. */
     default String notReady() {
       return "";
+    }
+
+    /** Returns the format level of the catalog, which all nodes understand. */
+    default int formatLevel() {
+      return Release.FIRST_LEVEL;
     }
 
     /** Whose node was heard: what a replica goes by while its group rests. */

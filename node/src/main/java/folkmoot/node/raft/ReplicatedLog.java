@@ -43,7 +43,7 @@ final class ReplicatedLog {
         commitIndex);
     long now = replica.clock().nanos();
     load.appended(entries.size(), now);
-    wasBusy = load.isBusy(now) && hasAppendedRecently(now);
+    wasBusy = load.isBusy(now) && (hasAppendedRecently(now) || isCrowded());
     appendedNanos = now;
     replica.log().append(truncateFrom, entries);
     if (replica.configurations().appended(truncateFrom, entries)) configurationChanged();
@@ -98,6 +98,11 @@ final class ReplicatedLog {
   /** Returns true if the node gets many entries, and this group will probably get more soon. */
   boolean isBusy() {
     return wasBusy && hasAppendedRecently(replica.clock().nanos());
+  }
+
+  /** Returns true if the node gets many entries, and has many groups. */
+  boolean isCrowded() {
+    return load.isCrowded(replica.timeouts().replicas(), replica.clock().nanos());
   }
 
   private boolean hasAppendedRecently(long now) {

@@ -35,6 +35,11 @@ final class Replicator {
   record Beat(long round, LogTerms log, long commitIndex, boolean isHeartbeat, boolean rests)
       implements Command {}
 
+  /**
+   * The same, unless entries were sent since the last beat. The next message then bears the round.
+   */
+  record OptionalBeat(Beat beat) implements Command {}
+
   /** The leader's commit index has moved. */
   record Committed(long commitIndex) implements Command {}
 
@@ -62,6 +67,7 @@ final class Replicator {
   private long commitSent;
   private boolean waitsForEntries;
   private boolean rests;
+  private boolean hasSentEntries;
 
   private Replicator(
       ActorContext<Command> context,
@@ -100,7 +106,8 @@ final class Replicator {
   private Behavior<Command> replicating() {
     return Behaviors.receive(Command.class)
         .onMessage(Appended.class, this::onAppended)
-        .onMessage(Beat.class, this::onBeat)
+        .onMessage(Beat.class, beat -> onBeat(beat, false))
+        .onMessage(OptionalBeat.class, optional -> onBeat(optional.beat(), hasSentEntries))
         .onMessage(Committed.class, this::onCommitted)
         .onMessage(Replied.class, this::onReplied)
         .onMessage(Found.class, this::onFound)
@@ -124,13 +131,14 @@ final class Replicator {
     return Behaviors.same();
   }
 
-  private Behavior<Command> onBeat(Beat beat) {
+  private Behavior<Command> onBeat(Beat beat, boolean isSilent) {
     round = beat.round();
     log = beat.log();
     commitIndex = Math.max(commitIndex, beat.commitIndex());
     rests = beat.rests();
     if (beat.isHeartbeat()) progress = progress.heartbeat();
-    speak(List.of());
+    if (!isSilent) speak(List.of());
+    hasSentEntries = false;
     if (isTooFarBehind()) replica.tell(new RaftReplica.Lags(term, peer));
     want();
     return Behaviors.same();
@@ -199,6 +207,7 @@ final class Replicator {
       }
       List<LogEntry> cut = entries.subList(from, to);
       speak(cut);
+      hasSentEntries = true;
       progress = progress.sent(cut.get(cut.size() - 1).index(), bytes);
       from = to;
     }

@@ -142,9 +142,12 @@ final class Replicators {
     feeds.values().forEach(feed -> feed.replicator().tell(committed));
   }
 
-  void beat(Replicator.Beat beat) {
+  /**
+   * @param isOptional whether entries may stand in for a heartbeat
+   */
+  void beat(Replicator.Beat beat, boolean isOptional) {
     if (beat.isHeartbeat()) {
-      for (FollowerFeed feed : feeds.values()) feed.send(beat);
+      for (FollowerFeed feed : feeds.values()) feed.heartbeat(beat, isOptional);
       return;
     }
     long now = replica.clock().nanos();

@@ -82,7 +82,11 @@ public final class Timeouts {
 
   /** Returns true if the timers of its replicas could keep this node busy. */
   boolean hasMany() {
-    return leaders.get() + nonLeaders.get() > MANY_REPLICAS;
+    return replicas() > MANY_REPLICAS;
+  }
+
+  int replicas() {
+    return leaders.get() + nonLeaders.get();
   }
 
   /**

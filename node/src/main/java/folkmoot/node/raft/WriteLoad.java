@@ -10,7 +10,11 @@ public final class WriteLoad {
   /** Entries are counted in windows of this length. */
   static final Duration WINDOW = Duration.ofMillis(50);
 
+  private static final int MANY_REPLICAS = 16;
+
   private final int threshold;
+  private final int manyReplicas;
+
   private long window;
   private long entries;
   private volatile long busyWindow = Long.MIN_VALUE;
@@ -19,7 +23,16 @@ public final class WriteLoad {
    * @param threshold so many entries in one window make the node busy, until the next one ends
    */
   public WriteLoad(int threshold) {
+    this(threshold, MANY_REPLICAS);
+  }
+
+  /**
+   * @param manyReplicas a busy node with more replicas is crowded: it sends fewer heartbeats and
+   *     commit indices
+   */
+  public WriteLoad(int threshold, int manyReplicas) {
     this.threshold = threshold;
+    this.manyReplicas = manyReplicas;
   }
 
   /** Returns one that is busy from 1000 entries per second on. */
@@ -36,6 +49,10 @@ public final class WriteLoad {
 
   boolean isBusy(long nowNanos) {
     return windowAt(nowNanos) <= busyWindow + 1;
+  }
+
+  boolean isCrowded(int replicas, long nowNanos) {
+    return replicas > manyReplicas && isBusy(nowNanos);
   }
 
   private static long windowAt(long nanos) {

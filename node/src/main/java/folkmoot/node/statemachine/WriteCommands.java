@@ -50,6 +50,8 @@ public record WriteCommands(
       return new StoreCommand.PutFor(put.key(), put.value(), put.ttlMillis());
     if (write instanceof Operation.Delete delete) return new StoreCommand.Delete(delete.key());
     if (write instanceof Operation.PutAll all) return new StoreCommand.PutAll(all.updates());
+    if (write instanceof Operation.Load load)
+      return new StoreCommand.Load(new StoreCommand.PutAll(load.updates()));
     if (write instanceof Operation.Conditional when)
       return new StoreCommand.When(when.condition(), (StoreCommand.Single) change(when.write()));
     if (write instanceof Operation.Checkpoint checkpoint)

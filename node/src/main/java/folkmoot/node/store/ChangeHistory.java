@@ -21,6 +21,7 @@ final class ChangeHistory {
   private final WatchRules rules;
 
   private final PageIndex fullPages = new PageIndex();
+  private final ValueReferences references = new ValueReferences();
   private long events;
   private long bytes;
 
@@ -51,7 +52,7 @@ final class ChangeHistory {
     } else {
       ByteBuffer head = ByteBuffer.wrap(stored);
       oldest = new Position(head.getLong(), head.getInt());
-      bounds = new HistoryBounds(head.getLong(), head.getLong());
+      bounds = new HistoryBounds(head.getLong(), head.getLong(), head.hasRemaining());
     }
     readPages(store);
   }
@@ -63,6 +64,8 @@ final class ChangeHistory {
         Position first = RecordLayout.firstOfPage(records.key());
         byte[] page = records.value();
         HistoryPage.Extent extent = HistoryPage.extent(first, page);
+        HistoryPage.reference(page)
+            .ifPresent(key -> references.add(RecordLayout.userKey(key), first));
         events += extent.events();
         bytes += extent.bytes();
         if (rules.history().isFull(extent.events(), extent.bytes()))
@@ -92,6 +95,7 @@ final class ChangeHistory {
    * @param value what is put
    */
   void note(Before before, Deed deed, byte[] stored, byte[] value, StateBatch records) {
+    references.beforeChange(stored, records);
     for (Kind kind : rules.event().events(before, deed)) add(kind, stored, value, records);
   }
 
@@ -104,12 +108,17 @@ final class ChangeHistory {
     bytes += growing.size() - before;
     isUnsaved = true;
     if (!rules.history().isFull(growing.events(), growing.size())) return;
-    saveGrowing(records);
+    if (bounds.refers() && kind == Kind.PUT && value.length >= HistoryBounds.LARGE_VALUE_BYTES) {
+      references.add(stored, growing.first());
+      saveGrowing(growing.encodedWithReference(value.length), records);
+    } else {
+      saveGrowing(growing.encoded(), records);
+    }
     closeGrowing();
   }
 
-  private void saveGrowing(StateBatch records) {
-    records.set(RecordLayout.historyPage(growing.first()), growing.encoded());
+  private void saveGrowing(byte[] encoded, StateBatch records) {
+    records.set(RecordLayout.historyPage(growing.first()), encoded);
     isUnsaved = false;
   }
 
@@ -129,8 +138,18 @@ final class ChangeHistory {
         && fullPages.size() > (growing == null ? 1 : 0)) letGo(records);
   }
 
+  /** Forgets all changes up to the end of the present entry. */
+  void clear(StateBatch records) {
+    if (growing != null) closeGrowing();
+    isUnsaved = false;
+    while (fullPages.size() > 0) letGo(records);
+    oldest = Position.behind(index);
+    headIsUnsaved = true;
+  }
+
   private void letGo(StateBatch records) {
     PageIndex.Page gone = fullPages.removeOldest();
+    references.removeOldest(gone.first());
     events -= gone.extent().events();
     bytes -= gone.extent().bytes();
     oldest = gone.extent().last();
@@ -140,9 +159,11 @@ final class ChangeHistory {
 
   /** Writes what the batch has changed. */
   void save(StateBatch into) {
-    if (isUnsaved) saveGrowing(into);
+    if (isUnsaved) saveGrowing(growing.encoded(), into);
     if (!headIsUnsaved) return;
-    ByteBuffer head = ByteBuffer.allocate(3 * Long.BYTES + Integer.BYTES);
+    // One more byte says that the history has references.
+    ByteBuffer head =
+        ByteBuffer.allocate(3 * Long.BYTES + Integer.BYTES + (bounds.refers() ? 1 : 0));
     head.putLong(oldest.index()).putInt(oldest.count());
     head.putLong(bounds.events()).putLong(bounds.bytes());
     into.set(RecordLayout.HISTORY_HEAD, head.array());
@@ -169,7 +190,7 @@ final class ChangeHistory {
     long read = 0;
     try (RecordCursor records = store.from(RecordLayout.historyPage(pageWithNext(seen)))) {
       while (records.next() && RecordLayout.isHistoryPage(records.key())) {
-        byte[] page = records.value();
+        byte[] page = ValueReferences.resolved(records.value(), store);
         read += page.length;
         if (read > mostBytes && !found.isEmpty())
           return new StateStore.Changes(oldest(), appliedIndex, found, true);

@@ -109,9 +109,9 @@ final class Garbage {
    * Adds what the files say of deletes before the database was opened. Each counts as a value of
    * average size, and a range as all of them.
    */
-  synchronized void recover(Collection<TableProperties> files) {
+  synchronized void recover(Collection<TableProperties> files, long blobBytes) {
     isRecovered = true;
-    long bytes = files.stream().mapToLong(TableProperties::getDataSize).sum();
+    long bytes = blobBytes + files.stream().mapToLong(TableProperties::getDataSize).sum();
     long tombstones = files.stream().mapToLong(TableProperties::getNumDeletions).sum();
     long values = files.stream().mapToLong(TableProperties::getNumEntries).sum() - tombstones;
     boolean hasRanges = files.stream().anyMatch(file -> file.getNumRangeDeletions() > 0);

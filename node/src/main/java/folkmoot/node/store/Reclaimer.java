@@ -72,6 +72,7 @@ final class Reclaimer implements AutoCloseable {
       if (closed || !family.tryUse()) continue;
       try {
         reclaim(family);
+        collectBlobs(family);
       } catch (RocksDBException failed) {
         if (!closed && !family.isRetired())
           LOG.warn("deleted data in {} stay for now: {}", folder, failed.getMessage());
@@ -84,11 +85,13 @@ final class Reclaimer implements AutoCloseable {
   private void reclaim(RocksFamily family) throws RocksDBException {
     Garbage garbage = family.garbage();
     if (!garbage.isRecovered())
-      garbage.recover(database.getPropertiesOfAllTables(family.handle()).values());
+      garbage.recover(
+          database.getPropertiesOfAllTables(family.handle()).values(),
+          BlobFiles.of(database, family.handle()).bytes());
     List<Garbage.DeletedRange> ranges = garbage.ranges();
     Optional<Garbage.Amount> due = garbage.due();
     if (due.isEmpty()) return;
-    long stored = database.getLongProperty(family.handle(), "rocksdb.live-sst-files-size");
+    long stored = BlobFiles.of(database, family.handle()).familyBytes();
     long usable = folder.toFile().getUsableSpace();
     if (!due.get().fits(stored, usable)) return;
     if (due.get().isWorthRewriting(stored, usable)) {
@@ -101,6 +104,21 @@ final class Reclaimer implements AutoCloseable {
       database.compactRange(family.handle(), range.keys().from(), range.keys().to(), options);
       garbage.reclaimed(range.amount(), List.of(range));
     }
+  }
+
+  private void collectBlobs(RocksFamily family) throws RocksDBException {
+    if (database.getLongProperty(family.handle(), "rocksdb.num-blob-files") == 0) return;
+    BlobFiles blobs = BlobFiles.of(database, family.handle());
+    long step = blobs.dueBytes(folder.toFile().getUsableSpace());
+    if (step == 0) return;
+    try {
+      database.setOptions(family.handle(), blobs.collecting(step));
+      database.compactRange(family.handle(), null, null, options);
+    } finally {
+      database.setOptions(family.handle(), BlobFiles.notCollecting());
+    }
+    if (!BlobFiles.of(database, family.handle()).isMostlyGarbage())
+      rewrittenBytes += step + blobs.tableBytes();
   }
 
   /** Cancels a compaction that is under way. */

@@ -133,6 +133,10 @@ final class RecordLayout {
     return stored;
   }
 
+  static byte[] firstAfterUserKeys() {
+    return new byte[] {USER + 1};
+  }
+
   static byte[] marker(String name) {
     byte[] text = name.getBytes(StandardCharsets.UTF_8);
     return behind(MARKERS, text.length).put(text).array();

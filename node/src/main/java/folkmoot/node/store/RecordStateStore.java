@@ -50,6 +50,9 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
   /** Writes a batch, all of it or, if this throws, nothing. */
   abstract void write(Progress next, Map<ByteBuffer, Optional<byte[]>> changed);
 
+  /** The next batch has many new keys, and more such batches will probably follow. */
+  void expectLoad() {}
+
   /** The content from a key on. */
   abstract RecordCursor from(byte[] key);
 
@@ -157,6 +160,7 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
       deduplicator.save(written);
       history.save(written);
       next = new Progress(end, written.keys());
+      if (written.hasLoad()) expectLoad();
       write(next, written.changed());
     } catch (RuntimeException failed) {
       // Nothing was applied, and whoever tries again must not be told that it was.

@@ -54,6 +54,12 @@ final class RocksStateStore extends RecordStateStore {
   /** The batches in the buffer have deleted this. */
   private Garbage.Amount unwritten = Garbage.Amount.NONE;
 
+  /** The buffer goes to {@link SortedFiles}. */
+  private boolean isLoading;
+
+  /** The buffer may be large. */
+  private boolean collects;
+
   private RocksFamily own;
   private ColumnFamilyHandle family;
   private Optional<RocksStaging> staging = Optional.empty();
@@ -94,11 +100,24 @@ final class RocksStateStore extends RecordStateStore {
   }
 
   @Override
+  void expectLoad() {
+    isLoading = true;
+    collects = collects || stores.sortedFiles().tryAcquire();
+  }
+
+  private void clearBuffer() {
+    buffer.clear();
+    if (collects) stores.sortedFiles().release();
+    collects = false;
+    isLoading = false;
+  }
+
+  @Override
   void write(Progress next, Map<ByteBuffer, Optional<byte[]>> changed) {
     changed.put(ByteBuffer.wrap(RecordLayout.PROGRESS_KEY), Optional.of(next.encoded()));
     try {
       Garbage.Amount deleted = deletedBy(changed);
-      if (!buffer.offer(changed)) writeThrough(changed);
+      if (!buffer.offer(changed, collects)) writeThrough(changed);
       unwritten = unwritten.plus(deleted);
       if (buffer.records().isEmpty()) countGarbage();
     } catch (RocksDBException failed) {
@@ -135,9 +154,13 @@ final class RocksStateStore extends RecordStateStore {
   @Override
   public void afterApply() {
     checkOpen();
+    if ((!collects && buffer.isTooLargeToKeep(stores.bufferShare())) || unwritten.isNotable())
+      tryToWriteBuffer();
+  }
+
+  private void tryToWriteBuffer() {
     try {
-      if (buffer.isTooLargeToKeep(stores.bufferShare()) || unwritten.isNotable())
-        writeThrough(new LinkedHashMap<>());
+      writeThrough(new LinkedHashMap<>());
     } catch (RocksDBException failed) {
       StoreFailedException why =
           RocksFailure.of("cannot write through entry " + appliedIndex(), failed);
@@ -147,14 +170,23 @@ final class RocksStateStore extends RecordStateStore {
 
   /** Writes the buffer and a further batch at once. If that fails, the buffer stays as it was. */
   private void writeThrough(Map<ByteBuffer, Optional<byte[]>> changed) throws RocksDBException {
+    if (isLoading && buffer.fillsFile(changed)) {
+      stores.sortedFiles().ingest(family, buffer.sortedWith(changed));
+      empty.clear();
+    } else {
+      writeToMemtable(changed);
+    }
+    clearBuffer();
+    countGarbage();
+  }
+
+  private void writeToMemtable(Map<ByteBuffer, Optional<byte[]>> changed) throws RocksDBException {
     try (WriteBatch batch = new WriteBatch()) {
       for (var record : buffer.records().entrySet())
         if (changed.isEmpty() || !changed.containsKey(record.getKey())) add(record, batch);
       for (var record : changed.entrySet()) add(record, batch);
       database.write(unlogged, batch);
     }
-    buffer.clear();
-    countGarbage();
   }
 
   private void add(Map.Entry<ByteBuffer, Optional<byte[]>> record, WriteBatch batch)
@@ -207,8 +239,23 @@ final class RocksStateStore extends RecordStateStore {
   }
 
   @Override
+  public boolean mayHaveAny(byte[] first, byte[] last) {
+    if (buffer.hasUserKeyFrom(first)) return true;
+    try (RecordCursor stored =
+        new RocksCursor(database.newIterator(family, scanning), first, false)) {
+      return stored.next() && Arrays.compareUnsigned(stored.key(), last) <= 0;
+    }
+  }
+
+  /** Each cursor sorts the buffer, which must be small for that. */
+  private RocksIterator newIterator(ReadOptions options) {
+    if (collects && !buffer.records().isEmpty()) tryToWriteBuffer();
+    return database.newIterator(family, options);
+  }
+
+  @Override
   RecordCursor from(byte[] key) {
-    RocksIterator records = database.newIterator(family, scanning);
+    RocksIterator records = newIterator(scanning);
     RocksCursor stored = new RocksCursor(records, empty.skip(key), false);
     if (hasManyTombstones()) rememberGap(key, records, AFTER_ALL);
     return buffer.over(stored, key);
@@ -223,7 +270,7 @@ final class RocksStateStore extends RecordStateStore {
     if (!hasManyTombstones()) return from(lower);
     Slice bound = new Slice(upper);
     ReadOptions bounded = new ReadOptions(scanning).setIterateUpperBound(bound);
-    RocksIterator records = database.newIterator(family, bounded);
+    RocksIterator records = newIterator(bounded);
     RocksCursor stored = new RocksCursor(records, empty.skip(lower), false).closing(bounded, bound);
     rememberGap(lower, records, upper);
     return buffer.over(stored, lower);
@@ -236,7 +283,7 @@ final class RocksStateStore extends RecordStateStore {
   @Override
   RecordCursor downFrom(byte[] key) {
     return buffer.over(
-        new RocksCursor(database.newIterator(family, scanning), key, true),
+        new RocksCursor(newIterator(scanning), key, true),
         key,
         (one, other) -> Arrays.compareUnsigned(other, one));
   }
@@ -361,7 +408,7 @@ final class RocksStateStore extends RecordStateStore {
       use(next);
       former.leave();
       known.clear();
-      buffer.clear();
+      clearBuffer();
       empty.clear();
       unwritten = Garbage.Amount.NONE;
       flushStartedAt = 0;
@@ -396,6 +443,7 @@ final class RocksStateStore extends RecordStateStore {
   @Override
   void release() {
     abandonStaging();
+    clearBuffer();
     letGo();
     stores.giveBack(group);
   }

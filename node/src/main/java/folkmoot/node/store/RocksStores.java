@@ -2,6 +2,7 @@ package folkmoot.node.store;
 
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.store.StateRules;
+import folkmoot.protocol.watch.HistoryBounds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +35,7 @@ import org.rocksdb.Options;
 import org.rocksdb.Priority;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.SstPartitionerFixedPrefixFactory;
 import org.rocksdb.WriteOptions;
 
 /**
@@ -67,6 +69,7 @@ public final class RocksStores implements AutoCloseable {
   private final RocksDB database;
   private final RocksFamilies families;
   private final Reclaimer reclaimer;
+  private final SortedFiles sortedFiles;
   private final Deque<AutoCloseable> owned;
   private final StateDirectory folder;
   private final ExistingKeyCache.Table existingKeys;
@@ -84,6 +87,7 @@ public final class RocksStores implements AutoCloseable {
       RocksDB database,
       RocksFamilies families,
       Reclaimer reclaimer,
+      SortedFiles sortedFiles,
       Deque<AutoCloseable> owned,
       StateDirectory folder,
       RandomGenerator secrets) {
@@ -91,6 +95,7 @@ public final class RocksStores implements AutoCloseable {
     this.database = database;
     this.families = families;
     this.reclaimer = reclaimer;
+    this.sortedFiles = sortedFiles;
     this.owned = owned;
     this.folder = folder;
   }
@@ -120,8 +125,10 @@ public final class RocksStores implements AutoCloseable {
           new RocksFamilies(database, familyOptions, writing, waiting, handles);
       owned.push(families::close);
       Reclaimer reclaimer = own(owned, Reclaimer.start(database, folder, families::all));
+      SortedFiles sortedFiles =
+          new SortedFiles(database, own(owned, new Options(options, familyOptions)), folder);
       return new RocksStores(
-          database, families, reclaimer, owned, new StateDirectory(folder), secrets);
+          database, families, reclaimer, sortedFiles, owned, new StateDirectory(folder), secrets);
     } catch (RocksDBException failed) {
       release(owned);
       throw RocksFailure.of("cannot open the stores in " + folder, failed);
@@ -224,6 +231,10 @@ public final class RocksStores implements AutoCloseable {
 
   private synchronized List<Path> liveTables() {
     return closed ? List.of() : TableFiles.of(database);
+  }
+
+  SortedFiles sortedFiles() {
+    return sortedFiles;
   }
 
   Reclaimer reclaimer() {
@@ -363,6 +374,14 @@ public final class RocksStores implements AutoCloseable {
             // have no filter, because it would take its memory even while they are empty.
             .setArenaBlockSize(ARENA_BLOCK_BYTES)
             .setCompressionType(CompressionType.LZ4_COMPRESSION)
+
+            // Compactions move only the keys of large values.
+            .setEnableBlobFiles(true)
+            .setMinBlobSize(HistoryBounds.LARGE_VALUE_BYTES)
+            .setBlobFileSize(BlobFiles.MOST_FILE_BYTES)
+            .setBlobCompressionType(CompressionType.LZ4_COMPRESSION)
+            // They end a file with each kind of records, see SortedFiles.
+            .setSstPartitionerFactory(own(owned, new SstPartitionerFixedPrefixFactory(1)))
             .setForceConsistencyChecks(true)
             .setLevelCompactionDynamicLevelBytes(true));
   }

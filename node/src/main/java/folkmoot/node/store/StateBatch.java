@@ -16,10 +16,14 @@ import folkmoot.protocol.watch.HistoryBounds;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.Function;
 
 /**
@@ -41,6 +45,11 @@ final class StateBatch {
      * null if there is no such record. Good until the next call; spares reading a large value.
      */
     byte[] head(byte[] key);
+
+    /** Returns false if it is certain that no key of a user is one of these, or between them. */
+    default boolean mayHaveAny(byte[] first, byte[] last) {
+      return true;
+    }
   }
 
   private static final byte[] NOTHING = new byte[0];
@@ -58,6 +67,7 @@ final class StateBatch {
   private long logTime;
   private boolean mayHaveExpired;
   private long earliestPut = RecordLayout.NEVER;
+  private boolean hasLoad;
   private long keys;
   private long versionBase;
 
@@ -110,6 +120,11 @@ final class StateBatch {
     return changed;
   }
 
+  /** Returns true if the batch has a {@link StoreCommand.Load}. */
+  boolean hasLoad() {
+    return hasLoad;
+  }
+
   /** Adds a change of keys. */
   Outcome add(StoreCommand.Change change, long index) {
     if (change instanceof StoreCommand.Put put) {
@@ -126,6 +141,7 @@ final class StateBatch {
       all.updates().forEach((key, value) -> put(key, value, index));
       return Outcome.done(index, all.updates().size());
     }
+    if (change instanceof StoreCommand.Load load) return load(load.keys().updates(), index);
     if (change instanceof StoreCommand.When when) return add(when, index);
     if (change instanceof StoreCommand.After after) return add(after, index);
     if (change instanceof StoreCommand.Increment add) return add(add, index);
@@ -133,6 +149,25 @@ final class StateBatch {
     if (change instanceof StoreCommand.Rebase rebase) return add(rebase, index);
     return new TransactionRun(rules, this, index)
         .run(((StoreCommand.Transact) change).transaction());
+  }
+
+  /** One search of the store mostly shows that all keys are new. */
+  private Outcome load(SortedMap<String, byte[]> updates, long index) {
+    history.clear(this);
+    hasLoad = true;
+    if (updates.isEmpty()) return Outcome.done(index, 0);
+    List<byte[]> storedKeys = updates.keySet().stream().map(RecordLayout::userKey).toList();
+    boolean mayExist =
+        before.mayHaveAny(
+            Collections.min(storedKeys, Arrays::compareUnsigned),
+            Collections.max(storedKeys, Arrays::compareUnsigned));
+    Iterator<byte[]> values = updates.values().iterator();
+    for (byte[] stored : storedKeys) {
+      boolean exists = (mayExist || changed.containsKey(ByteBuffer.wrap(stored))) && has(stored);
+      if (!exists) keys++;
+      set(stored, RecordLayout.value(index, values.next()));
+    }
+    return Outcome.done(index, updates.size());
   }
 
   /** Also if it changes nothing: who is told so has come after it. */

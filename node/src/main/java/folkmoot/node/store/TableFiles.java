@@ -8,7 +8,10 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileReader;
 
-/** Lets any thread check the table files of a RocksDB, without its caches and while it serves. */
+/**
+ * Lets any thread check the table and blob files of a RocksDB, without its caches and while it
+ * serves.
+ */
 @FunctionalInterface
 public interface TableFiles {
   /** Returns the files that the database uses now; none if it is closed. */
@@ -16,6 +19,8 @@ public interface TableFiles {
 
   /** Checks all blocks of a file. A file that a compaction has removed meanwhile has no damage. */
   default Optional<String> damage(Path file) {
+    if (file.toString().endsWith(".blob"))
+      return BlobChecksums.damage(file).filter(found -> live().contains(file));
     try (Options options = new Options();
         SstFileReader reader = new SstFileReader(options)) {
       reader.open(file.toString());
@@ -30,8 +35,13 @@ public interface TableFiles {
 
   /** The caller keeps the database open meanwhile. */
   static List<Path> of(RocksDB database) {
-    return database.getLiveFilesMetaData().stream()
-        .map(table -> Path.of(table.path(), table.fileName()))
-        .toList();
+    try {
+      return database.getLiveFiles(false).files.stream()
+          .filter(name -> name.endsWith(".sst") || name.endsWith(".blob"))
+          .map(name -> Path.of(database.getName(), name))
+          .toList();
+    } catch (RocksDBException failed) {
+      throw RocksFailure.of("cannot list the files of " + database.getName(), failed);
+    }
   }
 }

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -25,17 +26,21 @@ final class WriteBuffer {
 
   private final Map<ByteBuffer, Optional<byte[]>> records = new LinkedHashMap<>();
   private long bytes;
+  private byte[] lastUserKey = RecordLayout.FIRST_USER_KEY;
 
   /** Takes a batch, and returns false if there is no room for it. An empty value is a deletion. */
-  boolean offer(Map<ByteBuffer, Optional<byte[]>> batch) {
+  boolean offer(Map<ByteBuffer, Optional<byte[]>> batch, boolean isForFile) {
     long after = bytes;
     for (var record : batch.entrySet()) {
       Optional<byte[]> before = records.get(record.getKey());
       after += size(record.getValue());
       after += before == null ? OVERHEAD_BYTES + record.getKey().remaining() : -size(before);
-      if (after > MOST_BYTES) return false;
+      if (after > (isForFile ? SortedFiles.MOST_BYTES : MOST_BYTES)) return false;
     }
     records.putAll(batch);
+    for (ByteBuffer key : batch.keySet())
+      if (RecordLayout.isUserKey(key.array())
+          && Arrays.compareUnsigned(key.array(), lastUserKey) > 0) lastUserKey = key.array();
     bytes = after;
     return true;
   }
@@ -45,6 +50,24 @@ final class WriteBuffer {
    */
   boolean isTooLargeToKeep(int shareBytes) {
     return bytes > Math.min(KEPT_BYTES, shareBytes);
+  }
+
+  /** Returns true if it and a further batch are worth a file of their own. */
+  boolean fillsFile(Map<ByteBuffer, Optional<byte[]>> batch) {
+    return bytes + batch.values().stream().mapToLong(value -> OVERHEAD_BYTES + size(value)).sum()
+        >= SortedFiles.LEAST_BYTES;
+  }
+
+  /** Returns its records and those of a later batch, in the order of their keys. */
+  SortedMap<byte[], Optional<byte[]>> sortedWith(Map<ByteBuffer, Optional<byte[]>> batch) {
+    SortedMap<byte[], Optional<byte[]>> sorted = new TreeMap<>(Arrays::compareUnsigned);
+    records.forEach((key, value) -> sorted.put(key.array(), value));
+    batch.forEach((key, value) -> sorted.put(key.array(), value));
+    return sorted;
+  }
+
+  boolean hasUserKeyFrom(byte[] first) {
+    return Arrays.compareUnsigned(lastUserKey, first) >= 0;
   }
 
   private static int size(Optional<byte[]> value) {
@@ -58,6 +81,7 @@ final class WriteBuffer {
 
   void clear() {
     records.clear();
+    lastUserKey = RecordLayout.FIRST_USER_KEY;
     bytes = 0;
   }
 

@@ -1,6 +1,5 @@
 package folkmoot.node.transport;
 
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +10,8 @@ import java.util.List;
  */
 final class FrameBatcher {
   private final int frameBytes;
-  private final ByteArrayOutputStream open = new ByteArrayOutputStream();
+  private final List<ByteBuffer> open = new ArrayList<>();
+  private int openBytes;
   private long lastNumber;
 
   FrameBatcher(int frameBytes) {
@@ -22,7 +22,7 @@ final class FrameBatcher {
   List<byte[]> add(byte[] message) {
     List<byte[]> full = new ArrayList<>();
     if (Payload.WHOLE_HEADER_BYTES + message.length <= frameBytes) {
-      put(Payload.whole(message), full);
+      put(Payload.wholeHeader(message.length), ByteBuffer.wrap(message), full);
     } else {
       cut(message, full);
     }
@@ -30,14 +30,16 @@ final class FrameBatcher {
   }
 
   boolean isEmpty() {
-    return open.size() == 0;
+    return open.isEmpty();
   }
 
   /** Takes the open payload, which may be empty. */
   byte[] take() {
-    byte[] payload = open.toByteArray();
-    open.reset();
-    return payload;
+    ByteBuffer payload = ByteBuffer.allocate(openBytes);
+    open.forEach(payload::put);
+    open.clear();
+    openBytes = 0;
+    return payload.array();
   }
 
   private void cut(byte[] message, List<byte[]> full) {
@@ -48,12 +50,16 @@ final class FrameBatcher {
       int offset = index * partBytes;
       ByteBuffer part =
           ByteBuffer.wrap(message, offset, Math.min(partBytes, message.length - offset));
-      put(Payload.chunk(lastNumber, index, count, part), full);
+      put(Payload.chunkHeader(lastNumber, index, count, part.remaining()), part, full);
     }
   }
 
-  private void put(byte[] item, List<byte[]> full) {
-    if (open.size() + item.length > frameBytes) full.add(take());
-    open.writeBytes(item);
+  /** The bytes are copied only once, when the payload is taken. */
+  private void put(ByteBuffer header, ByteBuffer content, List<byte[]> full) {
+    int bytes = header.remaining() + content.remaining();
+    if (openBytes + bytes > frameBytes) full.add(take());
+    open.add(header);
+    open.add(content);
+    openBytes += bytes;
   }
 }

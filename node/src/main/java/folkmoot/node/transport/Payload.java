@@ -35,24 +35,18 @@ final class Payload {
 
   private Payload() {}
 
-  static byte[] whole(byte[] message) {
-    return ByteBuffer.allocate(WHOLE_HEADER_BYTES + message.length)
-        .put(WHOLE)
-        .putInt(message.length)
-        .put(message)
-        .array();
+  static ByteBuffer wholeHeader(int length) {
+    return ByteBuffer.allocate(WHOLE_HEADER_BYTES).put(WHOLE).putInt(length).flip();
   }
 
-  /** The chunk that bears the remaining bytes of {@code part}. */
-  static byte[] chunk(long number, int index, int count, ByteBuffer part) {
-    return ByteBuffer.allocate(CHUNK_HEADER_BYTES + part.remaining())
+  static ByteBuffer chunkHeader(long number, int index, int count, int length) {
+    return ByteBuffer.allocate(CHUNK_HEADER_BYTES)
         .put(CHUNK)
         .putLong(number)
         .putInt(index)
         .putInt(count)
-        .putInt(part.remaining())
-        .put(part)
-        .array();
+        .putInt(length)
+        .flip();
   }
 
   /**

@@ -163,7 +163,7 @@ final class PeerConnection {
     }
     byte[] message;
     try {
-      message = shared.codec().encode(withHeardStart(send.message()));
+      message = shared.codec().encode(withHeardStart(send.message()), peerLevel);
     } catch (IllegalArgumentException refused) {
       return fail(send.message().channel(), "could not be encoded", refused);
     }

@@ -32,11 +32,12 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Encodes a {@link WireMessage}: a version byte, a byte for the kind, then its fields. {@link
- * AppendEntriesCodec} encodes the two most frequent kinds, which is 1.8 times as fast as CBOR; all
- * others are CBOR.
+ * AppendEntriesCodec} encodes the two most frequent kinds, which is 1.8 times as fast as CBOR, and
+ * {@link ForwardCodec} the next two; all others are CBOR.
  *
  * <p>Nodes of different versions exchange messages during an upgrade. So unknown fields are
  * ignored, and a missing {@code Optional} is empty: a field that is added later must be an {@code
@@ -102,6 +103,11 @@ public final class WireCodec {
    *     field that no bytes can say
    */
   public byte[] encode(WireMessage message) {
+    return encode(message, Release.FIRST_LEVEL);
+  }
+
+  /** The same for a peer of this level, which may read cheaper forms. */
+  byte[] encode(WireMessage message, int peerLevel) {
     try {
       if (message instanceof RaftMessage.AppendEntries append) {
         return AppendEntriesCodec.encode(VERSION, APPEND_ENTRIES, append);
@@ -109,7 +115,11 @@ public final class WireCodec {
       if (message instanceof RaftMessage.AppendEntriesReply reply) {
         return AppendEntriesCodec.encode(VERSION, APPEND_ENTRIES_REPLY, reply);
       }
-      return encodeRare(message);
+      Optional<byte[]> cheaper =
+          peerLevel >= ForwardCodec.LEVEL
+              ? ForwardCodec.encode(VERSION, message)
+              : Optional.empty();
+      return cheaper.isPresent() ? cheaper.get() : encodeRare(message);
     } catch (IOException | RuntimeException broken) {
       throw new IllegalArgumentException(
           "no bytes for a message of " + message.getClass().getName(), broken);
@@ -129,6 +139,7 @@ public final class WireCodec {
       return switch (bytes[1]) {
         case APPEND_ENTRIES -> AppendEntriesCodec.decode(bytes, 2);
         case APPEND_ENTRIES_REPLY -> AppendEntriesCodec.decodeReply(bytes, 2);
+        case ForwardCodec.PUT, ForwardCodec.WRITTEN -> ForwardCodec.decode(bytes);
         default -> decodeRare(bytes);
       };
     } catch (IOException | RuntimeException broken) {

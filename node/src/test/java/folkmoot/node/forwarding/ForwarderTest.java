@@ -171,7 +171,7 @@ class ForwarderTest {
   void anOperationIsForgottenWhenItsTimeIsOver() {
     forward(1, Duration.ofSeconds(2));
     long forwardId = sentRequest().forwardId();
-    TIME.timePasses(Duration.ofMillis(2001));
+    TIME.timePasses(Duration.ofMillis(2101));
     arrive("node-2", new Forwarded.Reply(forwardId, written(1)));
     forward(2, Duration.ZERO);
     forward(3, Duration.ofMillis(-5));
@@ -186,7 +186,7 @@ class ForwarderTest {
     forward(2, Duration.ofSeconds(2));
     forward(3, Duration.ofSeconds(2));
     client.expectMessage(new ClientReply.Overloaded(3, "forwarded_operations", 100));
-    TIME.timePasses(Duration.ofMillis(2001));
+    TIME.timePasses(Duration.ofMillis(2101));
     sentRequest();
     sentRequest();
     forward(4, Duration.ofSeconds(2));
@@ -216,7 +216,7 @@ class ForwarderTest {
             () -> {
               arrive("node-3", request("node-3", 7, 2000));
               engine.receiveMessage();
-              TIME.timePasses(Duration.ofMillis(2001));
+              TIME.timePasses(Duration.ofMillis(2101));
               return null;
             });
   }
@@ -229,7 +229,7 @@ class ForwarderTest {
     sentRequest();
     assertThat(sample("folkmoot_forwarder_in_flight", "in")).isEqualTo(1);
     assertThat(sample("folkmoot_forwarder_in_flight", "out")).isEqualTo(1);
-    TIME.timePasses(Duration.ofMillis(2001));
+    TIME.timePasses(Duration.ofMillis(2101));
     forward(2, Duration.ofSeconds(2));
     sentRequest();
     assertThat(sample("folkmoot_forwarder_unanswered_total", "in")).isEqualTo(1);
@@ -320,7 +320,7 @@ class ForwarderTest {
             new Forwarded.Reply(3, new ClientReply.Overloaded(42, "forwarded_operations", 100)));
     ClientRequest first = engine.receiveMessage();
     assertThat(engine.receiveMessage().timeLeft()).isEqualTo(Duration.ofSeconds(30));
-    TIME.timePasses(Duration.ofMillis(2001));
+    TIME.timePasses(Duration.ofMillis(2101));
     first.replyTo().tell(written(first.requestId()));
     arrive("node-3", request("node-3", 4, 2000));
     arrive("node-3", request("node-3", 5, -1));

@@ -36,11 +36,12 @@ abstract class BothStores {
   final SortedMapStateStore.Medium medium = new SortedMapStateStore.Medium();
   private final List<AutoCloseable> opened = new ArrayList<>();
   StateStore store;
+  RocksStores stores;
   private Supplier<StateStore> again;
 
   final void open(Ground ground) {
     if (ground == Ground.DISK) {
-      RocksStores stores = RocksStores.open(folder, RocksSettings.DEFAULT, new Random(1));
+      stores = RocksStores.open(folder, RocksSettings.DEFAULT, new Random(1));
       opened.add(stores);
       again = () -> stores.store("default", StateRules.paper());
     } else {

@@ -120,7 +120,8 @@ final class RandomLog {
       case 0 -> {
         TreeMap<String, byte[]> updates = new TreeMap<>();
         for (int i = chance.nextInt(6); i > 0; i--) updates.put(key(), value());
-        yield new StoreCommand.PutAll(updates);
+        StoreCommand.PutAll all = new StoreCommand.PutAll(updates);
+        yield index % 4 == 0 ? new StoreCommand.Load(all) : all;
       }
       case 1, 2, 3 -> new StoreCommand.Delete(key());
       default -> new StoreCommand.Put(key(), value());

@@ -41,7 +41,7 @@ class ReclaimerTest {
 
   private long dataBytes() {
     return Stream.of(folder.toFile().listFiles())
-        .filter(file -> file.getName().endsWith(".sst") || file.getName().endsWith(".log"))
+        .filter(file -> file.getName().matches(".*[.](sst|blob|log)"))
         .mapToLong(File::length)
         .sum();
   }
@@ -66,6 +66,40 @@ class ReclaimerTest {
       assertThat(dataBytes()).isLessThan(ALL / 5);
       assertThat(store.get("key-0").orElseThrow().value()).isEqualTo(value(0));
     }
+  }
+
+  /** Each file keeps one value, so RocksDB would delete none of them. */
+  @Test
+  void replacedLargeValues() {
+    try (RocksStores stores = RocksStores.open(folder, RocksSettings.DEFAULT, new Random(1));
+        StateStore store = stores.store("group", StateRules.paper())) {
+      apply(store, new StoreCommand.KeepHistory(new HistoryBounds(1, 1).withReferences()));
+      for (int file = 0; file < 4; file++) {
+        apply(store, new StoreCommand.Put("cold-" + file, value(file)));
+        for (int i = 0; i < VALUES; i++) apply(store, new StoreCommand.Put("hot-" + i, value(i)));
+        store.flush();
+      }
+      // RocksDB learns of the garbage in a compaction, which it starts at the fourth file.
+      long deadline = System.nanoTime() + 60_000_000_000L;
+      while (dataBytes() >= 3 * ALL / 2 && System.nanoTime() - deadline < 0)
+        stores.reclaimer().reclaimNow();
+      assertThat(dataBytes()).isLessThan(3 * ALL / 2);
+      for (int file = 0; file < 4; file++)
+        assertThat(store.get("cold-" + file).orElseThrow().value()).isEqualTo(value(file));
+    }
+  }
+
+  @Test
+  void blobFilesAreRewrittenOnlyIfThatFreesMuchAndFits() {
+    long mib = 1 << 20;
+    assertThat(new BlobFiles(100, 900 * mib, 200 * mib, mib).dueBytes(1L << 40)).isZero();
+    assertThat(new BlobFiles(100, 900 * mib, 400 * mib, mib).dueBytes(1L << 40))
+        .isEqualTo(128 * mib);
+    assertThat(new BlobFiles(100, 900 * mib, 400 * mib, 0).dueBytes(100 * mib)).isEqualTo(50 * mib);
+    assertThat(new BlobFiles(100, 900 * mib, 400 * mib, 0).dueBytes(10 * mib)).isZero();
+    assertThat(new BlobFiles(100, 2 * mib, 0, mib).dueBytes(1L << 40))
+        .as("many small files")
+        .isEqualTo(2 * mib);
   }
 
   @Test

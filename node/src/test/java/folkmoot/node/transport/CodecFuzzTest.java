@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import folkmoot.crdt.bucket.Bucket;
 import folkmoot.crdt.update.ReplicatedType;
 import folkmoot.protocol.ByteWriter;
+import folkmoot.protocol.Release;
 import folkmoot.protocol.backup.ExportPage;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.pbft.LogRecordCodec;
@@ -41,13 +42,14 @@ class CodecFuzzTest {
       List.of(
           new Codec(
               bytes -> WIRE.decode(bytes).channel(),
-              () -> WireSamples.all().stream().map(WIRE::encode)),
+              () -> WireSamples.all().stream().map(sample -> WIRE.encode(sample, Release.LEVEL))),
           new Codec(
               CodecFuzzTest::frame,
               () ->
                   Stream.of(
                       FRAMES.toBinary(new Frame(WireSamples.N1, "a:1", 1, "c", new byte[9])))),
-          new Codec(Payload::read, () -> Stream.of(Payload.chunk(1, 0, 2, ByteBuffer.allocate(3)))),
+          new Codec(
+              Payload::read, () -> Stream.of(Payloads.chunk(1, 0, 2, ByteBuffer.allocate(3)))),
           // The fuzzer finds the short binary forms of the others without seeds.
           new Codec(StoreCommandCodec::decode, Stream::empty),
           new Codec(bytes -> HistoryPage.decode(new Position(1, 0), bytes), Stream::empty),

@@ -128,7 +128,7 @@ class LinkFaultsTest {
 
   private static Frame hello(String from) {
     byte[] message = CODEC.encode(WireSamples.hello(false));
-    return new Frame(new Voter("x", "y"), from, 1, "", Payload.whole(message));
+    return new Frame(new Voter("x", "y"), from, 1, "", Payloads.whole(message));
   }
 
   @Test

@@ -335,7 +335,7 @@ class LinkTest {
   void whatCannotBeReadIsCountedAndTheRestIsHeard() {
     Frame good = say(node1, WireSamples.timeoutNow(1)).get(0);
     arrive(withPayload(good, new byte[] {9, 9, 9}));
-    arrive(withPayload(good, Payload.whole(new byte[] {1, 99, 0})));
+    arrive(withPayload(good, Payloads.whole(new byte[] {1, 99, 0})));
     arrive(good);
     assertThat(heard(raft)).containsExactly(WireSamples.timeoutNow(1));
     assertThat(failures()).isEqualTo(2);

@@ -53,7 +53,7 @@ class ReassemblyTest {
       reassembly.reset();
       messages.clear();
       for (int i = 0; i < frames.size(); i++) if (i != lost) arrive(frames.get(i));
-      arrive(Payload.whole(new byte[1]));
+      arrive(Payloads.whole(new byte[1]));
       byte[] left = lost < ofFirst ? second : first;
       assertThat(messages).hasSize(2);
       assertThat(messages.get(0)).isEqualTo(left);
@@ -145,7 +145,7 @@ class ReassemblyTest {
   }
 
   private void arriveChunk(long number, int index, int count) {
-    arrive(Payload.chunk(number, index, count, ByteBuffer.wrap(new byte[5])));
+    arrive(Payloads.chunk(number, index, count, ByteBuffer.wrap(new byte[5])));
   }
 
   private void arrive(byte[] frame) {

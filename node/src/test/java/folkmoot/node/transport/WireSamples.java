@@ -300,6 +300,7 @@ final class WireSamples {
         new Operation.Increment("k", Long.MIN_VALUE, new WriteConcern.Majority()),
         new Operation.Transact(transaction(json), new WriteConcern.All()),
         new Operation.OpenSession(new WriteConcern.Majority()),
+        new Operation.Load(new TreeMap<>(Map.of("k", json)), new WriteConcern.Majority()),
         new Operation.Checkpoint(-1, new WriteConcern.Majority()),
         new Operation.Rebase(1_798_000_000_000_000L, new WriteConcern.Majority()),
         merge(new Update.Increment(Long.MAX_VALUE), new Breadth.Local()),

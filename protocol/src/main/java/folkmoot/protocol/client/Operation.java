@@ -30,6 +30,7 @@ import java.util.TreeMap;
   @JsonSubTypes.Type(value = Operation.Increment.class, name = "increment"),
   @JsonSubTypes.Type(value = Operation.Transact.class, name = "transact"),
   @JsonSubTypes.Type(value = Operation.Checkpoint.class, name = "checkpoint"),
+  @JsonSubTypes.Type(value = Operation.Load.class, name = "load"),
   @JsonSubTypes.Type(value = Operation.Rebase.class, name = "rebase"),
   @JsonSubTypes.Type(value = Operation.OpenSession.class, name = "open-session"),
   @JsonSubTypes.Type(value = Operation.Merge.class, name = "merge"),
@@ -160,6 +161,18 @@ public sealed interface Operation {
     @Override
     public PutAll awaiting(WriteConcern other) {
       return new PutAll(updates, other);
+    }
+  }
+
+  /** Sets several keys of a Raft group, and ends its watches. It needs format level 12. */
+  record Load(SortedMap<String, byte[]> updates, WriteConcern concern) implements Write {
+    public Load {
+      updates = Collections.unmodifiableSortedMap(new TreeMap<>(updates));
+    }
+
+    @Override
+    public Load awaiting(WriteConcern other) {
+      return new Load(updates, other);
     }
   }
 

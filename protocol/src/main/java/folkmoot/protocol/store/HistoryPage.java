@@ -13,11 +13,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * Several changes that follow each other, as bytes. Of each: by how much the index of its entry is
  * higher than that of the one before it, the kind in a byte, the key and, of a put, the value, each
  * with its length; the numbers are of variable length. Where the first is stands beside the page.
+ *
+ * <p>A stored page may end before the bytes of its last value. It then refers to the value that the
+ * key has.
  */
 public final class HistoryPage {
   private static final int MOST_BYTES_OF_NUMBERS = 9 + 1 + 5 + 5;
@@ -96,6 +100,29 @@ public final class HistoryPage {
     return Arrays.copyOf(bytes.array(), bytes.position());
   }
 
+  /** Returns the page without the bytes of its last value, which has this length. */
+  public byte[] encodedWithReference(int valueBytes) {
+    return Arrays.copyOf(bytes.array(), bytes.position() - valueBytes);
+  }
+
+  /** Returns the UTF-8 bytes of the key to whose value a stored page refers, if it does. */
+  public static Optional<byte[]> reference(byte[] stored) {
+    ByteBuffer from = ByteBuffer.wrap(stored);
+    while (from.hasRemaining()) {
+      VarInt.get(from);
+      boolean isPut = from.get() == Kind.PUT.ordinal();
+      int keyAt = from.position();
+      skip(from);
+      if (isPut && skip(from) > 0) return Optional.of(block(from.position(keyAt)));
+    }
+    return Optional.empty();
+  }
+
+  /** Returns a page that has the value to which the stored one refers. */
+  public static byte[] withValue(byte[] stored, byte[] value) {
+    return ByteBuffer.allocate(stored.length + value.length).put(stored).put(value).array();
+  }
+
   /**
    * The changes of a page.
    *
@@ -132,10 +159,11 @@ public final class HistoryPage {
     return new Extent(events, size(), last);
   }
 
-  /** The extent of the page that these bytes are of. */
+  /** Returns the extent of a stored page. A value to which it refers counts. */
   public static Extent extent(Position first, byte[] encoded) {
     ByteBuffer from = ByteBuffer.wrap(encoded);
     int events = 0;
+    int referred = 0;
     long index = first.index();
     int count = first.count() - 1;
     while (from.hasRemaining()) {
@@ -144,15 +172,18 @@ public final class HistoryPage {
       count = further == 0 ? count + 1 : 1;
       boolean isPut = from.get() == Kind.PUT.ordinal();
       skip(from);
-      if (isPut) skip(from);
+      if (isPut) referred = skip(from);
       events++;
     }
-    return new Extent(events, encoded.length, new Position(index, count));
+    return new Extent(events, encoded.length + referred, new Position(index, count));
   }
 
-  private static void skip(ByteBuffer from) {
+  /** Goes past a key or a value. Returns its length if the page ends before it, and else 0. */
+  private static int skip(ByteBuffer from) {
     int length = VarInt.getInt(from);
+    if (!from.hasRemaining()) return length;
     from.position(from.position() + length);
+    return 0;
   }
 
   private static ChangeEvent read(Position position, ByteBuffer from) {

@@ -49,6 +49,15 @@ public sealed interface StoreCommand {
   }
 
   /**
+   * Sets several keys at once, and empties the history instead of adding to it. A store may write
+   * them as a sorted file.
+   */
+  record Load(PutAll keys) implements Change {
+    /** The format level that this command needs. */
+    public static final int LEVEL = 12;
+  }
+
+  /**
    * A change that is made only if its key is so when it comes to be applied. A key that is to be
    * removed and is not there is just that, whatever the condition (RFC 9110 §13.2.1).
    */

@@ -47,6 +47,8 @@ public final class StoreCommandCodec {
   private static final byte CONFIGURE = 16;
   private static final byte REBASE = 17;
   private static final byte CHECKPOINT = 18;
+  private static final byte LOAD = 19;
+  private static final byte KEEP_REFERRING_HISTORY = 20;
 
   private static final int HAS_TURN = 1;
   private static final int HAS_KEY = 2;
@@ -81,6 +83,7 @@ public final class StoreCommandCodec {
         size += 8 + utf8Length(update.getKey()) + update.getValue().length;
       return size;
     }
+    if (command instanceof StoreCommand.Load load) return size(load.keys());
     if (command instanceof StoreCommand.Once once)
       return 2
           + once.turn().map(StoreCommandCodec::size).orElse(0)
@@ -141,11 +144,9 @@ public final class StoreCommandCodec {
     } else if (command instanceof StoreCommand.Delete delete) {
       block(into.put(DELETE), utf8(delete.key()));
     } else if (command instanceof StoreCommand.PutAll all) {
-      into.put(PUT_ALL).putInt(all.updates().size());
-      for (Map.Entry<String, byte[]> update : all.updates().entrySet()) {
-        block(into, utf8(update.getKey()));
-        block(into, update.getValue());
-      }
+      writeAll(all, into.put(PUT_ALL));
+    } else if (command instanceof StoreCommand.Load load) {
+      writeAll(load.keys(), into.put(LOAD));
     } else if (command instanceof StoreCommand.Once once) {
       writeOnce(once, into.put(ONCE));
     } else if (command instanceof StoreCommand.OpenSession open) {
@@ -173,7 +174,8 @@ public final class StoreCommandCodec {
     } else if (command instanceof StoreCommand.Transact all) {
       TransactionCodec.write(all.transaction(), into.put(TRANSACT));
     } else if (command instanceof StoreCommand.KeepHistory keep) {
-      VarInt.put(into.put(KEEP_HISTORY), keep.bounds().events());
+      into.put(keep.bounds().refers() ? KEEP_REFERRING_HISTORY : KEEP_HISTORY);
+      VarInt.put(into, keep.bounds().events());
       VarInt.put(into, keep.bounds().bytes());
     } else if (command instanceof StoreCommand.Configure configure) {
       block(into.put(CONFIGURE), configure.configuration());
@@ -191,6 +193,14 @@ public final class StoreCommandCodec {
     for (StoreCommand.ClusterMember member : members) {
       block(into, utf8(member.address()));
       into.putLong(member.uid());
+    }
+  }
+
+  private static void writeAll(StoreCommand.PutAll all, ByteBuffer into) {
+    into.putInt(all.updates().size());
+    for (Map.Entry<String, byte[]> update : all.updates().entrySet()) {
+      block(into, utf8(update.getKey()));
+      block(into, update.getValue());
     }
   }
 
@@ -258,8 +268,10 @@ public final class StoreCommandCodec {
       case OPEN_OWNED_SESSION ->
           new StoreCommand.OpenSession(readKeeping(from), Optional.of(text(from)));
       case END_BATCH -> new StoreCommand.EndBatch(from.getLong(), readDigest(from));
-      case KEEP_HISTORY ->
-          new StoreCommand.KeepHistory(new HistoryBounds(VarInt.get(from), VarInt.get(from)));
+      case KEEP_HISTORY, KEEP_REFERRING_HISTORY ->
+          new StoreCommand.KeepHistory(
+              new HistoryBounds(
+                  VarInt.get(from), VarInt.get(from), kind == KEEP_REFERRING_HISTORY));
       case CONFIGURE -> new StoreCommand.Configure(block(from));
       default -> readChange(kind, from);
     };
@@ -284,6 +296,7 @@ public final class StoreCommandCodec {
       case PUT -> new StoreCommand.Put(text(from), block(from));
       case DELETE -> new StoreCommand.Delete(text(from));
       case PUT_ALL -> readAll(from);
+      case LOAD -> new StoreCommand.Load(readAll(from));
       case PUT_FOR -> new StoreCommand.PutFor(text(from), block(from), VarInt.get(from));
       case WHEN ->
           new StoreCommand.When(PreconditionCodec.read(from), readSingle(from.get(), from));

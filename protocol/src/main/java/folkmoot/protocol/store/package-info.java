@@ -13,6 +13,7 @@
  *     <td>the leader, for a write of a client</td><td>change data</td></tr>
  * <tr><td>OpenSession</td><td>the leader, for a gateway</td>
  *     <td>remember the results of the gateway's writes</td></tr>
+ * <tr><td>Load</td><td>a restore</td><td>set many keys, without a history of that</td></tr>
  * <tr><td>Rebase</td><td>a recovery, a restore</td><td>give all keys new versions</td></tr>
  * <tr><td>KeepHistory</td><td>the leader</td><td>set the size of the watch history</td></tr>
  * <tr><td>Configure</td><td>the leader</td><td>keep the voters of the group</td></tr>

@@ -8,8 +8,15 @@ import java.util.Locale;
  *
  * @param events how many changes
  * @param bytes of their keys and values, about
+ * @param refers whether the history refers to a large value that its key still has
  */
-public record HistoryBounds(long events, long bytes) {
+public record HistoryBounds(long events, long bytes, boolean refers) {
+  /** The format level that references need. */
+  public static final int REFERENCES_LEVEL = 12;
+
+  /** A value of this size is large. */
+  public static final int LARGE_VALUE_BYTES = 16 << 10;
+
   /** What holds until a leader says otherwise. */
   public static final HistoryBounds DEFAULT = new HistoryBounds(50_000, 16L << 20);
 
@@ -17,5 +24,14 @@ public record HistoryBounds(long events, long bytes) {
     if (events < 1 || bytes < 1)
       throw new IllegalArgumentException(
           String.format(Locale.ROOT, "a history of %d changes and %d bytes", events, bytes));
+  }
+
+  /** Creates the bounds of a history that has a copy of every value. */
+  public HistoryBounds(long events, long bytes) {
+    this(events, bytes, false);
+  }
+
+  public HistoryBounds withReferences() {
+    return new HistoryBounds(events, bytes, true);
   }
 }

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
@@ -171,6 +172,7 @@ class StoreCommandCodecTest {
     if (command instanceof StoreCommand.After after) {
       return "after %s: %s".formatted(after.seen(), said(after.change()));
     }
+    if (command instanceof StoreCommand.Load load) return "load " + said(load.keys());
     if (command instanceof StoreCommand.PutAll all) {
       StringBuilder said = new StringBuilder("put all");
       all.updates()
@@ -229,6 +231,8 @@ class StoreCommandCodecTest {
     "end,     01 0e 0000000000000003 000102030405060708090a0b0c0d0e0f"
         + " 101112131415161718191a1b1c1d1e1f",
     "history, 01 0d d08603 80808008",
+    "referring, 01 14 d08603 80808008",
+    "load, 01 13 00000001 00000001 61 00000001 31",
     "rebase, 01 11 00000000000003e8",
     "when,    01 07 0d 02 07 ac02 02 00000001 6b",
     "for,     01 0a 00000001 6b 00000001 31 8008",
@@ -279,6 +283,10 @@ class StoreCommandCodecTest {
                       List.of(new Step.Put("k", new byte[] {0x31}), new Step.Delete("k")),
                       List.of(new Step.Get("k")),
                       300));
+          case "referring" -> new StoreCommand.KeepHistory(HistoryBounds.DEFAULT.withReferences());
+          case "load" ->
+              new StoreCommand.Load(
+                  new StoreCommand.PutAll(new TreeMap<>(Map.of("a", new byte[] {0x31}))));
           case "rebase" -> new StoreCommand.Rebase(1000);
           case "history" -> new StoreCommand.KeepHistory(HistoryBounds.DEFAULT);
           case "open" -> new StoreCommand.OpenSession(new Keeping(1024, 600_000));

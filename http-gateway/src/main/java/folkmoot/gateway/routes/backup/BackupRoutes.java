@@ -12,6 +12,7 @@ import folkmoot.gateway.routes.common.ServiceQuery;
 import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.store.StoreCommand;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -72,11 +73,12 @@ public final class BackupRoutes {
   public CompletionStage<HttpResponse> load(RequestInfo request, Body body) throws BadRequest {
     if (!request.method().equals("POST")) throw BadRequest.method(Route.IMPORT.methods());
     ServiceQuery query = new ServiceQuery(request.target().parameters());
-    query.allow("partition", "versions");
+    query.allow("partition", "versions", "mode");
     request.conditions().requireNone();
     byte[] lines = body.bytes(ImportRoute.MAX_BODY_BYTES, "Import");
     Duration timeout = query.timeout(shared.settings().waits());
     if (query.text("versions").isPresent()) return renewVersions(request, query, lines);
+    if (query.text("mode").isPresent()) return loadInBulk(request, query, lines, timeout);
     return gate.pass(
         request,
         name(request).equals(Keyspace.SERVICES),
@@ -85,16 +87,33 @@ public final class BackupRoutes {
             withKeyspace(
                 request,
                 keyspace ->
-                    new ImportRoute(PartitionRequest.of(shared, request, keyspace)).serve(lines)));
+                    new ImportRoute(PartitionRequest.of(shared, request, keyspace))
+                        .serve(lines, false)));
+  }
+
+  private CompletionStage<HttpResponse> loadInBulk(
+      RequestInfo request, ServiceQuery query, byte[] lines, Duration timeout) throws BadRequest {
+    if (!query.text("mode").orElseThrow().equals("bulk"))
+      throw BadRequest.bad("The parameter mode must be bulk", "invalid_parameter");
+    return withKeyspace(
+        request,
+        keyspace -> {
+          ImportRoute route = new ImportRoute(PartitionRequest.of(shared, request, keyspace));
+          if (!route.offersBulk())
+            throw BadRequest.bad("mode=bulk needs a Raft keyspace of keys", "not_offered");
+          return gate.require(
+              StoreCommand.Load.LEVEL, request, timeout, passed -> route.serve(lines, true));
+        });
   }
 
   private CompletionStage<HttpResponse> renewVersions(
       RequestInfo request, ServiceQuery query, byte[] lines) throws BadRequest {
     if (!query.text("versions").orElseThrow().equals("new")
         || lines.length > 0
+        || query.text("mode").isPresent()
         || name(request).equals(Keyspace.SERVICES))
       throw BadRequest.bad(
-          "The parameter versions must be new, and needs an empty body and a keyspace of users",
+          "The parameter versions must be new, and needs an empty body, no mode, and a keyspace of users",
           "invalid_parameter");
     return withKeyspace(
         request,

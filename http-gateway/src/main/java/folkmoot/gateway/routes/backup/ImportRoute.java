@@ -22,6 +22,7 @@ import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.data.VersionRule;
+import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.saga.SagaCodec;
@@ -51,7 +52,21 @@ public record ImportRoute(PartitionRequest request) {
   private static final int MAX_ENTRY_BYTES = (1 << 20) + Keys.MAX_BYTES;
   private static final WriteConcern MAJORITY = new WriteConcern.Majority();
 
-  CompletionStage<HttpResponse> serve(byte[] body) throws BadRequest {
+  /**
+   * Returns true if the records can be loaded as sorted files. Services and streams need their
+   * history.
+   */
+  boolean offersBulk() {
+    return KeyspaceContent.of(request.keyspace().settings()) == KeyspaceContent.KEYS
+        && !request.keyspace().name().equals(Keyspace.SERVICES)
+        && request.shared().behind().keyspaces().types().of(request.keyspace()).orElseThrow()
+            instanceof RaftStrategy;
+  }
+
+  /**
+   * @param isBulk the records may bypass the history of changes
+   */
+  CompletionStage<HttpResponse> serve(byte[] body, boolean isBulk) throws BadRequest {
     requireLog();
     List<BackupRecord> records = records(body);
     long now = System.currentTimeMillis();
@@ -59,7 +74,7 @@ public record ImportRoute(PartitionRequest request) {
     if (records.isEmpty()) return written(0);
     return request.after(
         request.submit(
-            write(records, now),
+            write(records, now, isBulk),
             Idempotency.of(request.info(), "import", "", body),
             request.timeout()),
         answer -> {
@@ -175,11 +190,14 @@ public record ImportRoute(PartitionRequest request) {
    * A batch is cheaper, since it has no result for each key. But PBFT counts its keys as data, so
    * the largest value fits only in a transaction.
    */
-  private static Operation write(List<BackupRecord> records, long now) {
-    if (records.size() > 1 && records.stream().allMatch(record -> record.expiresAt() == 0)) {
+  private static Operation write(List<BackupRecord> records, long now, boolean isBulk) {
+    if ((isBulk || records.size() > 1)
+        && records.stream().allMatch(record -> record.expiresAt() == 0)) {
       SortedMap<String, byte[]> updates = new TreeMap<>();
       records.forEach(record -> updates.put(record.key(), record.value()));
-      return new Operation.PutAll(updates, MAJORITY);
+      return isBulk
+          ? new Operation.Load(updates, MAJORITY)
+          : new Operation.PutAll(updates, MAJORITY);
     }
     List<Step> steps = records.stream().map(record -> step(record, now)).toList();
     return new Operation.Transact(new Transaction(List.of(), steps, List.of(), 0), MAJORITY);

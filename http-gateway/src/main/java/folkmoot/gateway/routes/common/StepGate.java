@@ -1,7 +1,6 @@
 package folkmoot.gateway.routes.common;
 
 import folkmoot.gateway.KeyspaceCache;
-import folkmoot.protocol.Release;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.CatalogReply;
@@ -56,7 +55,7 @@ public record StepGate(KeyspaceCache keyspaces, CatalogAsker catalog, Responses 
   public CompletionStage<HttpResponse> require(
       int level, RequestInfo request, Duration timeout, Continuation<RequestInfo> then)
       throws BadRequest {
-    return level <= keyspaces.catalog().map(Catalog::level).orElse(Release.FIRST_LEVEL)
+    return level <= keyspaces.level()
         ? then.apply(request)
         : passAt(level, request, timeout, raised -> then.apply(request));
   }

@@ -39,6 +39,7 @@ final class RaftCluster extends SimulatedCluster {
   private final GroupInvariants invariants;
   private final Conditions conditions;
   private final boolean isBusy;
+  private final boolean isCrowded;
   private final NodeRules rules;
   private final Optional<Hosting> hosting;
 
@@ -72,6 +73,7 @@ final class RaftCluster extends SimulatedCluster {
     this.conditions = conditions;
     this.rules = rules;
     this.isBusy = world.lots().isEvery(5);
+    this.isCrowded = world.lots().isEvery(25);
     if (hosting.isPresent() && world.lots().of("flushes", 0).nextBoolean())
       members().forEach(machine -> machine.disk().flushesLate());
   }
@@ -209,7 +211,7 @@ final class RaftCluster extends SimulatedCluster {
     /** Simulated clients are slow, so some seeds batch as under load whatever comes. */
     @Override
     public WriteLoad writeLoad() {
-      return new WriteLoad(isBusy ? 1 : Integer.MAX_VALUE);
+      return new WriteLoad(isBusy ? 1 : Integer.MAX_VALUE, isCrowded ? 0 : Integer.MAX_VALUE);
     }
 
     @Override

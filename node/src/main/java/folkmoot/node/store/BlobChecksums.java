@@ -1,0 +1,70 @@
+package folkmoot.node.store;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+
+/**
+ * Checks a blob file of RocksDB, which has no call for that. The layout is that of its {@code
+ * blob_log_format.h}, little-endian: a header of 30 bytes, the records, and a footer that ends with
+ * its checksum. A record has the lengths of key and value, an expiry time, a checksum of these 24
+ * bytes and one of its content, then key and value.
+ */
+final class BlobChecksums {
+  private static final int MAGIC = 2395959;
+  private static final int VERSION = 1;
+  private static final int HEADER_BYTES = 30;
+  private static final int RECORD_HEADER_BYTES = 32;
+  private static final int RECORD_FIELDS_BYTES = 24;
+  private static final int FOOTER_BYTES = 32;
+
+  private BlobChecksums() {}
+
+  static Optional<String> damage(Path file) {
+    try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+      return isIntact(in, Files.size(file))
+          ? Optional.empty()
+          : Optional.of("a checksum is wrong in " + file);
+    } catch (IOException failed) {
+      return Files.exists(file) ? Optional.empty() : Optional.of(file + " is missing");
+    }
+  }
+
+  private static boolean isIntact(InputStream in, long size) throws IOException {
+    long left = size - HEADER_BYTES - FOOTER_BYTES;
+    if (left < 0) return false;
+    ByteBuffer header = read(in, HEADER_BYTES);
+    if (header.getInt() != MAGIC || header.getInt() != VERSION) return false;
+    while (left > 0) {
+      ByteBuffer fields = read(in, RECORD_HEADER_BYTES);
+      long length = fields.getLong(0) + fields.getLong(Long.BYTES);
+      left -= RECORD_HEADER_BYTES + length;
+      if (checksum(fields, RECORD_FIELDS_BYTES) != fields.getInt(RECORD_FIELDS_BYTES) || left < 0)
+        return false;
+      if (checksum(read(in, (int) length), (int) length)
+          != fields.getInt(RECORD_FIELDS_BYTES + Integer.BYTES)) return false;
+    }
+    ByteBuffer footer = read(in, FOOTER_BYTES);
+    return checksum(footer, FOOTER_BYTES - Integer.BYTES)
+        == footer.getInt(FOOTER_BYTES - Integer.BYTES);
+  }
+
+  private static ByteBuffer read(InputStream in, int length) throws IOException {
+    byte[] bytes = new byte[length];
+    in.readNBytes(bytes, 0, length);
+    return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+  }
+
+  /** RocksDB stores a CRC32C rotated, and with a constant added. */
+  private static int checksum(ByteBuffer bytes, int length) {
+    CRC32C crc = new CRC32C();
+    crc.update(bytes.array(), 0, length);
+    return Integer.rotateRight((int) crc.getValue(), 15) + 0xa282ead8;
+  }
+}

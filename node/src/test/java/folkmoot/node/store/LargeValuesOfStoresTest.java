@@ -1,0 +1,137 @@
+package folkmoot.node.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import folkmoot.node.store.StateStore.Change;
+import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.data.Transaction.Step;
+import folkmoot.protocol.store.StoreCommand;
+import folkmoot.protocol.watch.HistoryBounds;
+import folkmoot.protocol.watch.Position;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A large value is stored once, and nobody can tell from the history. */
+class LargeValuesOfStoresTest extends BothStores {
+  private static final int LARGE = HistoryBounds.LARGE_VALUE_BYTES;
+  private static final HistoryBounds BOUNDS = new HistoryBounds(1000, 12 * LARGE);
+
+  private static byte[] value(Random chance, int length) {
+    byte[] value = new byte[length];
+    chance.nextBytes(value);
+    return value;
+  }
+
+  private static StoreCommand draw(Random chance) {
+    String key = "k" + chance.nextInt(12);
+    byte[] value =
+        value(chance, chance.nextInt(4) == 0 ? chance.nextInt(3) : LARGE - 1 + chance.nextInt(3));
+    return switch (chance.nextInt(9)) {
+      case 0 -> new StoreCommand.Delete(key);
+      case 1, 2 -> new StoreCommand.PutFor(key, value, 1 + chance.nextInt(40));
+      case 3 -> steps(new Step.Put(key, value(chance, LARGE)), new Step.Put(key, value));
+      case 4 -> steps(new Step.Extend(key, 1 + chance.nextInt(40)));
+      default -> new StoreCommand.Put(key, value);
+    };
+  }
+
+  private static StoreCommand steps(Step... steps) {
+    return new StoreCommand.Transact(new Transaction(List.of(), List.of(steps), List.of(), 0));
+  }
+
+  private static void assertSameHistory(StateStore actual, StateStore expected) {
+    StateStore.Changes found = actual.changes(Position.START, 1 << 20);
+    StateStore.Changes wanted = expected.changes(Position.START, 1 << 20);
+    assertThat(found.oldest()).isEqualTo(wanted.oldest());
+    assertThat(found.pages()).hasSameSizeAs(wanted.pages());
+    for (int page = 0; page < wanted.pages().size(); page++) {
+      assertThat(found.pages().get(page).first()).isEqualTo(wanted.pages().get(page).first());
+      assertThat(
+              Arrays.mismatch(
+                  found.pages().get(page).changes(), wanted.pages().get(page).changes()))
+          .isEqualTo(-1);
+    }
+  }
+
+  private static List<Change> first(HistoryBounds bounds) {
+    return List.of(new Change(1, 1, 0, Optional.of(new StoreCommand.KeepHistory(bounds))));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theHistoryHasEveryValueWhateverHappensToItsKey(Ground ground) {
+    open(ground);
+    Random chance = new Random(1);
+    try (StateStore copying = SortedMapStateStore.open(new SortedMapStateStore.Medium());
+        StateStore neverReopened = SortedMapStateStore.open(new SortedMapStateStore.Medium())) {
+      copying.apply(first(BOUNDS));
+      neverReopened.apply(first(BOUNDS.withReferences()));
+      store.apply(first(BOUNDS.withReferences()));
+      long index = 1;
+      for (int batch = 0; batch < 150; batch++) {
+        List<Change> changes = new ArrayList<>();
+        for (int left = chance.nextInt(5); left >= 0; left--)
+          changes.add(new Change(++index, 1, 3 * index, Optional.of(draw(chance))));
+        assertThat(store.apply(changes)).isEqualTo(copying.apply(changes));
+        changes.forEach(change -> neverReopened.apply(List.of(change)));
+        if (batch % 10 == 0) reopen();
+        assertSameHistory(store, copying);
+      }
+      assertThat(store.contentHash()).isEqualTo(neverReopened.contentHash());
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aSnapshotHasEachValueOnce(Ground ground) {
+    open(ground);
+    store.apply(first(BOUNDS.withReferences()));
+    for (int key = 0; key < 10; key++) apply(new StoreCommand.Put("k" + key, new byte[LARGE]));
+    byte[] snapshot = StateStoreContract.bytesOf(store);
+    assertThat(snapshot.length).isLessThan(11 * LARGE);
+    try (StateStore other = SortedMapStateStore.open(new SortedMapStateStore.Medium())) {
+      StateStoreContract.stage(other, snapshot, 10_000);
+      other.install();
+      other.apply(List.of(new Change(12, 1, 0, Optional.of(put("k3", "1")))));
+      apply(put("k3", "1"));
+      assertSameHistory(other, store);
+    }
+  }
+
+  @Test
+  void aScrubAndAReadFindDamageInABlobFile() throws IOException {
+    open(Ground.DISK);
+    store.apply(first(BOUNDS.withReferences()));
+    apply(new StoreCommand.Put("k", value(new Random(1), LARGE)));
+    store.flush();
+    Path file = folder.toFile().listFiles((in, name) -> name.endsWith(".blob"))[0].toPath();
+    TableFiles files = stores.tables();
+    assertThat(files.live()).contains(file);
+    assertThat(files.damage(file)).isEmpty();
+
+    byte[] intact = Files.readAllBytes(file);
+    for (int at : new int[] {0, 31, 40, 59, intact.length - 1, intact.length / 2}) {
+      byte[] damaged = intact.clone();
+      damaged[at] ^= 1;
+      Files.write(file, damaged);
+      assertThat(files.damage(file)).as("byte %d", at).isPresent();
+    }
+    assertThatThrownBy(() -> store.get("k"))
+        .isInstanceOfSatisfying(
+            StoreFailedException.class, failed -> assertThat(failed.isForDamage()).isTrue());
+    Files.write(file, Arrays.copyOf(intact, intact.length / 2));
+    assertThat(files.damage(file)).isPresent();
+    Files.delete(file);
+    assertThat(files.damage(file)).isPresent();
+  }
+}
