@@ -5,6 +5,7 @@ import resource
 import subprocess
 import time
 
+import java_client
 import processes
 import systems
 
@@ -16,11 +17,12 @@ TIMEOUT = "10s"
 class Load:
     """
     What is asked, of whom, by how many connections; a level of reads is one of Folkmoot's. A keyspace is named if
-    it is not the one that the cluster is there for.
+    it is not the one that the cluster is there for. With `java`, the Java client keeps that many calls open.
     """
 
     def __init__(self, operation="put", target="leader", connections=64, keys=10_000, level=None, keyspace=None,
-                 value_bytes=VALUE_BYTES):
+                 value_bytes=VALUE_BYTES, java=False):
+        self.java = java
         self.operation, self.level = operation, level
         self.keyspace = keyspace
         self.target = target
@@ -43,6 +45,9 @@ class Load:
 
     def run(self, cluster, seconds):
         """What the client says of so many seconds: see `done` in load.lua."""
+        if self.java:
+            cluster.client = cluster.client or java_client.JavaClient(cluster)
+            return cluster.client.run(self, seconds)
         return cluster.run(self, seconds) or said_by(*self.wrk(cluster, seconds))
 
     def wrk(self, cluster, seconds):
@@ -85,6 +90,7 @@ class Load:
         resident = [processes.resident_mib(pid) for pid in cluster.pids]
         return {"system": cluster.name, "nodes": cluster.nodes, "operation": self.operation,
                 **({"level": self.level} if self.level else {}),
+                **({"client": "java"} if self.java else {}),
                 **({"keyspace": self.keyspace} if self.keyspace else {}),
                 "target": self.target, "connections": self.connections, "keys": self.keys,
                 "value_bytes": self.value_bytes, "at": at, "busiest_threads": busiest,

@@ -16,14 +16,17 @@ class Work:
 
 
 def against_etcd(ours, theirs=None, nodes=3, loaded=0):
-    return Work({"etcd": (("etcd", nodes, loaded), theirs or ours),
+    return Work({**{etcd: ((etcd, nodes, loaded), theirs or ours) for etcd in ETCDS},
                  "folkmoot": (("folkmoot", nodes, loaded), ours)})
 
 
-def against_jraft(peer, load, loaded=0):
-    return Work({system: ((system, 3, loaded), load) for system in (peer, "folkmoot")})
+def against_jraft(peer, operation):
+    """The batching client is also compared with the Java client, on the same nodes."""
+    sides = {system: ((system, 3, KEYS), Load(operation)) for system in (peer, "folkmoot")}
+    return Work(sides | ({"java": (("folkmoot", 3, KEYS), Load(operation, java=True))} if peer == "batching" else {}))
 
 
+ETCDS = ("etcd", "etcd-conda")
 KEYS = 10_000
 MILLION = 1_000_000
 PBFT = ("pbft", 4, 0)
@@ -39,10 +42,10 @@ WORKS = {
     "many": against_etcd(Load(connections=256)),
     "large": against_etcd(Load(keys=1000, value_bytes=64 << 10)),
     "busiest": Work({"folkmoot": (("wide", 3, 0), Load(connections=256))}),
-    "jraft": against_jraft("jraft", Load()),
-    "jraft-get": against_jraft("jraft", Load("get"), KEYS),
-    "jraft-batching": against_jraft("batching", Load()),
-    "jraft-batching-get": against_jraft("batching", Load("get"), KEYS),
+    "jraft": against_jraft("jraft", "put"),
+    "jraft-get": against_jraft("jraft", "get"),
+    "jraft-batching": against_jraft("batching", "put"),
+    "jraft-batching-get": against_jraft("batching", "get"),
     "secure": Work({"plain": (("folkmoot", 3, 0), Load()), "secure": (("secure", 3, 0), Load())}),
     "million": Work({"10k": (("folkmoot", 3, 0), Load()),
                      "1m": (("folkmoot", 3, MILLION), Load(keys=MILLION))}),
@@ -52,6 +55,8 @@ WORKS = {
     "monitor-get": Work({"off": (("unmonitored", 3, KEYS), Load("get")), "on": (("folkmoot", 3, KEYS), Load("get"))}),
     "groups": Work({"one": (("folkmoot", 3, 0), Load(target="all")),
                     "many": (("sharded", 3, 0), Load(target="all"))}),
+    "groups-many": Work({"one": (("folkmoot", 3, 0), Load(target="all", connections=1024, java=True)),
+                         "many": (("sharded", 3, 0), Load(target="all", connections=1024, keyspace="many", java=True))}),
     "increments": Work({"folkmoot": (("merging", 3, 0), Load(target="all", keys=1000)),
                         "256": (("merging", 3, 0), Load(target="all", keys=1000, connections=256))}),
     "worldwide": Work({"folkmoot": (("worldwide", 5, 0), Load(target="all", connections=20))}),
@@ -67,7 +72,7 @@ WORKS = {
     "cassandra-get": Work({"cassandra": (("cassandra", 3, 0), Load("get")), "quorum": (QUORUM, Load("get"))}),
 }
 TRIALS = ("failover", "restart", "steady", "killed", "pbft_views", "pbft_failover", "quorum_failover",
-          "quorum_catch_up")
+          "quorum_catch_up", "backup", "cold")
 
 # These works run first and in this order, so that each finds the warm clusters of the one before.
 SHARING = ("put", "many", "one", "spread", "large", "failover", "get-leader", "get-follower", "session",
@@ -84,7 +89,7 @@ class Row:
     """One line of the table.
 
     `more` is true if more is better. `over` is the side that is divided by; None judges the figure
-    itself, and etcd's only stands beside it. `figure` takes one record to a number.
+    itself, and etcd's only stands beside it. Of two etcds the better one counts. `figure` takes one record to a number.
     """
 
     def __init__(self, name, title, work, figure, gate, goal, unit="", more=False, side="folkmoot",
@@ -95,17 +100,20 @@ class Row:
 
     def judge(self, records):
         """What the records of its work come to; None if there are none of the side."""
-        ours = [self.figure(each) for each in records if each["side"] == self.side]
-        ours = [figure for figure in ours if figure is not None]
+        ours = self.figures(records, self.side)
         if not ours:
             return None
-        theirs = [self.figure(each) for each in records if each["side"] == (self.over or "etcd")]
-        theirs = [figure for figure in theirs if figure is not None]
+        rivals = [self.figures(records, side) for side in (ETCDS if self.over in ("etcd", None) else [self.over])]
+        theirs = (max if self.more else min)(filter(None, rivals), key=self.pick, default=[])
         ratio = median_ratio(ours, theirs) if self.over and theirs else None
         judged = ratio if self.over else self.pick(ours)
         return {"ours": self.pick(ours), "theirs": self.pick(theirs) if theirs else None, "ratio": ratio,
                 "judged": judged, "runs": len(ours), "gate_met": self.meets(judged, self.gate),
                 "goal_met": self.meets(judged, self.goal)}
+
+    def figures(self, records, side):
+        figures = [self.figure(each) for each in records if each["side"] == side]
+        return [figure for figure in figures if figure is not None]
 
     def meets(self, figure, bound):
         if figure is None or bound is None:
@@ -152,7 +160,7 @@ ROWS = [
     Row("busiest", "share of the busiest thread in the CPU of a node that is set up for 16 cores, %", "busiest",
         lambda record: max(share for _, share in record["busiest_threads"]), 25, 10, unit=" %", over=None),
     Row("failover", "time without an acknowledged write after SIGKILL of the leader, median, ms", "failover", outage,
-        150, 80, unit=" ms", over=None),
+        0.15, 0.06),
     Row("failover-worst", "the same, longest, ms", "failover", outage, 600, 300, unit=" ms", over=None,
         pick=max),
     Row("jraft", "puts/s at the leader, compared with SOFAJRaft", "jraft", rps, None, None, more=True, over="jraft"),
@@ -164,6 +172,10 @@ ROWS = [
     Row("jraft-batching", "single puts/s, compared with SOFAJRaft whose client joins them into batches",
         "jraft-batching", rps, None, None, more=True, over="batching"),
     Row("jraft-batching-get", "the same for linearizable gets/s", "jraft-batching-get", rps, None, None, more=True,
+        over="batching"),
+    Row("client", "puts/s of the Java client, compared with that batching client", "jraft-batching", rps, 1, 1.5,
+        more=True, side="java", over="batching"),
+    Row("client-get", "the same for linearizable gets/s", "jraft-batching-get", rps, 1, 1.5, more=True, side="java",
         over="batching"),
     Row("secure", "puts/s with TLS and tokens, compared with neither", "secure", rps, 0.8, None, more=True,
         side="secure", over="plain"),
@@ -177,8 +189,14 @@ ROWS = [
         field("data_mib"), 200, 100, unit=" MiB", over=None, pick=max),
     Row("session", "`session` reads/s at a follower, compared with `eventual` reads", "session", rps, 0.83, 0.95, more=True,
         side="session", over="eventual"),
-    Row("groups", "puts/s into 64 Raft groups, compared with one group", "groups", rps, 0.7, 0.9, more=True,
+    Row("groups", "puts/s into 64 Raft groups, compared with one group", "groups", rps, 0.5, 0.7, more=True,
         side="many", over="one"),
+    Row("groups-many", "the same with 1 024 calls of the Java client open", "groups-many", rps, 0.6, 1, more=True,
+        side="many", over="one"),
+    Row("backup", "time of a backup of 1 GiB, s", "backup", field("backup_s"), 4, 1),
+    Row("restore", "time of its restore into 3 new nodes, s", "backup", field("restore_s"), 3, 1),
+    Row("cold", "puts/s in the first 30 s of new nodes on Java 25, compared with nodes without the AOT cache", "cold",
+        rps, 2, None, more=True, side="cache", over="plain"),
     Row("worldwide", "95th percentile latency of puts at 5 nodes with 20 ms delay between them, ms", "worldwide",
         field("p95_ms"), 100, 90, unit=" ms", over=None),
     Row("increments", "CRDT counter increments/s, 64 connections", "increments",

@@ -69,7 +69,8 @@ class Cluster:
 
     name = fsync_metric = authorization = ""
     scheme = "http"
-    has_leader = True
+    has_leader = compiles = True
+    client = None
 
     def __init__(self, nodes, folder):
         self.nodes = nodes
@@ -138,6 +139,8 @@ class Cluster:
         return sum(samples(text, metric) for text in texts)
 
     def stop(self):
+        if self.client:
+            self.client.stop()
         for pid in self.pids:
             if pid:
                 processes.kill(pid)
@@ -431,14 +434,18 @@ class Worldwide(Folkmoot):
 
 
 class Etcd(Cluster):
-    """etcd 3.4 with its defaults, but for a quota that 1 M keys and their history fit in."""
+    """The etcd on the PATH with its defaults, but for a quota that 1 M keys and their history fit in."""
 
     name = "etcd"
     fsync_metric = "etcd_disk_wal_fsync_duration_seconds_count"
     put_template = ("POST", "/v3/kv/put", '{"key":"{key}","value":"{value}"}')
     get_template = ("POST", "/v3/kv/range", '{"key":"{key}"}')
     base64 = True
+    compiles = False
     transaction = 100
+
+    def program(self):
+        return "etcd"
 
     def start(self):
         first = processes.free_ports(self.nodes, REMOTE_OFFSET)
@@ -449,7 +456,7 @@ class Etcd(Cluster):
         for node, port in enumerate(self.ports):
             client = f"http://127.0.0.1:{port}"
             arguments = [
-                "etcd", "--name", f"n{node}", "--data-dir", self.data(node),
+                self.program(), "--name", f"n{node}", "--data-dir", self.data(node),
                 "--listen-client-urls", client, "--advertise-client-urls", client,
                 "--listen-peer-urls", peers[node], "--initial-advertise-peer-urls", peers[node],
                 "--initial-cluster", initial, "--initial-cluster-state", "new",

@@ -56,8 +56,11 @@ class Judging(unittest.TestCase):
 
     def test_a_figure_of_its_own_needs_no_other_side(self):
         records = [{"side": "folkmoot", "gap_ms": gap, "recovered": True} for gap in (300.0, 200.0, 500.0)]
-        verdict = row("failover").judge(records + [{"side": "etcd", "gap_ms": 1300.0, "recovered": True}])
-        self.assertEqual((verdict["judged"], verdict["theirs"], verdict["ratio"]), (300, 1300, None))
+        verdict = row("failover-worst").judge(records + [{"side": "etcd", "gap_ms": 1300.0, "recovered": True}])
+        self.assertEqual((verdict["judged"], verdict["theirs"], verdict["ratio"]), (500, 1300, None))
+        faster = row("failover").judge([*records, {"side": "etcd", "gap_ms": 1300.0, "recovered": True},
+                                        {"side": "etcd-conda", "gap_ms": 1000.0, "recovered": True}])
+        self.assertEqual((faster["theirs"], faster["judged"]), (1000, 0.3))
         self.assertEqual(row("failover-worst").judge(records)["judged"], 500)
         self.assertTrue(row("failover-worst").judge(records)["gate_met"])
         self.assertFalse(row("failover-worst").judge(records)["goal_met"])
@@ -289,7 +292,7 @@ class Asking(unittest.TestCase):
 
     def test_what_is_not_said_has_its_default(self):
         options = driver().parse(["put", "failover"])
-        self.assertEqual((options.pairs, options.seconds, options.warmup, options.trials), (5, 12, 60, 20))
+        self.assertEqual((options.pairs, options.seconds, options.warmup, options.trials), (5, 12, 60, 10))
         self.assertEqual(options.pbft_seconds, 60)
         self.assertEqual(driver().parse(["pbft-views", "--pbft-seconds", "600"]).pbft_seconds, 600)
         self.assertEqual(driver().parse(["--quick", "--pairs", "7"]).pairs, 7)

@@ -1,6 +1,7 @@
 """What a pair of runs cannot show: the gap that a killed leader leaves, a start, a long stretch of load."""
 import asyncio
 import json
+import re
 import time
 
 import load
@@ -18,8 +19,9 @@ DEADLINE = 5.0
 class Stream:
     """Requests that begin at a fixed pace at some nodes in turn, whatever became of those before."""
 
-    def __init__(self, cluster, nodes, request=None):
+    def __init__(self, cluster, nodes, request=None, keeps_connections=False):
         self.cluster, self.nodes = cluster, nodes
+        self.idle = {node: [] for node in nodes} if keeps_connections else None
         self.request = request or self.put
         self.acknowledged = []
         self.failed = 0
@@ -33,6 +35,9 @@ class Stream:
             at += INTERVAL
             await asyncio.sleep(max(0.0, at - time.monotonic()))
         await asyncio.gather(*self.begun)
+        for connections in (self.idle or {}).values():
+            for _, writer in connections:
+                writer.close()
 
     def put(self, number):
         return self.cluster.put(f"k{number % 10000:08d}", "x" * load.VALUE_BYTES)
@@ -41,8 +46,8 @@ class Stream:
         node = self.nodes[number % len(self.nodes)]
         began = time.monotonic()
         try:
-            status = await asyncio.wait_for(self.status(node, number), LONGEST)
-        except (OSError, asyncio.TimeoutError, ValueError, IndexError):
+            status = await asyncio.wait_for((self.status_on_kept if self.idle else self.status)(node, number), LONGEST)
+        except (OSError, EOFError, asyncio.TimeoutError, ValueError, IndexError):
             status = 0
         if 200 <= status < 300:
             self.acknowledged.append((began, time.monotonic()))
@@ -61,6 +66,30 @@ class Stream:
         finally:
             writer.close()
 
+    async def status_on_kept(self, node, number):
+        """The same on a connection that is idle, if there is one."""
+        method, path, body = self.request(number)
+        idle = self.idle[node]
+        reader, writer = idle.pop() if idle else await asyncio.open_connection("127.0.0.1", self.cluster.ports[node])
+        writer.write(f"{method} {path} HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n"
+                     f"Content-Length: {len(body)}\r\n\r\n{body}".encode())
+        try:
+            head = (await reader.readuntil(b"\r\n\r\n")).lower()
+            if length := re.search(rb"content-length: *(\d+)", head):
+                await reader.readexactly(int(length[1]))
+            else:
+                await reader.readuntil(b"\r\n0\r\n")  # the last chunk
+                while await reader.readline() not in (b"\r\n", b""):
+                    pass
+        except BaseException:
+            writer.close()
+            raise
+        if b"connection: close" in head:
+            writer.close()
+        else:
+            idle.append((reader, writer))
+        return int(head.split(b" ", 2)[1])
+
 
 def longest_gap(times, since):
     """Seconds between two acknowledgements that follow each other, the longest that ends after."""
@@ -71,7 +100,7 @@ def longest_gap(times, since):
 
 async def outage(cluster, leader):
     """The stream of puts at all others, and when the leader was killed under it."""
-    stream = Stream(cluster, [node for node in range(cluster.nodes) if node != leader])
+    stream = Stream(cluster, [node for node in range(cluster.nodes) if node != leader], keeps_connections=True)
     killed = [float("inf")]
 
     def over():

@@ -14,17 +14,19 @@ def say(text):
 
 def path(cluster, load):
     """Two loads run the same code at the same nodes if this is equal; their sizes may differ."""
-    return load.operation, load.keyspace, load.level, load.target, load.leader(cluster)
+    return load.operation, load.keyspace, load.level, load.target, load.java, load.leader(cluster)
 
 
 def warm_up(cluster, load, seconds, settle=SETTLE):
     """
     A kind of load that is new to the cluster runs for `seconds`, and then in rounds of a sixth of that until the
-    compilers are quiet. Any other runs only for `settle` seconds.
+    compilers are quiet. Any other runs only for `settle` seconds. A server without a compiler gets one round.
     """
     taken = path(cluster, load)
     if taken in cluster.warm_paths:
         seconds = min(seconds, settle)
+    elif not cluster.compiles:
+        seconds = max(seconds // 6, 1)
     say(f"warming up {cluster.name} for {seconds} s")
     load.run(cluster, seconds)
     if taken not in cluster.warm_paths and seconds >= 6 and compiler_seconds(cluster):

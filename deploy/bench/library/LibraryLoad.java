@@ -15,11 +15,10 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Loads Folkmoot through its Java client, by the orders and with the answers of JraftLoad. */
+/** Loads Folkmoot through its Java client, with the answers of JraftLoad. */
 @SuppressWarnings({"DefaultPackage", "FutureReturnValueIgnored"})
 public final class LibraryLoad {
   private static final int VALUES = 500;
-  private static final int FILL_CALLS = 64;
   private static final int STEP_MICROS = 10;
   private static final int LONGEST_MICROS = 10_000_000;
 
@@ -30,9 +29,9 @@ public final class LibraryLoad {
   private final AtomicIntegerArray latencies = new AtomicIntegerArray(LONGEST_MICROS / STEP_MICROS);
   private final LongAdder failed = new LongAdder();
 
-  private LibraryLoad(FolkmootClient client, int keyCount, int bytes) {
+  private LibraryLoad(FolkmootClient client, String keyspace, int keyCount, int bytes) {
     this.client = client;
-    store = client.keyspace("default");
+    store = client.keyspace(keyspace);
     keys = IntStream.range(0, keyCount).mapToObj(key -> String.format(Locale.ROOT, "k%08d", key)).toArray(String[]::new);
     byte[] random = new byte[bytes];
     for (int value = 0; value < VALUES; value++) {
@@ -46,16 +45,10 @@ public final class LibraryLoad {
     try (FolkmootClient client = FolkmootClient.builder(urls).build()) {
       for (Scanner orders = new Scanner(System.in, US_ASCII); orders.hasNext(); ) {
         String verb = orders.next();
-        LibraryLoad load = new LibraryLoad(client, orders.nextInt(), orders.nextInt());
-        System.out.println("BENCH " + (verb.equals("fill") ? load.fill() : load.run(verb, orders.nextInt(), orders.nextInt())));
+        LibraryLoad load = new LibraryLoad(client, orders.next(), orders.nextInt(), orders.nextInt());
+        System.out.println("BENCH " + load.run(verb, orders.nextInt(), orders.nextInt()));
       }
     }
-  }
-
-  private String fill() {
-    for (int first = 0; first < keys.length; first += FILL_CALLS)
-      IntStream.range(first, Math.min(first + FILL_CALLS, keys.length)).mapToObj(key -> store.put(keys[key], values[key % VALUES])).toList().forEach(CompletableFuture::join);
-    return String.valueOf(keys.length);
   }
 
   private String run(String verb, int requests, int seconds) throws InterruptedException {

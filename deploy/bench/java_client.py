@@ -1,0 +1,44 @@
+"""One JVM that loads a cluster through the Java client. It has the heap and the collector of SOFAJRaft's client."""
+import glob
+import json
+import os
+import subprocess
+from typing import Any
+
+import jraft_system
+import jvm
+import processes
+import systems
+
+HERE = os.path.dirname(os.path.abspath(__file__))
+JARS = ("folkmoot-client", "jackson-core", "jackson-databind", "jackson-annotations")
+
+
+class JavaClient:
+    def __init__(self, cluster: systems.Cluster) -> None:
+        libraries = os.path.join(HERE, "..", "target", "folkmoot", "lib")
+        jars = [jar for name in JARS for jar in glob.glob(os.path.join(libraries, name + "-[0-9]*.jar"))]
+        path = os.pathsep.join([cluster.folder, *jars])
+        jvm.run(jvm.tool("javac"), "-cp", path, "-d", cluster.folder, os.path.join(HERE, "library", "LibraryLoad.java"))
+        leader = cluster.ports[cluster.await_leader()]
+        urls = [f"http://127.0.0.1:{port}" for port in sorted(cluster.ports, key=lambda port: port != leader)]
+        self.process = subprocess.Popen(
+            [jvm.tool("java"), "-Xms1g", "-Xmx1g", "-XX:+UseParallelGC", "-cp", path, "LibraryLoad", *urls],
+            text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+
+    def run(self, load: Any, seconds: int) -> dict[str, Any]:
+        """Returns the figures that load.lua would."""
+        assert self.process.stdin and self.process.stdout
+        cpu = processes.cpu_seconds(self.process.pid)
+        print(load.operation, load.keyspace or "default", load.keys, load.value_bytes, load.connections, seconds,
+              file=self.process.stdin, flush=True)
+        line = next((line for line in self.process.stdout if line.startswith("BENCH ")), None)
+        if line is None:
+            raise systems.NotStarted("the Java client has ended")
+        told = json.loads(line.removeprefix("BENCH "))
+        return {**jraft_system.as_wrk(dict(told["micros"]), told["failed"], load.connections, seconds),
+                "client_cpu_s": processes.cpu_seconds(self.process.pid) - cpu}
+
+    def stop(self) -> None:
+        self.process.kill()
+        self.process.communicate()
