@@ -4,6 +4,10 @@ import static folkmoot.embedded.Nodes.send;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -66,11 +70,18 @@ class BulkDataTest {
   }
 
   @Test
-  void aBulkImportWritesItsKeysAndEndsTheHistory() {
+  void aBulkImportWritesItsKeysAndEndsTheHistory() throws Exception {
     try (EmbeddedNode node = Nodes.ready(folder, SETTINGS)) {
       String path = KEYSPACES + "/default/import?mode=";
       String lines = "{\"key\":\"a\",\"value\":1}\n{\"key\":\"b\",\"value\":" + text('b') + "}";
+      HttpRequest watch =
+          HttpRequest.newBuilder(
+                  URI.create(Nodes.url(node.httpPort()) + KEYSPACES + "/default/watch"))
+              .build();
+      Stream<String> events =
+          HttpClient.newHttpClient().send(watch, HttpResponse.BodyHandlers.ofLines()).body();
       assertThat(send(node, "POST", path + "bulk", lines).body()).isEqualTo("{\"count\":2}");
+      assertThat(events.limit(20)).contains("event: compacted");
       assertThat(send(node, "GET", "/key/b", "").body()).contains(text('b'));
       assertThat(send(node, "GET", KEYSPACES + "/default/watch?from=1", "").statusCode())
           .isEqualTo(410);

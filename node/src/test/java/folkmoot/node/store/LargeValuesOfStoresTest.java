@@ -20,6 +20,10 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.rocksdb.ColumnFamilyDescriptor;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
 
 /** A large value is stored once, and nobody can tell from the history. */
 class LargeValuesOfStoresTest extends BothStores {
@@ -105,6 +109,28 @@ class LargeValuesOfStoresTest extends BothStores {
       other.apply(List.of(new Change(12, 1, 0, Optional.of(put("k3", "1")))));
       apply(put("k3", "1"));
       assertSameHistory(other, store);
+    }
+  }
+
+  /** The releases have the same RocksDB, without its options for blob files. */
+  @Test
+  void aReleaseReadsBlobFiles() throws RocksDBException {
+    open(Ground.DISK);
+    apply(new StoreCommand.Put("k", new byte[LARGE]));
+    store.flush();
+    store.close();
+    stores.close();
+
+    List<ColumnFamilyHandle> handles = new ArrayList<>();
+    List<ColumnFamilyDescriptor> families =
+        List.of(
+            new ColumnFamilyDescriptor(json("default")),
+            new ColumnFamilyDescriptor(json("group/default")));
+    try (RocksDB plain = RocksDB.open(folder.toString(), families, handles)) {
+      plain.compactRange(handles.get(1));
+      assertThat(plain.get(handles.get(1), RecordLayout.userKey("k")))
+          .hasSize(RecordLayout.VERSION_BYTES + LARGE);
+      handles.forEach(ColumnFamilyHandle::close);
     }
   }
 
