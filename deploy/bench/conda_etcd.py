@@ -5,23 +5,26 @@ import shutil
 import subprocess
 
 import systems
+from warmth import say
 
 FOLDER = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "target", "bench", "etcd")
-MISSING = "conda-forge's etcd needs micromamba on the PATH"
+MISSING = "conda-forge's etcd is left out"
 
 
 @functools.cache
 def programs() -> str | None:
-    """Returns the folder with etcd and etcdctl. They are installed once; without micromamba there are none."""
+    """Returns the folder with etcd and etcdctl. They are installed once; if that fails, it says why."""
     folder = os.path.join(os.path.abspath(FOLDER), "bin")
     if os.path.exists(os.path.join(folder, "etcd")):
         return folder
     if not shutil.which("micromamba"):
+        say(f"{MISSING}: it needs micromamba on the PATH")
         return None
     done = subprocess.run(["micromamba", "create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge",
                            "--prefix", os.path.dirname(folder), "etcd"], check=False, capture_output=True, text=True)
     if done.returncode != 0:
-        raise systems.NotStarted(f"micromamba cannot install etcd: {done.stderr.strip()[-500:]}")
+        say(f"{MISSING}: {done.stderr.strip()[-500:]}")
+        return None
     return folder
 
 

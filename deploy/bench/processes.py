@@ -1,4 +1,5 @@
 """Processes and the machine, as /proc tells of them."""
+import contextlib
 import os
 import shutil
 import signal
@@ -65,6 +66,17 @@ def machine_seconds():
         times = [int(field) / TICKS for field in stat.readline().split()[1:9]]
     idle, stolen = times[3] + times[4], times[7]
     return sum(times) - idle - stolen, idle, stolen
+
+
+@contextlib.contextmanager
+def undisturbed():
+    """A second signal must not end the stopping of nodes."""
+    before = {number: signal.signal(number, signal.SIG_IGN) for number in (signal.SIGINT, signal.SIGTERM)}
+    try:
+        yield
+    finally:
+        for number, handler in before.items():
+            signal.signal(number, handler)
 
 
 def alive(pid):

@@ -128,6 +128,7 @@ final class PeerListener {
   Behavior<Node.Command> onDisconnected(Node.Disconnected disconnected) {
     String nodeId = disconnected.down().nodeId();
     context.getLog().info("the process of {} has ended", nodeId);
+    actors.bootstrap.tell(new Bootstrap.PeerDown(nodeId));
     actors.node.onPeerDown(nodeId);
     return Behaviors.same();
   }

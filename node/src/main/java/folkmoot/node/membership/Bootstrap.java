@@ -51,6 +51,9 @@ public final class Bootstrap {
   /** Another node has last heard this start at the address of this node. */
   public record HeardAs(Start start) implements Command {}
 
+  /** The process of another node has ended. */
+  public record PeerDown(String nodeId) implements Command {}
+
   private record Heard(Transport.Received received) implements Command {}
 
   private record SayHello() implements Command {}
@@ -203,6 +206,7 @@ public final class Bootstrap {
     return Behaviors.receive(Command.class)
         .onMessage(Heard.class, heard -> hearSettled(heard, founding))
         .onMessage(Members.class, this::onMembers)
+        .onMessage(PeerDown.class, this::onPeerDown)
         .onMessage(SayHello.class, this::sayHello)
         .onMessage(InFormation.class, this::enterFormation)
         .onMessage(Knows.class, this::know)
@@ -327,6 +331,11 @@ public final class Bootstrap {
     return Behaviors.same();
   }
 
+  private Behavior<Command> onPeerDown(PeerDown down) {
+    turns.onPeerDown(down.nodeId());
+    return Behaviors.same();
+  }
+
   private void forget(Predicate<Hello> isGone) {
     for (Hello hello : seen.values().stream().filter(isGone).toList()) {
       String nodeId = hello.self().nodeId();
@@ -336,6 +345,7 @@ public final class Bootstrap {
   }
 
   private boolean remember(Hello hello) {
+    turns.onHello(hello.self().nodeId());
     boolean news = knownPeers.isNews(hello);
     knownPeers = knownPeers.hear(hello);
     return news;

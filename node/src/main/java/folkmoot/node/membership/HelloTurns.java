@@ -25,6 +25,7 @@ public final class HelloTurns {
   private final PeerLiveness heartbeats;
   private final LongSupplier clock;
   private final Duration interval;
+  private final Set<String> ended = new TreeSet<>();
   private List<Record> lastContent = List.of();
   private int roundsOfNews;
   private int turn;
@@ -50,8 +51,18 @@ public final class HelloTurns {
         : latest.stream().filter(this::isConfirmed).toList();
   }
 
+  /** The last heartbeats of a process that has ended stand in for nothing. */
+  void onPeerDown(String nodeId) {
+    ended.add(nodeId);
+  }
+
+  void onHello(String nodeId) {
+    ended.remove(nodeId);
+  }
+
   private boolean isConfirmed(Hello hello) {
-    return heartbeats.life(hello.self()) == hello.incarnation()
+    return !ended.contains(hello.self().nodeId())
+        && heartbeats.life(hello.self()) == hello.incarnation()
         && isWithin(heartbeats.heardNanos(hello.self()), interval)
         && isWithin(heartbeats.answeredNanos(hello.self()), interval.plus(heartbeats.lag()));
   }

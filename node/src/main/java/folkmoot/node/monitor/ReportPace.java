@@ -12,6 +12,10 @@ final class ReportPace {
   /** In a cluster of five, every report goes out. */
   static final int PEERS_PER_REPORT = 4;
 
+  /** A report may be lost, so a new state goes out so many times. */
+  static final int REPORTS_OF_NEWS = 3;
+
+  private int timesSent;
   private List<Object> sentState = List.of();
   private int mayOmit;
 
@@ -23,8 +27,10 @@ final class ReportPace {
       mayOmit--;
       return Optional.empty();
     }
+    timesSent = state.equals(sentState) ? Math.min(REPORTS_OF_NEWS, timesSent + 1) : 1;
     sentState = state;
-    mayOmit = isIdle ? Math.max(0, peers - 1) / PEERS_PER_REPORT : 0;
+    mayOmit =
+        isIdle && timesSent == REPORTS_OF_NEWS ? Math.max(0, peers - 1) / PEERS_PER_REPORT : 0;
     return Optional.of(report.bounded().withNextInMs(report.nextInMs() * (1 + mayOmit)));
   }
 

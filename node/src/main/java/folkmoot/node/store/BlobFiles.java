@@ -40,18 +40,23 @@ record BlobFiles(long count, long bytes, long garbageBytes, long tableBytes) {
     return bytes + tableBytes;
   }
 
-  /** Returns how many bytes of the oldest files are to be rewritten now; 0 for none. */
-  long dueBytes(long usableBytes) {
-    boolean wastesSpace =
-        garbageBytes >= LEAST_GARBAGE_BYTES
-            && (garbageBytes >= familyBytes() / 3 || garbageBytes >= usableBytes / 64);
+  /** Returns how many of the oldest files are to be rewritten now; 0 for none. */
+  long dueFiles(long usableBytes) {
+    // The garbage may be in the newest files, so less than a twentieth is never worth it.
+    long worthBytes = Math.min(familyBytes() / 5, Math.max(usableBytes / 64, familyBytes() / 20));
+    boolean wastesSpace = garbageBytes >= Math.max(LEAST_GARBAGE_BYTES, worthBytes);
     boolean areTooMany = count > MOST_SMALL_FILES + familyBytes() / SMALL_FILE_BYTES;
     if (!wastesSpace && !areTooMany) return 0;
     // A step rewrites all tables, too, so it must not be smaller than they are.
-    long step = Math.min(bytes, Math.max(STEP_BYTES, Math.max(tableBytes, garbageBytes / 4)));
-    long room = usableBytes / 2 - tableBytes;
-    if (bytes - garbageBytes <= room || step <= room) return step;
-    return room >= MOST_FILE_BYTES ? room : 0;
+    long stepBytes = Math.max(STEP_BYTES, Math.max(tableBytes, garbageBytes / 4));
+    long files = Math.max(1, Math.min(count, (long) ((double) count * stepBytes / bytes)));
+    long room = Math.max(0, usableBytes / 2 - tableBytes);
+    return bytes - garbageBytes <= room ? files : Math.min(files, room / MOST_FILE_BYTES);
+  }
+
+  /** Estimates what a compaction of so many files reads. */
+  long bytesOf(long files) {
+    return bytes / count * files + tableBytes;
   }
 
   /** Returns true if the garbage grows faster than it is collected. */
@@ -60,11 +65,11 @@ record BlobFiles(long count, long bytes, long garbageBytes, long tableBytes) {
   }
 
   /**
-   * Returns the options with which compactions rewrite about so many bytes of the oldest files, and
-   * at least one.
+   * Returns the options with which compactions rewrite so many of the oldest files. RocksDB rounds
+   * down.
    */
-  MutableColumnFamilyOptions collecting(long stepBytes) {
-    double share = Math.min(1, Math.max((double) stepBytes / bytes, 1.5 / count));
+  MutableColumnFamilyOptions collecting(long files) {
+    double share = Math.min(1, (files + 0.5) / count);
     return MutableColumnFamilyOptions.builder()
         .setEnableBlobGarbageCollection(true)
         .setBlobGarbageCollectionAgeCutoff(share)

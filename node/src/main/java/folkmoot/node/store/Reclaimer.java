@@ -109,16 +109,18 @@ final class Reclaimer implements AutoCloseable {
   private void collectBlobs(RocksFamily family) throws RocksDBException {
     if (database.getLongProperty(family.handle(), "rocksdb.num-blob-files") == 0) return;
     BlobFiles blobs = BlobFiles.of(database, family.handle());
-    long step = blobs.dueBytes(folder.toFile().getUsableSpace());
-    if (step == 0) return;
+    long files = blobs.dueFiles(folder.toFile().getUsableSpace());
+    if (files == 0) return;
+    rewrittenBytes += blobs.bytesOf(files);
     try {
-      database.setOptions(family.handle(), blobs.collecting(step));
+      database.setOptions(family.handle(), blobs.collecting(files));
       database.compactRange(family.handle(), null, null, options);
     } finally {
       database.setOptions(family.handle(), BlobFiles.notCollecting());
     }
-    if (!BlobFiles.of(database, family.handle()).isMostlyGarbage())
-      rewrittenBytes += step + blobs.tableBytes();
+    // No pause follows while the collection is behind.
+    if (BlobFiles.of(database, family.handle()).isMostlyGarbage())
+      rewrittenBytes -= blobs.bytesOf(files);
   }
 
   /** Cancels a compaction that is under way. */

@@ -94,6 +94,17 @@ class HelloTurnsTest {
   }
 
   @Test
+  void theLastHeartbeatsOfAKilledPeerDoNotBringItBack() {
+    turns.onPeerDown("n1");
+    assertThat(turns.confirmed(peers(6)))
+        .extracting(Hello::address)
+        .hasSize(5)
+        .doesNotContain("n1:1");
+    turns.onHello("n1");
+    assertThat(turns.confirmed(peers(6))).hasSize(6);
+  }
+
+  @Test
   void aPeerThatIsSilentDeafOrRestartedIsGreetedInEachRound() {
     List<Hello> peers = peers(100);
     settle(peers, CONTENT);

@@ -59,19 +59,25 @@ class ReportPaceTest {
 
   @Test
   void anIdleNodeAmongAHundredKeepsItsLongerPromise() {
+    for (int news = 1; news < ReportPace.REPORTS_OF_NEWS; news++)
+      assertThat(idle(99)).contains(5000L);
     for (int round = 0; round < 60; round++)
       assertThat(idle(99)).isEqualTo(round % 25 == 0 ? Optional.of(125_000L) : Optional.empty());
   }
 
+  private void settle() {
+    for (int news = 0; news < ReportPace.REPORTS_OF_NEWS; news++) idle(99);
+  }
+
   @Test
   void aChangeARequestOrAViewerEndsTheSilence() {
-    idle(99);
+    settle();
     assertThat(pace.outgoing(report(DiskRoom.values()[1], Traffic.NONE), 99, false)).isPresent();
-    idle(99);
+    settle();
     assertThat(
             pace.outgoing(report(DiskRoom.values()[0], BUSY), 99, false).map(NodeReport::nextInMs))
         .contains(5000L);
-    idle(99);
+    settle();
     assertThat(
             pace.outgoing(report(DiskRoom.values()[0], Traffic.NONE), 99, true)
                 .map(NodeReport::nextInMs))

@@ -92,14 +92,18 @@ class ReclaimerTest {
   @Test
   void blobFilesAreRewrittenOnlyIfThatFreesMuchAndFits() {
     long mib = 1 << 20;
-    assertThat(new BlobFiles(100, 900 * mib, 200 * mib, mib).dueBytes(1L << 40)).isZero();
-    assertThat(new BlobFiles(100, 900 * mib, 400 * mib, mib).dueBytes(1L << 40))
-        .isEqualTo(128 * mib);
-    assertThat(new BlobFiles(100, 900 * mib, 400 * mib, 0).dueBytes(100 * mib)).isEqualTo(50 * mib);
-    assertThat(new BlobFiles(100, 900 * mib, 400 * mib, 0).dueBytes(10 * mib)).isZero();
-    assertThat(new BlobFiles(100, 2 * mib, 0, mib).dueBytes(1L << 40))
+    assertThat(new BlobFiles(100, 800 * mib, 100 * mib, mib).dueFiles(1L << 40)).isZero();
+    assertThat(new BlobFiles(100, 800 * mib, 200 * mib, mib).dueFiles(1L << 40)).isEqualTo(16);
+    assertThat(new BlobFiles(100, 2 * mib, 0, mib).dueFiles(1L << 40))
         .as("many small files")
-        .isEqualTo(2 * mib);
+        .isEqualTo(100);
+    assertThat(new BlobFiles(1132, 1030 * mib, 0, 0).dueFiles(400 * mib))
+        .as("the oldest may be the largest")
+        .isEqualTo(6);
+    assertThat(new BlobFiles(100, 800 * mib, 400 * mib, 0).dueFiles(10 * mib)).isZero();
+    assertThat(new BlobFiles(2000, 50_000 * mib, 100 * mib, 0).dueFiles(6000 * mib))
+        .as("too little for a short disk")
+        .isZero();
   }
 
   @Test

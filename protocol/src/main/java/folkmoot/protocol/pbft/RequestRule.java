@@ -95,6 +95,8 @@ public interface RequestRule {
     if (once.change() instanceof StoreCommand.Transact transact
         && !mayAppend(transact.transaction(), mostEvents))
       return Optional.of("it appends to a stream");
+    if (once.change() instanceof StoreCommand.Load)
+      return Optional.of("a write bypasses the history");
     return once.change() instanceof StoreCommand.After
         ? Optional.of("a write depends on another group")
         : Optional.empty();

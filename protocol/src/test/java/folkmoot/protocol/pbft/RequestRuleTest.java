@@ -22,6 +22,7 @@ import folkmoot.protocol.token.SessionToken;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class RequestRuleTest {
@@ -138,6 +139,13 @@ class RequestRuleTest {
     After after = new After(SessionToken.EMPTY.and("other", new Point(1, 1)), DELETE);
     assertThat(objection(new Once(TURN, Optional.empty(), after)))
         .contains("a write depends on another group");
+  }
+
+  @Test
+  void aWriteDoesNotBypassTheHistory() {
+    StoreCommand.Load load = new StoreCommand.Load(new StoreCommand.PutAll(new TreeMap<>()));
+    assertThat(objection(new Once(TURN, Optional.empty(), load)))
+        .contains("a write bypasses the history");
   }
 
   /** A faulty client can sign any bytes as a write. The rule must not fail by them. */
