@@ -4,7 +4,7 @@ import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.protocol.client.CatalogRequest;
-import folkmoot.protocol.engine.raft.RaftStrategy;
+import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.watch.HistoryBounds;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
@@ -31,13 +31,13 @@ final class LargeValues {
     boolean isLarge =
         body instanceof Body.Whole whole && whole.bytes().length >= HistoryBounds.LARGE_VALUE_BYTES;
     if (!isLarge || gate.keyspaces().level() >= HistoryBounds.REFERENCES_LEVEL) return;
-    boolean isRaft =
+    boolean isOffered =
         request
             .keyspace()
             .flatMap(gate.keyspaces().types()::of)
-            .filter(RaftStrategy.class::isInstance)
+            .filter(EngineType::hasBulkStorage)
             .isPresent();
-    if (!isRaft || !request.method().equals("PUT") || !request.prefersMinimal()) return;
+    if (!isOffered || !request.method().equals("PUT") || !request.prefersMinimal()) return;
     long now = System.nanoTime();
     long due = dueNanos.get();
     if (now - due >= 0 && dueNanos.compareAndSet(due, now + ASK_AGAIN.toNanos()))

@@ -219,4 +219,9 @@ public interface EngineType {
   default Optional<ExportKind> exportKind() {
     return Optional.empty();
   }
+
+  /** Returns true if its engine takes {@link Operation.Load}, and stores a large value once. */
+  default boolean hasBulkStorage() {
+    return false;
+  }
 }

@@ -22,7 +22,6 @@ import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.data.VersionRule;
-import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.saga.SagaCodec;
@@ -59,8 +58,14 @@ public record ImportRoute(PartitionRequest request) {
   boolean offersBulk() {
     return KeyspaceContent.of(request.keyspace().settings()) == KeyspaceContent.KEYS
         && !request.keyspace().name().equals(Keyspace.SERVICES)
-        && request.shared().behind().keyspaces().types().of(request.keyspace()).orElseThrow()
-            instanceof RaftStrategy;
+        && request
+            .shared()
+            .behind()
+            .keyspaces()
+            .types()
+            .of(request.keyspace())
+            .orElseThrow()
+            .hasBulkStorage();
   }
 
   /**

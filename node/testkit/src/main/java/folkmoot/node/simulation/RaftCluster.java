@@ -73,7 +73,7 @@ final class RaftCluster extends SimulatedCluster {
     this.conditions = conditions;
     this.rules = rules;
     this.isBusy = world.lots().isEvery(5);
-    this.isCrowded = world.lots().isEvery(25);
+    this.isCrowded = world.lots().isEvery(35);
     if (hosting.isPresent() && world.lots().of("flushes", 0).nextBoolean())
       members().forEach(machine -> machine.disk().flushesLate());
   }

@@ -166,6 +166,11 @@ public enum RaftStrategy implements EngineType {
   }
 
   @Override
+  public boolean hasBulkStorage() {
+    return true;
+  }
+
+  @Override
   public Optional<ExportKind> exportKind() {
     return Optional.of(ExportKind.SNAPSHOT);
   }
