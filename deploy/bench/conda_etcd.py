@@ -20,8 +20,9 @@ def programs() -> str | None:
     if not shutil.which("micromamba"):
         say(f"{MISSING}: it needs micromamba on the PATH")
         return None
-    done = subprocess.run(["micromamba", "create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge",
-                           "--prefix", os.path.dirname(folder), "etcd"], check=False, capture_output=True, text=True)
+    create = ["micromamba", "create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge"]
+    done = subprocess.run([*create, "--prefix", os.path.dirname(folder), "etcd"], check=False, capture_output=True,
+                          text=True)
     if done.returncode != 0:
         say(f"{MISSING}: {done.stderr.strip()[-500:]}")
         return None

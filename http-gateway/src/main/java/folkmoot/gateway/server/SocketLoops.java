@@ -20,7 +20,12 @@ record SocketLoops(EventLoopGroup acceptor, EventLoopGroup connections) {
     EventLoopGroup own =
         new MultiThreadIoEventLoopGroup(
             count, new DefaultThreadFactory("socket-loop", true), NioIoHandler.newFactory());
-    system.getWhenTerminated().thenRun(() -> own.shutdownGracefully(0, 1, TimeUnit.SECONDS));
+    system
+        .getWhenTerminated()
+        .thenRun(
+            () -> {
+              var unused = own.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+            });
     return new SocketLoops(acceptor, own);
   }
 }
