@@ -64,7 +64,7 @@ final class BlobChecksums {
   /** RocksDB stores a CRC32C rotated, and with a constant added. */
   private static int checksum(ByteBuffer bytes, int length) {
     CRC32C crc = new CRC32C();
-    crc.update(bytes.array(), 0, length);
+    crc.update(bytes.slice(0, length));
     return Integer.rotateRight((int) crc.getValue(), 15) + 0xa282ead8;
   }
 }
