@@ -71,6 +71,18 @@ class ForwardCodecTest {
   }
 
   @Test
+  void everyRoleHasACode() {
+    for (Role role : Role.values()) {
+      WireMessage reply =
+          new Forwarded.Reply(
+              1,
+              new ClientReply.Written(
+                  2, 3, 4, 5, new ClientReply.Served("a", role, Optional.empty())));
+      assertThat(codec.decode(codec.encode(reply, ForwardCodec.LEVEL))).isEqualTo(reply);
+    }
+  }
+
+  @Test
   void allOtherMessagesKeepTheirContent() {
     for (WireMessage sample : WireSamples.all())
       assertThat(codec.decode(codec.encode(sample, Release.LEVEL)))
