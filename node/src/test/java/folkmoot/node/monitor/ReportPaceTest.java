@@ -48,7 +48,7 @@ class ReportPaceTest {
   }
 
   private Optional<Long> idle(int peers) {
-    return pace.outgoing(report(DiskRoom.values()[0], Traffic.NONE), peers, false)
+    return pace.outgoing(report(DiskRoom.AMPLE, Traffic.NONE), peers, false)
         .map(NodeReport::nextInMs);
   }
 
@@ -72,15 +72,13 @@ class ReportPaceTest {
   @Test
   void aChangeARequestOrAViewerEndsTheSilence() {
     settle();
-    assertThat(pace.outgoing(report(DiskRoom.values()[1], Traffic.NONE), 99, false)).isPresent();
+    assertThat(pace.outgoing(report(DiskRoom.NONE, Traffic.NONE), 99, false)).isPresent();
     settle();
-    assertThat(
-            pace.outgoing(report(DiskRoom.values()[0], BUSY), 99, false).map(NodeReport::nextInMs))
+    assertThat(pace.outgoing(report(DiskRoom.AMPLE, BUSY), 99, false).map(NodeReport::nextInMs))
         .contains(5000L);
     settle();
     assertThat(
-            pace.outgoing(report(DiskRoom.values()[0], Traffic.NONE), 99, true)
-                .map(NodeReport::nextInMs))
+            pace.outgoing(report(DiskRoom.AMPLE, Traffic.NONE), 99, true).map(NodeReport::nextInMs))
         .contains(5000L);
   }
 }
