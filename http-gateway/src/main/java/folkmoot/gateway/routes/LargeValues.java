@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * does not wait for it.
  */
 final class LargeValues {
+  /** If a slow node misses it, large values are stored twice until a later attempt succeeds. */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   /** It is refused while a node has an older release. */

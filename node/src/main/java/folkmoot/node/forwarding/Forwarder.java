@@ -28,7 +28,10 @@ public final class Forwarder {
   /** When to try again after {@code Overloaded}: about as long as a write may take. */
   private static final long RETRY_AFTER_MILLIS = 100;
 
-  /** One timer forgets all operations, a little after their time. */
+  /**
+   * One timer forgets all operations, a little after their time. On a slow node the ticks come
+   * late, so operations are kept longer, and never forgotten early.
+   */
   private static final Duration TICK = Duration.ofMillis(100);
 
   private sealed interface Command {}

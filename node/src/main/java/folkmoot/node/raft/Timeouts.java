@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
 public final class Timeouts {
 
   private static final int MANY_LEADERS = 16;
-  private static final int MANY_REPLICAS = 16;
+  static final int MANY_REPLICAS = 16;
   private static final int IDLE_GRACE_HEARTBEATS = 30;
 
   /** An idle group waits while so many replicas of its node ask for votes. */

@@ -10,8 +10,6 @@ public final class WriteLoad {
   /** Entries are counted in windows of this length. */
   static final Duration WINDOW = Duration.ofMillis(50);
 
-  private static final int MANY_REPLICAS = 16;
-
   private final int threshold;
   private final int manyReplicas;
 
@@ -23,7 +21,7 @@ public final class WriteLoad {
    * @param threshold so many entries in one window make the node busy, until the next one ends
    */
   public WriteLoad(int threshold) {
-    this(threshold, MANY_REPLICAS);
+    this(threshold, Timeouts.MANY_REPLICAS);
   }
 
   /**

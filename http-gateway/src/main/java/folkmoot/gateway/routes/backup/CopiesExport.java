@@ -180,12 +180,7 @@ final class CopiesExport {
   /** A merged object may exceed what one put takes. Its parts merge again in a restore. */
   private List<byte[]> parts(byte[] value) {
     return request
-        .shared()
-        .behind()
-        .keyspaces()
-        .types()
-        .of(request.keyspace())
-        .orElseThrow()
+        .type()
         .parts(
             request.keyspace().settings(),
             value,

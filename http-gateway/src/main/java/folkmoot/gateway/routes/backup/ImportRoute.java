@@ -58,14 +58,7 @@ public record ImportRoute(PartitionRequest request) {
   boolean offersBulk() {
     return KeyspaceContent.of(request.keyspace().settings()) == KeyspaceContent.KEYS
         && !request.keyspace().name().equals(Keyspace.SERVICES)
-        && request
-            .shared()
-            .behind()
-            .keyspaces()
-            .types()
-            .of(request.keyspace())
-            .orElseThrow()
-            .hasBulkStorage();
+        && request.type().hasBulkStorage();
   }
 
   /**

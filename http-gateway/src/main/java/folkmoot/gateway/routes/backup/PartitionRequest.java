@@ -54,6 +54,10 @@ record PartitionRequest(
         query.timeout(shared.settings().waits()));
   }
 
+  EngineType type() {
+    return shared.behind().keyspaces().types().of(keyspace).orElseThrow();
+  }
+
   CompletionStage<Answer> submit(
       Operation operation, Optional<IdempotencyKey> key, Duration patience) {
     return shared

@@ -33,15 +33,7 @@ record SnapshotExport(PartitionRequest request, ExportAnswer answer) {
 
   private boolean membersMayLie() {
     Keyspace keyspace = request.keyspace();
-    return request
-            .shared()
-            .behind()
-            .keyspaces()
-            .types()
-            .of(keyspace)
-            .orElseThrow()
-            .maxFaultyNodes(keyspace.settings())
-        > 0;
+    return request.type().maxFaultyNodes(keyspace.settings()) > 0;
   }
 
   private CompletionStage<HttpResponse> askGroup(ExportRequest asked) {
