@@ -1,6 +1,7 @@
 """Which clusters are started, warmed up and measured, with clusters that only note what they are asked."""
 import contextlib
 import io
+import os
 import unittest
 from unittest import mock
 
@@ -10,8 +11,7 @@ import results
 import systems
 import warmth
 from load import Load
-from rows import works_of
-from test_bench import SAID, driver, row
+from test_bench import SAID, driver
 
 
 class Noting(systems.Cluster):
@@ -35,7 +35,7 @@ class Noting(systems.Cluster):
         return SAID
 
     def stop(self):
-        self.stopped = True
+        self.stopped = len(Noting.all)  # so many clusters had been started by then
 
 
 class FailsWithFive(Noting):
@@ -52,13 +52,18 @@ class Sharing(unittest.TestCase):
         quiet.enter_context(contextlib.redirect_stdout(io.StringIO()))
         quiet.enter_context(contextlib.redirect_stderr(io.StringIO()))
         self.addCleanup(quiet.close)
+        self.report = mock.Mock()
 
-    @staticmethod
-    def run_rows(*names):
+    def run_rows(self, *names):
         module = driver()
         module.SYSTEMS = dict.fromkeys(module.SYSTEMS, FailsWithFive)
-        running = module.Driver(module.parse(["--pairs", "1"]), io.StringIO())
-        return [running.measure(work) for work in works_of(map(row, names))], running.records
+        module.missing, module.report = lambda *_: [], self.report
+        with mock.patch("results.unfit", return_value=None), mock.patch("conda_etcd.programs", return_value=None), \
+                mock.patch("signal.signal"):
+            return module.main([*names, "--pairs", "1", "--out", os.devnull])
+
+    def reported(self):
+        return {record["work"] for record in self.report.call_args.args[2]}
 
     def test_other_connections_need_no_second_warm_up_but_other_nodes_do(self):
         self.run_rows("put", "spread", "many")
@@ -73,14 +78,30 @@ class Sharing(unittest.TestCase):
             warmth.warm_up(cluster, Load(), 60)
         self.assertEqual(cluster.seconds, [60, 10, 10, 10])
 
+    def test_a_slow_client_does_not_stretch_the_warm_up(self):
+        cluster = Noting(3)
+        cluster.pids = [1]
+        with mock.patch("processes.cpu_seconds", lambda _: sum(cluster.seconds)), \
+                mock.patch("processes.compiler_seconds", lambda _: sum(cluster.seconds)), \
+                mock.patch("time.monotonic", lambda: 8 * sum(cluster.seconds)):
+            warmth.warm_up(cluster, Load(), 60)
+        self.assertEqual(cluster.seconds, [60, 10, 10, 10])
+
     def test_a_warm_cluster_is_not_compared_with_a_new_one(self):
         self.run_rows("put", "jraft")
         self.assertEqual([each.seconds for each in Noting.all], [[60, 12]] * 4)
-        self.assertEqual([each.stopped for each in Noting.all], [True, True, False, False])
+        self.assertEqual([each.stopped for each in Noting.all], [2, 2, 4, 4])
 
     def test_a_work_that_fails_leaves_the_others(self):
-        done, records = self.run_rows("put", "five", "jraft")
-        self.assertEqual((done, {each["work"] for each in records}), ([True, False, True], {"put", "jraft"}))
+        self.assertEqual(self.run_rows("put", "five", "jraft"), 5)
+        self.assertEqual(self.reported(), {"put", "jraft"})
+
+    def test_a_run_that_is_interrupted_reports_what_it_has_finished(self):
+        with mock.patch("warmth.measure", side_effect=[{}, {}, {}, KeyboardInterrupt]), \
+                self.assertRaises(KeyboardInterrupt):
+            self.run_rows("put", "jraft")
+        self.assertEqual(self.reported(), {"put"})
+        self.assertTrue(all(each.stopped for each in Noting.all))
 
     def test_a_run_that_loses_its_leader_is_repeated_at_a_warm_one(self):
         cluster = Noting(3)

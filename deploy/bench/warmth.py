@@ -1,5 +1,6 @@
 """Decides how long a cluster is warmed up, and keeps a change of the leader out of the runs."""
 import sys
+import time
 
 import processes
 
@@ -39,7 +40,9 @@ def compiler_seconds(cluster):
 
 
 def await_quiet(cluster, load, seconds):
-    for _ in range(MOST_ROUNDS):
+    """The limit is on the clock, since a client may take longer to start than its round lasts."""
+    deadline = time.monotonic() + MOST_ROUNDS * seconds
+    while time.monotonic() < deadline:
         compiler, cpu = compiler_seconds(cluster), sum(map(processes.cpu_seconds, cluster.pids))
         load.run(cluster, seconds)
         if compiler_seconds(cluster) - compiler < QUIET_SHARE * (sum(map(processes.cpu_seconds, cluster.pids)) - cpu):
