@@ -75,7 +75,7 @@ TRIALS = ("failover", "restart", "steady", "killed", "pbft_views", "pbft_failove
           "quorum_catch_up", "backup", "cold")
 
 # These works run first and in this order, so that each finds the warm clusters of the one before.
-SHARING = ("put", "many", "one", "spread", "large", "failover", "get-leader", "get-follower", "session",
+SHARING = ("put", "many", "one", "spread", "failover", "large", "get-leader", "get-follower", "session",
            "pbft", "pbft-one", "pbft_views", "pbft_failover", "quorum", "quorum-spread", "quorum_failover")
 
 
