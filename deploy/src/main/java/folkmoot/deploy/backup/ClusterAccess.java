@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Sends the requests of a backup or a restore, and repeats them at other nodes. For one thread. */
@@ -77,21 +78,36 @@ public final class ClusterAccess implements Closeable {
   }
 
   RetryingClient newClient() {
-    return new RetryingClient(nodes, first, patience, "restore", perhapsApplied -> {});
+    return newClient(first);
+  }
+
+  private RetryingClient newClient(int node) {
+    return new RetryingClient(nodes, node, patience, "restore", perhapsApplied -> {});
+  }
+
+  /** Asks one node after the other while the answer is this error. Returns the last answer. */
+  HttpAnswer askEachWhile(String code, Function<RetryingClient, HttpAnswer> request) {
+    for (int node = 0; ; node++) {
+      try (RetryingClient client = newClient(node)) {
+        HttpAnswer answer = request.apply(client);
+        if (!isError(answer, code) || node == nodes.size() - 1) return answer;
+      }
+    }
   }
 
   /**
    * Sends the next requests to the node that led a partition lately, which saves forwarding their
-   * data.
+   * data. Without a leader they go to the first node, which so gets the rights of bounded counters.
    */
   void turnTo(String keyspace, int partition) {
     if (nodes.size() == 1) return;
     List<String> known = leaders.computeIfAbsent(keyspace, this::leaders);
     int leader =
         partition < known.size()
-            ? nodes.stream().map(ClusterNode::id).toList().indexOf(known.get(partition))
-            : -1;
-    if (leader < 0 || leader == first) return;
+            ? Math.max(
+                0, nodes.stream().map(ClusterNode::id).toList().indexOf(known.get(partition)))
+            : 0;
+    if (leader == first) return;
     first = leader;
     reads.close();
     reads = newClient();

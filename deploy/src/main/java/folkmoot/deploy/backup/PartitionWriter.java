@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /**
  * Sends {@link MissingWrites} to a partition: in batches if it has a log, else key by key to all
@@ -96,22 +97,10 @@ final class PartitionWriter implements AutoCloseable {
 
   private void update(List<BackupRecord> records, RetryingClient client) {
     for (BackupRecord record : records) {
-      String path = KeyPath.ofKeyspace(keyspace, record.key());
       long ttl = record.expiresAt() - System.currentTimeMillis();
       if (record.expiresAt() != 0 && ttl < 1) continue;
-      String query =
-          "?w=all"
-              + (record.expiresAt() == 0
-                  ? ""
-                  : "&ttl=" + Math.min(ttl, Transaction.MAX_TTL_MILLIS));
-      // With an empty context a value replaces none of its siblings.
       HttpAnswer answer =
-          ClusterAccess.written(
-              keyspace,
-              kind == ExportKind.CRDT
-                  ? client.deliver("POST", path + "/ops?w=all", record.value())
-                  : client.deliver(
-                      "PUT", path + query, record.value(), Map.of("X-Causal-Context", "")));
+          kind == ExportKind.CRDT ? apply(record, client) : put(record, ttl, client);
       if (ClusterAccess.isError(answer, "too_large")
           || ClusterAccess.isError(answer, "invalid_value")
           || ClusterAccess.isError(answer, "too_many_siblings")) {
@@ -120,6 +109,27 @@ final class PartitionWriter implements AutoCloseable {
       }
       ClusterAccess.requireOk(keyspace, answer);
     }
+  }
+
+  /** Only the node that took the increment of a bounded counter may take its decrement. */
+  private HttpAnswer apply(BackupRecord update, RetryingClient client) {
+    String path = KeyPath.ofKeyspace(keyspace, update.key()) + "/ops?w=all";
+    Function<RetryingClient, HttpAnswer> request =
+        node -> ClusterAccess.written(keyspace, node.deliver("POST", path, update.value()));
+    HttpAnswer answer = request.apply(client);
+    return ClusterAccess.isError(answer, "oversell")
+        ? cluster.askEachWhile("oversell", request)
+        : answer;
+  }
+
+  private HttpAnswer put(BackupRecord record, long ttl, RetryingClient client) {
+    String path =
+        KeyPath.ofKeyspace(keyspace, record.key())
+            + "?w=all"
+            + (record.expiresAt() == 0 ? "" : "&ttl=" + Math.min(ttl, Transaction.MAX_TTL_MILLIS));
+    // With an empty context a value replaces none of its siblings.
+    return ClusterAccess.written(
+        keyspace, client.deliver("PUT", path, record.value(), Map.of("X-Causal-Context", "")));
   }
 
   /** Waits for all writes. Returns the keys that merges had made larger than writes may. */

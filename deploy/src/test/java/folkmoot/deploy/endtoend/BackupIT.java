@@ -136,6 +136,27 @@ class BackupIT {
 
   @Test
   @Order(3)
+  void aCounterThatAnInterruptedRestoreBeganAtAnotherNodeIsFinished() {
+    moot(0, "keyspace", "create", "baskets", "--strategy=crdt");
+    String sold = KEYSPACES + "baskets/keys/sold";
+    Poll.until(
+        "node-3 serves it",
+        PATIENCE,
+        () -> Http.get(ground.port(3), KEYSPACES + "baskets/keys").ok());
+    BackupSample.send(
+        ground.port(3),
+        "POST",
+        sold + "/ops?w=all",
+        "{'type':'bounded_counter','op':'increment','by':987654321987}");
+
+    moot(0, "restore", file, "--keyspace=carts=baskets");
+
+    assertThat(Http.get(port, sold).rawField("value")).contains("0");
+    Http.send(port, "DELETE", KEYSPACES + "baskets", "");
+  }
+
+  @Test
+  @Order(3)
   void aLargePartitionIsRestoredInBulk() throws IOException {
     List<String> lines =
         IntStream.range(0, 4000)
