@@ -111,8 +111,12 @@ final class ParticipantCaller {
 
   private void postpone(Call call, String why) {
     dependencies.meters().waits.add(1);
-    Duration pause = call.request().isRepetition() ? breaker.pause(millis()) : Duration.ZERO;
-    call.replyTo().accept(new CallResult.Waits(participant.name(), why, pause));
+    call.replyTo().accept(new CallResult.Waits(participant.name(), why, pauseAfter(call)));
+  }
+
+  /** The call after a first attempt may pass the breaker too, so it need not wait for a probe. */
+  private Duration pauseAfter(Call call) {
+    return call.request().isRepetition() ? breaker.pause(millis()) : Duration.ZERO;
   }
 
   private void send(Call call) {
@@ -154,7 +158,7 @@ final class ParticipantCaller {
           new CallResult.Waits(
               participant.name(),
               OPEN,
-              Collections.max(List.of(failed.retryAfter(), breaker.pause(millis()))),
+              Collections.max(List.of(failed.retryAfter(), pauseAfter(ended.call()))),
               Optional.of(failed));
     ended.call().replyTo().accept(result);
     return serveQueues();

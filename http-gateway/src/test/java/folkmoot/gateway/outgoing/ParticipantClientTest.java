@@ -302,6 +302,19 @@ class ParticipantClientTest {
     assertThat(new String(meters.scrape(), UTF_8)).contains("breaker_open{participant=\"fake\"} 0");
   }
 
+  @Test
+  void anOpenBreakerDoesNotDelayTheAttemptAfterAMissingAnswer() {
+    CallResult.Failed failed =
+        new CallResult.Failed(CallResult.Cause.UNANSWERED, "no answer", Duration.ZERO);
+    fake(new AtomicLong(), () -> CompletableFuture.completedFuture(failed));
+    for (int i = 0; i < 10; i++) call().join();
+
+    assertThat(call().join())
+        .isEqualTo(
+            new CallResult.Waits(
+                "pay", "its circuit breaker is open", Duration.ZERO, Optional.of(failed)));
+  }
+
   static Stream<String> successes() {
     return Stream.of(
         "HTTP/1.1 200 OK|X-Name: Jürgen|Content-Length: 0||",
