@@ -139,8 +139,13 @@ record CatalogPlanner(
                       .with(settings, Keyspace.Sizing.GROWING, Optional.empty()))
               .atLevel(Keyspace.ALTER_LEVEL);
     boolean hasVersions = type.exportKind().equals(Optional.of(ExportKind.SNAPSHOT));
-    if (hasVersions && membership.placement().rule().wasUsed(catalog, name))
+    if (hasVersions && membership.placement().rule().wasUsed(catalog, name)) {
+      // A node that was not heard yet counts as an old one, and would cost the keyspace its base.
+      if (!hasListened
+          && !membership.nodes().heard().keySet().containsAll(below(VersionRule.LEVEL, catalog)))
+        return new AwaitNews(NodePlanner.JUST_STARTED);
       next = withBase(next, name, clockBase);
+    }
     return new Write(next.atLevel(type.level(settings)).sealed(seals.get()));
   }
 

@@ -147,6 +147,29 @@ class CatalogPlannerTest {
   }
 
   @Test
+  void aNodeThatHasJustStartedAwaitsTheLevelsBeforeItUsesANameAgain() {
+    EngineTypes raft = new EngineTypes(List.of(RaftStrategy.RAFT));
+    CatalogRequest create =
+        new CatalogRequest.Create(
+            "stock",
+            new KeyspaceSettings("raft", 1, 1, new TreeSet<>()),
+            Duration.ZERO,
+            client.getRef());
+    Keyspaces.Levels unknown = (level, nodeIds) -> level > 1 ? nodeIds : new TreeSet<>();
+    CatalogPlanner deaf = justStarted(planner(raft, unknown));
+    Catalog dropped = written(deaf.plan(create, Catalog.EMPTY)).without("stock");
+
+    assertThat(deaf.plan(create, dropped)).isInstanceOf(CatalogPlanner.AwaitNews.class);
+    written(justStarted(planner(raft, unknown, heard(OLD, "aa"))).plan(create, dropped));
+    written(planner(raft, unknown).plan(create, dropped));
+  }
+
+  private static CatalogPlanner justStarted(CatalogPlanner planner) {
+    return new CatalogPlanner(
+        planner.membership(), false, planner.seals(), planner.copies(), planner.clockBase());
+  }
+
+  @Test
   void servicesThatALostCatalogMayHaveHadGetHigherTokens() {
     CatalogPlanner planner =
         planner(
