@@ -21,6 +21,7 @@ import folkmoot.protocol.checker.check.Model;
 import folkmoot.protocol.checker.check.SomethingWritten;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.engine.EngineType;
+import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.engine.Feature;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
@@ -163,6 +164,11 @@ public final class EngineSimulation extends SimulationDriver {
           EngineHost host = factory.host(plan.plugin().name(), plan.plugin().settings());
           return withCatalog(
               factory, plan.plugin().named(scenario.engine(self().nodeId(), host), host));
+        }
+
+        @Override
+        List<String> pluginStrategies() {
+          return new EngineTypes(plan.plugin().types()).names();
         }
       };
     }

@@ -105,6 +105,11 @@ class SimulatedEnvironment implements NodeEnvironment {
     return List.of(factory.raft(), factory.pbft(), factory.quorum());
   }
 
+  /** Returns the strategies that the node has from plug-ins. */
+  List<String> pluginStrategies() {
+    return List.of();
+  }
+
   /** Returns the ids of the machines that get the messages for a node. */
   List<String> route(String nodeId) {
     return List.of(nodeId);

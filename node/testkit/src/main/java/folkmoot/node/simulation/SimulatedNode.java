@@ -116,7 +116,7 @@ final class SimulatedNode implements NodeActors.Guardian {
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        Optional.of(actors.keyspaces.types().names()),
+        Optional.of(environment.pluginStrategies()),
         actors.entities().map(entities -> entities.table().own()));
   }
 
