@@ -338,6 +338,10 @@
             <!-- Tests bring their own free ports and temp folders, so that any two may run beside each other. -->
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
+            <systemPropertyVariables>
+              <!-- Each fork takes its ports from a range of its own. -->
+              <test.fork>${surefire.forkNumber}</test.fork>
+            </systemPropertyVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -345,6 +349,9 @@
           <version>3.5.4</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
+            <systemPropertyVariables>
+              <test.fork>${surefire.forkNumber}</test.fork>
+            </systemPropertyVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -519,14 +526,14 @@
   </build>
 
   <profiles>
-    <!-- -Plong adds the tests with the tag `long`, as continuous integration does. -->
+    <!-- -Plong runs all tests, as continuous integration does. -->
     <profile>
       <id>long</id>
       <properties>
-        <not.verified>extended</not.verified>
+        <not.verified/>
       </properties>
     </profile>
-    <!-- -Pextended runs all tests, also those for which continuous integration has no time. So does -Dit.test=NAME. -->
+    <!-- Another name for -Plong. -Dit.test=NAME turns it on, so that the test runs whatever its tags. -->
     <profile>
       <id>extended</id>
       <activation>

@@ -290,10 +290,6 @@
             <moot.distribution>${project.build.directory}/folkmoot</moot.distribution>
             <moot.archive>${project.build.directory}/folkmoot-${project.version}.tar.gz</moot.archive>
           </systemPropertyVariables>
-          <excludes>
-            <!-- Takes over a minute, for data that only the first release writes: -Dit.test names it. -->
-            <exclude>**/LostDiskUpgradeIT.java</exclude>
-          </excludes>
           <excludedGroups>${not.verified}</excludedGroups>
         </configuration>
         <executions>

@@ -15,7 +15,7 @@ public final class FreePorts {
   private static final AtomicInteger NEXT =
       new AtomicInteger(
           FIRST
-              + (Integer.getInteger("surefire.forkNumber", 1) - 1) % 2 * PORTS_OF_A_PROCESS
+              + (Integer.getInteger("test.fork", 1) - 1) % 2 * PORTS_OF_A_PROCESS
               + (int) (ProcessHandle.current().pid() % 300) * 10);
 
   private FreePorts() {}

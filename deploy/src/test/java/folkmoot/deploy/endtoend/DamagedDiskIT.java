@@ -30,7 +30,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
-@Tag("extended")
 @Tag("waiting")
 class DamagedDiskIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -37,7 +37,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
-@Tag("extended")
 class DashboardIT {
   @RegisterExtension static final LocalClusterExtension cluster = LocalClusterExtension.forNodes(5);
 

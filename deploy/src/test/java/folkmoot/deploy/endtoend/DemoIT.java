@@ -14,7 +14,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** {@code moot demo} tells what is so, and leaves the cluster as it was. */
 @Tag("long")
-@Tag("extended")
 class DemoIT {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 

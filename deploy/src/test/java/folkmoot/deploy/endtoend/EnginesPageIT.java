@@ -33,7 +33,6 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /** Builds and runs the code and the commands of {@code docs/engines.md} as they are written. */
 @Tag("long")
-@Tag("extended")
 class EnginesPageIT {
   @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(3);
 

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * that version. A node that has done so is upgraded, goes back, and is upgraded again. It writes
  * each time, and all nodes get every update: they would miss one if a dot were used for two.
  */
+@Tag("long")
 class LostDiskUpgradeIT {
   private static final String FIRST_RELEASE = "cd9640c";
   private static final Duration PATIENCE = Duration.ofSeconds(60);

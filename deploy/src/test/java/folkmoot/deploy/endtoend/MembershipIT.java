@@ -24,7 +24,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Changes the nodes of a cluster while clients use a keyspace of each engine, and nodes are killed.
  */
 @Tag("long")
-@Tag("extended")
 class MembershipIT {
   private static final int PORTS = 6;
   private static final Duration PATIENCE = Duration.ofSeconds(60);

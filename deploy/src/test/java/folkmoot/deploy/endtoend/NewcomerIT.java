@@ -82,7 +82,6 @@ class NewcomerIT {
   @Test
   @Order(3)
   @Tag("long")
-  @Tag("extended")
   void theCommandsOfTheDocumentationWork() throws IOException {
     Path file = ground.file("readme.jsonl");
     Files.writeString(file, "{\"key\":\"from-readme\",\"value\":1}\n");
@@ -174,7 +173,6 @@ class NewcomerIT {
   @Test
   @Order(7)
   @Tag("long")
-  @Tag("extended")
   void aLoadGoesOnWhereItWasInterrupted() throws IOException {
     Path file = ground.file("lines.jsonl");
     Files.writeString(
@@ -250,7 +248,6 @@ class NewcomerIT {
   @Test
   @Order(11)
   @Tag("long")
-  @Tag("extended")
   void downKeepsTheDataAndUpFindsIt() {
     LocalClusterExtension.Said down = ground.launch("down", "--json");
     assertThat(down.code()).as(down.toString()).isZero();
@@ -283,7 +280,6 @@ class NewcomerIT {
   @Test
   @Order(13)
   @Tag("long")
-  @Tag("extended")
   void simulatingNeedsNoNodesAndSaysLittleBesides() throws IOException {
     LocalClusterExtension.Said said =
         ground.launch("simulate", "--seeds", "1..2", "--seconds", "20", "--json");

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * two leaders.
  */
 @Tag("long")
-@Tag("extended")
 class NothingLostIT {
   private static final int NODES = 5;
   private static final int MAJORITY = 3;

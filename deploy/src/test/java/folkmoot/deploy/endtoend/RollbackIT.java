@@ -22,7 +22,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * clients write to keyspaces of all engines.
  */
 @Tag("long")
-@Tag("extended")
 class RollbackIT {
   /** PBFT needs so many. */
   private static final int NODES = 4;

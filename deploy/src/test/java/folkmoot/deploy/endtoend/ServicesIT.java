@@ -37,7 +37,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Uses sagas, locks and streams while nodes and clients are killed or paused. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
-@Tag("extended")
 class ServicesIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String SECRET = "q7Zk2-w9Xv4";

@@ -30,7 +30,6 @@ import org.rocksdb.RocksDBException;
 
 /** Grows a cluster from one node to five, and uses the commands for ranges, copies and backups. */
 @Tag("long")
-@Tag("extended")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class StoreIT {
   @RegisterExtension static final LocalClusterExtension cluster = LocalClusterExtension.forNodes(5);

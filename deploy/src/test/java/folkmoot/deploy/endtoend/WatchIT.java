@@ -23,7 +23,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * that knows nothing of us. What is remembered no more is said to be.
  */
 @Tag("long")
-@Tag("extended")
 class WatchIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String WATCH = "/v1/keyspaces/default/watch";

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 @Tag("long")
-@Tag("extended")
 class CrdtDeletionWorkloadTest {
   private static final Breadth MAJORITY = new Breadth.Majority();
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
