@@ -227,7 +227,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- target/folkmoot: launchers, jars, RocksDB's libraries, settings, files for other tools, class-data archives. -->
+      <!-- target/folkmoot: launchers, jars, RocksDB's libraries, settings, files for other tools. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>

@@ -169,7 +169,7 @@ class Folkmoot(Cluster):
 
     def environment(self):
         options = os.environ.get("MOOT_NODE_OPTS", "") + " " + self.node_options
-        return dict(os.environ, MOOT_HOME=self.folder, MOOT_NODE_OPTS=options.strip())
+        return dict(os.environ, MOOT_HOME=self.folder, MOOT_TRAIN="true", MOOT_NODE_OPTS=options.strip())
 
     def moot(self, *arguments):
         done = subprocess.run(

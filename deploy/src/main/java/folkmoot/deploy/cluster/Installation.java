@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * lib/}, and class-data archives, if they were made for this folder.
  */
 public record Installation(Path folder) {
-  /** From Java 25 on, the archive of a node is an AOT cache, which also has method profiles. */
+  /** From Java 25 on, a training writes an AOT cache, which also has method profiles. */
   public static final boolean HAS_AOT_CACHE = Runtime.version().feature() >= 25;
 
   public Path libraries() {
@@ -45,7 +45,25 @@ public record Installation(Path folder) {
   }
 
   public Path nodeArchive() {
-    return folder.resolve(HAS_AOT_CACHE ? "folkmoot.aot" : "folkmoot.jsa");
+    return folder.resolve("folkmoot.jsa");
+  }
+
+  public Path nodeCache() {
+    return folder.resolve("folkmoot.aot");
+  }
+
+  public boolean hasNodeArchive() {
+    return Files.exists(nodeArchive()) || (HAS_AOT_CACHE && Files.exists(nodeCache()));
+  }
+
+  /** While this folder exists, each node that starts without an archive lists its classes in it. */
+  public Path classLists() {
+    return folder.resolve("class-lists");
+  }
+
+  /** Only the folder that a build has filled has this file; an unpacked release does not. */
+  public Path buildMarker() {
+    return folder.resolve("built");
   }
 
   public Path commandArchive() {

@@ -11,6 +11,7 @@ import folkmoot.deploy.cluster.Placement;
 import folkmoot.deploy.cluster.Ports;
 import folkmoot.deploy.cluster.SecureFolder;
 import folkmoot.deploy.lifecycle.BrowserLauncher;
+import folkmoot.deploy.lifecycle.FirstStart;
 import folkmoot.deploy.lifecycle.Startup;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
@@ -80,8 +81,14 @@ final class UpCommand extends MootCommand {
     if (timeoutSeconds != null && timeoutSeconds < 1)
       throw Failure.usage("--timeout " + timeoutSeconds + ": at least 1");
     Startup[] startup = new Startup[1];
-    surroundings.home().exclusively(() -> startup[0] = begin(terminal));
-    ClusterSnapshot clusterSnapshot = startup[0].awaitService();
+    ClusterSnapshot clusterSnapshot =
+        FirstStart.around(
+            surroundings.installation(),
+            terminal,
+            () -> {
+              surroundings.home().exclusively(() -> startup[0] = begin(terminal));
+              return startup[0].awaitService();
+            });
     if (startup[0].startedCount() == 0) terminal.say("it runs already");
     StatusReport.placeTable(clusterSnapshot).lines().forEach(terminal::say);
     new LocalMembers(Optional.of(surroundings.home())).unfinished().forEach(terminal::say);

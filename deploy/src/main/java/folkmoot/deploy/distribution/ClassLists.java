@@ -1,6 +1,7 @@
 package folkmoot.deploy.distribution;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -18,7 +19,9 @@ final class ClassLists {
   static void merge(List<Path> lists, Path merged) throws IOException {
     Set<String> lines = new LinkedHashSet<>();
     for (Path list : lists) {
-      for (String line : Files.readAllLines(list)) {
+      // The JVM may still be running, and in the middle of a line.
+      String text = new String(Files.readAllBytes(list), StandardCharsets.UTF_8);
+      for (String line : text.substring(0, text.lastIndexOf('\n') + 1).lines().toList()) {
         if (!line.contains(" source: ")) lines.add(line.replaceFirst(" id: \\d+$", ""));
       }
     }

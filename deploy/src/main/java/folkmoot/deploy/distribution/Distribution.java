@@ -102,7 +102,7 @@ public final class Distribution {
     }
   }
 
-  private void make(List<Path> jars, Instant began) throws IOException, InterruptedException {
+  private void make(List<Path> jars, Instant began) throws IOException {
     Files.createDirectories(installation.nativeLibraries());
     for (Path jar : jars) library(jar);
     removeOthers();
@@ -113,8 +113,8 @@ public final class Distribution {
     Changed.lines(
         installation.commandClassPath(),
         names.stream().filter(jar -> isOf(COMMAND_JARS, jar)).toList());
-    Archives.refresh(installation, wanted);
-    Path built = installation.folder().resolve("built");
+    Archives.removeIfOutdated(installation);
+    Path built = installation.buildMarker();
     Files.writeString(built, began + "\n");
     // The launcher compares the sources with it: what was changed during the build is newer.
     Files.setLastModifiedTime(built, FileTime.from(began));

@@ -1,6 +1,6 @@
 /**
  * Builds {@code target/folkmoot} when the module is packaged: the jars of a node and of the
- * command, the RocksDB library of this platform, and class-data archives, which halve the time of a
- * start.
+ * command, and the RocksDB library of this platform. Later it writes the class-data archives, which
+ * shorten a start.
  */
 package folkmoot.deploy.distribution;

@@ -24,4 +24,12 @@ class ClassListsTest {
     assertThat(Files.readAllLines(merged))
         .containsExactly("a/A", "b/B", "d/D", "@lambda-proxy a/A run");
   }
+
+  @Test
+  void aLineThatIsNotWrittenToItsEndIsLeftOut() throws IOException {
+    Path growing = Files.writeString(folder.resolve("growing"), "a/A id: 1\n@lambda-pro");
+    Path merged = folder.resolve("merged");
+    ClassLists.merge(List.of(growing), merged);
+    assertThat(Files.readAllLines(merged)).containsExactly("a/A");
+  }
 }

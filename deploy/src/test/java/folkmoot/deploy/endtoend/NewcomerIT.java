@@ -68,7 +68,7 @@ class NewcomerIT {
   @Order(2)
   void theReadmeRunsAClusterAndReadsWhatItHasWritten() throws IOException {
     List<List<String>> commands = Readme.commands("README.md");
-    assertThat(commands.get(0)).containsExactly("deploy/moot", "up");
+    assertThat(commands.get(0)).containsExactly("deploy/moot", "up", "-n", "" + NODES);
     assertThat(commands.get(commands.size() - 1)).containsExactly("deploy/moot", "down");
     for (List<String> words : commands.subList(1, commands.size() - 1)) {
       Readme.Curl curl = Readme.Curl.of(words);
