@@ -42,6 +42,7 @@
     <!-- The tags of the tests that `mvn verify` leaves out. -->
     <not.verified>long</not.verified>
     <quick.forks>2</quick.forks>
+    <format.check.phase>none</format.check.phase>
 
     <pekko.version>1.7.0</pekko.version>
     <pekko-http.version>1.3.0</pekko-http.version>
@@ -439,16 +440,19 @@
               <groups>slow</groups>
               <excludedGroups>${not.verified}</excludedGroups>
               <forkCount>2</forkCount>
+              <!-- A class may have quick tests, too, whose report must stay. -->
+              <reportNameSuffix>slow</reportNameSuffix>
               <argLine>-XX:+UseSerialGC</argLine>
             </configuration>
           </execution>
         </executions>
       </plugin>
+      <!-- Sources and Javadoc are made only to be installed. -->
       <plugin>
         <artifactId>maven-source-plugin</artifactId>
         <executions>
           <execution>
-            <phase>verify</phase>
+            <phase>install</phase>
             <goals>
               <goal>jar-no-fork</goal>
             </goals>
@@ -459,7 +463,7 @@
         <artifactId>maven-javadoc-plugin</artifactId>
         <executions>
           <execution>
-            <phase>verify</phase>
+            <phase>install</phase>
             <goals>
               <goal>jar</goal>
             </goals>
@@ -474,6 +478,22 @@
                 <option>-J-XX:+UseSerialGC</option>
               </additionalJOptions>
             </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- The default execution would come before those two. -->
+      <plugin>
+        <artifactId>maven-install-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-install</id>
+            <phase>none</phase>
+          </execution>
+          <execution>
+            <id>with-sources</id>
+            <goals>
+              <goal>install</goal>
+            </goals>
           </execution>
         </executions>
       </plugin>
@@ -501,7 +521,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- The formatter: `mvn spotless:apply` writes, `mvn verify` checks before the slow tests. -->
+      <!-- The formatter: `mvn spotless:apply` writes, -Plong checks before the slow tests. -->
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
@@ -515,7 +535,7 @@
         </configuration>
         <executions>
           <execution>
-            <phase>prepare-package</phase>
+            <phase>${format.check.phase}</phase>
             <goals>
               <goal>check</goal>
             </goals>
@@ -531,6 +551,7 @@
       <id>long</id>
       <properties>
         <not.verified/>
+        <format.check.phase>prepare-package</format.check.phase>
       </properties>
     </profile>
     <!-- Another name for -Plong. -Dit.test=NAME turns it on, so that the test runs whatever its tags. -->
@@ -543,6 +564,7 @@
       </activation>
       <properties>
         <not.verified/>
+        <format.check.phase>prepare-package</format.check.phase>
       </properties>
     </profile>
     <!-- -Plint leaves what .ci/lint needs: the class paths, and Error Prone, which lints new Java files. -->
