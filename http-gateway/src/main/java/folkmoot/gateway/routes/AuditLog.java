@@ -56,25 +56,25 @@ final class AuditLog {
           reason, new RefusalCounts(meters.counter(REFUSALS, reason.label()), new AtomicLong()));
   }
 
-  void answered(RequestInfo request, Route route, int status) {
+  void answered(RequestInfo request, int status) {
     Clearance clearance = request.clearance();
     if (clearance.refusal().isPresent()) {
-      refused("refused", request, route, clearance.refusal().get(), status);
+      refused("refused", request, clearance.refusal().get(), status);
     } else if (clearance.bearer().isPresent()
         && (clearance.isAdministrative()
-            || route.right().role(request.method()).filter(AccessRole.ADMIN::equals).isPresent())) {
+            || request.route().right().role(request.method()).filter(AccessRole.ADMIN::equals).isPresent())) {
       // The path names the node, fault or saga. No route of administrators has a key.
-      write("admin", request, route, status, "path=" + word(request.target().path()));
+      write("admin", request, status, "path=" + word(request.target().path()));
     }
   }
 
   /** Notes that a stream was ended; a new request for it would get {@code status}. */
-  void cut(RequestInfo request, Route route, AccessRefusal reason, int status) {
-    refused("cut", request, route, reason, status);
+  void cut(RequestInfo request, AccessRefusal reason, int status) {
+    refused("cut", request, reason, status);
   }
 
   private void refused(
-      String event, RequestInfo request, Route route, AccessRefusal reason, int status) {
+      String event, RequestInfo request, AccessRefusal reason, int status) {
     RefusalCounts count = counts.get(reason);
     count.all().add(1);
     if (!logs) return;
@@ -85,13 +85,12 @@ final class AuditLog {
     write(
         event,
         request,
-        route,
         status,
         "reason=" + reason.label() + " omitted=" + count.omitted().getAndSet(0));
   }
 
   private static void write(
-      String event, RequestInfo request, Route route, int status, String more) {
+      String event, RequestInfo request, int status, String more) {
     Clearance clearance = request.clearance();
     RequestLog.bearing(
         request,
@@ -103,7 +102,7 @@ final class AuditLog {
                 clearance.bearer().map(Bearer::name).orElse("-"),
                 request.address().map(InetAddress::getHostAddress).orElse("-"),
                 word(request.method()),
-                route.template(),
+                request.route().template(),
                 clearance.keyspace().map(AuditLog::word).orElse("-"),
                 status,
                 more));

@@ -95,14 +95,10 @@ final class DataRoutes {
     this.calls = new EngineCallRoute(settings, gateway, responses, answers, gate);
   }
 
-  CompletionStage<HttpResponse> serve(RequestInfo request, Body body, Route route)
-      throws BadRequest {
-    String path = request.target().path();
-    if (route == Route.KEY) {
-      String key = Route.after(Route.KEY_PREFIX, path);
-      return key(inDefault(request), body, key, ReadLevel.EVENTUAL);
-    }
-    List<String> parts = List.of(Route.after(Route.KEYSPACES_PREFIX, path).split("/", 3));
+  CompletionStage<HttpResponse> serve(RequestInfo request, Body body) throws BadRequest {
+    if (request.route() == Route.KEY)
+      return key(inDefault(request), body, request.afterPrefix(), ReadLevel.EVENTUAL);
+    List<String> parts = List.of(request.afterPrefix().split("/", 3));
     String name = PercentDecoding.decode(parts.get(0));
     if (name.equals(Keyspace.SERVICES))
       throw BadRequest.bad(
@@ -110,18 +106,18 @@ final class DataRoutes {
           "internal_keyspace");
     String rest = parts.size() < 3 ? "" : parts.get(2);
     if (!directory.isKnown() && name.equals(Keyspace.DEFAULT))
-      return data(request, body, route, rest);
+      return data(request, body, rest);
     Optional<Keyspace> known = directory.find(name);
     return known.isPresent()
-        ? data(request.in(known.get()), body, route, rest)
-        : keyspaces.learn(request, name, found -> retry(request.in(found), body, route, rest));
+        ? data(request.in(known.get()), body, rest)
+        : keyspaces.learn(request, name, found -> retry(request.in(found), body, rest));
   }
 
   /** The one that was learned of a moment ago. */
   private CompletionStage<HttpResponse> retry(
-      RequestInfo request, Body body, Route route, String rest) {
+      RequestInfo request, Body body, String rest) {
     try {
-      return data(request, body, route, rest);
+      return data(request, body, rest);
     } catch (BadRequest refusal) {
       return CompletableFuture.completedFuture(responses.refusal(request, refusal));
     }
@@ -133,7 +129,8 @@ final class DataRoutes {
   }
 
   private CompletionStage<HttpResponse> data(
-      RequestInfo request, Body body, Route route, String rest) throws BadRequest {
+      RequestInfo request, Body body, String rest) throws BadRequest {
+    Route route = request.route();
     KeyspaceContent content =
         request
             .keyspace()
@@ -141,8 +138,8 @@ final class DataRoutes {
             .orElse(KeyspaceContent.KEYS);
     requireContent(route, content);
     if (content == KeyspaceContent.STREAMS)
-      return streams.serveIn(request.keyspace().orElseThrow(), request, body, route, rest);
-    if (content == KeyspaceContent.ENTITIES) return entities.serve(request, body, route, rest);
+      return streams.serveIn(request.keyspace().orElseThrow(), request, body, rest);
+    if (content == KeyspaceContent.ENTITIES) return entities.serve(request, body, rest);
     ReadLevel ofScans = ReadLevel.STRONG;
     if (request.keyspace().isPresent()) {
       EngineType type = offers.type(request.keyspace().get());
@@ -154,7 +151,7 @@ final class DataRoutes {
       if (type.calls().containsKey(feature) && !(route == Route.KEYS && request.writes()))
         return calls.serve(request, body, type, feature, Route.firstSegment(rest));
       if (type.features().contains(Feature.CRDT_OPERATION))
-        return merging.serve(request, body, route, rest);
+        return merging.serve(request, body, rest);
       if (!type.readLevels().contains(ofScans)) ofScans = ReadLevel.EVENTUAL;
     }
     return switch (route) {
@@ -164,15 +161,18 @@ final class DataRoutes {
       case WATCH -> watches.serve(request.reading());
       case REPLICAS -> replicas.serve(request.reading(), Route.firstSegment(rest));
       case INCREMENT -> increments.serve(request, body, Route.firstSegment(rest));
-      default -> key(request, body, rest, ReadLevel.STRONG);
+      case KEYSPACE_KEY -> key(request, body, rest, ReadLevel.STRONG);
+      default -> throw new IllegalStateException("no case for the route " + route);
     };
   }
 
   private static void requireContent(Route route, KeyspaceContent content) throws BadRequest {
     KeyspaceContent needed =
-        route.needsKeyspaceOfStreams()
-            ? KeyspaceContent.STREAMS
-            : route.needsKeyspaceOfEntities() ? KeyspaceContent.ENTITIES : KeyspaceContent.KEYS;
+        switch (route.subject()) {
+          case STREAMS -> KeyspaceContent.STREAMS;
+          case ENTITIES -> KeyspaceContent.ENTITIES;
+          default -> KeyspaceContent.KEYS;
+        };
     if (needed == content) return;
     String holds = "This keyspace holds " + content.label() + ": ";
     throw needed == KeyspaceContent.KEYS

@@ -58,15 +58,15 @@ final class Guard {
   }
 
   /** Fills in the {@link Clearance} of a request, or refuses the request. */
-  void admit(HttpRequest head, RequestInfo request, Route route) throws BadRequest {
+  void admit(HttpRequest head, RequestInfo request) throws BadRequest {
     Clearance clearance = request.clearance();
     if (file.isEmpty() || head.getAttribute(InnerRequests.IS_TRUSTED).isPresent()) {
       clearance.allowAll();
-    } else if (route.right() != Right.PUBLIC && !request.method().equals("OPTIONS")) {
+    } else if (request.route().right() != Right.PUBLIC && !request.method().equals("OPTIONS")) {
       authenticate(AccessTokens.hash(token(head, clearance)), clearance);
-      authorize(request, route, clearance);
+      authorize(request, clearance);
     }
-    origins.require(request, route);
+    origins.require(request);
   }
 
   private static String token(HttpRequest head, Clearance clearance) throws BadRequest {
@@ -97,8 +97,9 @@ final class Guard {
               INVALID));
   }
 
-  private static void authorize(RequestInfo request, Route route, Clearance clearance)
+  private static void authorize(RequestInfo request, Clearance clearance)
       throws BadRequest {
+    Route route = request.route();
     Optional<AccessRole> role = route.right().role(request.method());
     if (role.isEmpty()) return;
     switch (route.right()) {
@@ -112,8 +113,8 @@ final class Guard {
   /**
    * Audits a response, and returns it as it may be sent: each part of a stream is checked again.
    */
-  HttpResponse release(RequestInfo request, Route route, HttpResponse response) {
-    audit.answered(request, route, response.status().intValue());
+  HttpResponse release(RequestInfo request, HttpResponse response) {
+    audit.answered(request, response.status().intValue());
     if (request.clearance().bearer().isEmpty() || response.entity() instanceof HttpEntity.Strict)
       return response;
     ContentType type = response.entity().getContentType();
@@ -123,7 +124,7 @@ final class Guard {
             .getDataBytes()
             .map(
                 part -> {
-                  if (mayGoOn(request, route)) return part;
+                  if (mayGoOn(request)) return part;
                   if (type.equals(WatchRoute.EVENTS)) return END;
                   // A download must not look complete.
                   throw new BadRequest(
@@ -133,17 +134,17 @@ final class Guard {
     return response.withEntity(HttpEntities.create(type, checked));
   }
 
-  private boolean mayGoOn(RequestInfo request, Route route) {
+  private boolean mayGoOn(RequestInfo request) {
     Optional<Bearer> admitted = request.clearance().bearer();
     Clearance now = new Clearance();
     try {
       authenticate(admitted.orElseThrow().hash(), now);
-      authorize(request, route, now);
+      authorize(request, now);
     } catch (BadRequest refusal) {
-      audit.cut(request, route, now.refusal().orElseThrow(), refusal.status());
+      audit.cut(request, now.refusal().orElseThrow(), refusal.status());
       return false;
     }
     // Such a stream leaves out keys by the grants that it began with.
-    return route.right() != Right.ANY_TOKEN || now.bearer().equals(admitted);
+    return request.route().right() != Right.ANY_TOKEN || now.bearer().equals(admitted);
   }
 }

@@ -88,10 +88,13 @@ public final class RequestPipeline {
   /** Answers {@code request}; the stage never fails. */
   public CompletionStage<HttpResponse> answer(HttpRequest request) {
     long began = System.nanoTime();
-    RequestInfo exchange = RequestInfo.of(request, ids);
-    Route route = Route.of(exchange.target().path());
+    return answer(request, RequestInfo.of(request, ids), began);
+  }
+
+  private CompletionStage<HttpResponse> answer(HttpRequest request, RequestInfo exchange, long began) {
+    Route route = exchange.route();
     try {
-      guard.admit(request, exchange, route);
+      guard.admit(request, exchange);
       if (!route.fitsInLine() && request.getAttribute(InnerRequests.IS_LINE).isPresent())
         throw BadRequest.bad(
             "A line of /v1/multi needs a route about data that neither streams nor waits",
@@ -109,8 +112,8 @@ public final class RequestPipeline {
     if (!route.isAboutData())
       return serve(request, exchange, bodies)
           .handle((answer, failure) -> answered(exchange, began, answer, failure));
-    CompletionStage<HttpResponse> answer = answerAboutData(request, exchange, route, began);
-    return route.followsData() && EventSourceRefusal.isFor(request)
+    CompletionStage<HttpResponse> answer = answerAboutData(request, exchange, began);
+    return route.has(Route.Trait.FOLLOWS_DATA) && EventSourceRefusal.isFor(request)
         ? answer.thenApply(EventSourceRefusal::of)
         : answer;
   }
@@ -122,22 +125,23 @@ public final class RequestPipeline {
   public CompletionStage<HttpResponse> answerExcess(HttpRequest request) {
     long began = System.nanoTime();
     RequestInfo exchange = RequestInfo.of(request, ids);
-    Route route = Route.of(exchange.target().path());
+    Route route = exchange.route();
     HttpHeader close = Connection.create("close");
-    if (route.isProbe() && request.entity().isStrict())
-      return answer(request).thenApply(response -> response.addHeader(close));
+    if (route.has(Route.Trait.PROBE) && request.entity().isStrict())
+      return answer(request, exchange, began).thenApply(response -> response.addHeader(close));
     JsonWriter body =
         Responses.error(TOO_MANY_CONNECTIONS, "too_many_connections")
             .field("outcome", Responses.NOT_APPLIED);
     HttpResponse refusal =
         responses.json(exchange, 503, body, Responses.header("Retry-After", "1"));
     meters.answered(route, exchange.method(), 503, System.nanoTime() - began);
-    boolean isEventSource = route.followsData() && EventSourceRefusal.isFor(request);
+    boolean isEventSource = route.has(Route.Trait.FOLLOWS_DATA) && EventSourceRefusal.isFor(request);
     return done((isEventSource ? EventSourceRefusal.of(refusal) : refusal).addHeader(close));
   }
 
   private CompletionStage<HttpResponse> answerAboutData(
-      HttpRequest request, RequestInfo exchange, Route route, long began) {
+      HttpRequest request, RequestInfo exchange, long began) {
+    Route route = exchange.route();
     BodyReader reader = bodiesOf(route);
     // The lines of a multi request count by themselves.
     OptionalLong wait =
@@ -163,7 +167,7 @@ public final class RequestPipeline {
 
   private BodyReader bodiesOf(Route route) {
     if (route == Route.IMPORT) return importBodies;
-    return route.mayWait() ? smallBodies : bodies;
+    return route.has(Route.Trait.MAY_WAIT) ? smallBodies : bodies;
   }
 
   private OptionalLong rate(HttpRequest request, RequestInfo exchange, long nowNanos) {
@@ -203,10 +207,9 @@ public final class RequestPipeline {
   private HttpResponse answered(RequestInfo exchange, long began, HttpResponse response) {
     long nanos = System.nanoTime() - began;
     int status = response.status().intValue();
-    Route route = Route.of(exchange.target().path());
-    meters.answered(route, exchange.method(), status, nanos);
-    log.answered(exchange, route, status, nanos);
-    return guard.release(exchange, route, response);
+    meters.answered(exchange.route(), exchange.method(), status, nanos);
+    log.answered(exchange, status, nanos);
+    return guard.release(exchange, response);
   }
 
   private HttpResponse failed(RequestInfo exchange, Throwable failure) {

@@ -116,43 +116,25 @@ final class Routes {
     body.requireArrived();
     return Idempotency.attemptAge(request).isEmpty()
             || !request.writes()
-            || !Route.of(request.target().path()).fitsInLine()
+            || !request.route().fitsInLine()
         ? dispatch(request, body)
         : gate.require(Keyed.AGE_LEVEL, request, defaultTimeout, passed -> dispatch(passed, body));
   }
 
   private CompletionStage<HttpResponse> dispatch(RequestInfo request, Body body) throws BadRequest {
-    String path = request.target().path();
-    Route route = Route.of(path);
-    if (request.method().equals("OPTIONS")) return done(responses.preflight(request, route));
+    if (request.method().equals("OPTIONS")) return done(responses.preflight(request));
     Body text = request.writes() ? request.form().plain(body) : body;
-    return switch (route) {
+    return switch (request.route().subject()) {
+      case KEYS, STREAMS, ENTITIES -> data.serve(request, text);
+      case SERVICES -> services.serve(request, text);
+      case BULK, SYSTEM -> serveByRoute(request, text);
+    };
+  }
+
+  private CompletionStage<HttpResponse> serveByRoute(RequestInfo request, Body text) throws BadRequest {
+    return switch (request.route()) {
       case KEYSPACES -> keyspaces.all(request, text);
-      case KEYSPACE -> keyspaces.one(request, text, Route.after(Route.KEYSPACES_PREFIX, path));
-      case KEY, KEYSPACE_KEY, KEYS, INCREMENT, OPS, REPLICAS, BATCH, TRANSACTION, WATCH ->
-          data.serve(request, text, route);
-      case LOCKS,
-          LOCK_WATCH,
-          STREAMS,
-          CONSUMERS,
-          LOCK,
-          LOCK_RENEWAL,
-          STREAM_EVENTS,
-          STREAM_SUBSCRIPTION,
-          SUBSCRIPTION,
-          CONSUMER,
-          SAGAS,
-          SAGA,
-          SAGA_CANCEL,
-          SAGA_RESOLVE ->
-          services.serve(request, text, route);
-      case KEYSPACE_STREAM_EVENTS,
-          KEYSPACE_STREAM_SUBSCRIPTION,
-          KEYSPACE_SUBSCRIPTION,
-          STREAM_KEY ->
-          data.serve(request, text, route);
-      case ENTITY, ENTITY_COMMAND, ENTITY_TYPES, PARKED, PARKED_COMMAND, PARKED_RETRY ->
-          data.serve(request, text, route);
+      case KEYSPACE -> keyspaces.one(request, text, request.afterPrefix());
       case MULTI -> multi.serve(request, text);
       case EXPORT -> backups.export(request.reading());
       case IMPORT -> backups.load(request, text);
@@ -164,24 +146,25 @@ final class Routes {
       case FORECAST -> monitor.forecast(request.reading());
       case EVENTS -> done(events.serve(request.reading()));
       case RUNBOOKS -> runbooks.list(request.reading());
-      case RUNBOOK -> runbooks.run(request.reading(), Route.after(Route.RUNBOOKS_PREFIX, path));
+      case RUNBOOK -> runbooks.run(request.reading(), request.afterPrefix());
       case ADVISE -> advice.serve(request, text);
       case PAGE -> done(page.serve(request.reading(), PageRoute.INDEX));
-      case PAGE_FILE -> done(page.serve(request.reading(), Route.after(Route.PAGE_PREFIX, path)));
+      case PAGE_FILE -> done(page.serve(request.reading(), request.afterPrefix()));
       case NODES -> cluster.nodes(request, text);
-      case NODE -> cluster.remove(request, Route.after(Route.NODES_PREFIX, path));
+      case NODE -> cluster.remove(request, request.afterPrefix());
       case DISK ->
-          cluster.disk(request, text, Route.firstSegment(Route.after(Route.NODES_PREFIX, path)));
+          cluster.disk(request, text, Route.firstSegment(request.afterPrefix()));
       case RECOVERY -> cluster.recover(request, text);
       case FAULTS -> faults.serve(request, text, Optional.empty());
       case FAULT ->
-          faults.serve(request, text, Optional.of(Route.after(Route.FAULTS_PREFIX, path)));
+          faults.serve(request, text, Optional.of(request.afterPrefix()));
       case STATUS -> node.status(data.inDefault(request.reading()));
       case LIVE -> done(node.live(request.reading()));
       case READY -> node.ready(data.inDefault(request.reading()));
       case METRICS -> metrics.serve(data.inDefault(request.reading()));
       case CONTRACT -> done(contract.serve(request.reading()));
       case OTHER -> throw BadRequest.notFound();
+      default -> throw new IllegalStateException("no case for the route " + request.route());
     };
   }
 

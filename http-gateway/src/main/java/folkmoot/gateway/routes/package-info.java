@@ -3,8 +3,8 @@
  *
  * <p>A request arrives at {@link folkmoot.gateway.routes.RequestPipeline}, which has {@link
  * folkmoot.gateway.routes.Guard} check its token, admits it and reads its body. {@link
- * folkmoot.gateway.routes.Routes} is the table of routes, and {@link
- * folkmoot.gateway.routes.DataRoutes} the part of it for the data in keyspaces. Each subject has a
+ * folkmoot.gateway.routes.common.Route} is the table of routes. {@link folkmoot.gateway.routes.Routes} calls the class of each, through {@link
+ * folkmoot.gateway.routes.DataRoutes} for the data in keyspaces. Each subject has a
  * subpackage. A route parses its request, calls {@link folkmoot.gateway.client.StoreClient} or an
  * actor of {@link folkmoot.gateway.routes.common.Backends}, and renders the answer.
  *

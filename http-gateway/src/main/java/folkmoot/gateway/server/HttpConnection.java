@@ -17,6 +17,7 @@ import org.apache.pekko.NotUsed;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.Uri;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.BidiShape;
 import org.apache.pekko.stream.Inlet;
@@ -102,8 +103,8 @@ final class HttpConnection implements Attributes.Attribute {
   /** A request has arrived and its response has not. */
   private boolean isServing;
 
-  /** A verification limits each of its steps, and may be silent for minutes. */
-  private boolean isVerifying;
+  /** The target of the latest request if that is a POST that came whole, else null. */
+  private Uri postedTo;
 
   /** The body of the latest request came after its head. */
   private boolean hasLongRequest;
@@ -156,16 +157,18 @@ final class HttpConnection implements Attributes.Attribute {
     isServing = true;
     hasPartOfHead = false;
     hasLongRequest = !request.entity().isStrict();
-    isVerifying =
-        !hasLongRequest
-            && request.method() == HttpMethods.POST
-            && Route.of(request.getUri().getPathString()) == Route.VERIFY;
+    postedTo = !hasLongRequest && request.method() == HttpMethods.POST ? request.getUri() : null;
     response =
         routes
             .apply(
                 request.addAttribute(RequestInfo.IS_CLOSED, () -> hasClientLeft || closed.isDone()))
             .toCompletableFuture();
     return response;
+  }
+
+  /** A verification limits each of its steps, and may be silent for minutes. */
+  private boolean isVerifying() {
+    return isServing && postedTo != null && Route.of(postedTo.getPathString()) == Route.VERIFY;
   }
 
   HttpResponse served(HttpResponse answer) {
@@ -254,7 +257,7 @@ final class HttpConnection implements Attributes.Attribute {
         complete(TO_CLIENT);
       } else if (hasPartOfHead && Duration.ofNanos(now - headNanos).compareTo(limits.head()) > 0) {
         endInput();
-      } else if (idle.compareTo(limits.idle()) > 0 && !(isServing && isVerifying)) {
+      } else if (idle.compareTo(limits.idle()) > 0 && !isVerifying()) {
         if (isServing || isClosed(TO_HTTP)) reset();
         else endInput();
       } else if (isUnused() && idle.compareTo(IDLE_WHEN_FULL) > 0 && isFull.getAsBoolean()) {

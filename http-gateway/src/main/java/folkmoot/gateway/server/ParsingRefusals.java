@@ -1,7 +1,7 @@
 package folkmoot.gateway.server;
 
 import folkmoot.gateway.json.JsonWriter;
-import folkmoot.gateway.routes.common.CommonHeaders;
+import folkmoot.gateway.routes.common.Route;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -43,7 +43,7 @@ public final class ParsingRefusals extends ParsingErrorHandler {
     settings.getTerminationDeadlineExceededResponse().getHeaders().forEach(headers::add);
     headers.removeIf(header -> header.is("x-request-id"));
     headers.add(RawHeader.create("X-Request-Id", UUID.randomUUID().toString()));
-    if (verdict.status() == 405) headers.add(RawHeader.create("Allow", CommonHeaders.METHODS));
+    if (verdict.status() == 405) headers.add(RawHeader.create("Allow", Route.OTHER.methods()));
     return HttpResponse.create()
         .withStatus(verdict.status())
         .withHeaders(headers)

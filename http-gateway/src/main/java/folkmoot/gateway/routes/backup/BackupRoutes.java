@@ -141,6 +141,6 @@ public final class BackupRoutes {
 
   private static String name(RequestInfo request) throws BadRequest {
     return PercentDecoding.decode(
-        Route.firstSegment(Route.after(Route.KEYSPACES_PREFIX, request.target().path())));
+        Route.firstSegment(request.afterPrefix()));
   }
 }

@@ -6,9 +6,6 @@ import org.apache.pekko.http.javadsl.model.HttpHeader;
 
 /** What every answer bears, the server's own refusals included. */
 public final class CommonHeaders {
-  /** The methods of all routes together. */
-  public static final String METHODS = "GET, HEAD, PUT, POST, PATCH, DELETE, OPTIONS";
-
   private static final String EXPOSED =
       "ETag, Retry-After, Idempotent-Replay, X-Request-Id, X-Served-By, X-Leader-Id, X-Effective-Consistency,"
           + " X-Consistency-Scope, X-Session-Token, X-Causal-Context, X-Staleness-Ms, X-Served-Region";

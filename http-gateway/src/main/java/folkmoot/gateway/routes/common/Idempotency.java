@@ -64,7 +64,7 @@ public final class Idempotency {
     // Only routes that may be lines have passed the gate of the level.
     Optional<Long> age =
         attemptAge(request)
-            .filter(any -> Route.of(request.target().path()).fitsInLine())
+            .filter(any -> request.route().fitsInLine())
             .map(millis -> millis + timeout.toMillis());
     return age.isEmpty()
         ? key

@@ -26,12 +26,12 @@ public final class Keys {
    * @param path still percent-encoded
    */
   static Optional<String> slashHint(String path) {
-    int key = Route.KEY_PREFIX.length();
-    if (path.startsWith(Route.KEYSPACES_PREFIX)) {
-      int name = path.indexOf('/', Route.KEYSPACES_PREFIX.length());
+    int key = Route.KEY.prefix().length();
+    if (path.startsWith(Route.KEYSPACE.prefix())) {
+      int name = path.indexOf('/', Route.KEYSPACE.prefix().length());
       if (name < 0 || !path.startsWith(KEYS_INFIX, name)) return Optional.empty();
       key = name + KEYS_INFIX.length();
-    } else if (!path.startsWith(Route.KEY_PREFIX)) {
+    } else if (!path.startsWith(Route.KEY.prefix())) {
       return Optional.empty();
     }
     return path.indexOf('/', key) < 0

@@ -32,11 +32,11 @@ public final class OriginRule {
    *
    * @throws BadRequest a 403
    */
-  public void require(RequestInfo request, Route route) throws BadRequest {
+  public void require(RequestInfo request) throws BadRequest {
     if (request.page().isEmpty()) return;
     Page page = request.page().get();
     boolean writes = request.writes() || RequestInfo.writes(page.requestedMethod());
-    boolean isForSome = route.operatesCluster() || writes && !origins.write().isEmpty();
+    boolean isForSome = request.route().has(Route.Trait.OPERATES_CLUSTER) || writes && !origins.write().isEmpty();
     if (!isForSome) return;
     Optional<WebOrigin> origin = WebOrigin.parse(page.origin());
     if (origin.isPresent()

@@ -20,6 +20,7 @@ import org.apache.pekko.http.javadsl.model.headers.RawRequestURI;
  * One request as the routes see it.
  *
  * @param method with HEAD as GET: the server leaves out the body of the response
+ * @param route that the path matches
  * @param requestId echoed or made
  * @param notOffered the first header that only some keyspaces take
  * @param forward the value of {@code X-Forward}
@@ -38,6 +39,7 @@ import org.apache.pekko.http.javadsl.model.headers.RawRequestURI;
 public record RequestInfo(
     String method,
     Target target,
+    Route route,
     String requestId,
     Optional<String> notOffered,
     Optional<String> forward,
@@ -106,9 +108,11 @@ public record RequestInfo(
       }
     }
     String method = request.method().name();
+    Target target = Target.of(rawTarget);
     return new RequestInfo(
         method.equals("HEAD") ? "GET" : method,
-        Target.of(rawTarget),
+        target,
+        Route.of(target.path()),
         echoable(requestId) ? requestId : trace.map(TraceParent::requestId).orElseGet(ids::next),
         notOffered,
         forward,
@@ -126,6 +130,11 @@ public record RequestInfo(
         name -> request.getHeader(name).map(HttpHeader::value),
         request.getAttribute(IS_CLOSED).orElse(() -> false),
         Optional.empty());
+  }
+
+  /** Returns the path from the first variable of its template on, still percent-encoded. */
+  public String afterPrefix() {
+    return target.path().substring(route.prefix().length());
   }
 
   /** Tells whether it is known to come from this machine. */
@@ -147,6 +156,7 @@ public record RequestInfo(
     return new RequestInfo(
         method,
         target,
+        route,
         requestId,
         refusedHeader,
         forward,

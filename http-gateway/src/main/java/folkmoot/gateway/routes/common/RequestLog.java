@@ -25,8 +25,9 @@ public final class RequestLog {
     this.slowNanos = slow.isZero() ? Long.MAX_VALUE : slow.toNanos();
   }
 
-  public void answered(RequestInfo request, Route route, int status, long nanos) {
-    if (status < 500 && (nanos < slowNanos || route.mayWait())) return;
+  public void answered(RequestInfo request, int status, long nanos) {
+    Route route = request.route();
+    if (status < 500 && (nanos < slowNanos || route.has(Route.Trait.MAY_WAIT))) return;
     // A broken program has said more; and who asks whether it is ready expects to hear that not.
     if (status == 500 || (route == Route.READY && nanos < slowNanos)) return;
     long millis = nanos / NANOS_PER_MILLI;

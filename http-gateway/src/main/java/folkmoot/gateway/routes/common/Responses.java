@@ -87,8 +87,8 @@ public final class Responses {
   }
 
   /** The answer to OPTIONS, also where there is nothing. */
-  public HttpResponse preflight(RequestInfo request, Route route) {
-    HttpHeader[] headers = common.preflight(route.methods()).toArray(HttpHeader[]::new);
+  public HttpResponse preflight(RequestInfo request) {
+    HttpHeader[] headers = common.preflight(request.route().methods()).toArray(HttpHeader[]::new);
     List<HttpHeader> served = List.of(header("X-Served-By", self));
     return bytes(request, 200, ContentTypes.TEXT_PLAIN_UTF8, new byte[0], served, headers);
   }

@@ -74,8 +74,8 @@ public final class CrdtRoute {
    * @param rest of the path, behind {@code /keys/}
    */
   public CompletionStage<HttpResponse> serve(
-      RequestInfo request, Body body, Route route, String rest) throws BadRequest {
-    return switch (route) {
+      RequestInfo request, Body body, String rest) throws BadRequest {
+    return switch (request.route()) {
       case OPS -> update(request, body, rest.substring(0, rest.indexOf('/')));
       case KEYSPACE_KEY -> request.writes() ? delete(request, rest) : read(request, rest);
       case KEYS -> {
@@ -90,7 +90,7 @@ public final class CrdtRoute {
         requireNoHeaders(request);
         yield replicas.serveCrdt(request, rest.substring(0, rest.indexOf('/')));
       }
-      default -> throw new IllegalStateException("a CRDT keyspace does not offer " + route);
+      default -> throw new IllegalStateException("a CRDT keyspace does not offer " + request.route());
     };
   }
 

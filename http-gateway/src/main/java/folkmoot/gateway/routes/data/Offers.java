@@ -42,8 +42,7 @@ public final class Offers {
       boolean isAsked = route(feature) == route && method(feature).equals(method);
       if (isAsked && type.features().contains(feature)) return feature;
     }
-    if (!List.of(route.methods().split(", ")).contains(method))
-      throw BadRequest.method(route.methods());
+    route.requireMethod(method);
     throw BadRequest.notOfferedBy(
         method + " " + route.template(),
         type.strategy(),

@@ -64,8 +64,9 @@ public final class EntityRoute {
    * @param rest the path after {@code /entities/} or {@code /parked/}, still percent-encoded
    */
   public CompletionStage<HttpResponse> serve(
-      RequestInfo request, Body body, Route route, String rest) throws BadRequest {
-    if (!route.methods().contains(request.method() + ",")) throw BadRequest.method(route.methods());
+      RequestInfo request, Body body, String rest) throws BadRequest {
+    Route route = request.route();
+    route.requireMethod(request.method());
     request.conditions().requireNone();
     if (!request.writes()) Idempotency.requireNone(request);
     String[] segments = rest.split("/", -1);
@@ -75,7 +76,9 @@ public final class EntityRoute {
       case ENTITY -> read(request, entity(segments));
       case ENTITY_TYPES -> types(request);
       case PARKED -> parked.list(request);
-      default -> parked.remove(request, segments[0], route == Route.PARKED_RETRY);
+      case PARKED_COMMAND -> parked.remove(request, segments[0], false);
+      case PARKED_RETRY -> parked.remove(request, segments[0], true);
+      default -> throw new IllegalStateException("no case for the route " + route);
     };
   }
 

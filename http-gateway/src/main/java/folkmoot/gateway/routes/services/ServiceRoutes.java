@@ -47,11 +47,11 @@ public final class ServiceRoutes {
     this.sagas = new SagaRoute(shared.settings(), shared.behind().keyspaces(), poller);
   }
 
-  public CompletionStage<HttpResponse> serve(RequestInfo info, Body body, Route route)
+  public CompletionStage<HttpResponse> serve(RequestInfo info, Body body)
       throws BadRequest {
-    ServiceRequest request = request(info, route, Optional.empty());
+    ServiceRequest request = request(info, Optional.empty());
     GatewaySettings.Scans scans = shared.settings().limits().scans();
-    return switch (route) {
+    return switch (info.route()) {
       case LOCKS -> LockList.list(request, scans);
       case LOCK_WATCH -> subscriptions.watchLock(request, name(info));
       case STREAMS ->
@@ -70,7 +70,7 @@ public final class ServiceRoutes {
       case SAGA -> sagas.show(request, name(info));
       case SAGA_CANCEL -> SagaChange.cancel(request, name(info), body);
       case SAGA_RESOLVE -> SagaChange.resolve(request, name(info), body);
-      default -> throw new IllegalArgumentException("no route of a service: " + route);
+      default -> throw new IllegalArgumentException("no route of a service: " + info.route());
     };
   }
 
@@ -80,13 +80,14 @@ public final class ServiceRoutes {
    * @param rest the path after that, still percent-encoded
    */
   public CompletionStage<HttpResponse> serveIn(
-      Keyspace keyspace, RequestInfo info, Body body, Route route, String rest) throws BadRequest {
+      Keyspace keyspace, RequestInfo info, Body body, String rest) throws BadRequest {
+    Route route = info.route();
     int partitions = keyspace.groups().size();
     if (route == Route.KEYSPACE_SUBSCRIPTION) {
       StreamFilter filter =
           StreamFilter.of(new ServiceQuery(info.target().parameters()), partitions);
       return subscriptions.servePartition(
-          request(info, route, Optional.of(keyspace.only(filter.partition()))), filter);
+          request(info, Optional.of(keyspace.only(filter.partition()))), filter);
     }
     String stream = name(Route.firstSegment(rest));
     Keyspace partition = keyspace.only(Slices.partitionOf(Slices.of(stream), partitions));
@@ -103,16 +104,17 @@ public final class ServiceRoutes {
           rest.substring(rest.lastIndexOf('/') + 1),
           ReadLevel.STRONG);
     }
-    ServiceRequest request = request(info, route, Optional.of(partition));
-    return route == Route.KEYSPACE_STREAM_EVENTS
-        ? streams.serve(request, stream, body)
-        : subscriptions.serve(request, Optional.of(stream));
+    ServiceRequest request = request(info, Optional.of(partition));
+    return switch (route) {
+      case KEYSPACE_STREAM_EVENTS -> streams.serve(request, stream, body);
+      case KEYSPACE_STREAM_SUBSCRIPTION -> subscriptions.serve(request, Optional.of(stream));
+      default -> throw new IllegalStateException("no case for the route " + route);
+    };
   }
 
-  private ServiceRequest request(RequestInfo info, Route route, Optional<Keyspace> ofStreams)
+  private ServiceRequest request(RequestInfo info, Optional<Keyspace> ofStreams)
       throws BadRequest {
-    if (!List.of(route.methods().split(", ")).contains(info.method()))
-      throw BadRequest.method(route.methods());
+    info.route().requireMethod(info.method());
     info.conditions().requireNone();
     info.mayForward();
     if (!info.writes()) Idempotency.requireNone(info);
@@ -121,7 +123,7 @@ public final class ServiceRoutes {
 
   /** Returns the name in {@code /v1/SERVICE/NAME}. */
   private static String name(RequestInfo info) throws BadRequest {
-    return name(info.target().path().split("/", -1)[3]);
+    return name(Route.firstSegment(info.afterPrefix()));
   }
 
   private static String name(String segment) throws BadRequest {
