@@ -51,9 +51,9 @@ public final class Crdt {
   /** A set of JSON values. */
   public static final class ValueSet<T> {
     private final CrdtKey key;
-    private final Class<T> type;
+    private final ValueType<T> type;
 
-    ValueSet(CrdtKey key, Class<T> type) {
+    ValueSet(CrdtKey key, ValueType<T> type) {
       this.key = key;
       this.type = type;
     }
@@ -78,9 +78,9 @@ public final class Crdt {
   /** Fields with values. Of concurrent puts to one field the latest is shown. */
   public static final class FieldMap<T> {
     private final CrdtKey key;
-    private final Class<T> type;
+    private final ValueType<T> type;
 
-    FieldMap(CrdtKey key, Class<T> type) {
+    FieldMap(CrdtKey key, ValueType<T> type) {
       this.key = key;
       this.type = type;
     }
@@ -114,9 +114,9 @@ public final class Crdt {
   /** One value, of which the latest write wins. */
   public static final class Register<T> {
     private final CrdtKey key;
-    private final Class<T> type;
+    private final ValueType<T> type;
 
-    Register(CrdtKey key, Class<T> type) {
+    Register(CrdtKey key, ValueType<T> type) {
       this.key = key;
       this.type = type;
     }
@@ -137,9 +137,9 @@ public final class Crdt {
   /** The values of all concurrent writes, until the next write. */
   public static final class MultiRegister<T> {
     private final CrdtKey key;
-    private final Class<T> type;
+    private final ValueType<T> type;
 
-    MultiRegister(CrdtKey key, Class<T> type) {
+    MultiRegister(CrdtKey key, ValueType<T> type) {
       this.key = key;
       this.type = type;
     }

@@ -54,7 +54,7 @@ record CrdtKey(
         });
   }
 
-  <T> CompletableFuture<List<T>> readList(Class<T> element) {
+  <T> CompletableFuture<List<T>> readList(ValueType<T> element) {
     return read(
         "[]",
         json ->

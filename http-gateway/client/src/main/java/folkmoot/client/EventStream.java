@@ -1,5 +1,6 @@
 package folkmoot.client;
 
+import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.client.transport.Response;
 import java.time.Instant;
@@ -160,6 +161,14 @@ public final class EventStream {
 
   /** Reads a key that is kept at this stream. Only keyspaces of streams have such keys. */
   public <T> CompletableFuture<Optional<Versioned<T>>> get(String key, Class<T> type) {
+    return get(key, ValueType.of(type));
+  }
+
+  public <T> CompletableFuture<Optional<Versioned<T>>> get(String key, TypeReference<T> type) {
+    return get(key, ValueType.of(type));
+  }
+
+  private <T> CompletableFuture<Optional<Versioned<T>>> get(String key, ValueType<T> type) {
     return calls.find(() -> ofKey("GET", key, ""), found -> calls.values().versioned(found, type));
   }
 

@@ -1,5 +1,6 @@
 package folkmoot.client;
 
+import com.fasterxml.jackson.core.type.TypeReference;
 import folkmoot.client.transport.Response;
 import folkmoot.entity.EntityRef;
 import folkmoot.entity.EntityType;
@@ -14,6 +15,9 @@ import java.util.function.Supplier;
 
 /**
  * Calls one keyspace. A call that its strategy does not have fails with {@code not_offered}.
+ *
+ * <p>Each read takes the type of its values as a class, or as a {@link TypeReference} for a type such
+ * as {@code List<User>}. It fails with {@code invalid_value} if a value does not fit.
  *
  * <p>A publisher begins anew for each subscriber, and reads no faster than that one asks.
  */
@@ -52,15 +56,24 @@ public final class KeyspaceClient {
    * fails with {@code conflict} if the key has {@link #siblings}.
    */
   public <T> CompletableFuture<Optional<Versioned<T>>> get(String key, Class<T> type) {
-    return get(() -> ofKey("GET", key, "", ""), type);
+    return get(() -> ofKey("GET", key, "", ""), ValueType.of(type));
+  }
+
+  public <T> CompletableFuture<Optional<Versioned<T>>> get(String key, TypeReference<T> type) {
+    return get(() -> ofKey("GET", key, "", ""), ValueType.of(type));
   }
 
   public <T> CompletableFuture<Optional<Versioned<T>>> get(
       String key, Class<T> type, Consistency level) {
-    return get(() -> level.addTo(ofKey("GET", key, "", "")), type);
+    return get(() -> level.addTo(ofKey("GET", key, "", "")), ValueType.of(type));
   }
 
-  private <T> CompletableFuture<Optional<Versioned<T>>> get(Supplier<Call> call, Class<T> type) {
+  public <T> CompletableFuture<Optional<Versioned<T>>> get(
+      String key, TypeReference<T> type, Consistency level) {
+    return get(() -> level.addTo(ofKey("GET", key, "", "")), ValueType.of(type));
+  }
+
+  private <T> CompletableFuture<Optional<Versioned<T>>> get(Supplier<Call> call, ValueType<T> type) {
     return calls.find(
         call,
         found -> {
@@ -119,11 +132,23 @@ public final class KeyspaceClient {
     return scan(Range.prefix(prefix), type);
   }
 
+  public <T> Flow.Publisher<Versioned<T>> scan(String prefix, TypeReference<T> type) {
+    return scan(Range.prefix(prefix), type);
+  }
+
   /**
    * Publishes a range. Each page of 1000 keys is one state, so a key that is written meanwhile may
    * be missing.
    */
   public <T> Flow.Publisher<Versioned<T>> scan(Range range, Class<T> type) {
+    return scan(range, ValueType.of(type));
+  }
+
+  public <T> Flow.Publisher<Versioned<T>> scan(Range range, TypeReference<T> type) {
+    return scan(range, ValueType.of(type));
+  }
+
+  private <T> Flow.Publisher<Versioned<T>> scan(Range range, ValueType<T> type) {
     Supplier<Call> first = () -> range.addToScan(ofRange("GET")).withParameter("limit", PAGE_KEYS);
     Function<Fields, Optional<Call>> next =
         page ->
@@ -151,7 +176,11 @@ public final class KeyspaceClient {
    * The first has the kind {@code PROGRESS}, and says that the watch has begun.
    */
   public <T> Flow.Publisher<Change<T>> watch(String prefix, Class<T> type) {
-    return watch(prefix, type, Optional.empty());
+    return watch(prefix, ValueType.of(type), Optional.empty());
+  }
+
+  public <T> Flow.Publisher<Change<T>> watch(String prefix, TypeReference<T> type) {
+    return watch(prefix, ValueType.of(type), Optional.empty());
   }
 
   /**
@@ -159,11 +188,15 @@ public final class KeyspaceClient {
    * if they are gone.
    */
   public <T> Flow.Publisher<Change<T>> watch(String prefix, Class<T> type, String afterId) {
-    return watch(prefix, type, Optional.of(afterId));
+    return watch(prefix, ValueType.of(type), Optional.of(afterId));
+  }
+
+  public <T> Flow.Publisher<Change<T>> watch(String prefix, TypeReference<T> type, String afterId) {
+    return watch(prefix, ValueType.of(type), Optional.of(afterId));
   }
 
   private <T> Flow.Publisher<Change<T>> watch(
-      String prefix, Class<T> type, Optional<String> after) {
+      String prefix, ValueType<T> type, Optional<String> after) {
     return calls.publish(
         () ->
             new EventFeed(
@@ -171,7 +204,7 @@ public final class KeyspaceClient {
         event -> change(event, type));
   }
 
-  private <T> Change<T> change(EventFeed.Event event, Class<T> type) {
+  private <T> Change<T> change(EventFeed.Event event, ValueType<T> type) {
     Change.Kind kind =
         switch (event.type()) {
           case "put", "value" -> Change.Kind.PUT;
@@ -186,14 +219,22 @@ public final class KeyspaceClient {
 
   /** Reads all values of a key in a quorum keyspace, with the context that replaces them. */
   public <T> CompletableFuture<Siblings<T>> siblings(String key, Class<T> type) {
-    return siblings(() -> ofKey("GET", key, "", ""), type);
+    return siblings(() -> ofKey("GET", key, "", ""), ValueType.of(type));
+  }
+
+  public <T> CompletableFuture<Siblings<T>> siblings(String key, TypeReference<T> type) {
+    return siblings(() -> ofKey("GET", key, "", ""), ValueType.of(type));
   }
 
   public <T> CompletableFuture<Siblings<T>> siblings(String key, Class<T> type, Consistency level) {
-    return siblings(() -> level.addTo(ofKey("GET", key, "", "")), type);
+    return siblings(() -> level.addTo(ofKey("GET", key, "", "")), ValueType.of(type));
   }
 
-  private <T> CompletableFuture<Siblings<T>> siblings(Supplier<Call> call, Class<T> type) {
+  public <T> CompletableFuture<Siblings<T>> siblings(String key, TypeReference<T> type, Consistency level) {
+    return siblings(() -> level.addTo(ofKey("GET", key, "", "")), ValueType.of(type));
+  }
+
+  private <T> CompletableFuture<Siblings<T>> siblings(Supplier<Call> call, ValueType<T> type) {
     return calls.toUser(
         calls.run(call),
         response -> {
@@ -264,27 +305,47 @@ public final class KeyspaceClient {
 
   /** Returns an {@code or_set}, in which an add wins over a concurrent removal. */
   public <T> Crdt.ValueSet<T> set(String key, Class<T> type) {
-    return new Crdt.ValueSet<>(crdt(key, "or_set"), type);
+    return new Crdt.ValueSet<>(crdt(key, "or_set"), ValueType.of(type));
+  }
+
+  public <T> Crdt.ValueSet<T> set(String key, TypeReference<T> type) {
+    return new Crdt.ValueSet<>(crdt(key, "or_set"), ValueType.of(type));
   }
 
   /** Returns a {@code g_set}, which refuses to remove. */
   public <T> Crdt.ValueSet<T> growOnlySet(String key, Class<T> type) {
-    return new Crdt.ValueSet<>(crdt(key, "g_set"), type);
+    return new Crdt.ValueSet<>(crdt(key, "g_set"), ValueType.of(type));
+  }
+
+  public <T> Crdt.ValueSet<T> growOnlySet(String key, TypeReference<T> type) {
+    return new Crdt.ValueSet<>(crdt(key, "g_set"), ValueType.of(type));
   }
 
   /** Returns an {@code or_map}. */
   public <T> Crdt.FieldMap<T> map(String key, Class<T> type) {
-    return new Crdt.FieldMap<>(crdt(key, "or_map"), type);
+    return new Crdt.FieldMap<>(crdt(key, "or_map"), ValueType.of(type));
+  }
+
+  public <T> Crdt.FieldMap<T> map(String key, TypeReference<T> type) {
+    return new Crdt.FieldMap<>(crdt(key, "or_map"), ValueType.of(type));
   }
 
   /** Returns an {@code lww_register}, in which the latest write wins. */
   public <T> Crdt.Register<T> register(String key, Class<T> type) {
-    return new Crdt.Register<>(crdt(key, "lww_register"), type);
+    return new Crdt.Register<>(crdt(key, "lww_register"), ValueType.of(type));
+  }
+
+  public <T> Crdt.Register<T> register(String key, TypeReference<T> type) {
+    return new Crdt.Register<>(crdt(key, "lww_register"), ValueType.of(type));
   }
 
   /** Returns an {@code mv_register}, which keeps all concurrent writes. */
   public <T> Crdt.MultiRegister<T> multiRegister(String key, Class<T> type) {
-    return new Crdt.MultiRegister<>(crdt(key, "mv_register"), type);
+    return new Crdt.MultiRegister<>(crdt(key, "mv_register"), ValueType.of(type));
+  }
+
+  public <T> Crdt.MultiRegister<T> multiRegister(String key, TypeReference<T> type) {
+    return new Crdt.MultiRegister<>(crdt(key, "mv_register"), ValueType.of(type));
   }
 
   /** Returns a {@code flag}, which stays enabled. */

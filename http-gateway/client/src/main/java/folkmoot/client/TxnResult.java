@@ -1,5 +1,6 @@
 package folkmoot.client;
 
+import com.fasterxml.jackson.core.type.TypeReference;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,6 +36,14 @@ public final class TxnResult {
 
   /** Returns what a get has found, or the sum of an increment. */
   public <T> Optional<Versioned<T>> get(int step, Class<T> type) {
+    return get(step, ValueType.of(type));
+  }
+
+  public <T> Optional<Versioned<T>> get(int step, TypeReference<T> type) {
+    return get(step, ValueType.of(type));
+  }
+
+  private <T> Optional<Versioned<T>> get(int step, ValueType<T> type) {
     return Optional.of(steps.get(step))
         .filter(result -> result.has("value"))
         .map(result -> values.versioned(result, type));

@@ -31,18 +31,22 @@ record Values(ObjectMapper mapper) {
   }
 
   <T> T read(String json, Class<T> type) {
+    return read(json, ValueType.of(type));
+  }
+
+  <T> T read(String json, ValueType<T> as) {
     try {
-      return mapper.readValue(json, type);
+      return mapper.readValue(json, mapper.constructType(as.type()));
     } catch (JsonProcessingException unmapped) {
       throw FolkmootException.refused(
           "invalid_value",
-          "Jackson cannot read a " + type.getName() + ": " + unmapped.getOriginalMessage(),
+          "Jackson cannot read a " + as.type().getTypeName() + ": " + unmapped.getOriginalMessage(),
           unmapped);
     }
   }
 
   /** Reads an object with {@code key}, {@code value} and {@code version}. */
-  <T> Versioned<T> versioned(Fields item, Class<T> type) {
+  <T> Versioned<T> versioned(Fields item, ValueType<T> type) {
     return new Versioned<>(
         item.text("key"), read(item.json("value"), type), item.number("version"));
   }

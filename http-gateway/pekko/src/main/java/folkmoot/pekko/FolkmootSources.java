@@ -1,5 +1,6 @@
 package folkmoot.pekko;
 
+import com.fasterxml.jackson.core.type.TypeReference;
 import folkmoot.client.Change;
 import folkmoot.client.EventFilter;
 import folkmoot.client.EventStream;
@@ -24,9 +25,19 @@ public final class FolkmootSources {
     return JavaFlowSupport.Source.fromPublisher(keys.watch(prefix, type));
   }
 
+  public static <T> Source<Change<T>, NotUsed> watch(
+      KeyspaceClient keys, String prefix, TypeReference<T> type) {
+    return JavaFlowSupport.Source.fromPublisher(keys.watch(prefix, type));
+  }
+
   /** Emits the changes after that with this id. */
   public static <T> Source<Change<T>, NotUsed> watch(
       KeyspaceClient keys, String prefix, Class<T> type, String afterId) {
+    return JavaFlowSupport.Source.fromPublisher(keys.watch(prefix, type, afterId));
+  }
+
+  public static <T> Source<Change<T>, NotUsed> watch(
+      KeyspaceClient keys, String prefix, TypeReference<T> type, String afterId) {
     return JavaFlowSupport.Source.fromPublisher(keys.watch(prefix, type, afterId));
   }
 
@@ -36,9 +47,19 @@ public final class FolkmootSources {
     return JavaFlowSupport.Source.fromPublisher(keys.scan(prefix, type));
   }
 
+  public static <T> Source<Versioned<T>, NotUsed> scan(
+      KeyspaceClient keys, String prefix, TypeReference<T> type) {
+    return JavaFlowSupport.Source.fromPublisher(keys.scan(prefix, type));
+  }
+
   /** Emits the keys of a range, and completes. */
   public static <T> Source<Versioned<T>, NotUsed> scan(
       KeyspaceClient keys, Range range, Class<T> type) {
+    return JavaFlowSupport.Source.fromPublisher(keys.scan(range, type));
+  }
+
+  public static <T> Source<Versioned<T>, NotUsed> scan(
+      KeyspaceClient keys, Range range, TypeReference<T> type) {
     return JavaFlowSupport.Source.fromPublisher(keys.scan(range, type));
   }
 
