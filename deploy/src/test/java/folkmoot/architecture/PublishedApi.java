@@ -1,5 +1,7 @@
 package folkmoot.architecture;
 
+import folkmoot.protocol.Internal;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
@@ -11,6 +13,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -19,7 +22,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Derives the published Java API: the entry points, and all types that their signatures name. */
+/**
+ * Derives the published Java API: the entry points, and all types that their signatures name. Of
+ * what is {@link Internal}, it has only the lines that are listed already.
+ */
 final class PublishedApi {
   /** The entry points of the test kit and of plug-ins, and what docs/engines.md has engines use. */
   private static final String ENTRY_POINTS =
@@ -37,17 +43,59 @@ final class PublishedApi {
       protocol.ByteReader protocol.ByteWriter protocol.Invariants protocol.store.StoreCommandCodec
       """;
 
-  private final Set<Type> seen = new HashSet<>();
-  private final SortedSet<String> lines = new TreeSet<>();
+  private static final List<String> FOR_APPLICATIONS =
+      List.of("client", "embedded", "entity", "pekko", "testkit");
 
-  private PublishedApi() {}
+  /** The API of applications comes before that of engines. */
+  static final Comparator<String> ORDER =
+      Comparator.comparing((String line) -> !isForApplications(line))
+          .thenComparing(Comparator.naturalOrder());
+
+  private final List<Class<?>> entryPoints;
+  private final Set<String> listed;
+  private final Set<Type> seen = new HashSet<>();
+  private final SortedSet<String> lines = new TreeSet<>(ORDER);
+
+  /**
+   * @param listed the lines that are published so far
+   */
+  PublishedApi(List<Class<?>> entryPoints, Set<String> listed) {
+    this.entryPoints = entryPoints;
+    this.listed = listed;
+    entryPoints.forEach(this::reach);
+  }
+
+  static PublishedApi ofFolkmoot(Set<String> listed) throws ClassNotFoundException {
+    List<Class<?>> entryPoints = new ArrayList<>();
+    for (String name : ENTRY_POINTS.strip().split("\\s+", -1))
+      entryPoints.add(Class.forName("folkmoot." + name, false, PublishedApi.class.getClassLoader()));
+    return new PublishedApi(entryPoints, listed);
+  }
+
+  static boolean isForApplications(String line) {
+    return FOR_APPLICATIONS.contains(line.split("\\.", 3)[1]);
+  }
 
   /** Returns one line for each type, and one for each of its members. */
-  static SortedSet<String> lines() throws ClassNotFoundException {
-    PublishedApi api = new PublishedApi();
-    for (String name : ENTRY_POINTS.strip().split("\\s+", -1))
-      api.reach(Class.forName("folkmoot." + name, false, PublishedApi.class.getClassLoader()));
-    return api.lines;
+  SortedSet<String> lines() {
+    return lines;
+  }
+
+  /** Returns the listed lines that the code does not have. */
+  List<String> gone() {
+    return listed.stream().filter(line -> !lines.contains(line)).sorted(ORDER).toList();
+  }
+
+  /** Returns the lines that are not listed. */
+  List<String> added() {
+    return lines.stream().filter(line -> !listed.contains(line)).toList();
+  }
+
+  /** Returns the new abstract methods of listed types. */
+  List<String> addedAbstract() {
+    return added().stream()
+        .filter(line -> line.endsWith(" abstract") && listed.contains(line.split(" ", -1)[0]))
+        .toList();
   }
 
   private void reach(Type... types) {
@@ -68,48 +116,69 @@ final class PublishedApi {
 
   private void reachClass(Class<?> type) {
     if (type.isArray()) reach(type.getComponentType());
-    if (!type.getName().startsWith("folkmoot.") || !isVisible(type.getModifiers())) return;
+    if (!type.getName().startsWith("folkmoot.") || !isPublished(type)) return;
     String name = type.getName();
     lines.add(name);
     List<Type> parents = new ArrayList<>(List.of(type.getGenericInterfaces()));
     parents.add(type.getGenericSuperclass());
     for (Type parent : parents) {
-      if (parent == null || parent == Object.class || parent == Record.class || !isVisible(parent))
-        continue;
-      lines.add(name + " is " + shown(parent));
-      reach(parent);
+      if (parent == null || parent == Object.class || parent == Record.class) continue;
+      Type raw = parent instanceof ParameterizedType generic ? generic.getRawType() : parent;
+      if (isPublished((Class<?>) raw) && add(name + " is " + shown(parent), isInternal(type))) reach(parent);
     }
     reach(type.getDeclaredClasses());
-    for (Field field : type.getDeclaredFields()) add(field, "", field.getGenericType());
-    for (Constructor<?> each : type.getDeclaredConstructors()) add(each, type);
+    for (Field field : type.getDeclaredFields()) addMember(field, field.getGenericType());
+    for (Constructor<?> each : type.getDeclaredConstructors()) addMember(each, type);
     for (Method each : type.getDeclaredMethods())
       if (!List.of("equals", "hashCode", "toString").contains(each.getName()))
-        add(each, each.getGenericReturnType());
+        addMember(each, each.getGenericReturnType());
   }
 
-  private void add(Executable executable, Type result) {
-    if (!isVisible(executable.getModifiers()) || executable.isSynthetic()) return;
-    Type[] parameters = executable.getGenericParameterTypes();
-    reach(parameters);
-    add(
-        executable,
-        Stream.of(parameters).map(PublishedApi::shown).collect(Collectors.joining(", ", "(", ")")),
-        result);
-  }
-
-  private void add(Member member, String parameters, Type result) {
+  private <M extends Member & AnnotatedElement> void addMember(M member, Type result) {
     if (!isVisible(member.getModifiers()) || member.isSynthetic()) return;
-    reach(result);
-    String kind = Modifier.toString(member.getModifiers() & (Modifier.STATIC | Modifier.ABSTRACT));
+    Class<?> owner = member.getDeclaringClass();
+    Type[] parameters =
+        member instanceof Executable executable ? executable.getGenericParameterTypes() : new Type[0];
+    String list =
+        member instanceof Field
+            ? ""
+            : Stream.of(parameters).map(PublishedApi::shown).collect(Collectors.joining(", ", "(", ")"));
     String signature =
-        member instanceof Constructor<?>
-            ? "new" + parameters
-            : member.getName() + parameters + ": " + shown(result);
-    lines.add((member.getDeclaringClass().getName() + " " + signature + " " + kind).strip());
+        member instanceof Constructor<?> ? "new" + list : member.getName() + list + ": " + shown(result);
+    String kind = Modifier.toString(member.getModifiers() & (Modifier.STATIC | Modifier.ABSTRACT));
+    // No mark hides a method that programs would have to implement.
+    boolean isInternal =
+        (member.isAnnotationPresent(Internal.class) || isInternal(owner))
+            && !(Modifier.isAbstract(member.getModifiers()) && canBeExtended(owner));
+    if (!add((owner.getName() + " " + signature + " " + kind).strip(), isInternal)) return;
+    reach(parameters);
+    reach(result);
   }
 
-  private static boolean isVisible(Type type) {
-    return !(type instanceof Class<?> plain) || isVisible(plain.getModifiers());
+  /** Adds a line unless it is internal and new, and tells whether it did. */
+  private boolean add(String line, boolean isInternal) {
+    if (isInternal && !listed.contains(line)) return false;
+    lines.add(line);
+    return true;
+  }
+
+  private boolean isPublished(Class<?> type) {
+    return isVisible(type.getModifiers()) && (!isInternal(type) || listed.contains(type.getName()));
+  }
+
+  /** A type takes over the mark of its enclosing type or package, unless it is an entry point. */
+  private boolean isInternal(Class<?> type) {
+    if (type.isAnnotationPresent(Internal.class)) return true;
+    if (entryPoints.contains(type)) return false;
+    return type.getEnclosingClass() == null
+        ? type.getPackage().isAnnotationPresent(Internal.class)
+        : isInternal(type.getEnclosingClass());
+  }
+
+  private static boolean canBeExtended(Class<?> type) {
+    return type.isSealed()
+        ? Stream.of(type.getPermittedSubclasses()).anyMatch(PublishedApi::canBeExtended)
+        : !Modifier.isFinal(type.getModifiers());
   }
 
   private static boolean isVisible(int modifiers) {

@@ -1,5 +1,6 @@
 package folkmoot.node.journal;
 
+import folkmoot.protocol.Internal;
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.Invariants.InvariantBroken;
 import folkmoot.protocol.metrics.Meters;
@@ -33,6 +34,7 @@ import org.slf4j.Logger;
  * to the end of the mailbox, so that all writes that already wait there join the same batch.
  * Writing and syncing are separate messages, so that a simulated crash can happen between them.
  */
+@Internal
 public final class Journal {
 
   /** What the journal does for a group. */

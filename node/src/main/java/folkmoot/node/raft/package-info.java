@@ -57,4 +57,7 @@
  *     §7</td></tr>
  * </table>
  */
+@Internal
 package folkmoot.node.raft;
+
+import folkmoot.protocol.Internal;

@@ -1,5 +1,6 @@
 package folkmoot.node.statemachine;
 
+import folkmoot.protocol.Internal;
 import folkmoot.node.store.BatchEnd;
 import folkmoot.node.store.StateSnapshot;
 import folkmoot.node.store.StateStore;
@@ -66,6 +67,7 @@ import org.apache.pekko.actor.typed.Behavior;
  * <tr><td>Close → Closed</td><td>replica</td><td>StateMachine</td><td>graceful stop</td></tr>
  * </table>
  */
+@Internal
 public final class StateMachine {
 
   /** What the state machine is asked. */

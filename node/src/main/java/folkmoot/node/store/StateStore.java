@@ -1,5 +1,6 @@
 package folkmoot.node.store;
 
+import folkmoot.protocol.Internal;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.VersionRule;
 import folkmoot.protocol.once.Outcome;
@@ -21,6 +22,7 @@ import java.util.Optional;
  *
  * <p>Keys are what their UTF-8 bytes are; arrays that are handed in or out must not be changed.
  */
+@Internal
 public interface StateStore extends AutoCloseable {
 
   /** A value, and the index of the entry that wrote it plus the {@link #versionBase}. */

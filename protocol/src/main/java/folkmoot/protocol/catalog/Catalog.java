@@ -1,5 +1,6 @@
 package folkmoot.protocol.catalog;
 
+import folkmoot.protocol.Internal;
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.membership.DiskAssignments;
@@ -28,6 +29,7 @@ import java.util.TreeMap;
  * @param topology the nodes; empty until the first change of membership
  * @param formerNames the names that keyspaces may have had before
  */
+@Internal
 public record Catalog(
     long created,
     Optional<String> seal,

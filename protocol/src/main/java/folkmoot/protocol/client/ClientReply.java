@@ -1,5 +1,6 @@
 package folkmoot.protocol.client;
 
+import folkmoot.protocol.Internal;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -44,6 +45,7 @@ import java.util.TreeMap;
   @JsonSubTypes.Type(value = ClientReply.SeenLost.class, name = "seen-lost"),
   @JsonSubTypes.Type(value = NodeStatus.class, name = "status")
 })
+@Internal
 public sealed interface ClientReply
     permits ClientReply.Found,
         ClientReply.Page,

@@ -1,5 +1,6 @@
 package folkmoot.protocol.client;
 
+import folkmoot.protocol.Internal;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -42,6 +43,7 @@ import java.util.TreeMap;
   @JsonSubTypes.Type(value = Operation.Ask.class, name = "ask"),
   @JsonSubTypes.Type(value = Operation.Describe.class, name = "describe")
 })
+@Internal
 public sealed interface Operation {
   /** True of what may have changed something once it was sent, whatever becomes of its answer. */
   @JsonIgnore

@@ -1,5 +1,6 @@
 package folkmoot.protocol.client;
 
+import folkmoot.protocol.Internal;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 
@@ -17,6 +18,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
   @JsonSubTypes.Type(value = WriteConcern.LocalMajority.class, name = "local-majority"),
   @JsonSubTypes.Type(value = WriteConcern.ReachableMajority.class, name = "reachable-majority")
 })
+@Internal
 public sealed interface WriteConcern {
   /** True if it is, or may be, less than a majority in a group of more than a few voters. */
   default boolean mayBeProvisional() {

@@ -28,4 +28,7 @@
  * and which nodes join it, {@link folkmoot.protocol.membership.DowningRule} which members are
  * removed. {@link folkmoot.protocol.membership.DiskAssignments} says which disk each node has.
  */
+@Internal
 package folkmoot.protocol.membership;
+
+import folkmoot.protocol.Internal;

@@ -6,4 +6,7 @@
  * <p>This package has no messages: its records are parts of {@link
  * folkmoot.protocol.client.Operation} and {@link folkmoot.protocol.client.ClientReply}.
  */
+@Internal
 package folkmoot.protocol.merge;
+
+import folkmoot.protocol.Internal;

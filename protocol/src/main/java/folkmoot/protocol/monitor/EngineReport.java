@@ -1,8 +1,10 @@
 package folkmoot.protocol.monitor;
 
+import folkmoot.protocol.Internal;
 import folkmoot.protocol.client.DiskRoom;
 
 /** An engine sends these to the monitor of its node when the monitor asks. */
+@Internal
 public sealed interface EngineReport
     permits ReplicaReport,
         ConflictReport,

@@ -10,4 +10,7 @@
  * <p>This package has no messages: its records are parts of {@code protocol.client} and {@code
  * protocol.store}.
  */
+@Internal
 package folkmoot.protocol.once;
+
+import folkmoot.protocol.Internal;

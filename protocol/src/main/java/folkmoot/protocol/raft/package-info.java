@@ -55,4 +55,7 @@
  *     <td>Alagappan et al., FAST 2018</td></tr>
  * </table>
  */
+@Internal
 package folkmoot.protocol.raft;
+
+import folkmoot.protocol.Internal;

@@ -23,4 +23,7 @@
  *     <td>choose the node that starts a new Pekko Cluster</td></tr>
  * </table>
  */
+@Internal
 package folkmoot.protocol.store;
+
+import folkmoot.protocol.Internal;

@@ -5,4 +5,7 @@
  * <p>This package has no messages: tokens are parts of {@code protocol.client} and {@code
  * protocol.store}.
  */
+@Internal
 package folkmoot.protocol.token;
+
+import folkmoot.protocol.Internal;

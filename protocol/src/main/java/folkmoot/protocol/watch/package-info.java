@@ -27,4 +27,7 @@
  * Clients use the messages of {@code folkmoot.protocol.client}, and the actors of a node those of
  * {@code folkmoot.node.watch}.
  */
+@Internal
 package folkmoot.protocol.watch;
+
+import folkmoot.protocol.Internal;

@@ -1,5 +1,6 @@
 package folkmoot.protocol.checker;
 
+import folkmoot.protocol.Internal;
 import java.util.Optional;
 
 /**
@@ -7,6 +8,7 @@ import java.util.Optional;
  * the same if their texts are. A value is never null: what is not there is an empty {@code
  * Optional}.
  */
+@Internal
 public sealed interface Action {
   /** Reads the key; answered by {@link Outcome.Saw}. */
   record Read() implements Action {}

@@ -1,8 +1,10 @@
 package folkmoot.protocol.checker;
 
+import folkmoot.protocol.Internal;
 import java.util.Optional;
 
 /** What a client was told, or that it was not. */
+@Internal
 public sealed interface Outcome {
   /**
    * Answered with a value: of a read what it found, of an increment the new value.
