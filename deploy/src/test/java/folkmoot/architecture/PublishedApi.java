@@ -68,7 +68,8 @@ final class PublishedApi {
   static PublishedApi ofFolkmoot(Set<String> listed) throws ClassNotFoundException {
     List<Class<?>> entryPoints = new ArrayList<>();
     for (String name : ENTRY_POINTS.strip().split("\\s+", -1))
-      entryPoints.add(Class.forName("folkmoot." + name, false, PublishedApi.class.getClassLoader()));
+      entryPoints.add(
+          Class.forName("folkmoot." + name, false, PublishedApi.class.getClassLoader()));
     return new PublishedApi(entryPoints, listed);
   }
 
@@ -124,7 +125,8 @@ final class PublishedApi {
     for (Type parent : parents) {
       if (parent == null || parent == Object.class || parent == Record.class) continue;
       Type raw = parent instanceof ParameterizedType generic ? generic.getRawType() : parent;
-      if (isPublished((Class<?>) raw) && add(name + " is " + shown(parent), isInternal(type))) reach(parent);
+      if (isPublished((Class<?>) raw) && add(name + " is " + shown(parent), isInternal(type)))
+        reach(parent);
     }
     reach(type.getDeclaredClasses());
     for (Field field : type.getDeclaredFields()) addMember(field, field.getGenericType());
@@ -138,13 +140,19 @@ final class PublishedApi {
     if (!isVisible(member.getModifiers()) || member.isSynthetic()) return;
     Class<?> owner = member.getDeclaringClass();
     Type[] parameters =
-        member instanceof Executable executable ? executable.getGenericParameterTypes() : new Type[0];
+        member instanceof Executable executable
+            ? executable.getGenericParameterTypes()
+            : new Type[0];
     String list =
         member instanceof Field
             ? ""
-            : Stream.of(parameters).map(PublishedApi::shown).collect(Collectors.joining(", ", "(", ")"));
+            : Stream.of(parameters)
+                .map(PublishedApi::shown)
+                .collect(Collectors.joining(", ", "(", ")"));
     String signature =
-        member instanceof Constructor<?> ? "new" + list : member.getName() + list + ": " + shown(result);
+        member instanceof Constructor<?>
+            ? "new" + list
+            : member.getName() + list + ": " + shown(result);
     String kind = Modifier.toString(member.getModifiers() & (Modifier.STATIC | Modifier.ABSTRACT));
     // No mark hides a method that programs would have to implement.
     boolean isInternal =

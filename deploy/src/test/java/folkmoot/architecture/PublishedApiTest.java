@@ -56,9 +56,12 @@ class PublishedApiTest {
         records.add(line);
     }
     assertThat(records)
-        .contains("folkmoot.protocol.store.StoreCommand$Put", "folkmoot.protocol.client.Operation$Put");
+        .contains(
+            "folkmoot.protocol.store.StoreCommand$Put", "folkmoot.protocol.client.Operation$Put");
     Set<String> earlier =
-        listed().stream().filter(line -> !records.contains(line.split(" ", -1)[0])).collect(toSet());
+        listed().stream()
+            .filter(line -> !records.contains(line.split(" ", -1)[0]))
+            .collect(toSet());
 
     assertThat(PublishedApi.ofFolkmoot(earlier).added())
         .filteredOn(records::contains)
@@ -102,7 +105,9 @@ class PublishedApiTest {
   }
 
   private static List<String> brief(List<String> lines) {
-    return lines.stream().map(line -> line.replace(HERE, "").replace("PublishedApiTest$", "")).toList();
+    return lines.stream()
+        .map(line -> line.replace(HERE, "").replace("PublishedApiTest$", ""))
+        .toList();
   }
 
   @Test

@@ -42,7 +42,8 @@ class GenericValuesTest {
   @BeforeAll
   static void start(@TempDir Path folder) {
     node = Nodes.ready(folder, "");
-    remote = FolkmootClient.builder(Nodes.url(node.httpPort())).timeout(Duration.ofMinutes(3)).build();
+    remote =
+        FolkmootClient.builder(Nodes.url(node.httpPort())).timeout(Duration.ofMinutes(3)).build();
     within(node.client().createKeyspace("crdt", Map.of("strategy", "crdt")));
     within(node.client().createKeyspace("quorum", Map.of("strategy", "multi_master")));
     within(node.client().createKeyspace("streams", Map.of("content", "streams")));
@@ -95,7 +96,8 @@ class GenericValuesTest {
     KeyspaceClient keys = keyspace(client, "quorum");
     within(keys.put(client, TEAM, WriteOptions.context("")));
     assertThat(within(keys.siblings(client, USERS)).values()).containsExactly(TEAM);
-    assertThat(within(keys.siblings(client, USERS, Consistency.ALL)).values()).containsExactly(TEAM);
+    assertThat(within(keys.siblings(client, USERS, Consistency.ALL)).values())
+        .containsExactly(TEAM);
 
     EventStream stream = keyspace(client, "streams").stream(client);
     within(stream.put("team", TEAM, WriteOptions.NONE));

@@ -16,8 +16,8 @@ import java.util.function.Supplier;
 /**
  * Calls one keyspace. A call that its strategy does not have fails with {@code not_offered}.
  *
- * <p>Each read takes the type of its values as a class, or as a {@link TypeReference} for a type such
- * as {@code List<User>}. It fails with {@code invalid_value} if a value does not fit.
+ * <p>Each read takes the type of its values as a class, or as a {@link TypeReference} for a type
+ * such as {@code List<User>}. It fails with {@code invalid_value} if a value does not fit.
  *
  * <p>A publisher begins anew for each subscriber, and reads no faster than that one asks.
  */
@@ -73,7 +73,8 @@ public final class KeyspaceClient {
     return get(() -> level.addTo(ofKey("GET", key, "", "")), ValueType.of(type));
   }
 
-  private <T> CompletableFuture<Optional<Versioned<T>>> get(Supplier<Call> call, ValueType<T> type) {
+  private <T> CompletableFuture<Optional<Versioned<T>>> get(
+      Supplier<Call> call, ValueType<T> type) {
     return calls.find(
         call,
         found -> {
@@ -230,7 +231,8 @@ public final class KeyspaceClient {
     return siblings(() -> level.addTo(ofKey("GET", key, "", "")), ValueType.of(type));
   }
 
-  public <T> CompletableFuture<Siblings<T>> siblings(String key, TypeReference<T> type, Consistency level) {
+  public <T> CompletableFuture<Siblings<T>> siblings(
+      String key, TypeReference<T> type, Consistency level) {
     return siblings(() -> level.addTo(ofKey("GET", key, "", "")), ValueType.of(type));
   }
 

@@ -32,7 +32,8 @@ class GenericSourcesTest {
     KeyspaceClient keys = Fixture.NODE.client().keyspace("default");
     List<User> team = List.of(new User("Oslo"));
     String begun = all(FolkmootSources.watch(keys, "teams/", USERS).take(1), system).get(0).id();
-    Versioned<List<User>> stored = new Versioned<>("teams/a", team, within(keys.put("teams/a", team)));
+    Versioned<List<User>> stored =
+        new Versioned<>("teams/a", team, within(keys.put("teams/a", team)));
 
     assertThat(all(FolkmootSources.scan(keys, "teams/", USERS), system)).containsExactly(stored);
     assertThat(all(FolkmootSources.scan(keys, Range.prefix("teams/"), USERS), system))

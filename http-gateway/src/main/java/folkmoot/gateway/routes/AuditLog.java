@@ -10,7 +10,6 @@ import folkmoot.gateway.routes.common.Clearance;
 import folkmoot.gateway.routes.common.RateLimiter;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.RequestLog;
-import folkmoot.gateway.routes.common.Route;
 import folkmoot.protocol.access.AccessRole;
 import folkmoot.protocol.access.Bearer;
 import folkmoot.protocol.metrics.Counter;
@@ -62,7 +61,12 @@ final class AuditLog {
       refused("refused", request, clearance.refusal().get(), status);
     } else if (clearance.bearer().isPresent()
         && (clearance.isAdministrative()
-            || request.route().right().role(request.method()).filter(AccessRole.ADMIN::equals).isPresent())) {
+            || request
+                .route()
+                .right()
+                .role(request.method())
+                .filter(AccessRole.ADMIN::equals)
+                .isPresent())) {
       // The path names the node, fault or saga. No route of administrators has a key.
       write("admin", request, status, "path=" + word(request.target().path()));
     }
@@ -73,8 +77,7 @@ final class AuditLog {
     refused("cut", request, reason, status);
   }
 
-  private void refused(
-      String event, RequestInfo request, AccessRefusal reason, int status) {
+  private void refused(String event, RequestInfo request, AccessRefusal reason, int status) {
     RefusalCounts count = counts.get(reason);
     count.all().add(1);
     if (!logs) return;
@@ -89,8 +92,7 @@ final class AuditLog {
         "reason=" + reason.label() + " omitted=" + count.omitted().getAndSet(0));
   }
 
-  private static void write(
-      String event, RequestInfo request, int status, String more) {
+  private static void write(String event, RequestInfo request, int status, String more) {
     Clearance clearance = request.clearance();
     RequestLog.bearing(
         request,

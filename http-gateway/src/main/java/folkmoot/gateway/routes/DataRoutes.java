@@ -105,8 +105,7 @@ final class DataRoutes {
           "This keyspace is internal: use /v1/locks, /v1/streams, /v1/consumers or /v1/sagas",
           "internal_keyspace");
     String rest = parts.size() < 3 ? "" : parts.get(2);
-    if (!directory.isKnown() && name.equals(Keyspace.DEFAULT))
-      return data(request, body, rest);
+    if (!directory.isKnown() && name.equals(Keyspace.DEFAULT)) return data(request, body, rest);
     Optional<Keyspace> known = directory.find(name);
     return known.isPresent()
         ? data(request.in(known.get()), body, rest)
@@ -114,8 +113,7 @@ final class DataRoutes {
   }
 
   /** The one that was learned of a moment ago. */
-  private CompletionStage<HttpResponse> retry(
-      RequestInfo request, Body body, String rest) {
+  private CompletionStage<HttpResponse> retry(RequestInfo request, Body body, String rest) {
     try {
       return data(request, body, rest);
     } catch (BadRequest refusal) {
@@ -128,8 +126,8 @@ final class DataRoutes {
     return directory.find(Keyspace.DEFAULT).map(request::in).orElse(request);
   }
 
-  private CompletionStage<HttpResponse> data(
-      RequestInfo request, Body body, String rest) throws BadRequest {
+  private CompletionStage<HttpResponse> data(RequestInfo request, Body body, String rest)
+      throws BadRequest {
     Route route = request.route();
     KeyspaceContent content =
         request

@@ -97,8 +97,7 @@ final class Guard {
               INVALID));
   }
 
-  private static void authorize(RequestInfo request, Clearance clearance)
-      throws BadRequest {
+  private static void authorize(RequestInfo request, Clearance clearance) throws BadRequest {
     Route route = request.route();
     Optional<AccessRole> role = route.right().role(request.method());
     if (role.isEmpty()) return;

@@ -91,7 +91,8 @@ public final class RequestPipeline {
     return answer(request, RequestInfo.of(request, ids), began);
   }
 
-  private CompletionStage<HttpResponse> answer(HttpRequest request, RequestInfo exchange, long began) {
+  private CompletionStage<HttpResponse> answer(
+      HttpRequest request, RequestInfo exchange, long began) {
     Route route = exchange.route();
     try {
       guard.admit(request, exchange);
@@ -135,7 +136,8 @@ public final class RequestPipeline {
     HttpResponse refusal =
         responses.json(exchange, 503, body, Responses.header("Retry-After", "1"));
     meters.answered(route, exchange.method(), 503, System.nanoTime() - began);
-    boolean isEventSource = route.has(Route.Trait.FOLLOWS_DATA) && EventSourceRefusal.isFor(request);
+    boolean isEventSource =
+        route.has(Route.Trait.FOLLOWS_DATA) && EventSourceRefusal.isFor(request);
     return done((isEventSource ? EventSourceRefusal.of(refusal) : refusal).addHeader(close));
   }
 

@@ -131,7 +131,8 @@ final class Routes {
     };
   }
 
-  private CompletionStage<HttpResponse> serveByRoute(RequestInfo request, Body text) throws BadRequest {
+  private CompletionStage<HttpResponse> serveByRoute(RequestInfo request, Body text)
+      throws BadRequest {
     return switch (request.route()) {
       case KEYSPACES -> keyspaces.all(request, text);
       case KEYSPACE -> keyspaces.one(request, text, request.afterPrefix());
@@ -152,12 +153,10 @@ final class Routes {
       case PAGE_FILE -> done(page.serve(request.reading(), request.afterPrefix()));
       case NODES -> cluster.nodes(request, text);
       case NODE -> cluster.remove(request, request.afterPrefix());
-      case DISK ->
-          cluster.disk(request, text, Route.firstSegment(request.afterPrefix()));
+      case DISK -> cluster.disk(request, text, Route.firstSegment(request.afterPrefix()));
       case RECOVERY -> cluster.recover(request, text);
       case FAULTS -> faults.serve(request, text, Optional.empty());
-      case FAULT ->
-          faults.serve(request, text, Optional.of(request.afterPrefix()));
+      case FAULT -> faults.serve(request, text, Optional.of(request.afterPrefix()));
       case STATUS -> node.status(data.inDefault(request.reading()));
       case LIVE -> done(node.live(request.reading()));
       case READY -> node.ready(data.inDefault(request.reading()));

@@ -1,11 +1,11 @@
 package folkmoot.node.statemachine;
 
-import folkmoot.protocol.Internal;
 import folkmoot.node.store.BatchEnd;
 import folkmoot.node.store.StateSnapshot;
 import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StateStore.Versioned;
 import folkmoot.node.store.StateStores;
+import folkmoot.protocol.Internal;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.raft.ConfigurationEntry;

@@ -1,8 +1,8 @@
 package folkmoot.protocol.client;
 
-import folkmoot.protocol.Internal;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import folkmoot.protocol.Internal;
 
 /**
  * How many durable copies a write awaits before it is answered. Committing is always by majority; a

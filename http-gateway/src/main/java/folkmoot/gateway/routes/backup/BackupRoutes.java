@@ -140,7 +140,6 @@ public final class BackupRoutes {
   }
 
   private static String name(RequestInfo request) throws BadRequest {
-    return PercentDecoding.decode(
-        Route.firstSegment(request.afterPrefix()));
+    return PercentDecoding.decode(Route.firstSegment(request.afterPrefix()));
   }
 }

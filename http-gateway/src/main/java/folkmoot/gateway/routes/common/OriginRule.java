@@ -36,7 +36,8 @@ public final class OriginRule {
     if (request.page().isEmpty()) return;
     Page page = request.page().get();
     boolean writes = request.writes() || RequestInfo.writes(page.requestedMethod());
-    boolean isForSome = request.route().has(Route.Trait.OPERATES_CLUSTER) || writes && !origins.write().isEmpty();
+    boolean isForSome =
+        request.route().has(Route.Trait.OPERATES_CLUSTER) || writes && !origins.write().isEmpty();
     if (!isForSome) return;
     Optional<WebOrigin> origin = WebOrigin.parse(page.origin());
     if (origin.isPresent()

@@ -15,7 +15,6 @@ import folkmoot.gateway.routes.common.Keys;
 import folkmoot.gateway.routes.common.PercentDecoding;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
-import folkmoot.gateway.routes.common.Route;
 import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.gateway.routes.common.StoreCalls;
 import folkmoot.gateway.routes.data.WatchRoute;
@@ -73,8 +72,8 @@ public final class CrdtRoute {
    *
    * @param rest of the path, behind {@code /keys/}
    */
-  public CompletionStage<HttpResponse> serve(
-      RequestInfo request, Body body, String rest) throws BadRequest {
+  public CompletionStage<HttpResponse> serve(RequestInfo request, Body body, String rest)
+      throws BadRequest {
     return switch (request.route()) {
       case OPS -> update(request, body, rest.substring(0, rest.indexOf('/')));
       case KEYSPACE_KEY -> request.writes() ? delete(request, rest) : read(request, rest);
@@ -90,7 +89,8 @@ public final class CrdtRoute {
         requireNoHeaders(request);
         yield replicas.serveCrdt(request, rest.substring(0, rest.indexOf('/')));
       }
-      default -> throw new IllegalStateException("a CRDT keyspace does not offer " + request.route());
+      default ->
+          throw new IllegalStateException("a CRDT keyspace does not offer " + request.route());
     };
   }
 

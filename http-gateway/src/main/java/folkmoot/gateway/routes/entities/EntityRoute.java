@@ -63,8 +63,8 @@ public final class EntityRoute {
    *
    * @param rest the path after {@code /entities/} or {@code /parked/}, still percent-encoded
    */
-  public CompletionStage<HttpResponse> serve(
-      RequestInfo request, Body body, String rest) throws BadRequest {
+  public CompletionStage<HttpResponse> serve(RequestInfo request, Body body, String rest)
+      throws BadRequest {
     Route route = request.route();
     route.requireMethod(request.method());
     request.conditions().requireNone();

@@ -16,7 +16,6 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.stream.Slices;
 import folkmoot.protocol.stream.StreamKeys;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -47,8 +46,7 @@ public final class ServiceRoutes {
     this.sagas = new SagaRoute(shared.settings(), shared.behind().keyspaces(), poller);
   }
 
-  public CompletionStage<HttpResponse> serve(RequestInfo info, Body body)
-      throws BadRequest {
+  public CompletionStage<HttpResponse> serve(RequestInfo info, Body body) throws BadRequest {
     ServiceRequest request = request(info, Optional.empty());
     GatewaySettings.Scans scans = shared.settings().limits().scans();
     return switch (info.route()) {
@@ -112,8 +110,7 @@ public final class ServiceRoutes {
     };
   }
 
-  private ServiceRequest request(RequestInfo info, Optional<Keyspace> ofStreams)
-      throws BadRequest {
+  private ServiceRequest request(RequestInfo info, Optional<Keyspace> ofStreams) throws BadRequest {
     info.route().requireMethod(info.method());
     info.conditions().requireNone();
     info.mayForward();
