@@ -77,6 +77,10 @@ final class PublishedApi {
     return FOR_APPLICATIONS.contains(line.split("\\.", 3)[1]);
   }
 
+  boolean isEntryPoint(String name) {
+    return entryPoints.stream().anyMatch(type -> type.getName().equals(name));
+  }
+
   /** Returns one line for each type, and one for each of its members. */
   SortedSet<String> lines() {
     return lines;

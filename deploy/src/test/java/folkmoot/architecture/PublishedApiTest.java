@@ -62,12 +62,13 @@ class PublishedApiTest {
         listed().stream()
             .filter(line -> !records.contains(line.split(" ", -1)[0]))
             .collect(toSet());
+    PublishedApi api = PublishedApi.ofFolkmoot(earlier);
 
-    assertThat(PublishedApi.ofFolkmoot(earlier).added())
-        .filteredOn(records::contains)
+    assertThat(api.added())
+        .filteredOn(line -> records.contains(line) && !api.isEntryPoint(line))
         .map(name -> name.split("\\$", -1)[0])
-        .as("families without @Internal, beside the contract with plug-ins and the entry points")
-        .containsOnly("folkmoot.node.engine.Engine", "folkmoot.node.transport.Transport");
+        .as("families without @Internal, beside the contract with plug-ins")
+        .containsOnly("folkmoot.node.engine.Engine");
   }
 
   public interface Entry {

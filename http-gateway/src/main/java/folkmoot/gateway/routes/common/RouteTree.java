@@ -57,11 +57,12 @@ final class RouteTree {
   /** Matches the segments from an index on. A word that leads nowhere may still be a variable. */
   private static Route match(Branch parent, String path, int from) {
     for (Branch branch : parent.children) {
+      if (branch.takesRest) return branch.route;
       int end = branch.word == null ? endOfSegment(path, from) : from + branch.word.length();
       boolean isLast = end == path.length();
       if (!isLast && (end > path.length() || path.charAt(end) != '/')) continue;
       if (branch.word != null && !path.startsWith(branch.word, from)) continue;
-      Route route = isLast || branch.takesRest ? branch.route : match(branch, path, end + 1);
+      Route route = isLast ? branch.route : match(branch, path, end + 1);
       if (route != Route.OTHER) return route;
     }
     return Route.OTHER;
