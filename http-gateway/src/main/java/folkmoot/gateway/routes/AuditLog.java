@@ -10,7 +10,6 @@ import folkmoot.gateway.routes.common.Clearance;
 import folkmoot.gateway.routes.common.RateLimiter;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.RequestLog;
-import folkmoot.gateway.routes.common.Route;
 import folkmoot.protocol.access.AccessRole;
 import folkmoot.protocol.access.Bearer;
 import folkmoot.protocol.metrics.Counter;
@@ -56,25 +55,29 @@ final class AuditLog {
           reason, new RefusalCounts(meters.counter(REFUSALS, reason.label()), new AtomicLong()));
   }
 
-  void answered(RequestInfo request, Route route, int status) {
+  void answered(RequestInfo request, int status) {
     Clearance clearance = request.clearance();
     if (clearance.refusal().isPresent()) {
-      refused("refused", request, route, clearance.refusal().get(), status);
+      refused("refused", request, clearance.refusal().get(), status);
     } else if (clearance.bearer().isPresent()
         && (clearance.isAdministrative()
-            || route.right().role(request.method()).filter(AccessRole.ADMIN::equals).isPresent())) {
+            || request
+                .route()
+                .right()
+                .role(request.method())
+                .filter(AccessRole.ADMIN::equals)
+                .isPresent())) {
       // The path names the node, fault or saga. No route of administrators has a key.
-      write("admin", request, route, status, "path=" + word(request.target().path()));
+      write("admin", request, status, "path=" + word(request.target().path()));
     }
   }
 
   /** Notes that a stream was ended; a new request for it would get {@code status}. */
-  void cut(RequestInfo request, Route route, AccessRefusal reason, int status) {
-    refused("cut", request, route, reason, status);
+  void cut(RequestInfo request, AccessRefusal reason, int status) {
+    refused("cut", request, reason, status);
   }
 
-  private void refused(
-      String event, RequestInfo request, Route route, AccessRefusal reason, int status) {
+  private void refused(String event, RequestInfo request, AccessRefusal reason, int status) {
     RefusalCounts count = counts.get(reason);
     count.all().add(1);
     if (!logs) return;
@@ -85,13 +88,11 @@ final class AuditLog {
     write(
         event,
         request,
-        route,
         status,
         "reason=" + reason.label() + " omitted=" + count.omitted().getAndSet(0));
   }
 
-  private static void write(
-      String event, RequestInfo request, Route route, int status, String more) {
+  private static void write(String event, RequestInfo request, int status, String more) {
     Clearance clearance = request.clearance();
     RequestLog.bearing(
         request,
@@ -103,7 +104,7 @@ final class AuditLog {
                 clearance.bearer().map(Bearer::name).orElse("-"),
                 request.address().map(InetAddress::getHostAddress).orElse("-"),
                 word(request.method()),
-                route.template(),
+                request.route().template(),
                 clearance.keyspace().map(AuditLog::word).orElse("-"),
                 status,
                 more));

@@ -5,6 +5,7 @@ import folkmoot.node.store.StateSnapshot;
 import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StateStore.Versioned;
 import folkmoot.node.store.StateStores;
+import folkmoot.protocol.Internal;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.raft.ConfigurationEntry;
@@ -66,6 +67,7 @@ import org.apache.pekko.actor.typed.Behavior;
  * <tr><td>Close → Closed</td><td>replica</td><td>StateMachine</td><td>graceful stop</td></tr>
  * </table>
  */
+@Internal
 public final class StateMachine {
 
   /** What the state machine is asked. */

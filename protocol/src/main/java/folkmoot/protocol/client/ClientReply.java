@@ -3,6 +3,7 @@ package folkmoot.protocol.client;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import folkmoot.protocol.Internal;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.StepResult;
 import folkmoot.protocol.merge.Shown;
@@ -44,6 +45,7 @@ import java.util.TreeMap;
   @JsonSubTypes.Type(value = ClientReply.SeenLost.class, name = "seen-lost"),
   @JsonSubTypes.Type(value = NodeStatus.class, name = "status")
 })
+@Internal
 public sealed interface ClientReply
     permits ClientReply.Found,
         ClientReply.Page,

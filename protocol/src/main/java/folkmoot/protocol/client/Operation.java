@@ -3,6 +3,7 @@ package folkmoot.protocol.client;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import folkmoot.protocol.Internal;
 import folkmoot.protocol.data.Precondition;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
@@ -42,6 +43,7 @@ import java.util.TreeMap;
   @JsonSubTypes.Type(value = Operation.Ask.class, name = "ask"),
   @JsonSubTypes.Type(value = Operation.Describe.class, name = "describe")
 })
+@Internal
 public sealed interface Operation {
   /** True of what may have changed something once it was sent, whatever becomes of its answer. */
   @JsonIgnore

@@ -2,6 +2,7 @@ package folkmoot.protocol.client;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import folkmoot.protocol.Internal;
 
 /**
  * How many durable copies a write awaits before it is answered. Committing is always by majority; a
@@ -17,6 +18,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
   @JsonSubTypes.Type(value = WriteConcern.LocalMajority.class, name = "local-majority"),
   @JsonSubTypes.Type(value = WriteConcern.ReachableMajority.class, name = "reachable-majority")
 })
+@Internal
 public sealed interface WriteConcern {
   /** True if it is, or may be, less than a majority in a group of more than a few voters. */
   default boolean mayBeProvisional() {

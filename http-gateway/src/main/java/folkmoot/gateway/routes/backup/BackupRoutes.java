@@ -140,7 +140,6 @@ public final class BackupRoutes {
   }
 
   private static String name(RequestInfo request) throws BadRequest {
-    return PercentDecoding.decode(
-        Route.firstSegment(Route.after(Route.KEYSPACES_PREFIX, request.target().path())));
+    return PercentDecoding.decode(Route.firstSegment(request.afterPrefix()));
   }
 }
