@@ -1,5 +1,7 @@
 package folkmoot.deploy;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
+
 import folkmoot.node.tls.PemFile;
 import java.io.IOException;
 import java.net.Socket;
@@ -43,7 +45,7 @@ public final class TlsSockets {
             };
     context.init(keys, trust.getTrustManagers(), null);
     SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", port);
-    socket.setSoTimeout(30_000);
+    socket.setSoTimeout((int) PATIENCE.toMillis());
     return socket;
   }
 

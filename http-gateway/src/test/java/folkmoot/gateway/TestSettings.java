@@ -2,9 +2,13 @@ package folkmoot.gateway;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import java.time.Duration;
 
 /** Settings as {@code reference.conf} gives them, but for what a test says. */
 public final class TestSettings {
+  /** The deadline of every wait. Only a test that fails reaches it, also on a slow machine. */
+  public static final Duration PATIENCE = Duration.ofMinutes(3);
+
   public static final GatewaySettings.Identity SELF =
       new GatewaySettings.Identity("node-1", "eu-west-1", "dc1", Exposure.LOOPBACK);
 

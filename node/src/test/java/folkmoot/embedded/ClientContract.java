@@ -21,6 +21,7 @@ import folkmoot.client.Txn;
 import folkmoot.client.TxnResult;
 import folkmoot.client.Versioned;
 import folkmoot.client.WriteOptions;
+import folkmoot.node.Await;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -199,7 +200,7 @@ abstract class ClientContract {
         assertThat(later.next(ClientContract::isChange).kind()).isEqualTo(Change.Kind.EXPIRE);
       }
     }
-    Nodes.await(
+    Await.until(
         "the node frees the watches", () -> Nodes.metric(node, "folkmoot_watch_open ", "") == 1);
   }
 

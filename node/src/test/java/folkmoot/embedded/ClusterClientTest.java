@@ -1,14 +1,15 @@
 package folkmoot.embedded;
 
 import static folkmoot.embedded.Nodes.within;
+import static folkmoot.node.Await.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.client.Change;
 import folkmoot.client.FolkmootClient;
 import folkmoot.client.HeldLock;
 import folkmoot.client.KeyspaceClient;
-import java.io.IOException;
-import java.net.ServerSocket;
+import folkmoot.node.Await;
+import folkmoot.node.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ClusterClientTest {
   @TempDir private Path folder;
 
-  private final int[] ports = new int[6];
+  private final int[] ports = IntStream.generate(FreePorts::next).limit(6).toArray();
   private final List<EmbeddedNode> nodes = new ArrayList<>();
 
   private EmbeddedNode start(int node) {
@@ -45,22 +46,12 @@ class ClusterClientTest {
   }
 
   private FolkmootClient startAll() {
-    // The system gives no other test one of these while its node is down.
-    int next = 0;
-    for (int port = 9001; next < ports.length; port++) if (isFree(port)) ports[next++] = port;
+
     for (int node = 0; node < 3; node++) nodes.add(start(node));
     nodes.forEach(node -> within(node.ready()));
     return FolkmootClient.builder(Nodes.url(ports[0]), Nodes.url(ports[1]), Nodes.url(ports[2]))
-        .timeout(Duration.ofSeconds(30))
+        .timeout(PATIENCE)
         .build();
-  }
-
-  private static boolean isFree(int port) {
-    try (ServerSocket probe = new ServerSocket(port)) {
-      return probe.isBound();
-    } catch (IOException taken) {
-      return false;
-    }
   }
 
   @AfterEach
@@ -85,7 +76,7 @@ class ClusterClientTest {
         nodes.get(node).system().terminate();
         within(nodes.get(node).ended().exceptionally(failure -> null));
         long before = acknowledged.get();
-        Nodes.await(writers, () -> acknowledged.get() > before + 50);
+        Await.until(writers, () -> acknowledged.get() > before + 50);
         nodes.set(node, start(node));
         within(nodes.get(node).ready());
       }
@@ -140,7 +131,7 @@ class ClusterClientTest {
                 .forEach(Nodes::within);
     round.run();
     assertThat(forwarded()).isPositive();
-    Nodes.await(
+    Await.until(
         "nothing is forwarded",
         () -> {
           double before = forwarded();

@@ -1,5 +1,7 @@
 package folkmoot.embedded;
 
+import static folkmoot.node.Await.PATIENCE;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -26,12 +28,12 @@ final class Collector<T> implements Flow.Subscriber<T>, AutoCloseable {
   }
 
   CompletableFuture<Void> ended() {
-    return end.orTimeout(60, TimeUnit.SECONDS);
+    return end.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 
   /** Returns the next item that is wanted. */
   T next(Predicate<T> isWanted) throws InterruptedException {
-    for (long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60); ; ) {
+    for (long deadline = System.nanoTime() + PATIENCE.toNanos(); ; ) {
       T item = items.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
       if (item == null) throw new AssertionError("no item has come: " + end);
       if (isWanted.test(item)) return item;

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import folkmoot.client.KeyspaceClient;
+import folkmoot.node.Await;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -49,7 +50,7 @@ class EmbeddedNodeTest {
       assertThat(node.ended()).isCompleted();
     }
     Set<Thread> left = new HashSet<>();
-    Nodes.await(
+    Await.until(
         left,
         () -> {
           left.clear();

@@ -12,6 +12,7 @@ import folkmoot.client.KeyspaceClient;
 import folkmoot.entity.Effect;
 import folkmoot.entity.EntityContext;
 import folkmoot.entity.EntityType;
+import folkmoot.node.Await;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -176,7 +177,7 @@ class EntitiesTest {
     FolkmootException rejected = failure(ann.ask(new Accounts.Transfer("bob0", 8)));
     assertThat(List.of(rejected.code(), rejected.reason(), rejected.outcome()))
         .containsExactly("command_rejected", "no_funds", FolkmootException.Outcome.NOT_APPLIED);
-    Nodes.await(
+    Await.until(
         "the transfers",
         () ->
             IntStream.range(0, 8)
@@ -310,7 +311,7 @@ class EntitiesTest {
                               "/v1/keyspaces/bank/entities/loops/" + each + "/Act",
                               "{\"what\":\"spin\"}"))
               .toList();
-      Nodes.await(
+      Await.until(
           "the end of the burst",
           () ->
               burst.stream().filter(CompletableFuture::isDone).count() >= THREADS
@@ -321,7 +322,7 @@ class EntitiesTest {
           .startsWith("503 ")
           .contains("no_entity_host");
       assertThat(within(bank.entity(TRICKS, "alive").ask(new Act("x")))).isEmpty();
-      Nodes.await("the alert", () -> send("GET /v1/alerts", "").contains("loops at node-1"));
+      Await.until("the alert", () -> send("GET /v1/alerts", "").contains("loops at node-1"));
     } finally {
       SPINS.set(false);
     }
@@ -333,7 +334,7 @@ class EntitiesTest {
     for (String id : List.of("retried", "deleted"))
       within(bank.entity(TRICKS, id).ask(new Act("later")));
     Map<String, String> ids = new HashMap<>();
-    Nodes.await(
+    Await.until(
         ids,
         () -> {
           for (String cursor = "0-0"; cursor != null; ) {
@@ -347,11 +348,11 @@ class EntitiesTest {
         });
     assertThat(send("GET ~/parked", ""))
         .contains("'command':'Act','body':{'what':'fragile'}", "not yet");
-    Nodes.await("the alert", () -> send("GET /v1/alerts", "").contains("are parked: at least"));
+    Await.until("the alert", () -> send("GET /v1/alerts", "").contains("are parked: at least"));
     IS_BROKEN.set(false);
     assertThat(send("DELETE ~/parked/" + ids.get("deleted"), "")).startsWith("200 ");
     assertThat(send("POST ~/parked/" + ids.get("retried") + "/retry", "")).startsWith("200 ");
-    Nodes.await(
+    Await.until(
         "the retry",
         () -> within(bank.entity(TRICKS, "retried").state()).equals(Optional.of("later;fragile;")));
     assertThat(within(bank.entity(TRICKS, "deleted").state())).contains("later;");
@@ -365,7 +366,7 @@ class EntitiesTest {
             .mapToObj(each -> bank.entity(TRICKS, "crowd" + each % 200).ask(new Act("wait")))
             .toList();
     try {
-      Nodes.await(
+      Await.until(
           "half of max-in-flight",
           () -> Nodes.metric(node, "folkmoot_entities_waiting_commands", "tricks") == 128);
       assertThat(send("POST ~/entities/tricks/crowd/Act", "{'what':'x'}")).startsWith("429 ");
@@ -374,7 +375,7 @@ class EntitiesTest {
       GATE.release();
     }
     assertThat(asked.stream().map(Nodes::within).filter(String::isEmpty)).hasSize(200);
-    Nodes.await(
+    Await.until(
         "idle entities", () -> Nodes.metric(node, "folkmoot_entities_active", "tricks") == 0);
   }
 
@@ -386,14 +387,14 @@ class EntitiesTest {
             .keyspace("gone")
             .entity(DROPPED, "a")
             .ask(new Act("wait for the drop later")));
-    Nodes.await(
+    Await.until(
         "the timer",
         () ->
             Nodes.metric(node, "folkmoot_entities_active", "dropped") == 1
                 && DROP.hasQueuedThreads());
     within(node.client().call("DELETE", "/v1/keyspaces/gone", ""));
     DROP.release();
-    Nodes.await(
+    Await.until(
         "an idle host", () -> Nodes.metric(node, "folkmoot_entities_active", "dropped") == 0);
   }
 

@@ -2,6 +2,7 @@ package folkmoot.embedded;
 
 import static folkmoot.embedded.Nodes.failure;
 import static folkmoot.embedded.Nodes.within;
+import static folkmoot.node.Await.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.client.EventStream;
@@ -50,7 +51,7 @@ class LostAnswersTest {
   @BeforeEach
   void connect() throws IOException {
     proxy = new LossyProxy(node.httpPort());
-    client = FolkmootClient.builder(proxy.url()).timeout(Duration.ofSeconds(20)).build();
+    client = FolkmootClient.builder(proxy.url()).timeout(PATIENCE).build();
   }
 
   @AfterEach
@@ -148,12 +149,12 @@ class LostAnswersTest {
 
   @Test
   void aHolderThatIsCutOffKnowsOfItsLossBeforeTheNextGrant() {
-    within(within(node.client().lock("other", "bob", Nodes.PATIENCE)).orElseThrow().release());
+    within(within(node.client().lock("other", "bob", PATIENCE)).orElseThrow().release());
     loseNextAnswer(() -> {});
     HeldLock first = within(client.lock("lock", "ann", Duration.ofSeconds(4))).orElseThrow();
     CompletableFuture<Boolean> overlaps =
         node.client()
-            .lock("lock", "bob", Nodes.PATIENCE, Nodes.PATIENCE)
+            .lock("lock", "bob", PATIENCE, PATIENCE)
             .thenApply(next -> next.isEmpty() || first.isHeld());
     proxy.requests = () -> Fate.VANISHES;
     within(first.lost());

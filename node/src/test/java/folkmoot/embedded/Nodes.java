@@ -1,5 +1,6 @@
 package folkmoot.embedded;
 
+import static folkmoot.node.Await.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -12,15 +13,11 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 
 /** Starts embedded nodes for tests, and waits for them. */
 final class Nodes {
-  static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -50,14 +47,6 @@ final class Nodes {
     Throwable thrown = catchThrowable(() -> within(call));
     assertThat(thrown).hasCauseInstanceOf(FolkmootException.class);
     return (FolkmootException) thrown.getCause();
-  }
-
-  static void await(Object what, BooleanSupplier holds) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (!holds.getAsBoolean()) {
-      if (System.nanoTime() - deadline > 0) throw new AssertionError("never came: " + what);
-      LockSupport.parkNanos(20_000_000);
-    }
   }
 
   static HttpResponse<String> send(

@@ -1,5 +1,7 @@
 package folkmoot.embedded;
 
+import static folkmoot.node.Await.PATIENCE;
+
 import folkmoot.client.FolkmootClient;
 import org.junit.jupiter.api.Tag;
 
@@ -8,6 +10,6 @@ import org.junit.jupiter.api.Tag;
 class RemoteClientTest extends ClientContract {
   @Override
   FolkmootClient clientOf(EmbeddedNode started) {
-    return FolkmootClient.builder(Nodes.url(started.httpPort())).timeout(Nodes.PATIENCE).build();
+    return FolkmootClient.builder(Nodes.url(started.httpPort())).timeout(PATIENCE).build();
   }
 }

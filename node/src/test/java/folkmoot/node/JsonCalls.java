@@ -1,5 +1,6 @@
 package folkmoot.node;
 
+import static folkmoot.node.Await.PATIENCE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -54,7 +55,7 @@ record JsonCalls(LocalNodes nodes, int node) {
   /** Sends a request, and leaves the answer to the caller. */
   Socket open(String request, String body) throws IOException {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), nodes.http(node));
-    socket.setSoTimeout(20_000);
+    socket.setSoTimeout((int) PATIENCE.toMillis());
     socket
         .getOutputStream()
         .write(

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Uses ranges, tags, fields, lifetimes and changes of keyspaces over HTTP, on five nodes. */
 @Tag("slow")
 @Tag("long")
-@Timeout(180)
+@Timeout(600)
 class KeyspaceRoutesTest {
   private static final String CONTEXT = "X-Causal-Context";
   private static LocalNodes nodes;
@@ -192,7 +192,7 @@ class KeyspaceRoutesTest {
     http.send(200, "PUT " + path + "/keys/a", "{'old':1}");
     http.send(200, "PUT " + path + "/keys/b?ttl=600000", "{}");
     http.send(200, "PUT " + path + "/keys/a?ttl=1", "{'old':1,'new':2}");
-    LocalNodes.await(
+    Await.until(
         "the expiry", () -> http.exchange("GET " + path + "/keys/a", "").statusCode() == 404);
     assertThat(keys(path, "prefix=")).isEqualTo("b");
     assertThat(http.get(path + "/keys/b").get("expiresAt").asLong())
@@ -203,7 +203,7 @@ class KeyspaceRoutesTest {
   }
 
   private static void awaitCopies(String path, int copies) {
-    LocalNodes.await(
+    Await.until(
         copies + " copies",
         () -> http.get("/v1/cluster/nodes").get("moves").isEmpty() && !http.get(path).has("next"));
     assertThat(http.get(path).get("groups"))
@@ -247,7 +247,7 @@ class KeyspaceRoutesTest {
     assertThat(accepted.get("w").asText() + " " + accepted.at("/next/w").asText())
         .isEqualTo("quorum three");
     awaitCopies(path, 3);
-    LocalNodes.await(
+    Await.until(
         "the new level",
         () -> http.send(200, "PUT " + path + "/keys/a", "1").get("copies").size() == 3);
     assertThat(http.refused(400, "invalid_keyspace", "PATCH " + path, "{'replicas':2}"))

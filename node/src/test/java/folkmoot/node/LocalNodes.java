@@ -1,5 +1,7 @@
 package folkmoot.node;
 
+import static folkmoot.node.Await.PATIENCE;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.Config;
@@ -9,7 +11,6 @@ import folkmoot.node.plugin.Plugins;
 import folkmoot.protocol.raft.RaftRules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -17,23 +18,20 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.junit.jupiter.api.Assertions;
 
 /** Whole nodes in this process, on free ports of the loopback address. */
 final class LocalNodes implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -77,7 +75,7 @@ final class LocalNodes implements AutoCloseable {
     this.count = count;
     this.folder = folder;
     this.engines = engines;
-    ports = freePorts(2 * count);
+    ports = Stream.generate(FreePorts::next).limit(2L * count).toList();
     for (int node = 0; node < count; node++) running.put(node, run(node));
     for (int node = 0; node < count; node++) awaitReady(node);
   }
@@ -113,7 +111,7 @@ final class LocalNodes implements AutoCloseable {
   }
 
   private void awaitReady(int node) {
-    await("node " + node, () -> send("GET", node, "/health/ready", "").statusCode() == 200);
+    Await.until("node " + node, () -> send("GET", node, "/health/ready", "").statusCode() == 200);
   }
 
   ActorSystem<?> system(int node) {
@@ -144,17 +142,6 @@ final class LocalNodes implements AutoCloseable {
     return RunningNode.start(config, rules, Plugins.of(config, engines, Assertions::fail));
   }
 
-  private static List<Integer> freePorts(int count) throws IOException {
-    List<ServerSocket> open = new ArrayList<>();
-    List<Integer> free = new ArrayList<>();
-    for (int i = 0; i < count; i++) open.add(new ServerSocket(0));
-    for (ServerSocket each : open) {
-      free.add(each.getLocalPort());
-      each.close();
-    }
-    return free;
-  }
-
   static String id(int node) {
     return "node-" + (node + 1);
   }
@@ -172,7 +159,7 @@ final class LocalNodes implements AutoCloseable {
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + http(node) + path))
             .method(
                 method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body))
-            .timeout(Duration.ofSeconds(30));
+            .timeout(PATIENCE);
     if (headers.length > 0) request.headers(headers);
     try {
       return http.send(request.build(), BodyHandlers.ofString());
@@ -204,20 +191,12 @@ final class LocalNodes implements AutoCloseable {
   /** A node that says that it leads, or the first that does not. */
   int withRole(boolean leader) {
     IntPredicate matches = node -> status(node).get("role").asText().equals("leader") == leader;
-    await("a role", () -> running.keySet().stream().anyMatch(matches::test));
+    Await.until("a role", () -> running.keySet().stream().anyMatch(matches::test));
     return running.keySet().stream().filter(matches::test).findFirst().orElseThrow();
   }
 
   void stop(int node) throws IOException {
     running.remove(node).stop();
-  }
-
-  static void await(String what, BooleanSupplier holds) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (!holds.getAsBoolean()) {
-      if (System.nanoTime() - deadline > 0) throw new AssertionError("never came: " + what);
-      LockSupport.parkNanos(5_000_000);
-    }
   }
 
   @Override

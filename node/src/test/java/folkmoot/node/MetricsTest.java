@@ -1,6 +1,6 @@
 package folkmoot.node;
 
-import static folkmoot.node.LocalNodes.await;
+import static folkmoot.node.Await.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -52,7 +51,7 @@ class MetricsTest {
   }
 
   private static void awaitAbove(int node, double least, String sample, String... labels) {
-    await(sample + " above " + least, () -> now(node, sample, labels) > least);
+    Await.until(sample + " above " + least, () -> now(node, sample, labels) > least);
   }
 
   /** The names in the tables of the documentation. */
@@ -103,8 +102,8 @@ class MetricsTest {
     assertThat(now(leader, "folkmoot_raft_elections_won_total")).isPositive();
     assertThat(now(leader, "folkmoot_raft_leadership_changes_total")).isPositive();
     awaitAbove(leader, 0, "folkmoot_raft_term");
-    await("role", () -> now(leader, "folkmoot_raft_role", "role", "leader") == 1);
-    await("role", () -> now(follower, "folkmoot_raft_role", "role", "follower") == 1);
+    Await.until("role", () -> now(leader, "folkmoot_raft_role", "role", "leader") == 1);
+    Await.until("role", () -> now(follower, "folkmoot_raft_role", "role", "follower") == 1);
     assertThat(now(follower, "folkmoot_raft_role", "role", "leader")).isZero();
     assertThat(now(follower, "folkmoot_raft_role")).isEqualTo(1);
   }
@@ -193,7 +192,7 @@ class MetricsTest {
     }
     clients.forEach(Thread::start);
     try {
-      long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
+      long deadline = System.nanoTime() + PATIENCE.toNanos();
       while (!unseen.isEmpty()) {
         assertThat(System.nanoTime()).as("never met: %s", unseen).isLessThan(deadline);
         for (int node = 0; node < 3; node++) {
@@ -270,7 +269,8 @@ class MetricsTest {
         "{\"kind\":\"partition\",\"groups\":[[\"%s\"],[\"%s\"]],\"durationSeconds\":60}"
             .formatted(LocalNodes.id(leader), LocalNodes.id(follower));
     assertThat(nodes.send("POST", leader, "/v1/faults", cut).statusCode()).isEqualTo(201);
-    await("a partition", () -> now(leader, "folkmoot_faults_in_force", "kind", "partition") == 1);
+    Await.until(
+        "a partition", () -> now(leader, "folkmoot_faults_in_force", "kind", "partition") == 1);
     assertThat(nodes.send("PUT", leader, "/key/behind", "1").statusCode()).isEqualTo(200);
     String stock = "/v1/keyspaces/stock/keys/k";
     for (int node : new int[] {leader, follower})
@@ -285,9 +285,9 @@ class MetricsTest {
     // Whoever is cut off does not hear that it is healed: it is told itself.
     for (int node : new int[] {leader, follower})
       assertThat(nodes.send("DELETE", node, "/v1/faults", "").statusCode()).isEqualTo(200);
-    await("healed", () -> now(leader, "folkmoot_faults_in_force") == 0);
-    await("answered", () -> now(leader, "folkmoot_raft_pending_writes") == 0);
-    await("answered", () -> now(leader, "folkmoot_gateway_in_flight") == 0);
+    Await.until("healed", () -> now(leader, "folkmoot_faults_in_force") == 0);
+    Await.until("answered", () -> now(leader, "folkmoot_raft_pending_writes") == 0);
+    Await.until("answered", () -> now(leader, "folkmoot_gateway_in_flight") == 0);
     awaitAbove(leader, 1, "folkmoot_quorum_writes_total");
     awaitAbove(leader, 0, "folkmoot_quorum_conflicts_total", "operation", "merge");
     assertThat(nodes.send("PUT", leader, stock, "3").statusCode()).isEqualTo(200);
@@ -297,7 +297,7 @@ class MetricsTest {
     assertThat(nodes.send("POST", leader, "/v1/faults", delay).statusCode()).isEqualTo(201);
     awaitAbove(leader, 0, "folkmoot_link_held_bytes");
     assertThat(nodes.send("DELETE", leader, "/v1/faults", "").statusCode()).isEqualTo(200);
-    await("healed", () -> now(leader, "folkmoot_link_held_bytes") == 0);
+    Await.until("healed", () -> now(leader, "folkmoot_link_held_bytes") == 0);
   }
 
   @Test
@@ -319,6 +319,6 @@ class MetricsTest {
     int left = nodes.withRole(false);
     awaitAbove(left, 0, "folkmoot_ready");
     nodes.stop(nodes.withRole(true));
-    await("not ready", () -> now(left, "folkmoot_ready") == 0);
+    Await.until("not ready", () -> now(left, "folkmoot_ready") == 0);
   }
 }

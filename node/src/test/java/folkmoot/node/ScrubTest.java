@@ -26,7 +26,7 @@ class ScrubTest {
   @TempDir private Path folder;
 
   private static void send(LocalNodes nodes, String method, String path, String body) {
-    LocalNodes.await(path, () -> nodes.send(method, 0, path, body).statusCode() / 100 == 2);
+    Await.until(path, () -> nodes.send(method, 0, path, body).statusCode() / 100 == 2);
   }
 
   /** Changes the marked value in all files of a folder that have it. */
@@ -68,14 +68,14 @@ class ScrubTest {
       String equal = "folkmoot_verify_groups_total{outcome=\"equal\"}";
       for (int node = 0; node < 3; node++) {
         int each = node;
-        LocalNodes.await("rounds", () -> counts(nodes, each, "folkmoot_scrub_rounds_total", 2));
+        Await.until("rounds", () -> counts(nodes, each, "folkmoot_scrub_rounds_total", 2));
         assertThat(counts(nodes, node, equal, 1)).as("a round has raised the level").isFalse();
       }
       send(nodes, "POST", "/v1/keyspaces/default/verify", "");
-      LocalNodes.await(
+      Await.until(
           "copies are compared unasked",
           () -> IntStream.range(0, 3).anyMatch(node -> counts(nodes, node, equal, 2)));
-      LocalNodes.await("no alert", () -> alerts(nodes, 0).contains("No copy is known to differ"));
+      Await.until("no alert", () -> alerts(nodes, 0).contains("No copy is known to differ"));
 
       damage(2, "journal", ".log");
       assertThat(nodes.awaitEnd(2))
@@ -92,7 +92,7 @@ class ScrubTest {
               planned -> assertThat(planned.then()).isInstanceOf(ExitReason.StateDamaged.class));
 
       damage(0, "journal", ".log");
-      LocalNodes.await(
+      Await.until(
           "the last majority stays", () -> alerts(nodes, 0).contains("Nothing was changed"));
     }
   }
@@ -104,7 +104,7 @@ class ScrubTest {
       send(nodes, "PUT", "/v1/keyspaces/carts/keys/cold", VALUE);
       nodes.restart(0);
       damage(0, "quorum", ".sst");
-      LocalNodes.await("the alert", () -> alerts(nodes, 0).contains("Only an operator"));
+      Await.until("the alert", () -> alerts(nodes, 0).contains("Only an operator"));
     }
   }
 
@@ -117,14 +117,14 @@ class ScrubTest {
         send(nodes, "PUT", "/key/" + key, key.equals("cold") ? VALUE : block);
       nodes.restart(0);
       damage(0, "state", ".sst");
-      LocalNodes.await(
+      Await.until(
           "no hash",
           () ->
               nodes
                   .send("POST", 0, "/v1/keyspaces/default/verify?timeout=1000", "")
                   .body()
                   .contains("\"node-1\":null"));
-      LocalNodes.await("the alert", () -> alerts(nodes, 0).contains("Nothing was changed"));
+      Await.until("the alert", () -> alerts(nodes, 0).contains("Nothing was changed"));
     }
   }
 
@@ -133,7 +133,7 @@ class ScrubTest {
     try (LocalNodes nodes = new LocalNodes(1, folder, OFTEN)) {
       send(nodes, "PUT", "/key/cold", VALUE);
       damage(0, "journal", ".log");
-      LocalNodes.await("the alert", () -> alerts(nodes, 0).contains("Nothing was changed"));
+      Await.until("the alert", () -> alerts(nodes, 0).contains("Nothing was changed"));
       assertThat(nodes.send("GET", 0, "/key/cold", "").body()).contains(MARK);
     }
   }

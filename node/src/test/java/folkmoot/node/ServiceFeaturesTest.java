@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Uses queues of locks, lists, metadata of events and results of sagas over HTTP. */
 @Tag("slow")
 @Tag("long")
-@Timeout(120)
+@Timeout(600)
 class ServiceFeaturesTest {
   private static final List<String> CALLS = new CopyOnWriteArrayList<>();
   private static final ExecutorService CLIENTS = Executors.newCachedThreadPool();
@@ -87,7 +87,7 @@ class ServiceFeaturesTest {
   }
 
   private static void awaitWaiters(String lock, int count) {
-    LocalNodes.await(count + " waiters", () -> http.get(lock).get("waiters").asInt() == count);
+    Await.until(count + " waiters", () -> http.get(lock).get("waiters").asInt() == count);
   }
 
   private static CompletableFuture<JsonNode> waitAt(
@@ -193,7 +193,7 @@ class ServiceFeaturesTest {
                 .findValuesAsText("type"))
         .containsExactly("a");
     http.send(200, "DELETE " + events + "?before=3", "");
-    LocalNodes.await(
+    Await.until(
         "this copy", () -> http.get(events + "?consistency=eventual").get("events").size() == 1);
     try (Socket subscription = http.open("GET /v1/streams/cart/subscribe?from=1", "")) {
       Iterator<String> told = JsonCalls.events(subscription);

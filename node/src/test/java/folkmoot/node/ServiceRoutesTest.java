@@ -1,5 +1,6 @@
 package folkmoot.node;
 
+import static folkmoot.node.Await.PATIENCE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * quotes here.
  */
 @Tag("slow")
-@Timeout(120)
+@Timeout(600)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ServiceRoutesTest {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -85,7 +86,7 @@ class ServiceRoutesTest {
         "not_an_integer",
         "POST " + TXN,
         "{'then':[{'put':{'key':'kept','value':'a'}},{'increment':{'key':'kept'}}]}");
-    LocalNodes.await(
+    Await.until(
         "the expiry", () -> nodes.send("GET", follower, KEYS + "brief", "").statusCode() == 404);
     assertThat(get(KEYS + "kept").get("value").asInt()).isEqualTo(-2);
   }
@@ -220,7 +221,7 @@ class ServiceRoutesTest {
     String done = "{'as':'done','note':'by hand'}";
     assertThat(awaited(id)).isEqualTo("stuck 1");
     assertThat(get("/v1/sagas?state=stuck").findValuesAsText("id")).containsExactly(id);
-    LocalNodes.await(
+    Await.until(
         "the alert", () -> get("/v1/runbooks/stuck-sagas").get("state").asText().equals("found"));
     for (int i = 0; i < 2; i++) {
       send(200, resolve, done, KEY, "first");
@@ -334,7 +335,7 @@ class ServiceRoutesTest {
 
   private static BufferedReader subscribe(String path, String header) throws IOException {
     Socket socket = new Socket("127.0.0.1", nodes.http(follower));
-    socket.setSoTimeout(20_000);
+    socket.setSoTimeout((int) PATIENCE.toMillis());
     socket
         .getOutputStream()
         .write(

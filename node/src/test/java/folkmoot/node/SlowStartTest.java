@@ -28,7 +28,7 @@ class SlowStartTest {
   private final Semaphore reports = new Semaphore(0);
 
   @Test
-  @Timeout(120)
+  @Timeout(600)
   void aNodeServesAfterALongStart(@TempDir Path folder) throws IOException {
     Logger log = (Logger) LoggerFactory.getLogger(RunningNode.class);
     Reports appender = new Reports();

@@ -24,7 +24,7 @@ class ExamplesTest {
   @Test
   void threeNodes() {
     int first =
-        IntStream.range(5000, 9000)
+        IntStream.range(2000, 3000)
             .filter(
                 port ->
                     IntStream.of(0, 1, 2, 10_000, 10_001, 10_002)

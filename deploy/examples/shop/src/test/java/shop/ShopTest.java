@@ -28,9 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs three Folkmoot nodes and three nodes of the shop, each in a JVM of its own. */
 class ShopTest {
-  private static final int STORE = 9301;
-  private static final int SHOP = 9311;
-  private static final int REMOTING = 9321;
+  private static final int STORE = 3301;
+  private static final int SHOP = 3311;
+  private static final int REMOTING = 3321;
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path folder;

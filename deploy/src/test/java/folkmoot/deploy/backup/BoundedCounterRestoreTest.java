@@ -1,5 +1,6 @@
 package folkmoot.deploy.backup;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,7 +11,6 @@ import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.backup.ExportKind;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,8 +32,7 @@ class BoundedCounterRestoreTest {
     second = new StubNode(asked -> OK);
     cluster =
         new ClusterAccess(
-            List.of(first.as("n1", Path.of("")), second.as("n2", Path.of(""))),
-            Duration.ofSeconds(10));
+            List.of(first.as("n1", Path.of("")), second.as("n2", Path.of(""))), PATIENCE);
   }
 
   @AfterEach

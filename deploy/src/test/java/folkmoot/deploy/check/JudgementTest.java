@@ -1,5 +1,6 @@
 package folkmoot.deploy.check;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.protocol.checker.Action;
@@ -17,7 +18,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each level is held to its own promise, and to that of no other. */
 class JudgementTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
   private static final Duration BOUND = Duration.ofMillis(500);
   private static final long SECOND = 1_000_000_000;
 

@@ -1,5 +1,6 @@
 package folkmoot.deploy.check;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -47,7 +48,7 @@ class PageTest {
 
   @Test
   void whatKeptItsPromisesPasses() throws IOException {
-    CheckReport checkReport = CheckReport.of(history("1"), Duration.ofSeconds(10), Duration.ZERO);
+    CheckReport checkReport = CheckReport.of(history("1"), PATIENCE, Duration.ZERO);
     assertThat(checkReport.violations()).isZero();
     assertThat(checkReport.overlapped()).as("only the first write met the fault").isEqualTo(1);
     assertThat(checkReport.unknownOutcomes()).isEqualTo(1);
@@ -59,7 +60,7 @@ class PageTest {
 
   @Test
   void aStaleReadIsShownWithTheSmallestPartOfTheHistory() throws IOException {
-    CheckReport checkReport = CheckReport.of(history(""), Duration.ofSeconds(10), Duration.ZERO);
+    CheckReport checkReport = CheckReport.of(history(""), PATIENCE, Duration.ZERO);
     assertThat(checkReport.violations()).isPositive();
     assertThat(checkReport.lines()).anyMatch(line -> line.startsWith("violation linearizable: "));
     JsonNode verdict =

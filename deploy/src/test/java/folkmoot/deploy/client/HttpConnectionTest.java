@@ -1,5 +1,6 @@
 package folkmoot.deploy.client;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,7 +9,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,7 +16,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** HTTP as it may come over a wire. */
 class HttpConnectionTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
 
   /**
    * Sends one request to a server that answers with exactly this; gives what the client made of it.

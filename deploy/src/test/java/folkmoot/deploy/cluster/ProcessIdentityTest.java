@@ -1,5 +1,6 @@
 package folkmoot.deploy.cluster;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -103,7 +104,7 @@ class ProcessIdentityTest {
   }
 
   private static void await(ProcessIdentity identity, State wanted) {
-    long deadline = System.nanoTime() + 5_000_000_000L;
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (identity.state() != wanted) {
       assertThat(System.nanoTime()).as("%s in time", wanted).isLessThan(deadline);
       Thread.onSpinWait();

@@ -1,5 +1,6 @@
 package folkmoot.deploy.command;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -16,7 +17,6 @@ import java.net.ServerSocket;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -56,7 +56,7 @@ class LocalClusterTest {
                     .forEach(
                         node -> {
                           node.signal("KILL");
-                          node.awaitDeath(Duration.ofSeconds(10));
+                          node.awaitDeath(PATIENCE);
                         }));
   }
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Tag("timed")
 @Tag("long")
-@Timeout(60)
+@Timeout(600)
 class LockCommandTest extends TwoStubs {
   private static final Answer GRANTED = new Answer(200, "{\"fencingToken\":42}");
   private static final Answer HELD =

@@ -63,13 +63,12 @@ class AbsentIT extends CrdtNodes {
     RawNode absent = nodes.get(ABSENT);
     Poll.until(
         absent::toString,
-        PATIENCE,
         () -> {
           String log = absent.log();
           int again = log.indexOf("the actor system starts again");
           return again >= 0 && log.indexOf("follower in term", again) >= 0;
         });
-    Poll.until(absent::toString, PATIENCE, () -> Http.status(absent.port()).isPresent());
+    Poll.until(absent::toString, () -> Http.status(absent.port()).isPresent());
     shows(ABSENT, "c-views", "110");
   }
 
@@ -86,7 +85,6 @@ class AbsentIT extends CrdtNodes {
   /** Once it is no member any more; while it still is, both others wait for it in vain. */
   private void removeMeanwhile(String name) {
     Poll.untilAsserted(
-        PATIENCE,
         () -> {
           for (int node = 0; node < ABSENT; node++) {
             HttpAnswer all = ops(node, "warm?w=all&timeout=500", "flag", "enable", "");

@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
@@ -12,7 +13,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Uses nodes with an access file. A token here is the text {@code ROLE:KEYSPACES}, and JSON has
  * single quotes.
  */
-@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
 @Tag("waiting")
@@ -56,7 +56,6 @@ class AccessIT {
           "-Dfolkmoot.journal.retained-bytes=6MiB",
           "-Dfolkmoot.journal.reserve-bytes=8MiB");
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final HttpClient CLIENT =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private static final String ROOT = "admin:*";
@@ -75,7 +74,7 @@ class AccessIT {
   static void start() throws Exception {
     writeTokens();
     node = new RawNode(ground, 1).start(settings("FAULTS_ENABLED", "true"));
-    Poll.until(node::log, PATIENCE, node::isReady);
+    Poll.until(node::log, node::isReady);
     expect(201, ROOT, "POST", "/v1/keyspaces", ORDERS);
   }
 
@@ -177,11 +176,10 @@ class AccessIT {
     RawNode full = new RawNode(ground, 3);
     try (SmallDisk disk = SmallDisk.over(full.data(), 64)) {
       full.start(disk.inside(), settings("FAULTS_ENABLED", "true"));
-      Poll.until(full::log, PATIENCE, full::isReady);
+      Poll.until(full::log, full::isReady);
       disk.leave(0);
       Poll.until(
           full::log,
-          PATIENCE,
           () -> text(send(full, ROOT, "GET", "/status", "")).contains("\"disk\":\"none\""));
       tryAllRoutes(full, false);
       full.kill();
@@ -244,7 +242,6 @@ class AccessIT {
     try {
       Poll.until(
           "the alert fires",
-          PATIENCE,
           () -> get(ROOT, "/v1/events").contains("hot_key fires. The key \\\"secret"));
       for (String path :
           List.of("/status", "/v1/cluster", "/v1/events", "/v1/alerts", "/v1/conflicts"))
@@ -278,7 +275,7 @@ class AccessIT {
     String hash = AccessTokens.hash("guest");
     String keys = "/v1/keyspaces/default/keys";
     writeTokens("guest read * " + hash);
-    Poll.until("the token is valid", PATIENCE, () -> status(node, "guest", "GET", keys, "") == 200);
+    Poll.until("the token is valid", () -> status(node, "guest", "GET", keys, "") == 200);
     List<Stream<String>> streams = new ArrayList<>();
     for (String path :
         List.of("/v1/keyspaces/default/watch", "/v1/streams/subscribe", "/v1/events"))
@@ -286,8 +283,7 @@ class AccessIT {
     try (Stream<String> unaffected =
         send(node, "read:default", "GET", "/v1/keyspaces/default/watch", "").body()) {
       writeTokens(change.replace("HASH", hash));
-      Poll.until(
-          "the token is refused", PATIENCE, () -> status(node, "guest", "GET", keys, "") != 200);
+      Poll.until("the token is refused", () -> status(node, "guest", "GET", keys, "") != 200);
       expect(200, ROOT, "PUT", "/key/k", "'afterwards'");
       assertThat(unaffected.anyMatch(line -> line.contains("afterwards"))).isTrue();
     }
@@ -302,9 +298,7 @@ class AccessIT {
     writeTokens("nonsense");
     try {
       Poll.until(
-          node::log,
-          PATIENCE,
-          () -> get(ROOT, "/metrics").contains("\nfolkmoot_access_file_usable 0"));
+          node::log, () -> get(ROOT, "/metrics").contains("\nfolkmoot_access_file_usable 0"));
       RawNode second = new RawNode(ground, 2).start(settings("JOIN", ""));
       assertThat(second.exitCode()).isEqualTo(2);
       assertThat(second.log())
@@ -315,10 +309,7 @@ class AccessIT {
     } finally {
       writeTokens();
     }
-    Poll.until(
-        node::log,
-        PATIENCE,
-        () -> get(ROOT, "/metrics").contains("\nfolkmoot_access_file_usable 1"));
+    Poll.until(node::log, () -> get(ROOT, "/metrics").contains("\nfolkmoot_access_file_usable 1"));
   }
 
   @Test
@@ -327,11 +318,9 @@ class AccessIT {
     RawNode second = new RawNode(ground, 2).start(settings("JOIN", "127.0.0.1:" + node.port()));
     Poll.until(
         second::log,
-        PATIENCE,
         () -> status(node, ROOT, "POST", "/v1/cluster/nodes", "{'nodeId':'node-2'}") / 100 == 2);
     Poll.until(
         second::log,
-        PATIENCE,
         () ->
             second.isReady() && status(second, "write:default", "PUT", "/key/joined", "1") == 200);
     assertThat(status(second, "", "PUT", "/key/joined", "2")).isEqualTo(401);

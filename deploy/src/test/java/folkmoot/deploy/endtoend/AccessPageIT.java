@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,7 +12,6 @@ import folkmoot.deploy.cluster.SecureFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -20,8 +20,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long")
 class AccessPageIT {
   @RegisterExtension static final LocalClusterExtension cluster = LocalClusterExtension.forNodes(2);
-
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private Page page;
 
@@ -59,7 +57,7 @@ class AccessPageIT {
 
       page.click("button:text-is('Sign out')");
       Path log = cluster.cluster().node("node-1").log();
-      Poll.untilAsserted(PATIENCE, () -> assertThat(log).content(UTF_8).contains("changed=reader"));
+      Poll.untilAsserted(() -> assertThat(log).content(UTF_8).contains("changed=reader"));
       signIn(reader);
       page.click("button:text-is('Send')");
       expect("#request h3").containsText("it needs the role write");

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
 class BackupIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final StubNode BANK = closedBank();
 
   @RegisterExtension
@@ -139,10 +137,7 @@ class BackupIT {
   void aCounterThatAnInterruptedRestoreBeganAtAnotherNodeIsFinished() {
     moot(0, "keyspace", "create", "baskets", "--strategy=crdt");
     String sold = KEYSPACES + "baskets/keys/sold";
-    Poll.until(
-        "node-3 serves it",
-        PATIENCE,
-        () -> Http.get(ground.port(3), KEYSPACES + "baskets/keys").ok());
+    Poll.until("node-3 serves it", () -> Http.get(ground.port(3), KEYSPACES + "baskets/keys").ok());
     BackupSample.send(
         ground.port(3),
         "POST",
@@ -241,10 +236,7 @@ class BackupIT {
     newCluster(5);
     String[] words = {"restore", file, "--above-token=" + highestToken};
     LocalClusterExtension.Command killed = ground.start(Map.of(), words);
-    Poll.until(
-        "a counter is restored",
-        PATIENCE,
-        () -> Http.get(port, KEYSPACES + "carts/keys/debt").ok());
+    Poll.until("a counter is restored", () -> Http.get(port, KEYSPACES + "carts/keys/debt").ok());
     killed.process().destroyForcibly();
     assertThat(LocalClusterExtension.await(killed).code()).isNotZero();
 

@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,7 +11,6 @@ import folkmoot.deploy.client.KeyPath;
 import folkmoot.gateway.json.BackupLine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,6 @@ import java.util.stream.Stream;
  */
 final class BackupSample {
   static final String KEYSPACES = "/v1/keyspaces/";
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
 
   /** Type, key and updates. */
   private static final String CRDTS =
@@ -158,9 +157,7 @@ final class BackupSample {
                 .get("id")
                 .asText();
     Poll.until(
-        "the saga waits for the bank",
-        PATIENCE,
-        () -> Http.get(port, saga).json().path("step").asInt() == 1);
+        "the saga waits for the bank", () -> Http.get(port, saga).json().path("step").asInt() == 1);
   }
 
   static long lock(int port, String name) {
@@ -182,7 +179,6 @@ final class BackupSample {
 
   void assertRestoredAt(int other) {
     Poll.untilAsserted(
-        PATIENCE,
         () ->
             assertThat(Http.get(other, saga).json().path("state").asText())
                 .isEqualTo("compensated"));

@@ -3,7 +3,6 @@ package folkmoot.deploy.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -28,7 +27,7 @@ class BlockedOutputIT {
         List.of("sh", "-c", BEHIND_FULL_PIPE, folder.resolve("pipe").toString()),
         Map.of("PEERS", ""));
     try {
-      Poll.until("the node is ready", Duration.ofMinutes(2), node::isReady);
+      Poll.until("the node is ready", node::isReady);
       assertThat(Http.put(node.port(), "/key/a", "1").status()).isEqualTo(200);
       node.askToStop();
       assertThat(node.exitCode()).isZero();

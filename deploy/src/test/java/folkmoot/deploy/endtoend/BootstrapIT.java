@@ -24,7 +24,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long")
 @Tag("waiting")
 class BootstrapIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
 
   /** Twice the time between two Hellos of nodes that wait, and more than an election takes. */
   private static final Duration A_WHILE = Duration.ofMillis(1500);
@@ -68,12 +67,12 @@ class BootstrapIT {
     String missing = "no answer yet from " + nodes.get(2).address();
     waits(reason(one, missing), reason(two, missing));
     nodes.get(2).start();
-    Poll.until(nodes::toString, PATIENCE, () -> nodes.stream().allMatch(RawNode::isReady));
+    Poll.until(nodes::toString, () -> nodes.stream().allMatch(RawNode::isReady));
     assertThat(nodes.stream().map(RawNode::role))
         .containsExactlyInAnyOrder("leader", "follower", "follower");
     assertThat(Http.put(one.port(), "/key/kept", "\"since the founding\"").status()).isEqualTo(200);
     // Only with every vote there is one to spare.
-    Poll.until(nodes::toString, PATIENCE, () -> canLoseMore(leader()) == 1);
+    Poll.until(nodes::toString, () -> canLoseMore(leader()) == 1);
   }
 
   @Test
@@ -83,11 +82,11 @@ class BootstrapIT {
     wiped.kill();
     wiped.wipe();
     wiped.start();
-    Poll.until(wiped::toString, PATIENCE, () -> wiped.role().equals("learner"));
+    Poll.until(wiped::toString, () -> wiped.role().equals("learner"));
     assertThat(Http.get(wiped.port(), "/health/ready").status()).isEqualTo(503);
     assertThat(wiped.reason()).contains("no vote");
     // The leader counts the lost disk until that has been silent for an election timeout.
-    Poll.until(nodes::toString, PATIENCE, () -> canLoseMore(leader()) == 0);
+    Poll.until(nodes::toString, () -> canLoseMore(leader()) == 0);
     servesWithoutAVote(wiped);
     Poll.during(A_WHILE, () -> assertThat(wiped.role()).isEqualTo("learner"));
     assertThat(canLoseMore(leader())).isZero();
@@ -95,7 +94,6 @@ class BootstrapIT {
 
   private static void servesWithoutAVote(RawNode wiped) {
     Poll.untilAsserted(
-        PATIENCE,
         () ->
             assertThat(Http.get(wiped.port(), "/key/kept").json().path("servedBy").asText())
                 .isEqualTo(wiped.id()));
@@ -120,8 +118,7 @@ class BootstrapIT {
     String missing = "no answer yet from " + kept.address();
     waits(reason(wiped.get(0), missing), reason(wiped.get(1), missing));
     kept.signal("CONT");
-    wiped.forEach(
-        node -> Poll.until(node::toString, PATIENCE, () -> node.role().equals("learner")));
+    wiped.forEach(node -> Poll.until(node::toString, () -> node.role().equals("learner")));
     noneWrites(kept);
     HttpAnswer read = Http.get(kept.port(), "/key/kept?consistency=eventual");
     assertThat(read.json().path("value").asText()).as(read.text()).isEqualTo("since the founding");
@@ -134,7 +131,7 @@ class BootstrapIT {
   }
 
   private static void noneWrites(RawNode kept) {
-    Poll.until(kept::toString, PATIENCE, () -> kept.reason().contains("no leader"));
+    Poll.until(kept::toString, () -> kept.reason().contains("no leader"));
     Poll.during(A_WHILE, () -> assertThat(nodes).noneMatch(RawNode::isReady));
     assertThat(nodes).noneMatch(node -> node.role().equals("leader"));
     List<CompletableFuture<HttpAnswer>> asked = nodes.stream().map(BootstrapIT::writeOf).toList();
@@ -173,7 +170,7 @@ class BootstrapIT {
 
   /** These nodes wait, each for its reason, and go on waiting. */
   private static void waits(Reason... reasons) {
-    for (Reason each : reasons) Poll.untilAsserted(PATIENCE, each::isSaid);
+    for (Reason each : reasons) Poll.untilAsserted(each::isSaid);
     Poll.during(
         A_WHILE,
         () -> {
@@ -189,7 +186,6 @@ class BootstrapIT {
     RawNode[] found = new RawNode[1];
     Poll.until(
         nodes::toString,
-        PATIENCE,
         () -> {
           nodes.stream().filter(node -> node.role().equals("leader")).forEach(n -> found[0] = n);
           return found[0] != null;

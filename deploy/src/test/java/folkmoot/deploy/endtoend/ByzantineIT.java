@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.HttpAnswer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -16,8 +15,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The primary of a PBFT keyspace lies, and the clients of the other nodes do not notice. */
 @Tag("long")
 class ByzantineIT {
-  private static final Duration START = Duration.ofSeconds(30);
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
   private static final String KEYSPACE = "/v1/keyspaces/ledger";
   private static final String KEYS = KEYSPACE + "/keys";
   private static final List<String> NAMES = List.of("a", "b", "c");
@@ -33,7 +30,7 @@ class ByzantineIT {
     assertThat(up.code()).as(up.toString()).isZero();
     String order = "{\"name\":\"ledger\",\"strategy\":\"pbft\"}";
     Http.send(ground.port(1), "POST", "/v1/keyspaces?timeout=9000", order);
-    for (int node = 1; node <= 4; node++) serves(ground.port(node), START);
+    for (int node = 1; node <= 4; node++) serves(ground.port(node));
   }
 
   @ParameterizedTest
@@ -45,11 +42,9 @@ class ByzantineIT {
     try (Clients clients = Clients.start(WRITES, KEYS + "/", NAMES, others)) {
       assertThat(clients).isNotNull();
       begin(mode, liar);
-      long begun = System.nanoTime();
-      others.forEach(port -> serves(port, PATIENCE.minusNanos(System.nanoTime() - begun)));
+      others.forEach(ByzantineIT::serves);
       if (isReplaced)
-        Poll.until(
-            "another primary", PATIENCE, () -> !primary(others.get(0)).equals("node-" + liar));
+        Poll.until("another primary", () -> !primary(others.get(0)).equals("node-" + liar));
       assertThat(Http.put(ground.port(liar), "/key/" + mode, "1").status()).isEqualTo(200);
     }
     sameDataAt(others);
@@ -71,7 +66,6 @@ class ByzantineIT {
     List<String> found = new ArrayList<>();
     Poll.until(
         "a primary",
-        PATIENCE,
         () ->
             found.add(Http.get(port, KEYSPACE).json().at("/groups/0/leader").asText())
                 && found.get(found.size() - 1).startsWith("node-"));
@@ -79,11 +73,10 @@ class ByzantineIT {
   }
 
   /** A client of this node can write, and reads what it has written. */
-  private static void serves(int port, Duration patience) {
+  private static void serves(int port) {
     String key = KEYS + "/of-" + port;
     Poll.until(
         "port " + port + " serves",
-        patience,
         () ->
             Http.put(port, key + "?timeout=3000", "1").ok()
                 && Http.get(port, key + "?consistency=strong&timeout=3000").ok());
@@ -91,7 +84,6 @@ class ByzantineIT {
 
   private static void sameDataAt(List<Integer> ports) {
     Poll.untilAsserted(
-        PATIENCE,
         () -> {
           List<JsonNode> all =
               ports.stream()

@@ -10,7 +10,6 @@ import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** {@code moot check} finds no violation in a cluster that is killed, paused and cut. */
 @Tag("long")
 class CheckIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(3);
 
@@ -104,9 +102,7 @@ class CheckIT {
             "--fault-duration=60000",
             "--nemesis=pause");
     Poll.until(
-        "a node is paused",
-        PATIENCE,
-        () -> ground.cluster().nodes().stream().anyMatch(CheckIT::isPaused));
+        "a node is paused", () -> ground.cluster().nodes().stream().anyMatch(CheckIT::isPaused));
     ProcessIdentity check = ProcessIdentity.of(command.process().pid()).orElseThrow();
     assertThat(signal(check)).isTrue();
     Said said = LocalClusterExtension.await(command);

@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -104,7 +105,7 @@ final class ClientProcess implements AutoCloseable {
   void expect(String... expected) {
     try {
       for (String line : expected)
-        assertThat(lines.poll(90, TimeUnit.SECONDS))
+        assertThat(lines.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS))
             .as(() -> language + ", followed by " + lines)
             .isEqualTo(line);
     } catch (InterruptedException interrupted) {

@@ -15,7 +15,7 @@ import java.util.concurrent.locks.LockSupport;
  * Clients at every node, one that writes and one that reads linearizably, until they are closed.
  */
 final class Clients implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration GIVE_UP = Duration.ofSeconds(5);
   private static final long BETWEEN_NANOS = 100_000_000;
   private static final long WITHOUT_NODE_NANOS = 200_000_000;
   private static final String TIMEOUT = "timeout=2000";
@@ -73,7 +73,7 @@ final class Clients implements AutoCloseable {
     WriteLedger.Attempt attempt = writeLedger.attempt(key, Thread.currentThread().getName());
     long floor = writeLedger.floor(key);
     try {
-      HttpConnection connection = Http.CONNECTIONS.take(Endpoint.local(port), PATIENCE);
+      HttpConnection connection = Http.CONNECTIONS.take(Endpoint.local(port), GIVE_UP);
       byte[] body = ("\"" + attempt.value() + "\"").getBytes(StandardCharsets.UTF_8);
       written(attempt, floor, ask(port, connection, "PUT", path + key + "?" + TIMEOUT, body));
       return BETWEEN_NANOS;
@@ -102,7 +102,7 @@ final class Clients implements AutoCloseable {
   private long read(int port, String key) {
     long floor = writeLedger.floor(key);
     try {
-      HttpConnection connection = Http.CONNECTIONS.take(Endpoint.local(port), PATIENCE);
+      HttpConnection connection = Http.CONNECTIONS.take(Endpoint.local(port), GIVE_UP);
       String target = path + key + "?consistency=strong&" + TIMEOUT;
       HttpAnswer answer = ask(port, connection, "GET", target, new byte[0]);
       switch (answer.status()) {
@@ -126,7 +126,7 @@ final class Clients implements AutoCloseable {
   private static HttpAnswer ask(
       int port, HttpConnection connection, String method, String target, byte[] body) {
     try {
-      return connection.exchange(method, target, body, PATIENCE);
+      return connection.exchange(method, target, body, GIVE_UP);
     } catch (IOException lost) {
       return new HttpAnswer(0, new java.util.TreeMap<>(), new byte[0]);
     } finally {

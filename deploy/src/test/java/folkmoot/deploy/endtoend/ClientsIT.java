@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,7 +13,6 @@ import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -226,8 +226,7 @@ class ClientsIT {
   @Test
   void theLibraryJoinsCallsOverTlsWithItsToken() {
     String[] urls = urls().split(",", -1);
-    FolkmootClient.Builder builder =
-        FolkmootClient.builder(urls).timeout(Duration.ofMinutes(1)).ca(Path.of(ca));
+    FolkmootClient.Builder builder = FolkmootClient.builder(urls).timeout(PATIENCE).ca(Path.of(ca));
     try (FolkmootClient client = builder.token(token).build();
         FolkmootClient stranger = builder.token("fmt_wrong").build()) {
       List<CompletableFuture<Long>> sums =
@@ -265,7 +264,6 @@ class ClientsIT {
     List<ClusterNode> found = new ArrayList<>();
     Poll.until(
         "a leader",
-        Duration.ofSeconds(60),
         () -> {
           for (ClusterNode node : ground.cluster().nodes()) {
             // Clients learn the ids of the nodes in this way.

@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -13,7 +14,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,10 +31,6 @@ import org.yaml.snakeyaml.Yaml;
 @Tag("long")
 class ComposeIT {
   private static final int PORT = 4000;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
-
-  /** Less than the 30 seconds for which Java remembers addresses by default. */
-  private static final Duration FOUND_AGAIN = Duration.ofSeconds(20);
 
   @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(1);
 
@@ -53,7 +49,7 @@ class ComposeIT {
     Map<?, ?> file = new Yaml().load(Files.readString(Path.of("src/main/dist/share/compose.yaml")));
     Map<?, ?> services = (Map<?, ?>) file.get("services");
     for (String name : addresses.keySet()) start((Map<?, ?>) services.get(name));
-    awaitAllReady(PATIENCE);
+    awaitAllReady();
     assertThat(exchange("node1", "PUT", "/key/before", "1").status()).isEqualTo(200);
     assertThat(exchange("node2", "GET", "/status", "").body())
         .contains("{\"writeQuorum\":2,\"readQuorum\":1,\"totalNodes\":3}");
@@ -64,17 +60,14 @@ class ComposeIT {
     addresses.put("node2", "127.0.0.5");
     writeHosts();
     start((Map<?, ?>) services.get("node2"));
-    awaitAllReady(FOUND_AGAIN);
+    awaitAllReady();
     for (String key : List.of("before", "meanwhile")) {
-      Poll.until(
-          key + " at node2", PATIENCE, () -> exchange("node2", "GET", "/key/" + key, "").ok());
+      Poll.until(key + " at node2", () -> exchange("node2", "GET", "/key/" + key, "").ok());
     }
     // Only with its vote: the third node is gone.
     containers.get("node3").destroyForcibly().waitFor();
     Poll.until(
-        "a write with the vote of node2",
-        PATIENCE,
-        () -> exchange("node1", "PUT", "/key/after", "3").ok());
+        "a write with the vote of node2", () -> exchange("node1", "PUT", "/key/after", "3").ok());
   }
 
   private static boolean isFree(String address) {
@@ -103,6 +96,8 @@ class ComposeIT {
     String name = service.get("hostname").toString();
     List<String> options = new ArrayList<>(ground.nodeOptions());
     options.add("-Djdk.net.hosts.file=" + hosts());
+    // A node that does not shorten this itself never finds the new address of a peer.
+    options.add("-Dsun.net.inetaddr.ttl=-1");
     options.add("-Dfolkmoot.host=" + name);
     options.add("-Dfolkmoot.bind-host=" + name);
     options.add("-Dfolkmoot.gateway.interface=" + name);
@@ -119,11 +114,10 @@ class ComposeIT {
     containers.put(name, builder.start());
   }
 
-  private void awaitAllReady(Duration patience) {
+  private void awaitAllReady() {
     for (String name : addresses.keySet()) {
       Poll.until(
           () -> name + " is ready: " + exchange(name, "GET", "/health/ready", "").body(),
-          patience,
           () -> exchange(name, "GET", "/health/ready", "").ok());
     }
   }

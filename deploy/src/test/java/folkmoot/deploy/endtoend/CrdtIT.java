@@ -119,7 +119,7 @@ class CrdtIT extends CrdtNodes {
     try (Watcher here = watch(0, "watched-");
         Watcher there = watch(2, "watched-")) {
       for (Watcher each : List.of(here, there)) {
-        Poll.until("the present", PATIENCE, () -> last(each, "").equals("present"));
+        Poll.until("the present", () -> last(each, "").equals("present"));
         assertThat(told(each)).containsExactly("watched-a 3", "watched-t \"milk\"", "present");
       }
       done(0, "watched-a", "g_counter", "increment", "");
@@ -156,7 +156,7 @@ class CrdtIT extends CrdtNodes {
   }
 
   private void tells(Watcher watcher, String key, String json) {
-    Poll.untilAsserted(EQUAL, () -> assertThat(last(watcher, key)).as(key).isEqualTo(json));
+    Poll.untilAsserted(() -> assertThat(last(watcher, key)).as(key).isEqualTo(json));
   }
 
   /** What two type at once is one after the other, never letter by letter. */
@@ -190,12 +190,11 @@ class CrdtIT extends CrdtNodes {
     assertThat(apart.at("/replicas/2/value").asText()).isEqualTo("Shopping: eggs,");
     heal();
     Poll.untilAsserted(
-        EQUAL,
         () ->
             assertThat(value(0, "letter"))
                 .isIn("\"Shopping: milk, eggs,\"", "\"Shopping: eggs,milk, \""));
     allShow("letter", value(0, "letter"));
-    Poll.untilAsserted(EQUAL, () -> assertThat(hashes("letter")).hasSize(1));
+    Poll.untilAsserted(() -> assertThat(hashes("letter")).hasSize(1));
     allShow("both", "[1,2]");
     allShow("songs", "['x']");
     allShow("together", "1");

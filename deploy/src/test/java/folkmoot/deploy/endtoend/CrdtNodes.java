@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.KeyPath;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -16,10 +15,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Three JVMs that know each other, with a keyspace of values that merge, asked at their doors. */
 @TestInstance(Lifecycle.PER_CLASS)
 abstract class CrdtNodes {
-  static final Duration PATIENCE = Duration.ofSeconds(60);
-
-  /** All nodes show the same in a fraction of a second; a machine that is starved gets more. */
-  static final Duration EQUAL = Duration.ofSeconds(20);
 
   static final String KEYSPACES = "/v1/keyspaces";
   static final String STOCK = "stock";
@@ -52,13 +47,12 @@ abstract class CrdtNodes {
   }
 
   static void awaitReady(RawNode node) {
-    Poll.until(node::toString, PATIENCE, node::isReady);
+    Poll.until(node::toString, node::isReady);
   }
 
   /** With two of three, an update would wait for the third in vain. */
   void awaitEachOther() {
     Poll.untilAsserted(
-        PATIENCE,
         () -> {
           for (int node = 0; node < 3; node++) {
             HttpAnswer all = ops(node, "warm?w=all&timeout=2000", "flag", "enable", "");
@@ -108,7 +102,7 @@ abstract class CrdtNodes {
   /** Soon. */
   void shows(int node, String key, String json) {
     Poll.untilAsserted(
-        EQUAL, () -> assertThat(value(node, key)).as("%s at %d", key, node + 1).isEqualTo(json));
+        () -> assertThat(value(node, key)).as("%s at %d", key, node + 1).isEqualTo(json));
   }
 
   /**

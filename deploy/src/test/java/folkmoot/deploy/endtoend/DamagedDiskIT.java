@@ -32,7 +32,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long")
 @Tag("waiting")
 class DamagedDiskIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Duration SEVERAL_ELECTIONS = Duration.ofSeconds(3);
   private static final int KEYS = 40;
   private static final String LARGE = "x".repeat(20_000);
@@ -62,7 +61,7 @@ class DamagedDiskIT {
     second = nodes.get(1);
     third = nodes.get(2);
     nodes.forEach(RawNode::start);
-    nodes.forEach(node -> Poll.until(node::toString, PATIENCE, node::isReady));
+    nodes.forEach(node -> Poll.until(node::toString, node::isReady));
     for (int round = 0; round < 5; round++) fill(second, round);
   }
 
@@ -116,10 +115,10 @@ class DamagedDiskIT {
   }
 
   private static void haveTheSame(List<RawNode> all) {
-    for (RawNode node : all) Poll.until(node::toString, PATIENCE, node::isReady);
+    for (RawNode node : all) Poll.until(node::toString, node::isReady);
     long committed = number(all.get(0), "commitIndex");
     for (RawNode node : all) {
-      Poll.until(node::toString, PATIENCE, () -> number(node, "appliedIndex") >= committed);
+      Poll.until(node::toString, () -> number(node, "appliedIndex") >= committed);
     }
     for (int key = 0; key < KEYS; key++) {
       JsonNode first = own(all.get(0), key).json();
@@ -159,8 +158,8 @@ class DamagedDiskIT {
     flip(segments.get(segments.size() / 2));
     damaged.start();
     second.start();
-    Poll.until(damaged::toString, PATIENCE, () -> damaged.role().equals("recovering"));
-    Poll.until(second::toString, PATIENCE, () -> second.role().matches("follower|candidate"));
+    Poll.until(damaged::toString, () -> damaged.role().equals("recovering"));
+    Poll.until(second::toString, () -> second.role().matches("follower|candidate"));
     assertThat(damaged.reason()).contains("the log on this disk was damaged");
     Poll.during(
         SEVERAL_ELECTIONS,
@@ -171,7 +170,7 @@ class DamagedDiskIT {
     assertThat(metric(damaged, "folkmoot_journal_damaged_total")).endsWith(" 1.0");
 
     third.start();
-    Poll.until(damaged::toString, PATIENCE, () -> damaged.role().matches("follower|leader"));
+    Poll.until(damaged::toString, () -> damaged.role().matches("follower|leader"));
     assertThat(damaged.log()).contains("the journal was damaged", "the log is whole again");
     fill(damaged, 6);
     haveTheSame(nodes);
@@ -188,10 +187,9 @@ class DamagedDiskIT {
     }
     damaged.start();
     second.start();
-    Poll.until(second::toString, PATIENCE, () -> hasLeader(second));
+    Poll.until(second::toString, () -> hasLeader(second));
     Poll.until(
         damaged::toString,
-        PATIENCE,
         () -> {
           if (Http.status(damaged.port()).isPresent()) {
             for (int key = 0; key < KEYS; key++) tryToRead(damaged, key);
@@ -201,8 +199,7 @@ class DamagedDiskIT {
     haveTheSame(List.of(second, damaged));
     assertThat(damaged.log()).contains("the state here is lost", "the state is rebuilt");
     assertThat(metric(damaged, "folkmoot_store_damaged_total")).endsWith(" 1.0");
-    Poll.until(
-        damaged::toString, PATIENCE, () -> !Files.exists(damaged.data().resolve("state.damaged")));
+    Poll.until(damaged::toString, () -> !Files.exists(damaged.data().resolve("state.damaged")));
     third.start();
     fill(damaged, 7);
     haveTheSame(nodes);
@@ -222,18 +219,15 @@ class DamagedDiskIT {
   @Order(3)
   void aLogThatRotsUnderARunningNodeIsFoundWhereItIsReadAndRepaired() throws IOException {
     third.kill();
-    Poll.until(second::toString, PATIENCE, () -> hasLeader(second) && second.isReady());
+    Poll.until(second::toString, () -> hasLeader(second) && second.isReady());
     fill(second, 8);
     Poll.until(
-        nodes::toString,
-        PATIENCE,
-        () -> damaged.role().equals("leader") || second.role().equals("leader"));
+        nodes::toString, () -> damaged.role().equals("leader") || second.role().equals("leader"));
     RawNode leader = damaged.role().equals("leader") ? damaged : second;
     List<Path> segments = files(leader, "journal", "journal-\\d+\\.log");
     flip(segments.get(segments.size() - 1));
     third.start();
-    Poll.until(
-        leader::log, PATIENCE, () -> leader.log().contains("the node starts again to recover"));
+    Poll.until(leader::log, () -> leader.log().contains("the node starts again to recover"));
     haveTheSame(nodes);
     fill(third, 9);
     haveTheSame(nodes);
@@ -268,13 +262,12 @@ class DamagedDiskIT {
     Path mark = damaged.data().resolve("journal").resolve("journal.mark");
     for (int slot : new int[] {0, 4096}) flip(mark, slot + 10);
     damaged.start();
-    Poll.until(damaged::log, PATIENCE, () -> damaged.role().equals("learner"));
+    Poll.until(damaged::log, () -> damaged.role().equals("learner"));
     assertThat(damaged.log()).contains("may have forgotten a vote", "comes back as an observer");
     assertThat(damaged.data().resolve("damaged-1")).isDirectoryContaining("glob:**journal");
     assertThat(damaged.data().resolve("damaged-1")).isDirectoryContaining("glob:**state");
     Poll.until(
         damaged::toString,
-        PATIENCE,
         () -> own(damaged, 0).json().path("version").equals(own(second, 0).json().path("version")));
   }
 
@@ -285,23 +278,21 @@ class DamagedDiskIT {
     stopAll();
     nodes.forEach(RawNode::wipe);
     damaged.start(ALONE);
-    Poll.until(damaged::toString, PATIENCE, damaged::isReady);
+    Poll.until(damaged::toString, damaged::isReady);
     createSmall();
     assertThat(Http.put(damaged.port(), "/v1/keyspaces/small/keys/a", "1").status()).isEqualTo(200);
     for (int round = 0; round < 3; round++) fill(damaged, round);
     damaged.askToStop();
     damaged.exitCode();
     damaged.start(ALONE);
-    Poll.until(damaged::toString, PATIENCE, damaged::isReady);
+    Poll.until(damaged::toString, damaged::isReady);
     Poll.until(
-        damaged::toString,
-        PATIENCE,
-        () -> number(damaged, "logLength") < number(damaged, "commitIndex"));
+        damaged::toString, () -> number(damaged, "logLength") < number(damaged, "commitIndex"));
     damaged.kill();
     Folders.remove(damaged.data().resolve("state"));
 
     damaged.start(ALONE);
-    Poll.until(damaged::log, PATIENCE, () -> damaged.reason().contains("the state is lost"));
+    Poll.until(damaged::log, () -> damaged.reason().contains("the state is lost"));
     HttpAnswer refused = Http.get(damaged.port(), "/key/key-0?timeout=1000");
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.text()).contains("no other voter", "backup of the data folder");
@@ -318,7 +309,7 @@ class DamagedDiskIT {
     damaged.exitCode();
     damaged.wipe();
     damaged.start(ALONE);
-    Poll.until(damaged::toString, PATIENCE, damaged::isReady);
+    Poll.until(damaged::toString, damaged::isReady);
     for (int entry = 0; entry < 25; entry += 2) {
       createSmall();
       dropSmall();
@@ -329,7 +320,6 @@ class DamagedDiskIT {
     String compactions = "folkmoot_raft_compactions_total{group=\"system\"} ";
     Poll.until(
         damaged::log,
-        PATIENCE,
         () -> damaged.isReady() && metric(damaged, compactions).matches(".* [1-9].*"));
     damaged.kill();
     Folders.remove(damaged.data().resolve("state"));

@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,7 +16,6 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -44,7 +44,6 @@ class DashboardIT {
   private static final String CART =
       "/v1/keyspaces/carts/keys/" + URLEncoder.encode(MARKUP, UTF_8).replace("+", "%20");
   private static final String HEALTHY = "Everything is served.";
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private static Chromium chromium;
 
@@ -159,7 +158,7 @@ class DashboardIT {
     expect(page, "#keyspaces table").hasText(forecast);
     assertThat(status(1, "PUT", "/key/cut", "1")).isIn(503, 504);
     for (String path : List.of("/key/cut", "/v1/keyspaces/ledger/keys/cut", CART))
-      Poll.until(path, PATIENCE, () -> status(4, "PUT", path, "4") == 200);
+      Poll.until(path, () -> status(4, "PUT", path, "4") == 200);
     assertThat(Http.put(cluster.port(1), CART, "\"" + MARKUP + "\"").status()).isEqualTo(200);
     expect(page, "#events").containsText("The alert minority fires");
     expect(page, "#nodes tr:has(td:text-is('leader'))")
@@ -194,7 +193,6 @@ class DashboardIT {
     click(page, "Stop time");
     Poll.until(
         "the partition is on the time line",
-        PATIENCE,
         () -> {
           page.getByLabel("One second back").click();
           return page.textContent("#reach").contains("2 of 5");
@@ -225,7 +223,6 @@ class DashboardIT {
     page.fill("[name=key]", MARKUP);
     Poll.until(
         "all copies answer",
-        PATIENCE,
         () -> {
           click(page, "Read");
           return page.textContent("#copies tr:has(th:text-is('all'))").contains("3 siblings");
@@ -358,13 +355,11 @@ class DashboardIT {
     String held = "{'name':'orders','replicas':4}".replace('\'', '"');
     Poll.until(
         "the keyspace exists",
-        PATIENCE,
         () -> List.of(201, 409).contains(status(2, "POST", "/v1/keyspaces", held)));
     String cut = "{'kind':'partition','groups':[['n3']],'durationSeconds':120}".replace('\'', '"');
     assertThat(Http.send(cluster.port(2), "POST", "/v1/faults", cut).status()).isEqualTo(201);
     Poll.until(
         "the removal is accepted",
-        PATIENCE,
         () -> status(2, "DELETE", "/v1/cluster/nodes/node-1", "") == 202);
     expect(page, "#moves").containsText("node-1 is lost");
     expect(page, "#moves tr:has-text('orders')").containsText("node-3");

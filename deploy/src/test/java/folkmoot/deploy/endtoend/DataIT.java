@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,7 +10,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -26,7 +26,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long")
 @Tag("waiting")
 class DataIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String KEYS = "/v1/keyspaces/default/keys";
 
   @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(3);
@@ -40,7 +39,7 @@ class DataIT {
   static void start() {
     nodes = RawNode.three(ground);
     nodes.forEach(RawNode::start);
-    nodes.forEach(node -> Poll.until(node::toString, PATIENCE, node::isReady));
+    nodes.forEach(node -> Poll.until(node::toString, node::isReady));
   }
 
   @Test
@@ -93,13 +92,13 @@ class DataIT {
       clients.add(new Thread(() -> count(node, sums, told, open)));
     }
     clients.forEach(Thread::start);
-    Poll.until("half of it", PATIENCE, () -> told.get() > 300);
+    Poll.until("half of it", () -> told.get() > 300);
     RawNode leader =
         nodes.stream().filter(node -> node.role().equals("leader")).findFirst().orElseThrow();
     leader.kill();
     for (Thread client : clients) client.join();
     leader.start();
-    Poll.until(leader::toString, PATIENCE, leader::isReady);
+    Poll.until(leader::toString, leader::isReady);
     long sum = Http.get(nodes.get(0).port(), KEYS + "/sum").json().path("value").asLong();
     assertThat(sums).as("no two of them alike").hasSize(told.get());
     assertThat(told.get()).isGreaterThan(400);
@@ -111,7 +110,7 @@ class DataIT {
     for (int i = 0; i < 120; i++) {
       try {
         HttpAnswer answer =
-            Http.exchange(node.port(), "POST", KEYS + "/sum/increment", "", Duration.ofSeconds(10));
+            Http.exchange(node.port(), "POST", KEYS + "/sum/increment", "", PATIENCE);
         if (answer.ok()) {
           sums.add(answer.json().path("value").asLong());
           told.incrementAndGet();
@@ -171,7 +170,6 @@ class DataIT {
   void allReplicasComeToHaveTheSame() {
     Http.put(nodes.get(0).port(), "/key/everywhere", "{\"a\": 1}");
     Poll.untilAsserted(
-        PATIENCE,
         () -> {
           JsonNode told = Http.get(nodes.get(2).port(), KEYS + "/everywhere/replicas").json();
           assertThat(told.path("replicas")).as("%s", told).hasSize(3);
@@ -194,7 +192,6 @@ class DataIT {
     for (RawNode node : nodes)
       Poll.until(
           "it is gone",
-          PATIENCE,
           () -> Http.get(node.port(), "/key/short?consistency=eventual").status() == 404);
     assertThat(Http.get(nodes.get(1).port(), "/key/long?consistency=strong").status())
         .isEqualTo(200);

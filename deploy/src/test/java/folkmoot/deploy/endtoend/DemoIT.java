@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.ClusterSnapshot;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -15,7 +14,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** {@code moot demo} tells what is so, and leaves the cluster as it was. */
 @Tag("long")
 class DemoIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(3);
 
@@ -58,7 +56,7 @@ class DemoIT {
     after.retainAll(before);
     assertThat(after).as("one or two nodes were killed and came back").hasSizeBetween(1, 2);
     ClusterSnapshot clusterSnapshot = ClusterSnapshot.of(ground.cluster());
-    Poll.until("one leads", PATIENCE, () -> ClusterSnapshot.of(ground.cluster()).agreed());
+    Poll.until("one leads", () -> ClusterSnapshot.of(ground.cluster()).agreed());
     String leader = "";
     for (JsonNode each : told.get("promises")) {
       if (each.get("promise").asText().startsWith("exactly one node leads"))

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long")
 @Tag("waiting")
 class EntitiesIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   @RegisterExtension
   static final LocalClusterExtension ground =
@@ -55,7 +53,6 @@ class EntitiesIT {
 
   private static void awaitBalance(String keyspace, String id, int balance) {
     Poll.untilAsserted(
-        PATIENCE,
         () ->
             assertThat(moot("entity get " + keyspace + " bank-account " + id).out())
                 .contains("\"balance\":" + balance + ","));
@@ -111,7 +108,6 @@ class EntitiesIT {
     moot("entity ask bank bank-account cy Deposit {'amount':" + Long.MAX_VALUE + "}");
     moot("entity ask bank bank-account ann Transfer {'to':'cy','amount':1}");
     Poll.untilAsserted(
-        PATIENCE,
         () -> assertThat(moot("entity parked bank").out()).contains("cy", "long overflow"));
     moot(
         "entity ask bank bank-account ann Order {'reference':'gift','transfer':{'to':'dee','amount':2},'delayMillis':6000}");

@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,7 +14,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -32,7 +32,6 @@ class ExactlyOnceIT {
   private static final int NODES = 3;
   private static final int LEADERS_KILLED = 2;
   private static final int WRITERS = 4;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String BATCH = "/v1/keyspaces/default/batch";
 
@@ -81,7 +80,7 @@ class ExactlyOnceIT {
     List<Long> gaps = new ArrayList<>();
     int written = 0;
     for (int kill = 1; kill <= LEADERS_KILLED; kill++) {
-      Poll.until("all are ready", PATIENCE, () -> readyCount() == NODES && leader().isPresent());
+      Poll.until("all are ready", () -> readyCount() == NODES && leader().isPresent());
       ClusterNode leader = leader().orElseThrow();
       HttpResponse<String> first = send(1, "PUT", "/key/k" + kill, "" + kill, "kill-" + kill);
       Writers writers = new Writers(leader);
@@ -160,7 +159,7 @@ class ExactlyOnceIT {
 
     void work(int more) {
       int from = written.get();
-      Poll.until("work goes on", PATIENCE, () -> written.get() >= from + more);
+      Poll.until("work goes on", () -> written.get() >= from + more);
     }
 
     long longestMillis() {
@@ -199,7 +198,7 @@ class ExactlyOnceIT {
       throws IOException, InterruptedException {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + ground.port(node) + path))
-            .timeout(Duration.ofSeconds(20))
+            .timeout(PATIENCE)
             .method(
                 method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
     if (!key.isEmpty()) request.header("Idempotency-Key", key);

@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -11,14 +12,12 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Runs the shipped example participant behind a relay that can withhold or replace its answers. */
 final class ExampleParticipant implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private final Process process;
   private final int port;
@@ -62,7 +61,7 @@ final class ExampleParticipant implements AutoCloseable {
 
   /** Runs something while a withheld call is open. Later calls are answered. */
   void during(String path, Runnable something) {
-    Poll.until("a call to " + path, PATIENCE, () -> unanswered.remove(path));
+    Poll.until("a call to " + path, () -> unanswered.remove(path));
     withheld.remove(path);
     something.run();
   }

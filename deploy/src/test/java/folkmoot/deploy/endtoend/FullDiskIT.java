@@ -3,7 +3,6 @@ package folkmoot.deploy.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.deploy.client.HttpAnswer;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long")
 @Tag("waiting")
 class FullDiskIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(150);
   private static final int MEBIBYTES = 64;
   private static final int RESERVE = 8 << 20;
   private static final String LARGE = "x".repeat(100_000);
@@ -40,7 +38,7 @@ class FullDiskIT {
   void aNodeRefusesWritesWhileItsDiskIsFullAndStartsOnlyIfItCanServe() {
     try (SmallDisk disk = SmallDisk.over(node.data(), MEBIBYTES)) {
       start(disk);
-      Poll.until(node::toString, PATIENCE, node::isReady);
+      Poll.until(node::toString, node::isReady);
       assertThat(room()).isEqualTo("ample");
       fillKeyspace();
       writeUntilRefused();
@@ -69,7 +67,7 @@ class FullDiskIT {
       disk.leave(RESERVE / 4);
       start(disk);
       keepFull(disk, RESERVE / 4);
-      Poll.untilAsserted(PATIENCE, this::refusesWritesAndServesReads);
+      Poll.untilAsserted(this::refusesWritesAndServesReads);
 
       takesDeletesAndDrops();
       goesOn();
@@ -86,7 +84,6 @@ class FullDiskIT {
   private void keepFull(SmallDisk disk, long leftBytes) {
     Poll.until(
         node::toString,
-        PATIENCE,
         () -> {
           disk.leaveAtMost(leftBytes);
           return room().equals("none");
@@ -155,7 +152,7 @@ class FullDiskIT {
   }
 
   private void goesOn() {
-    Poll.until(node::toString, PATIENCE, node::isReady);
+    Poll.until(node::toString, node::isReady);
     assertThat(room()).isEqualTo("ample");
     for (int i = 0; i < 5; i++) {
       HttpAnswer answer = put(written++);

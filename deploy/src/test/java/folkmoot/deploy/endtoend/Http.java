@@ -1,5 +1,7 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.HttpConnection;
@@ -14,7 +16,6 @@ import java.util.Optional;
 
 /** One request after the other, at any node. */
 final class Http {
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   /** Of all classes: a port is another node's only after its node has ended its connections. */
   static final KeptConnections CONNECTIONS = new KeptConnections();
@@ -59,7 +60,7 @@ final class Http {
   /** What a node says of itself; empty if it does not answer. */
   static Optional<JsonNode> status(int port) {
     try {
-      HttpAnswer answer = exchange(port, "GET", "/status", "", Duration.ofSeconds(2));
+      HttpAnswer answer = exchange(port, "GET", "/status", "", PATIENCE);
       return answer.ok() ? Optional.of(answer.json()) : Optional.empty();
     } catch (IOException silent) {
       return Optional.empty();
@@ -69,7 +70,7 @@ final class Http {
   /** 200 from {@code /health/ready}. */
   static boolean ready(int port) {
     try {
-      return exchange(port, "GET", "/health/ready", "", Duration.ofSeconds(2)).ok();
+      return exchange(port, "GET", "/health/ready", "", PATIENCE).ok();
     } catch (IOException silent) {
       return false;
     }

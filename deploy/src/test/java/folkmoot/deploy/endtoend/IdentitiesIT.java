@@ -6,7 +6,6 @@ import folkmoot.deploy.client.HttpAnswer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class IdentitiesIT {
   @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(3);
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static List<RawNode> nodes;
   private static RawNode founder;
 
@@ -39,7 +37,6 @@ class IdentitiesIT {
     awaitReady(founder);
     for (RawNode node : nodes.subList(1, 3))
       Poll.untilAsserted(
-          PATIENCE,
           () -> assertThat(moot(founder, "node add " + node.id())).contains("give it JOIN"));
     nodes.forEach(IdentitiesIT::awaitReady);
     createKeyspaces();
@@ -56,7 +53,7 @@ class IdentitiesIT {
   }
 
   private static void awaitReady(RawNode node) {
-    Poll.until(node::toString, PATIENCE, node::isReady);
+    Poll.until(node::toString, node::isReady);
   }
 
   private static void createKeyspaces() {
@@ -76,7 +73,7 @@ class IdentitiesIT {
 
     start(founder);
 
-    Poll.until(founder::toString, PATIENCE, () -> founder.role().equals("learner"));
+    Poll.until(founder::toString, () -> founder.role().equals("learner"));
     assertThat(founder.log()).contains("moot node replace node-1");
     assertThat(founder.data().resolve("damaged-1")).isDirectory();
     assertThat(
@@ -86,7 +83,7 @@ class IdentitiesIT {
                     "{\"owner\":\"bob\",\"ttlMs\":1000}")
                 .status())
         .isIn(409, 503);
-    Poll.untilAsserted(PATIENCE, () -> moot(nodes.get(1), "node replace node-1"));
+    Poll.untilAsserted(() -> moot(nodes.get(1), "node replace node-1"));
     awaitReady(founder);
     assertColumn("wiped node", kept.outcomes(founder.port()));
   }
@@ -101,8 +98,7 @@ class IdentitiesIT {
 
     assertColumn("drop and create", kept.outcomes(founder.port()));
     try (Watcher watcher = new Watcher(List.of(founder.port()), "r", "?from=0")) {
-      Poll.until(
-          "a watch from 0 gets the first change", PATIENCE, () -> !watcher.changes().isEmpty());
+      Poll.until("a watch from 0 gets the first change", () -> !watcher.changes().isEmpty());
       assertThat(watcher.changes().get(0).version()).isGreaterThan(1L << 50);
     }
   }
@@ -114,7 +110,6 @@ class IdentitiesIT {
     AtomicReference<RawNode> leader = new AtomicReference<>();
     Poll.until(
         "a leader that is cut off takes writes for a moment",
-        PATIENCE,
         () -> {
           heal();
           leader.set(leaderAskedAt(founder));
@@ -147,10 +142,7 @@ class IdentitiesIT {
   private static void awaitWrites(RawNode node) {
     for (String target :
         List.of(KeptIdentities.RAFT + "/keys/k", "/v1/consumers/none", "/v1/keyspaces/m/keys/k"))
-      Poll.until(
-          target + " at " + node.id(),
-          PATIENCE,
-          () -> Http.get(node.port(), target).status() < 500);
+      Poll.until(target + " at " + node.id(), () -> Http.get(node.port(), target).status() < 500);
   }
 
   @Test
@@ -162,7 +154,7 @@ class IdentitiesIT {
     nodes.subList(1, 3).forEach(RawNode::kill);
     start(founder);
 
-    Poll.untilAsserted(PATIENCE, () -> moot(founder, "recover --lost node-2,node-3"));
+    Poll.untilAsserted(() -> moot(founder, "recover --lost node-2,node-3"));
 
     awaitWrites(founder);
     assertColumn("recovery", kept.outcomes(founder.port()));

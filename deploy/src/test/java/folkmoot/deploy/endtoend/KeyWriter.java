@@ -17,7 +17,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * acknowledged key at some node, which must not be missing.
  */
 final class KeyWriter implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private final String keyspace;
   private final String strategy;
@@ -88,7 +87,7 @@ final class KeyWriter implements AutoCloseable {
 
   void awaitMoreWrites() {
     int before = acknowledged.size();
-    Poll.until("more writes to " + keyspace, PATIENCE, () -> acknowledged.size() > before + 1);
+    Poll.until("more writes to " + keyspace, () -> acknowledged.size() > before + 1);
     assertThat(violations).isEmpty();
   }
 
@@ -96,7 +95,7 @@ final class KeyWriter implements AutoCloseable {
   void assertNothingLost(List<Integer> at) {
     for (int number : acknowledged) {
       int port = at.get(number % at.size());
-      Poll.until(path(number) + " at " + port, PATIENCE, () -> read(port, number));
+      Poll.until(path(number) + " at " + port, () -> read(port, number));
     }
     assertThat(violations).isEmpty();
   }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.HttpAnswer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -19,7 +18,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Keyspaces on real JVMs: made, spread over nodes, dropped, and there again after a restart. */
 @Tag("long")
 class KeyspacesIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String KEYSPACES = "/v1/keyspaces";
 
   @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(3);
@@ -30,7 +28,7 @@ class KeyspacesIT {
   static void start() {
     nodes = RawNode.three(ground);
     nodes.forEach(RawNode::start);
-    nodes.forEach(node -> Poll.until(node::toString, PATIENCE, node::isReady));
+    nodes.forEach(node -> Poll.until(node::toString, node::isReady));
   }
 
   private static HttpAnswer send(int node, String method, String path, String body) {
@@ -167,13 +165,12 @@ class KeyspacesIT {
       assertThat(lost.status()).as(lost.text()).isIn(503, 504);
       HttpAnswer refused = send(1, "PUT", keys("alone") + "/k001?timeout=1500", "5");
       assertThat(refused.status()).as(refused.text()).isIn(503, 504);
-      Poll.until(
-          "the others go on", PATIENCE, () -> send(0, "PUT", "/key/others", "1").status() == 200);
+      Poll.until("the others go on", () -> send(0, "PUT", "/key/others", "1").status() == 200);
     } finally {
       keeper.start();
     }
-    Poll.until(keeper::toString, PATIENCE, keeper::isReady);
-    Poll.until("it is back", PATIENCE, () -> get(1, keys("alone") + "/k002").status() == 200);
+    Poll.until(keeper::toString, keeper::isReady);
+    Poll.until("it is back", () -> get(1, keys("alone") + "/k002").status() == 200);
   }
 
   @Test
@@ -188,11 +185,8 @@ class KeyspacesIT {
     nodes.get(1).exitCode();
     nodes.get(2).exitCode();
     nodes.forEach(RawNode::start);
-    nodes.forEach(node -> Poll.until(node::toString, PATIENCE, node::isReady));
-    Poll.until(
-        "every partition serves",
-        PATIENCE,
-        () -> get(0, keys("kept") + "?limit=1").status() == 200);
+    nodes.forEach(node -> Poll.until(node::toString, node::isReady));
+    Poll.until("every partition serves", () -> get(0, keys("kept") + "?limit=1").status() == 200);
     readEverywhere("kept", 30);
     for (int node = 0; node < 3; node++) {
       JsonNode all = get(node, KEYSPACES).json().path("keyspaces");

@@ -3,7 +3,6 @@ package folkmoot.deploy.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.deploy.client.HttpAnswer;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long")
 @Tag("waiting")
 class LeftBehindIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(3);
 
@@ -39,7 +37,7 @@ class LeftBehindIT {
     awaitEpoch(asleep, 2);
     assertThat(asleep.log()).contains("the actor system starts again");
     assertThat(asleep.lives()).as("in the same process").isTrue();
-    nodes.forEach(node -> Poll.until(node::toString, PATIENCE, node::isReady));
+    nodes.forEach(node -> Poll.until(node::toString, node::isReady));
     HttpAnswer read = Http.get(asleep.port(), "/key/meanwhile?consistency=strong");
     assertThat(read.json().path("value").asText()).as(read.text()).isEqualTo("formed anew");
     HttpAnswer write = Http.put(asleep.port(), "/key/back", "1");
@@ -53,7 +51,6 @@ class LeftBehindIT {
     String words = "in the Pekko Cluster of epoch " + epoch;
     Poll.until(
         () -> "no '%s' from %s%n%s".formatted(words, node, node.log()),
-        PATIENCE,
         () -> node.log().contains(words));
   }
 }

@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,7 +14,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +32,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("waiting")
 class LevelsIT {
   private static final int NODES = 3;
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String TOKEN = "X-Session-Token";
 
@@ -55,7 +54,7 @@ class LevelsIT {
   void heal() {
     LocalClusterExtension.Said heal = ground.moot("heal", "--json");
     assertThat(heal.code()).as(heal.toString()).isZero();
-    for (int port : ports) Poll.until("ready at " + port, PATIENCE, () -> Http.ready(port));
+    for (int port : ports) Poll.until("ready at " + port, () -> Http.ready(port));
   }
 
   @Test
@@ -107,7 +106,6 @@ class LevelsIT {
     // It is there, and knows how fresh it is.
     Poll.until(
         "the old value is everywhere",
-        PATIENCE,
         () ->
             json(get(behind.port(), "past", "strong", Optional.empty())).path("value").asInt()
                 == 1);
@@ -150,7 +148,6 @@ class LevelsIT {
     ClusterNode next = leader(others);
     Poll.until(
         "the next leader serves",
-        PATIENCE,
         () -> get(next.port(), "one", "strong", Optional.empty()).statusCode() == 200);
     assertThat(json(get(next.port(), "one", "strong", Optional.empty())).path("value").asInt())
         .as("lost")
@@ -204,7 +201,6 @@ class LevelsIT {
     int other = ports.stream().filter(port -> port != primary.port()).findFirst().orElseThrow();
     Poll.until(
         "a replica is the next primary",
-        PATIENCE,
         () -> send("GET", other, keyspace + "/keys/k", "", Optional.empty()).statusCode() == 200);
     HttpResponse<String> found = send("GET", other, keyspace + "/keys/k", "", Optional.empty());
     assertThat(json(found).path("value").asInt()).as("lost").isEqualTo(1);
@@ -254,7 +250,6 @@ class LevelsIT {
     List<ClusterNode> found = new ArrayList<>();
     Poll.until(
         () -> "one leader of " + asked,
-        PATIENCE,
         () -> {
           found.clear();
           for (ClusterNode node : ground.cluster().nodes()) {
@@ -283,7 +278,7 @@ class LevelsIT {
       String method, int port, String target, String body, Optional<String> token) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + target))
-            .timeout(Duration.ofSeconds(20))
+            .timeout(PATIENCE)
             .method(
                 method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
     token.ifPresent(text -> request.header(TOKEN, text));

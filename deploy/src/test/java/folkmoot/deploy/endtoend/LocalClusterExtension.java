@@ -1,5 +1,7 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import folkmoot.deploy.FreePorts;
@@ -31,7 +33,6 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  */
 final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback {
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final long COMMAND_SECONDS = 150;
 
   /**
    * Optimizing takes longer than most nodes live here: of what a start costs, it is 40 %. A class
@@ -217,7 +218,7 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
 
   static Said await(Command command) {
     try {
-      if (!command.process().waitFor(COMMAND_SECONDS, TimeUnit.SECONDS)) {
+      if (!command.process().waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
         command.process().destroyForcibly();
         throw new AssertionError("moot " + command.words() + " does not end");
       }

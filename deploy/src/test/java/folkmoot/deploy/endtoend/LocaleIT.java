@@ -6,7 +6,6 @@ import folkmoot.deploy.client.HttpAnswer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long")
 @Tag("waiting")
 class LocaleIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final Map<String, String> ALONE = Map.of("PEERS", "", "LOG_FORMAT", "json");
 
   @RegisterExtension
@@ -43,7 +41,7 @@ class LocaleIT {
 
   private static void start(RawNode node) {
     node.start(ALONE);
-    Poll.until(node::log, PATIENCE, node::isReady);
+    Poll.until(node::log, node::isReady);
   }
 
   private static List<String> files(Path folder) throws IOException {

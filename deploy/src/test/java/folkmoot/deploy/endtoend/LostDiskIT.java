@@ -37,7 +37,7 @@ class LostDiskIT extends CrdtNodes {
     HttpAnswer said = send(0, "PUT", DISK, "");
     assertThat(said.status()).as(said.text()).isEqualTo(200);
     assertThat(said.json().get("nodeId").asText()).isEqualTo("node-3");
-    Poll.until(nodes.get(LOST)::toString, PATIENCE, nodes.get(LOST)::isReady);
+    Poll.until(nodes.get(LOST)::toString, nodes.get(LOST)::isReady);
     assertThat(nodes.get(LOST).role()).as("the new disk votes").isNotEqualTo("learner");
     done(LOST, "views", "g_counter", "increment", ",'by':1");
     done(LOST, "songs", "or_set", "add", ",'value':'second'");
@@ -80,9 +80,8 @@ class LostDiskIT extends CrdtNodes {
     node.kill();
     node.wipe();
     node.start();
-    Poll.until(node::toString, PATIENCE, () -> node.reason().contains("it was said that node-3"));
+    Poll.until(node::toString, () -> node.reason().contains("it was said that node-3"));
     Poll.untilAsserted(
-        PATIENCE,
         () -> {
           HttpAnswer said = send(1, "PUT", DISK, "");
           assertThat(said.status()).as(said.text()).isEqualTo(200);
@@ -101,7 +100,7 @@ class LostDiskIT extends CrdtNodes {
   private void startAgain() {
     RawNode node = nodes.get(LOST);
     node.start();
-    Poll.until(node::toString, PATIENCE, () -> node.role().equals("learner") || node.isReady());
+    Poll.until(node::toString, () -> node.role().equals("learner") || node.isReady());
     awaitEachOther();
   }
 }

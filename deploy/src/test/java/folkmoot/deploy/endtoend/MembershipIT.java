@@ -10,7 +10,6 @@ import folkmoot.deploy.cluster.NodeProcess;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import folkmoot.deploy.lifecycle.Shutdown;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long")
 class MembershipIT {
   private static final int PORTS = 6;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String VISITS = KeyPath.ofKeyspace("crdt", "visits");
 
   @RegisterExtension
@@ -73,7 +71,7 @@ class MembershipIT {
 
   private void addWhileTheCommandAndTheNewNodeAreKilled() {
     Process command = ground.start(Map.of(), "node", "add").process();
-    Poll.until("node-5 is a member", PATIENCE, () -> list(1).path("nodes").size() == 5);
+    Poll.until("node-5 is a member", () -> list(1).path("nodes").size() == 5);
     command.destroyForcibly().onExit().join();
     kill("n5");
     assertThat(moot("status").out()).contains("node-5 is being added");
@@ -86,13 +84,11 @@ class MembershipIT {
     Folders.remove(ground.cluster().node("n2").data());
     moot("restart n2");
     Poll.untilAsserted(
-        PATIENCE,
         () ->
             assertThat(moot("node replace n2 --json").json().path("diskId").asText())
                 .isNotEqualTo(lost));
     Poll.until(
         "node-2 votes",
-        PATIENCE,
         () ->
             Http.get(ground.port(2), "/status")
                 .json()
@@ -109,13 +105,9 @@ class MembershipIT {
     moot("node remove n1 --no-wait");
     kill("n3");
     moot("restart n3");
-    Poll.until(
-        () -> "node-1 ends by itself: " + list(2),
-        PATIENCE.multipliedBy(2),
-        () -> !leaving.state().lives());
+    Poll.until(() -> "node-1 ends by itself: " + list(2), () -> !leaving.state().lives());
     moot("node remove n1");
     Poll.untilAsserted(
-        PATIENCE,
         () -> assertThat(Http.get(ground.port(2), VISITS).json().path("value").asInt()).isOne());
   }
 
@@ -132,7 +124,6 @@ class MembershipIT {
     writers.remove("pbft");
     moot("kill n2 n3");
     Poll.untilAsserted(
-        PATIENCE,
         () -> assertThat(moot("recover --lost n2,n3 --preview").out()).contains("default"));
     moot("recover --lost n2,n3");
     assertThat(ground.cluster().nodes())
@@ -147,7 +138,6 @@ class MembershipIT {
   private void assertMembers(int... numbers) {
     List<String> ids = IntStream.of(numbers).mapToObj(number -> "node-" + number).toList();
     Poll.untilAsserted(
-        PATIENCE,
         () -> assertThat(list(numbers[0]).path("nodes").findValuesAsText("id")).isEqualTo(ids));
     assertThat(list(numbers[0]).path("moves")).isEmpty();
     assertThat(ground.cluster().nodes()).extracting(ClusterNode::id).isEqualTo(ids);

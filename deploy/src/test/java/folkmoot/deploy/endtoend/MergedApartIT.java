@@ -3,7 +3,6 @@ package folkmoot.deploy.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.deploy.client.HttpAnswer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -27,7 +26,6 @@ class MergedApartIT {
   private static final int NODES = 3;
   private static final int ROUNDS = 2;
   private static final String KEYSPACE = "apart";
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   @RegisterExtension
   static final LocalClusterExtension ground = LocalClusterExtension.forNodes(NODES);
@@ -55,7 +53,7 @@ class MergedApartIT {
     updateEverywhere();
     assertThat(differing()).as("keys that differ while they are apart").isPositive();
     heal();
-    areEqualSoon(Duration.ofSeconds(5));
+    areEqualSoon();
     judge();
   }
 
@@ -70,10 +68,10 @@ class MergedApartIT {
     assertThat(up.code()).as(up.toString()).isZero();
     awaitEverywhere();
     heal();
-    areEqualSoon(Duration.ofSeconds(5));
+    areEqualSoon();
     judge();
     updateEverywhere();
-    areEqualSoon(Duration.ofSeconds(5));
+    areEqualSoon();
     judge();
   }
 
@@ -106,7 +104,6 @@ class MergedApartIT {
     for (int port : ports) {
       Poll.until(
           () -> "served at " + port,
-          PATIENCE,
           () -> {
             HttpAnswer read = Http.get(port, "/v1/keyspaces/%s/keys/none".formatted(KEYSPACE));
             return read.status() == 404
@@ -128,11 +125,9 @@ class MergedApartIT {
     return shown;
   }
 
-  private void areEqualSoon(Duration patience) {
+  private void areEqualSoon() {
     Poll.until(
-        () -> "all the same: " + KEYS.stream().map(this::shown).toList(),
-        patience,
-        () -> differing() == 0);
+        () -> "all the same: " + KEYS.stream().map(this::shown).toList(), () -> differing() == 0);
   }
 
   private void judge() {

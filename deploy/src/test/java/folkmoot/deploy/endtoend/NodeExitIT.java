@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -30,7 +31,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Tag("long")
 class NodeExitIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final Duration LONGEST_GAP = Duration.ofMillis(1500);
 
   @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(3);
@@ -106,7 +106,7 @@ class NodeExitIT {
 
   /** Awaits it, looks at its status, and stops it. */
   private static void requireReady(RawNode node, String security) {
-    Poll.until(node::log, PATIENCE, node::isReady);
+    Poll.until(node::log, node::isReady);
     String found = Http.status(node.port()).orElseThrow().path("security").asText();
     assertThat(found).isEqualTo(security);
     node.askToStop();
@@ -126,14 +126,14 @@ class NodeExitIT {
     List<RawNode> nodes = RawNode.three(ground);
     nodes.forEach(RawNode::wipe);
     nodes.forEach(RawNode::start);
-    Poll.until(nodes::toString, PATIENCE, () -> nodes.stream().allMatch(RawNode::isReady));
+    Poll.until(nodes::toString, () -> nodes.stream().allMatch(RawNode::isReady));
     RawNode leader = leader(nodes);
     RawNode other = nodes.stream().filter(node -> node != leader).findFirst().orElseThrow();
     Writes writes = new Writes(other.port());
     writes.begin();
     try (Socket underWay = halfAPut(leader.port())) {
       leader.askToStop();
-      Poll.until(nodes::toString, PATIENCE, () -> leader(nodes) != leader);
+      Poll.until(nodes::toString, () -> leader(nodes) != leader);
       underWay.getOutputStream().write("0\"".getBytes(StandardCharsets.US_ASCII));
       String answer = answer(underWay);
       assertThat(answer).startsWith("HTTP/1.1 200 ").contains("\"success\":true");
@@ -157,7 +157,7 @@ class NodeExitIT {
     List<RawNode> nodes = RawNode.three(ground);
     nodes.forEach(RawNode::wipe);
     nodes.forEach(node -> node.start(Map.of("LOG_FORMAT", "json")));
-    Poll.until(nodes::toString, PATIENCE, () -> nodes.stream().allMatch(RawNode::isReady));
+    Poll.until(nodes::toString, () -> nodes.stream().allMatch(RawNode::isReady));
     nodes.forEach(RawNode::askToStop);
     ObjectMapper json = new ObjectMapper();
     for (RawNode node : nodes) {
@@ -172,7 +172,6 @@ class NodeExitIT {
     List<RawNode> found = new ArrayList<>();
     Poll.until(
         nodes::toString,
-        PATIENCE,
         () -> {
           nodes.stream().filter(node -> node.role().equals("leader")).forEach(found::add);
           return !found.isEmpty();
@@ -238,7 +237,7 @@ class NodeExitIT {
     /** Waits until it has got some further. */
     void more() {
       int before = done.get();
-      Poll.until(() -> "more is written; " + failures, PATIENCE, () -> done.get() > before + 50);
+      Poll.until(() -> "more is written; " + failures, () -> done.get() > before + 50);
     }
 
     void end() throws InterruptedException {

@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -38,7 +39,6 @@ class NothingLostIT {
   private static final int WORK = 25;
 
   private static final Duration STILL = Duration.ofSeconds(3);
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   @RegisterExtension
   static final LocalClusterExtension ground = LocalClusterExtension.forNodes(NODES);
@@ -47,6 +47,10 @@ class NothingLostIT {
   private final LeaderHistory leaderHistory = new LeaderHistory();
   private final List<Integer> ports =
       IntStream.rangeClosed(1, NODES).mapToObj(ground::port).toList();
+
+  /** Those of the nodes that are not held still, which would never answer. */
+  private final List<Integer> awake = new ArrayList<>(ports);
+
   private final List<String> keys = IntStream.range(0, KEYS).mapToObj(k -> "key-" + k).toList();
 
   @Test
@@ -91,12 +95,14 @@ class NothingLostIT {
   /** Long enough for an election; then it goes on as if nothing had been. */
   private void holdStill(ClusterNode node) {
     NodeProcess process = new NodeProcess(node);
+    awake.remove(Integer.valueOf(node.port()));
     assertThat(process.signal("STOP")).isTrue();
     process.awaitState(NodeProcess.State.PAUSED);
     long until = System.nanoTime() + STILL.toNanos();
     work();
     await("its time is over", () -> System.nanoTime() - until > 0);
     assertThat(process.signal("CONT")).isTrue();
+    awake.add(node.port());
     ready(node);
     work();
   }
@@ -151,9 +157,8 @@ class NothingLostIT {
     Poll.until(
         () ->
             what + "; " + writeLedger.acknowledgedCount() + " so far, " + writeLedger.violations(),
-        PATIENCE,
         () -> {
-          leaderHistory.look(ports);
+          leaderHistory.look(awake);
           return condition.call();
         });
   }
@@ -163,7 +168,6 @@ class NothingLostIT {
   private void everyNodeHasTheSame() {
     Poll.until(
         () -> "one index: " + ports.stream().map(Http::status).toList(),
-        PATIENCE,
         () ->
             indices("commitIndex").size() == 1
                 && indices("appliedIndex").equals(indices("commitIndex")));

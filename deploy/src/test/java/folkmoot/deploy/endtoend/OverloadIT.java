@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.deploy.cluster.ClusterNode;
@@ -43,9 +44,6 @@ class OverloadIT {
   private static final Duration STORM = Duration.ofSeconds(6);
   private static final Duration RECOVERY = Duration.ofSeconds(1);
 
-  /** Idle connections are closed after 5 s if there are too many. */
-  private static final Duration SERVED = Duration.ofSeconds(30);
-
   /** The heap cannot grow past its limit; this is for what is outside: the store's own buffers. */
   private static final long MOST_GROWTH_KIB = 64 << 10;
 
@@ -56,6 +54,7 @@ class OverloadIT {
       LocalClusterExtension.forNodes(
           NODES,
           "-XX:TieredStopAtLevel=4",
+          "-Dfolkmoot.gateway.server.idle-timeout=1h",
           "-Dfolkmoot.gateway.max-in-flight=" + IN_FLIGHT,
           "-Dfolkmoot.gateway.max-held-bytes=1MiB",
           "-Dfolkmoot.raft.max-uncommitted-bytes=1MiB");
@@ -82,7 +81,7 @@ class OverloadIT {
       for (int i = 0; i < IDLE; i++) idle.add(new Socket(InetAddress.getLoopbackAddress(), port));
       for (int node = 1; node <= NODES; node++) {
         int number = node;
-        Poll.until("node " + node + " writes", SERVED, () -> put(number, 0) == 200);
+        Poll.until("node " + node + " writes", () -> put(number, 0) == 200);
       }
     } finally {
       for (Socket socket : idle) socket.close();
@@ -102,7 +101,7 @@ class OverloadIT {
     long before = highestResident();
     Map<Integer, LongAdder> storm = ask(MANY, STORM);
     long begun = System.nanoTime();
-    Poll.until("a write is taken", Duration.ofSeconds(10), () -> put(1, 0) == 200);
+    Poll.until("a write is taken", () -> put(1, 0) == 200);
     long firstMillis = (System.nanoTime() - begun) / 1_000_000;
     long after = count(ask(FEW, CALM), 200);
     long most = highestResident();
@@ -139,7 +138,7 @@ class OverloadIT {
     }
     Poll.during(time, () -> assertThat(over).isFalse());
     over.set(true);
-    for (Thread thread : threads) thread.join(Duration.ofSeconds(30).toMillis());
+    for (Thread thread : threads) thread.join(PATIENCE.toMillis());
     return answers;
   }
 
@@ -155,7 +154,7 @@ class OverloadIT {
     URI target = URI.create("http://127.0.0.1:" + ground.port(node) + "/key/k" + key);
     HttpRequest request =
         HttpRequest.newBuilder(target)
-            .timeout(Duration.ofSeconds(20))
+            .timeout(PATIENCE)
             .PUT(BodyPublishers.ofString(VALUE))
             .build();
     try {

@@ -1,10 +1,11 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -15,7 +16,6 @@ import java.util.concurrent.TimeUnit;
  */
 final class OwnProcesses {
   private static final Path PROC = Path.of("/proc");
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   /** Waits for the end of the tests' JVM, however that ends, and then ends what it has left. */
   private static final String WARDEN =
@@ -64,17 +64,13 @@ final class OwnProcesses {
   void end() throws IOException {
     Poll.until(
         () -> "gone: " + living(),
-        PATIENCE,
         () -> {
           List<ProcessHandle> left = living();
           left.forEach(ProcessHandle::destroyForcibly);
           return left.isEmpty();
         });
     warden.getOutputStream().close();
-    Poll.until(
-        "the warden gone",
-        PATIENCE,
-        () -> warden.waitFor(PATIENCE.toMillis(), TimeUnit.MILLISECONDS));
+    Poll.until("the warden gone", () -> warden.waitFor(PATIENCE.toMillis(), TimeUnit.MILLISECONDS));
   }
 
   private boolean isOwn(ProcessHandle process) {

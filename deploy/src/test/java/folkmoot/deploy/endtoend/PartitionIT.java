@@ -7,7 +7,6 @@ import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.cluster.ClusterNode;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +30,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long")
 class PartitionIT {
   private static final int NODES = 3;
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   /** The nodes' own, and what Pekko Cluster says of who is reachable. */
   private static final String LOGBACK =
@@ -69,7 +67,6 @@ class PartitionIT {
     // By now it knows that it leads nobody.
     Poll.until(
         "the former leader steps down",
-        PATIENCE,
         () -> !Http.status(former.port()).orElseThrow().path("role").asText().equals("leader"));
     refused(Http.get(former.port(), "/key/a?consistency=strong&timeout=1500"));
     HttpAnswer write = Http.put(former.port(), "/key/a?timeout=1500", "3");
@@ -109,10 +106,7 @@ class PartitionIT {
     // Pekko Cluster does not hear it either.
     logged(next, "Marking node as UNREACHABLE", before.get(next.id()) + 1);
     // Nobody heals it.
-    Poll.until(
-        "over at all nodes",
-        PATIENCE,
-        () -> ports.stream().allMatch(port -> faults(port).isEmpty()));
+    Poll.until("over at all nodes", () -> ports.stream().allMatch(port -> faults(port).isEmpty()));
     assertThat(served(former.port(), "GET", "/key/b?consistency=strong", "").status())
         .isEqualTo(200);
     converge("b", List.of("1"));
@@ -132,11 +126,10 @@ class PartitionIT {
       assertThat(clients).isNotNull();
       Poll.until(
           () -> "acknowledged under faults: " + writeLedger.acknowledgedCount(),
-          PATIENCE,
           () -> writeLedger.acknowledgedCount() >= 100);
       assertThat(ground.moot("heal").code()).isZero();
       long before = writeLedger.acknowledgedCount();
-      Poll.until("more after them", PATIENCE, () -> writeLedger.acknowledgedCount() >= before + 25);
+      Poll.until("more after them", () -> writeLedger.acknowledgedCount() >= before + 25);
     }
     for (String key : keys) {
       for (int port : ports) {
@@ -192,7 +185,6 @@ class PartitionIT {
     List<ClusterNode> found = new ArrayList<>();
     Poll.until(
         () -> "one leader: " + asked.stream().map(Http::status).toList(),
-        PATIENCE,
         () -> {
           SortedSet<String> said = new TreeSet<>();
           for (int port : asked) {
@@ -219,7 +211,6 @@ class PartitionIT {
     List<HttpAnswer> last = new ArrayList<>();
     Poll.until(
         () -> method + " " + target + ": " + last.get(last.size() - 1).text(),
-        PATIENCE,
         () -> {
           last.add(Http.send(port, method, target, body));
           return last.get(last.size() - 1).status() < 500;
@@ -238,7 +229,6 @@ class PartitionIT {
   private void converge(String key, List<String> allowed) {
     Poll.until(
         () -> "one index: " + ports.stream().map(Http::status).toList(),
-        PATIENCE,
         () -> {
           SortedSet<String> indices = new TreeSet<>();
           SortedSet<String> values = new TreeSet<>();
@@ -260,7 +250,6 @@ class PartitionIT {
   private static void logged(ClusterNode node, String words, int times) {
     Poll.until(
         () -> node.id() + " logs " + times + " times: " + words,
-        PATIENCE,
         () -> Files.readString(node.log()).split(words, -1).length > times);
   }
 }

@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,7 +12,6 @@ import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,7 +25,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** A PBFT keyspace on real JVMs: four of five nodes are its members, and all of them serve it. */
 @Tag("long")
 class PbftIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final String KEYSPACES = "/v1/keyspaces/";
   private static final String LEDGER = KEYSPACES + "ledger";
 
@@ -153,8 +152,8 @@ class PbftIT {
     ClusterNode node = nodes.get(0);
     String key = LEDGER + "/keys/brief";
     assertThat(send(node, "PUT", key + "?ttl=2000", "1").status()).isEqualTo(200);
-    Poll.untilAsserted(PATIENCE, () -> assertThat(copies(node, key)).containsOnly("1"));
-    Poll.untilAsserted(PATIENCE, () -> assertThat(copies(node, key)).containsOnly("null"));
+    Poll.untilAsserted(() -> assertThat(copies(node, key)).containsOnly("1"));
+    Poll.untilAsserted(() -> assertThat(copies(node, key)).containsOnly("null"));
   }
 
   private static List<String> copies(ClusterNode node, String key) {

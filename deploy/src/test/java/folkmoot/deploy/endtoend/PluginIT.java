@@ -8,7 +8,6 @@ import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
 class PluginIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final String JAR = "folkmoot-proof-of-work.jar";
   private static final String CHAIN = "/v1/keyspaces/chain";
 
@@ -62,7 +60,6 @@ class PluginIT {
 
   private static void await(int node, String method, String path, String body, String... parts) {
     Poll.untilAsserted(
-        PATIENCE,
         () -> assertThat(send(node, method, path, body)).startsWith("200 ").contains(parts));
   }
 
@@ -102,7 +99,7 @@ class PluginIT {
 
     await(1, "PUT", "/key/plain", "1", "'success':true");
     await(1, "GET", "/v1/cluster", "", "no_engine");
-    Poll.untilAsserted(PATIENCE, () -> assertThat(Http.ready(ground.port(1))).isTrue());
+    Poll.untilAsserted(() -> assertThat(Http.ready(ground.port(1))).isTrue());
     assertThat(send(1, "PUT", CHAIN + "/keys/a", "8"))
         .startsWith("503 ")
         .contains("proof_of_work", "plug-in", "not_applied");

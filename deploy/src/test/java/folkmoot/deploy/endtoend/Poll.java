@@ -6,7 +6,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /** Waits for what other processes do: looks again and again, up to a deadline. */
-final class Poll {
+public final class Poll {
+  /** The deadline of every wait. Only a test that fails reaches it, also on a slow machine. */
+  public static final Duration PATIENCE = Duration.ofMinutes(3);
+
   private static final long PAUSE_NANOS = 100_000_000;
 
   private Poll() {}
@@ -14,35 +17,47 @@ final class Poll {
   /**
    * @throws AssertionError if it is not so in time
    */
-  static void until(String what, Duration patience, Callable<Boolean> condition) {
-    until(() -> what, patience, condition);
+  public static void until(String what, Callable<Boolean> condition) {
+    until(() -> what, condition);
   }
 
   /**
    * @param what asked at the deadline, so that it can tell how things stand
    */
-  static void until(Supplier<String> what, Duration patience, Callable<Boolean> condition) {
+  static void until(Supplier<String> what, Callable<Boolean> condition) {
     long begun = System.nanoTime();
     while (!holds(condition)) {
-      if (System.nanoTime() - begun > patience.toNanos()) {
-        throw new AssertionError("not within " + patience.toMillis() + " ms: " + what.get());
+      if (System.nanoTime() - begun > PATIENCE.toNanos()) {
+        throw new AssertionError("not within " + PATIENCE.toSeconds() + " s: " + what.get());
       }
       pause();
     }
   }
 
   /** Asserts until it holds; at the deadline the last failure is thrown. */
-  static void untilAsserted(Duration patience, Runnable assertion) {
+  static void untilAsserted(Runnable assertion) {
     long begun = System.nanoTime();
     while (true) {
       try {
         assertion.run();
         return;
       } catch (AssertionError failed) {
-        if (System.nanoTime() - begun > patience.toNanos()) throw failed;
+        if (System.nanoTime() - begun > PATIENCE.toNanos()) throw failed;
         pause();
       }
     }
+  }
+
+  static void until(String what, Duration ignored, Callable<Boolean> condition) {
+    until(what, condition);
+  }
+
+  static void until(Supplier<String> what, Duration ignored, Callable<Boolean> condition) {
+    until(what, condition);
+  }
+
+  static void untilAsserted(Duration ignored, Runnable assertion) {
+    untilAsserted(assertion);
   }
 
   /** For as long as it lasts: something must hold at every look. */

@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,7 +11,6 @@ import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.cluster.Folders;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,7 +26,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long")
 @Tag("waiting")
 class QuorumIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final String KEYS = "/v1/keyspaces/stock/keys/";
 
   @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(3);
@@ -57,7 +56,6 @@ class QuorumIT {
   private static void everyNodeShows(String key, String value) {
     for (ClusterNode node : nodes)
       Poll.untilAsserted(
-          PATIENCE,
           () -> {
             HttpAnswer read = Http.get(node.port(), KEYS + key + "?consistency=one");
             assertThat(read.rawField("value")).as(node + ": " + read.text()).contains(value);
@@ -88,7 +86,7 @@ class QuorumIT {
     assertThat(put(1, "a?w=all", "1").status()).isEqualTo(200);
     moot("kill", "node-1", "node-2", "node-3");
     moot("restart", "node-1");
-    Poll.untilAsserted(PATIENCE, () -> assertThat(put(0, "a", "2").status()).isEqualTo(200));
+    Poll.untilAsserted(() -> assertThat(put(0, "a", "2").status()).isEqualTo(200));
     assertThat(get(0, "a").rawField("value")).contains("2");
     HttpAnswer refused = put(0, "a?w=quorum", "3");
     assertThat(refused.status()).as(refused.text()).isEqualTo(503);
@@ -101,13 +99,11 @@ class QuorumIT {
     moot("restart", "node-2");
     Folders.remove(ground.home().resolve("node-3"));
     moot("restart", "node-3");
-    Poll.untilAsserted(
-        PATIENCE, () -> assertThat(ground.moot("node", "replace", "node-3").code()).isZero());
+    Poll.untilAsserted(() -> assertThat(ground.moot("node", "replace", "node-3").code()).isZero());
     everyNodeShows("a", "2");
     assertThat(put(2, "a?w=all", "4").status()).isEqualTo(200);
     everyNodeShows("a", "4");
     Poll.untilAsserted(
-        PATIENCE,
         () -> {
           JsonNode copies =
               Http.get(nodes.get(2).port(), "/v1/keyspaces/stock").json().at("/groups/0/copies");

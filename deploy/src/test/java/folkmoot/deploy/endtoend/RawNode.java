@@ -1,5 +1,7 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
+
 import folkmoot.deploy.cluster.Cluster;
 import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.cluster.Folders;
@@ -11,7 +13,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,6 @@ import java.util.concurrent.TimeUnit;
 
 /** One of three nodes as a test starts it itself, without the command: to see how it ends. */
 final class RawNode {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
 
   private final LocalClusterExtension ground;
   private final Cluster cluster;

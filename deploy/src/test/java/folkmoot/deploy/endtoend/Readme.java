@@ -1,5 +1,7 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
+
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.HttpConnection;
 import folkmoot.deploy.cluster.Endpoint;
@@ -7,7 +9,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -31,7 +32,6 @@ final class Readme {
           "docs/services.md");
 
   private static final String FENCE = "```";
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
   private static final Pattern WORD = Pattern.compile("(?:'[^']*'|[^\\s'])+");
 
   private Readme() {}

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.HttpAnswer;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long")
 class RegionsIT {
   private static final int NODES = 5;
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final String KEYSPACES = "/v1/keyspaces/";
   private static final Set<String> OVERSEAS = Set.of("node-4", "node-5");
 
@@ -41,7 +39,7 @@ class RegionsIT {
     }
     for (int number = 1; number <= NODES; number++) {
       int port = ground.port(number);
-      Poll.until("ready at " + port, PATIENCE, () -> Http.ready(port));
+      Poll.until("ready at " + port, () -> Http.ready(port));
     }
   }
 
@@ -91,7 +89,6 @@ class RegionsIT {
     cutTheOcean();
     Poll.until(
         "two copies of three are enough",
-        PATIENCE,
         () -> send(1, "PUT", KEYSPACES + "three/keys/k", "2").status() == 200);
   }
 
@@ -99,7 +96,7 @@ class RegionsIT {
   void aReadIsServedInTheRegionThatItPrefersWhateverItsLevel() {
     assertThat(send(1, "PUT", "/key/far", "1").status()).isEqualTo(200);
     // After a partition, a node is passed over until it has said Hello and knows the leader.
-    Poll.untilAsserted(PATIENCE, RegionsIT::allReadsAreServedInTheirRegion);
+    Poll.untilAsserted(RegionsIT::allReadsAreServedInTheirRegion);
   }
 
   private static void allReadsAreServedInTheirRegion() {
@@ -126,7 +123,6 @@ class RegionsIT {
     cutTheOcean();
     Poll.until(
         "a leader on this side",
-        PATIENCE,
         () -> send(1, "GET", "/key/near?consistency=strong", "").status() == 200);
     HttpAnswer cut = send(1, "GET", "/key/near?region=eu-west-1&consistency=strong", "");
     assertThat(cut.status()).as(cut.text()).isEqualTo(200);

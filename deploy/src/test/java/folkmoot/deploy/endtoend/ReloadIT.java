@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.deploy.cluster.ClusterNode;
@@ -8,13 +9,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
-import java.util.stream.Stream;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The node would not read its files again by itself within this test. */
+/** A signal makes the node read its files again, long before its timers would. */
 @Tag("long")
 class ReloadIT {
   @RegisterExtension
@@ -29,19 +29,29 @@ class ReloadIT {
     Path secrets = ground.home().resolve("secure");
     assertThat(ground.moot("certs", secrets.toString(), "127.0.0.1", "--days", "3").code())
         .isZero();
+    // Its own timer would read fewer versions of the file before the deadline.
+    long versions = PATIENCE.toMinutes() + 2;
+    AtomicInteger read = new AtomicInteger();
+    addUserAndSignal(node, secrets, 0);
+    Poll.until(
+        "each version of the access file is read",
+        () -> {
+          if (Files.readString(node.log()).contains("changed=user" + read.get()))
+            addUserAndSignal(node, secrets, read.incrementAndGet());
+          return read.get() == versions;
+        });
+    Poll.until(
+        "the certificate is read",
+        () -> Files.readString(node.log()).contains("the TLS certificate expires at"));
+    assertThat(ground.moot("put", "a", "1").code()).isZero();
+  }
+
+  private static void addUserAndSignal(ClusterNode node, Path secrets, int user)
+      throws IOException {
     Files.writeString(
         secrets.resolve("access"),
-        "bob read * " + "a".repeat(64) + "\n",
+        "user%d read * %064x\n".formatted(user, user),
         StandardOpenOption.APPEND);
-
     assertThat(new NodeProcess(node).signal("HUP")).isTrue();
-
-    Poll.until(
-        "both files are read",
-        Duration.ofSeconds(30),
-        () ->
-            Stream.of("changed=bob", "the TLS certificate expires at")
-                .allMatch(Files.readString(node.log())::contains));
-    assertThat(ground.moot("put", "a", "1").code()).isZero();
   }
 }

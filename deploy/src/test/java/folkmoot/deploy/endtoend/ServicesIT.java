@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,7 +18,6 @@ import folkmoot.deploy.lifecycle.Shutdown;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
 class ServicesIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String SECRET = "q7Zk2-w9Xv4";
   private static final int TOO_MUCH = 1000;
   private static final String ORDER =
@@ -189,11 +188,11 @@ class ServicesIT {
     append(0);
     try (Watcher subscriber = Watcher.ofStream(ports, "orders")) {
       append(1);
-      Poll.until("two events", PATIENCE, () -> subscriber.changes().size() >= 2);
+      Poll.until("two events", () -> subscriber.changes().size() >= 2);
       kill(leader);
       append(2);
       append(3);
-      Poll.until("four events", PATIENCE, () -> subscriber.changes().size() >= 4);
+      Poll.until("four events", () -> subscriber.changes().size() >= 4);
       assertThat(subscriber.changes())
           .extracting(Watcher.Change::version)
           .containsExactly(1L, 2L, 3L, 4L);
@@ -221,7 +220,6 @@ class ServicesIT {
         "{\"expectedVersion\":\"any\",\"events\":[{\"type\":\"mark\",\"data\":1}]}");
     Poll.until(
         "the survivor has the saga",
-        PATIENCE,
         () ->
             Http.get(warehouse.port(), "/v1/streams/replicated/events?consistency=eventual")
                 .text()
@@ -234,8 +232,7 @@ class ServicesIT {
     lost.forEach(ServicesIT::kill);
     moot("restart " + warehouse.id());
     String recover = "recover --timeout 100 --lost " + lost.get(0).id() + "," + lost.get(1).id();
-    Poll.untilAsserted(
-        PATIENCE, () -> assertThat(moot(recover + " --preview").out()).contains("_services"));
+    Poll.untilAsserted(() -> assertThat(moot(recover + " --preview").out()).contains("_services"));
     moot(recover);
     assertThat(nextToken("recovered")).isGreaterThan(highest);
     assertEnds(id, "compensated");
@@ -272,7 +269,6 @@ class ServicesIT {
     String path = "/v1/sagas/" + id;
     Poll.until(
         () -> "it waits: " + read(path),
-        PATIENCE,
         () -> read(path).path("waitsFor").asText().equals("stock"));
     assertThat(read(path).path("state").asText()).isEqualTo(state);
     ClusterNode coordinator = leaderOf("_services");
@@ -325,10 +321,7 @@ class ServicesIT {
     assertThat(ProcessIdentity.of(holder.process().pid()).orElseThrow().signal(signal)).isTrue();
 
     assertThat(children).isNotEmpty();
-    Poll.until(
-        "the command has ended",
-        PATIENCE,
-        () -> children.stream().noneMatch(ProcessIdentity::lives));
+    Poll.until("the command has ended", () -> children.stream().noneMatch(ProcessIdentity::lives));
   }
 
   private static Command hold(String lock, String ttl) {
@@ -345,7 +338,7 @@ class ServicesIT {
   }
 
   private static long tokenOf(Command holder) throws IOException {
-    Poll.until("a token", PATIENCE, () -> Files.size(holder.out()) > 0);
+    Poll.until("a token", () -> Files.size(holder.out()) > 0);
     return Long.parseLong(Files.readString(holder.out()).strip());
   }
 
@@ -374,7 +367,6 @@ class ServicesIT {
     List<ClusterNode> found = new ArrayList<>();
     Poll.until(
         "a leader of " + keyspace,
-        PATIENCE,
         () -> {
           String id = read("/v1/keyspaces/" + keyspace).at("/groups/0/leader").asText();
           return found.addAll(running().stream().filter(node -> node.id().equals(id)).toList());

@@ -1,10 +1,10 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.HttpAnswer;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long")
 class SnapshotIT {
   private static final String GROUP = "group=\"default.1.0\"";
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final int KEYS = 60;
   private static final String LARGE = "x".repeat(200_000);
 
@@ -35,7 +34,7 @@ class SnapshotIT {
   void whoLacksWhatIsCompactedCatchesUpByASnapshot() {
     List<RawNode> nodes = RawNode.three(ground);
     nodes.forEach(RawNode::start);
-    nodes.forEach(node -> Poll.until(node::toString, PATIENCE, node::isReady));
+    nodes.forEach(node -> Poll.until(node::toString, node::isReady));
     write(nodes.get(0), 0);
     RawNode away =
         nodes.stream().filter(node -> node.role().equals("follower")).findFirst().orElseThrow();
@@ -50,9 +49,9 @@ class SnapshotIT {
       write(here, ++written);
     }
     away.start();
-    Poll.until(away::toString, PATIENCE, away::isReady);
+    Poll.until(away::toString, away::isReady);
     long committed = number(here, "commitIndex");
-    Poll.until(away::toString, PATIENCE, () -> number(away, "appliedIndex") >= committed);
+    Poll.until(away::toString, () -> number(away, "appliedIndex") >= committed);
 
     assertThat(away.log()).contains("default.1.0: fetches a snapshot through");
     assertThat(number(away, "totalKeys")).isEqualTo(number(here, "totalKeys"));
@@ -63,7 +62,7 @@ class SnapshotIT {
     }
     metricsTellOfIt(away, List.of(here, other(nodes, away, here)));
     other(nodes, away, here).kill();
-    Poll.untilAsserted(PATIENCE, () -> write(away, -1));
+    Poll.untilAsserted(() -> write(away, -1));
   }
 
   private static void metricsTellOfIt(RawNode fetched, List<RawNode> others) {
@@ -76,7 +75,6 @@ class SnapshotIT {
     for (String each : List.of("sent_total", "sent_bytes_total")) {
       Poll.until(
           () -> each + " of " + others,
-          PATIENCE,
           () ->
               others.stream().mapToDouble(node -> metric(node, "folkmoot_snapshot_" + each)).sum()
                   > 0);

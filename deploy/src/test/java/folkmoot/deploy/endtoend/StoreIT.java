@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -11,7 +12,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -34,7 +34,6 @@ import org.rocksdb.RocksDBException;
 class StoreIT {
   @RegisterExtension static final LocalClusterExtension cluster = LocalClusterExtension.forNodes(5);
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final int KEYS = 2500;
 
   private static Said moot(String line) {
@@ -187,7 +186,6 @@ class StoreIT {
     moot("up --timeout 120");
     String local = "/key/balance?consistency=eventual";
     Poll.untilAsserted(
-        PATIENCE,
         () ->
             assertThat(Http.get(cluster.port(2), local).json().path("value").asInt())
                 .isEqualTo(109));
@@ -196,7 +194,6 @@ class StoreIT {
         .contains("the copy of node-2 differs, and is being rebuilt");
 
     Poll.untilAsserted(
-        PATIENCE.multipliedBy(2),
         () ->
             assertThat(cluster.moot("verify").out())
                 .contains("default: all copies are equal", "ledger: all copies are equal"));
@@ -205,13 +202,11 @@ class StoreIT {
     Path replaced = cluster.cluster().node("n2").data().resolve("state.replaced");
     assertThat(replaced).isDirectoryContaining("glob:**.sst");
     Poll.untilAsserted(
-        PATIENCE,
         () ->
             assertThat(Http.get(cluster.port(4), "/v1/alerts").text())
                 .containsAnyOf("state.replaced", "node-2 rebuilds its own"));
     Folders.remove(replaced);
     Poll.untilAsserted(
-        PATIENCE,
         () ->
             assertThat(Http.get(cluster.port(4), "/v1/alerts").text())
                 .contains("No copy is known to differ"));

@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.deploy.TlsSockets;
@@ -34,7 +35,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long")
 @Tag("waiting")
 class TlsIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final List<String> HOSTS = List.of("127.0.0.1", "localhost");
   private static final String NODE = ClusterSecrets.NODE_NAME;
 
@@ -82,7 +82,7 @@ class TlsIT {
             ground.file("foreign").toString(),
             "JOIN",
             "https://127.0.0.1:" + ground.port(1)));
-    Poll.until(node::log, PATIENCE, () -> node.log().contains("not signed by a CA in ca.crt"));
+    Poll.until(node::log, () -> node.log().contains("not signed by a CA in ca.crt"));
     assertThat(ground.moot("node", "add", "node-3").code()).isNotZero();
     node.kill();
     node.wipe();
@@ -92,7 +92,7 @@ class TlsIT {
   @Order(3)
   void aCertificateEndsWithAWarningAndIsRenewed() throws IOException {
     Authority.in(files.folder()).issue(files.tlsDir(), NODE, HOSTS, Instant.now().plusSeconds(6));
-    Poll.until("the end", PATIENCE, () -> log().contains("so new connections fail"));
+    Poll.until("the end", () -> log().contains("so new connections fail"));
     assertThat(log()).contains("the TLS certificate expires at");
     assertThat(ground.moot("status").out()).contains("its certificate has expired");
 
@@ -130,7 +130,6 @@ class TlsIT {
     ClusterNode first = ground.cluster().node("n1");
     assertThat(ClusterClient.ask(first, "/status", PATIENCE).text()).contains("tls_and_tokens");
     Poll.untilAsserted(
-        PATIENCE,
         () ->
             assertThat(new ClusterClient(List.of(first)).read("/v1/cluster").answer().text())
                 .contains("https://127.0.0.1:" + ground.port(3))
@@ -176,7 +175,6 @@ class TlsIT {
     for (ClusterNode node : ground.cluster().nodes())
       Poll.until(
           days + " days at " + node.id(),
-          PATIENCE,
           () -> {
             String metrics = ClusterClient.ask(node, "/metrics", PATIENCE).text();
             String seconds = metrics.split("\nfolkmoot_tls_expires_seconds ")[1].split("\n")[0];

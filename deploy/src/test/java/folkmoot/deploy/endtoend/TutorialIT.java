@@ -3,7 +3,6 @@ package folkmoot.deploy.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,8 +13,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("waiting")
 class TutorialIT {
   @RegisterExtension static final LocalClusterExtension cluster = LocalClusterExtension.forNodes(3);
-
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private String leader = "";
 
@@ -50,7 +47,6 @@ class TutorialIT {
         int port = cluster.port(node);
         Poll.until(
             "node " + node + " serves",
-            PATIENCE,
             () -> Http.ready(port) && Http.get(port, "/key/city?consistency=strong").ok());
       }
     return said.out();

@@ -9,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @Tag("long")
 class WatchIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String WATCH = "/v1/keyspaces/default/watch";
 
   /** Little is kept of the log and of changes, and heartbeats are quick. */
@@ -47,26 +45,25 @@ class WatchIT {
   void nothingIsSkippedOrToldTwiceWhileLeadersAreKilledAndWhoWasAwayForTooLongIsTold() {
     List<RawNode> nodes = RawNode.three(ground);
     nodes.forEach(RawNode::start);
-    nodes.forEach(node -> Poll.until(node::toString, PATIENCE, node::isReady));
+    nodes.forEach(node -> Poll.until(node::toString, node::isReady));
     List<Integer> ports = nodes.stream().map(RawNode::port).toList();
 
     try (Watcher all = new Watcher(ports, "?prefix=w%2F");
         Watcher quiet =
             new Watcher(List.of(ports.get(2), ports.get(0), ports.get(1)), "?prefix=q")) {
-      Poll.until("both watch", PATIENCE, () -> all.connections() > 0 && quiet.connections() > 0);
+      Poll.until("both watch", () -> all.connections() > 0 && quiet.connections() > 0);
       for (int round = 0; round < 2; round++) {
         writeThrough(nodes, 40);
         RawNode leader = leader(nodes);
         leader.kill();
         writeThrough(nodes, 40);
         leader.start();
-        Poll.until(leader::toString, PATIENCE, leader::isReady);
+        Poll.until(leader::toString, leader::isReady);
       }
       restartGracefully(nodes);
       writeThrough(nodes, 20);
       Poll.until(
           () -> "%s of %s".formatted(all.changes().size(), written.size()),
-          PATIENCE,
           () -> versions(all).containsAll(written.keySet()));
 
       List<Long> told = versions(all);
@@ -81,9 +78,7 @@ class WatchIT {
       assertThat(quiet.changes()).isEmpty();
       long end = written.lastKey();
       Poll.until(
-          () -> "the quiet one is at " + quiet.lastId(),
-          PATIENCE,
-          () -> indexOf(quiet.lastId()) > end);
+          () -> "the quiet one is at " + quiet.lastId(), () -> indexOf(quiet.lastId()) > end);
       compactedWhileAway(nodes, all.changes().get(0).id(), quiet.lastId());
     }
     droppedWhileItIsWatched(nodes);
@@ -96,7 +91,7 @@ class WatchIT {
       node.askToStop();
       assertThat(node.exitCode()).isIn(0, 143);
       node.start();
-      Poll.until(node::toString, PATIENCE, node::isReady);
+      Poll.until(node::toString, node::isReady);
     }
   }
 
@@ -115,7 +110,7 @@ class WatchIT {
       assertThat(done.status()).as(done.text()).isEqualTo(200);
     }
     away.start();
-    Poll.until(away::toString, PATIENCE, away::isReady);
+    Poll.until(away::toString, away::isReady);
     for (RawNode node : nodes) {
       for (String id : List.of(ancient, latest)) {
         HttpAnswer gone = Http.get(node.port(), WATCH + "?from=" + id);
@@ -125,16 +120,16 @@ class WatchIT {
       JsonNode page = Http.get(node.port(), "/v1/keyspaces/default/keys?limit=1").json();
       try (Watcher again =
           new Watcher(List.of(node.port()), "?from=" + page.path("index").asLong())) {
-        Poll.until("it watches again", PATIENCE, () -> again.connections() > 0);
+        Poll.until("it watches again", () -> again.connections() > 0);
         write(nodes, "w/again");
         long version = written.lastKey();
-        Poll.until("it is told", PATIENCE, () -> versions(again).contains(version));
+        Poll.until("it is told", () -> versions(again).contains(version));
       }
     }
     String oldest =
         Http.get(away.port(), WATCH + "?from=" + ancient).json().path("oldest").asText();
     try (Watcher rest = new Watcher(List.of(away.port()), "?prefix=b%2F&from=" + oldest)) {
-      Poll.until("all that is remembered", PATIENCE, () -> rest.changes().size() > 1900);
+      Poll.until("all that is remembered", () -> rest.changes().size() > 1900);
       assertThat(rest.changes()).hasSizeLessThan(2001);
     }
   }
@@ -146,20 +141,20 @@ class WatchIT {
     List<Integer> ports = nodes.stream().map(RawNode::port).toList();
     create(ports.get(0));
     try (Watcher parts = new Watcher(ports, "parts", "")) {
-      Poll.until("it watches", PATIENCE, () -> parts.connections() > 0);
+      Poll.until("it watches", () -> parts.connections() > 0);
       for (int key = 0; key < 40; key++) {
         String target = "/v1/keyspaces/parts/keys/k" + key;
         HttpAnswer put = Http.put(ports.get(key % 3), target, "" + key);
         assertThat(put.status()).as(put.text()).isEqualTo(200);
       }
-      Poll.until("all are told", PATIENCE, () -> parts.changes().size() >= 40);
+      Poll.until("all are told", () -> parts.changes().size() >= 40);
       assertThat(parts.changes().stream().map(Watcher.Change::key))
           .hasSize(40)
           .doesNotHaveDuplicates();
       String id = parts.changes().get(20).id();
       assertThat(id).matches("[0-9a-f]{8}:parts\\.\\d+\\.0-\\d+-\\d+(,[1-3]-\\d+-\\d+){3}");
       try (Watcher rest = new Watcher(List.of(ports.get(1)), "parts", "?from=" + id)) {
-        Poll.until("the rest", PATIENCE, () -> rest.changes().size() >= 19);
+        Poll.until("the rest", () -> rest.changes().size() >= 19);
         List<String> keys = rest.changes().stream().map(Watcher.Change::key).toList();
         assertThat(keys)
             .hasSize(19)
@@ -167,10 +162,10 @@ class WatchIT {
                 parts.changes().subList(21, 40).stream().map(Watcher.Change::key).toList());
       }
       Http.send(ports.get(2), "DELETE", "/v1/keyspaces/parts", "");
-      Poll.until("it hears of it", PATIENCE, () -> parts.ends().contains("404"));
+      Poll.until("it hears of it", () -> parts.ends().contains("404"));
       assertThat(parts.ends()).contains("closed");
       create(ports.get(1));
-      Poll.until("its id is no good", PATIENCE, () -> parts.ends().contains("410"));
+      Poll.until("its id is no good", () -> parts.ends().contains("410"));
       assertThat(parts.changes()).hasSize(40);
     }
   }
@@ -192,7 +187,6 @@ class WatchIT {
       String large = "\"" + "x".repeat(1_000_000) + "\"";
       Poll.until(
           "it is left",
-          PATIENCE,
           () -> {
             HttpAnswer put = Http.put(node.port(), "/key/large", large);
             assertThat(put.status()).as(put.text()).isIn(200, 429);
@@ -227,7 +221,6 @@ class WatchIT {
     List<RawNode> leaders = new ArrayList<>();
     Poll.until(
         "somebody leads",
-        PATIENCE,
         () -> {
           leaders.clear();
           nodes.stream().filter(node -> node.role().equals("leader")).forEach(leaders::add);
@@ -244,7 +237,6 @@ class WatchIT {
   private void write(List<RawNode> nodes, String key) {
     Poll.until(
         "a write of " + key,
-        PATIENCE,
         () -> {
           for (RawNode node : nodes) {
             String value = "\"%d %s\"".formatted(System.nanoTime(), node.id());

@@ -1,5 +1,6 @@
 package folkmoot.deploy.load;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -51,7 +52,7 @@ class LoadTest {
   private Path file;
   private boolean skipBad;
   private int batchLines = 3;
-  private Duration patience = Duration.ofSeconds(20);
+  private Duration patience = PATIENCE;
 
   LoadTest() throws IOException {}
 
@@ -234,7 +235,7 @@ class LoadTest {
   /** A load that has failed begins no line more: so they are all on their way before it does. */
   private static Answer refusedAfter(CountDownLatch others) {
     try {
-      assertThat(others.await(20, TimeUnit.SECONDS)).isTrue();
+      assertThat(others.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

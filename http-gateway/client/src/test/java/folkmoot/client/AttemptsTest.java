@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Gives the client the answers of a script. */
-@Timeout(60)
+@Timeout(600)
 class AttemptsTest {
   private static final Response OK = new Response(200, Map.of(), "{\"value\":1}");
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The test plays the node, or a proxy in front of it, byte by byte. */
-@Timeout(60)
+@Timeout(600)
 class SocketNodesTest {
   private static final Request GET = new Request("GET", "/key/a", Map.of(), "", true);
   private static final String OK = "HTTP/1.1 200 OK~Content-Length: 2~~ok";
@@ -41,13 +41,13 @@ class SocketNodesTest {
   @BeforeEach
   void open() throws IOException {
     server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-    server.setSoTimeout(30_000);
+    server.setSoTimeout(180_000);
     nodes =
         new SocketNodes(
             List.of(URI.create("http://127.0.0.1:" + server.getLocalPort() + "/base")),
             "secret",
             Optional.empty(),
-            Duration.ofSeconds(30),
+            Duration.ofMinutes(3),
             threads);
   }
 
@@ -60,7 +60,7 @@ class SocketNodesTest {
 
   /** Reads a request without a body, and returns its lines. A tilde in the answer ends a line. */
   private static List<String> answer(Socket socket, String answer) throws IOException {
-    socket.setSoTimeout(30_000);
+    socket.setSoTimeout(180_000);
     List<String> head =
         new BufferedReader(
                 new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII))

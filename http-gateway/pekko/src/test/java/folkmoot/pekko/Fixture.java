@@ -21,7 +21,7 @@ import org.apache.pekko.stream.javadsl.Source;
 
 /** Runs one node for all tests of a JVM, and starts applications that use it. */
 final class Fixture {
-  static final Duration PATIENCE = Duration.ofSeconds(60);
+  static final Duration PATIENCE = Duration.ofMinutes(3);
   static final Path FOLDER = folder();
   static final EmbeddedNode NODE = start();
 
@@ -76,12 +76,12 @@ final class Fixture {
         .withFallback(
             ConfigFactory.parseString(
                 """
-            folkmoot.pekko.timeout = 60s
-            folkmoot.pekko.journal.circuit-breaker.call-timeout = 60s
+            folkmoot.pekko.timeout = 3m
+            folkmoot.pekko.journal.circuit-breaker.call-timeout = 3m
             pekko.persistence.journal.plugin = "folkmoot.pekko.journal"
             pekko.persistence.snapshot-store.plugin = "folkmoot.pekko.snapshot-store"
             pekko.persistence.state.plugin = "folkmoot.pekko.state"
-            pekko.test.single-expect-default = 60s
+            pekko.test.single-expect-default = 3m
             pekko.loglevel = OFF
             """));
   }

@@ -66,7 +66,6 @@ class SplitTest {
   private static void awaitMembers(ActorSystem of, int count) {
     new TestKit(of)
         .awaitAssert(
-            Fixture.PATIENCE,
             () ->
                 assertThat(Cluster.get(of).state().getMembers())
                     .hasSize(count)

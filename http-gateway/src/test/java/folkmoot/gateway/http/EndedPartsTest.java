@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.protocol.client.WatchReply;
 import folkmoot.protocol.client.WatchRequest;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -17,14 +16,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A part of the node that has ended or is late is no bug: the client is told the outcome. */
 class EndedPartsTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private static GatewayServerFixture node;
 
   @BeforeAll
   static void endParts() {
     node = new GatewayServerFixture();
-    node.askedParts.forEach(part -> node.kit.stop(part, PATIENCE));
+    node.askedParts.forEach(part -> node.kit.stop(part));
   }
 
   @AfterAll
@@ -77,7 +75,7 @@ class EndedPartsTest {
       TestProbe<WatchRequest.OfOne> watch = slow.kit.createTestProbe();
       WatchRequest.Open open = slow.watches.unanswered.join();
       open.replyTo().tell(new WatchReply.Opened(watch.ref(), null));
-      watch.expectMessageClass(WatchRequest.Close.class, PATIENCE);
+      watch.expectMessageClass(WatchRequest.Close.class);
     }
   }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.Socket;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -63,9 +62,7 @@ class ExcessConnectionsTest {
     sockets.get(0).close();
     node.kit
         .createTestProbe()
-        .awaitAssert(
-            Duration.ofSeconds(30),
-            () -> assertThat(node.put("/key/b", "1").statusCode()).isEqualTo(200));
+        .awaitAssert(() -> assertThat(node.put("/key/b", "1").statusCode()).isEqualTo(200));
   }
 
   private String get(String path) {

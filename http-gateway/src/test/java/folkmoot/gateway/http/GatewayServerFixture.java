@@ -1,5 +1,7 @@
 package folkmoot.gateway.http;
 
+import static folkmoot.gateway.TestSettings.PATIENCE;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigFactory;
@@ -35,7 +37,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -151,7 +152,7 @@ final class GatewayServerFixture implements AutoCloseable {
   HttpResponse<String> send(String method, String path, byte[] body, String... headers) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port() + path))
-            .timeout(Duration.ofSeconds(20))
+            .timeout(PATIENCE)
             .method(
                 method,
                 body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));
@@ -173,7 +174,7 @@ final class GatewayServerFixture implements AutoCloseable {
     return send("PUT", path, body, headers);
   }
 
-  /** Sends {@code bytes} as they are and reads until the server closes, or 10 s of silence. */
+  /** Sends {@code bytes} as they are and reads until the server closes. */
   String raw(String bytes) {
     try (Socket socket = open()) {
       socket.getOutputStream().write(bytes.getBytes(StandardCharsets.ISO_8859_1));
@@ -185,7 +186,7 @@ final class GatewayServerFixture implements AutoCloseable {
 
   Socket open() throws IOException {
     Socket socket = new Socket("127.0.0.1", port());
-    socket.setSoTimeout(10_000);
+    socket.setSoTimeout((int) PATIENCE.toMillis());
     return socket;
   }
 

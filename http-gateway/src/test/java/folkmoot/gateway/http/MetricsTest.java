@@ -1,9 +1,9 @@
 package folkmoot.gateway.http;
 
+import static folkmoot.gateway.TestSettings.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 @Tag("long")
 class MetricsTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   @Test
   void theAnswerIsPrometheusTextAndTheRouteIsLikeOthers() {

@@ -1,10 +1,10 @@
 package folkmoot.gateway.http;
 
+import static folkmoot.gateway.TestSettings.PATIENCE;
 import static folkmoot.gateway.http.GatewayServerFixture.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -88,7 +88,7 @@ class OverloadTest {
     try (GatewayServerFixture door = new GatewayServerFixture("max-held-bytes = 1 MiB")) {
       CompletableFuture<Integer> held = hold(door, large);
       HttpResponse<String> second = door.put("/key/a", large);
-      long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
+      long deadline = System.nanoTime() + PATIENCE.toNanos();
       while (second.statusCode() == 200 && System.nanoTime() - deadline < 0) {
         // It may be the one that found the other in its way.
         if (held.isDone()) held = hold(door, large);

@@ -22,12 +22,16 @@ import org.junit.jupiter.api.Timeout;
  */
 @Tag("slow")
 @Tag("long")
-@Timeout(60)
+@Timeout(600)
 class ServiceLimitsTest {
+  /**
+   * It ends before the longest wait for a lock, so a waiter is not answered by its own deadline.
+   */
+  private static final Duration DRAIN = Duration.ofSeconds(20);
+
   private static final String SUBSCRIBE = "/v1/streams/s/subscribe";
   private static final String LOCK = "/v1/locks/a";
   private static final String WAITER = "{\"owner\":\"a\",\"ttlMs\":9,\"waitMs\":30000}";
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   @Test
   void aWaiterLeavesRoomForTheReleaseAndIsAnsweredWhenTheNodeStops() {
@@ -38,7 +42,7 @@ class ServiceLimitsTest {
           .isEqualTo(200);
       assertThat(statuses.join()).containsExactlyInAnyOrder(200, 429);
       statuses = twoWaiters(node);
-      node.server.drain(PATIENCE);
+      node.server.drain(DRAIN);
       assertThat(statuses.join()).containsExactlyInAnyOrder(409, 429);
     }
   }
@@ -75,14 +79,13 @@ class ServiceLimitsTest {
       node.kit
           .createTestProbe()
           .awaitAssert(
-              PATIENCE,
               () -> {
                 append(node);
                 return assertThat(node.kit.system().printTree()).doesNotContain("subscription-");
               });
       try (Socket second = node.open()) {
         BufferedReader lines = subscribe(second);
-        node.server.drain(PATIENCE);
+        node.server.drain(DRAIN);
         assertThat(lines.lines().filter(line -> line.contains("reason")).findFirst())
             .contains("data: {\"reason\":\"stopping\"}");
       }

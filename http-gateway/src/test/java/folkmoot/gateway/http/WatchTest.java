@@ -1,5 +1,6 @@
 package folkmoot.gateway.http;
 
+import static folkmoot.gateway.TestSettings.PATIENCE;
 import static folkmoot.gateway.http.GatewayServerFixture.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -264,7 +265,7 @@ class WatchTest {
   }
 
   private static void awaitClosed(int before) {
-    long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (door.watches.closed.get() == before && System.nanoTime() < deadline) Thread.onSpinWait();
     assertThat(door.watches.closed.get()).isGreaterThan(before);
   }

@@ -1,5 +1,6 @@
 package folkmoot.gateway.outgoing;
 
+import static folkmoot.gateway.TestSettings.PATIENCE;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -53,7 +54,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 class ParticipantClientTest {
   private static final ActorTestKit KIT = ActorTestKit.create();
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
   private final PrometheusMeters meters = new PrometheusMeters();
   private ServerSocket mock;
   private ParticipantSettings settings;

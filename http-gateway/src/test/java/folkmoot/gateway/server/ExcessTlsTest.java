@@ -1,5 +1,6 @@
 package folkmoot.gateway.server;
 
+import static folkmoot.gateway.TestSettings.PATIENCE;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -33,7 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class ExcessTlsTest {
   private static final Duration LIMIT = Duration.ofMinutes(5);
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final String PASSWORD = "password";
   private static final int SPARE = 4;
 
@@ -58,11 +58,9 @@ class ExcessTlsTest {
     String request = "GET / HTTP/1.1\r\nHost: test\r\nConnection: close\r\n\r\n";
     // A client that is slow itself loses its place, and tries again.
     kit.createTestProbe()
-        .awaitAssert(
-            PATIENCE, () -> assertThat(ask(tls, address, request)).startsWith("HTTP/1.1 202"));
+        .awaitAssert(() -> assertThat(ask(tls, address, request)).startsWith("HTTP/1.1 202"));
     kit.createTestProbe()
-        .awaitAssert(
-            PATIENCE, () -> assertThat(ask(tls, address, "")).contains("too_many_connections"));
+        .awaitAssert(() -> assertThat(ask(tls, address, "")).contains("too_many_connections"));
   }
 
   private InetSocketAddress listen(SSLContext tls) {

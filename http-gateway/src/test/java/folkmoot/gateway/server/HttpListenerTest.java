@@ -1,5 +1,6 @@
 package folkmoot.gateway.server;
 
+import static folkmoot.gateway.TestSettings.PATIENCE;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -58,7 +59,7 @@ class HttpListenerTest {
   /** Returns all that the server sends until it ends the connection. */
   private String get(String path) throws IOException {
     try (Socket socket = new Socket(address.getAddress(), address.getPort())) {
-      socket.setSoTimeout(20_000);
+      socket.setSoTimeout((int) PATIENCE.toMillis());
       String request = "GET " + path + " HTTP/1.1\r\nHost: test\r\nConnection: close\r\n\r\n";
       socket.getOutputStream().write(request.getBytes(US_ASCII));
       try {

@@ -1,8 +1,10 @@
 package folkmoot.node.crdt;
 
+import static folkmoot.node.Await.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.crdt.update.Limits;
+import folkmoot.node.Await;
 import folkmoot.node.crdt.Peers.Peer;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.MergedKey;
@@ -35,12 +37,12 @@ class CrdtDeletionTest {
   @TempDir Path folder;
 
   private static ClientReply delete(Peer at, String key, Breadth breadth) {
-    return at.get(new Operation.DeleteMerged(key, breadth), Duration.ofSeconds(10));
+    return at.get(new Operation.DeleteMerged(key, breadth), PATIENCE);
   }
 
   private static List<String> keys(Peer at, int limit) {
     Operation scan = new Operation.ScanMerged(new ScanRange("", Optional.empty(), limit, 1 << 20));
-    return ((ClientReply.MergedPage) at.get(scan, Duration.ofSeconds(10)))
+    return ((ClientReply.MergedPage) at.get(scan, PATIENCE))
         .items().stream().map(MergedKey::key).toList();
   }
 
@@ -121,9 +123,9 @@ class CrdtDeletionTest {
 
       for (Peer peer : List.of(a, b)) {
         peer.awaitShown("note", new Shown.Text("new"));
-        Peers.await(
+        Await.until(
             "one chunk is left",
-            none -> peer.entries().stream().filter(name -> name.startsWith("chunk/")).count() == 1);
+            () -> peer.entries().stream().filter(name -> name.startsWith("chunk/")).count() == 1);
       }
     }
   }

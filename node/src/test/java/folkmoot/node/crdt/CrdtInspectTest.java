@@ -1,8 +1,10 @@
 package folkmoot.node.crdt;
 
+import static folkmoot.node.Await.PATIENCE;
 import static folkmoot.node.crdt.Peers.number;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.node.Await;
 import folkmoot.node.crdt.Peers.Peer;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientReply.Inspected;
@@ -11,7 +13,6 @@ import folkmoot.protocol.merge.Shown;
 import folkmoot.protocol.merge.Update;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,13 +21,13 @@ class CrdtInspectTest {
   @TempDir Path folder;
 
   private static Inspected inspect(Peer at, String key) {
-    ClientReply reply = at.get(new Operation.Inspect(key), Duration.ofSeconds(10));
+    ClientReply reply = at.get(new Operation.Inspect(key), PATIENCE);
     assertThat(reply).isInstanceOf(Inspected.class);
     return (Inspected) reply;
   }
 
   private static void awaitEqual(Peer a, Peer b, String key) {
-    Peers.await("the same " + key, none -> inspect(a, key).state().equals(inspect(b, key).state()));
+    Await.until("the same " + key, () -> inspect(a, key).state().equals(inspect(b, key).state()));
     assertThat(inspect(a, key).key()).isEqualTo(inspect(b, key).key());
   }
 

@@ -1,5 +1,6 @@
 package folkmoot.node.crdt;
 
+import static folkmoot.node.Await.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -10,7 +11,6 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.merge.Breadth;
 import folkmoot.protocol.merge.Update;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -52,7 +52,7 @@ class CrdtLargeChangesTest extends TwoPeers {
       Operation.Merge merge =
           new Operation.Merge(
               "large " + i, "lww_register", new Update.Set(i + MUCH), new Breadth.Local());
-      asked.add(a.ask(Peers.GROUP, merge, Duration.ofSeconds(10)));
+      asked.add(a.ask(Peers.GROUP, merge, PATIENCE));
     }
     for (CompletionStage<ClientReply> each : asked)
       assertThat(Peers.wait(each)).isInstanceOf(ClientReply.Merged.class);

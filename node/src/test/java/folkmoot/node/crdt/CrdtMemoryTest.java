@@ -1,7 +1,9 @@
 package folkmoot.node.crdt;
 
+import static folkmoot.node.Await.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.node.Await;
 import folkmoot.node.crdt.Peers.Peer;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
@@ -45,7 +47,7 @@ class CrdtMemoryTest {
 
   private static CompletionStage<ClientReply> send(Peer at, String key, String type, Update how) {
     Operation merge = new Operation.Merge(key, type, how, new Breadth.Local());
-    return at.ask(Peers.GROUP, merge, Peers.PATIENCE);
+    return at.ask(Peers.GROUP, merge, PATIENCE);
   }
 
   private static ClientReply set(Peer at, String key, String value) {
@@ -103,7 +105,7 @@ class CrdtMemoryTest {
       node.keep("other.2.0");
       peers.catalog = Optional.of(Catalog.EMPTY);
       Operation put = new Operation.Merge("k", "flag", new Update.Enable(), new Breadth.Local());
-      Peers.await("room", none -> !isFull(Peers.wait(node.ask("other.2.0", put, Peers.PATIENCE))));
+      Await.until("room", () -> !isFull(Peers.wait(node.ask("other.2.0", put, PATIENCE))));
     }
   }
 

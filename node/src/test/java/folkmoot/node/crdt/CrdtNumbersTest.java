@@ -1,5 +1,6 @@
 package folkmoot.node.crdt;
 
+import static folkmoot.node.Await.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.crdt.Peers.Peer;
@@ -70,7 +71,7 @@ class CrdtNumbersTest {
       at.system.systemActorOf(
           asker(at, each, next, all), "asker-" + numbers.incrementAndGet(), Props.empty());
     }
-    assertThat(all.await(60, TimeUnit.SECONDS)).isTrue();
+    assertThat(all.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
   }
 
   private static Behavior<ClientReply> asker(
@@ -108,7 +109,7 @@ class CrdtNumbersTest {
   }
 
   private static CompletionStage<ClientReply> increment(Peer at, String key) {
-    return at.ask(Peers.GROUP, merge(key), Duration.ofSeconds(20));
+    return at.ask(Peers.GROUP, merge(key), PATIENCE);
   }
 
   @Test

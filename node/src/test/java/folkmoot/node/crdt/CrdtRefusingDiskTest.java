@@ -1,7 +1,9 @@
 package folkmoot.node.crdt;
 
+import static folkmoot.node.Await.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.node.Await;
 import folkmoot.node.crdt.Peers.Peer;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.membership.DiskAssignments;
@@ -36,7 +38,7 @@ class CrdtRefusingDiskTest {
             .redirectErrorStream(true)
             .start();
     String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+    assertThat(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
     assertThat(said).endsWith("good\n");
   }
 
@@ -64,8 +66,8 @@ class CrdtRefusingDiskTest {
         one.decide(disks);
 
         mayWrite("unlimited:unlimited");
-        Peers.await("it recovers without a write", none -> one.disk().trouble().isEmpty());
-        Peers.await("it has the disks of all nodes", none -> one.said().equals(disks));
+        Await.until("it recovers without a write", () -> one.disk().trouble().isEmpty());
+        Await.until("it has the disks of all nodes", () -> one.said().equals(disks));
         require(add(one, "after") instanceof ClientReply.Merged, "it takes values again");
         one.kill();
         Peer again = peers.start("a");

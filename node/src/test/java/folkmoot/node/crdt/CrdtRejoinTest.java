@@ -2,6 +2,7 @@ package folkmoot.node.crdt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.node.Await;
 import folkmoot.node.crdt.Peers.Peer;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.merge.Breadth;
@@ -37,7 +38,7 @@ class CrdtRejoinTest {
       c.update("views", "g_counter", new Update.Increment(20));
       a.update("views", "g_counter", new Update.Increment(1));
       a.down(c);
-      Peers.await("c is removed", none -> a.up() == 2 && b.up() == 2);
+      Await.until("c is removed", () -> a.up() == 2 && b.up() == 2);
       c.update("views", "g_counter", new Update.Increment(40));
       assertThat(c.shown("views")).isEqualTo(new Shown.Number(BigInteger.valueOf(70)));
       a.deafTo();
@@ -70,9 +71,9 @@ class CrdtRejoinTest {
       b.update("views", "g_counter", new Update.Increment(10));
       a.down(b);
 
-      Peers.await(
+      Await.until(
           "b has heard",
-          none -> b.read("views", new Breadth.Local()) instanceof ClientReply.Unavailable);
+          () -> b.read("views", new Breadth.Local()) instanceof ClientReply.Unavailable);
       assertThat(b.update("views", "g_counter", new Update.Increment(1)))
           .isInstanceOf(ClientReply.Unavailable.class);
       b.kill();

@@ -1,8 +1,10 @@
 package folkmoot.node.crdt;
 
+import static folkmoot.node.Await.PATIENCE;
 import static folkmoot.node.crdt.Peers.number;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.node.Await;
 import folkmoot.node.crdt.Peers.Peer;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientReply.MergedPage;
@@ -11,7 +13,6 @@ import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.merge.Shown;
 import folkmoot.protocol.merge.Update;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** Keys of values that merge in their order, page by page. */
 class CrdtScanTest extends TwoPeers {
   private static MergedPage page(Peer at, ScanRange range) {
-    ClientReply reply = at.get(new Operation.ScanMerged(range), Duration.ofSeconds(10));
+    ClientReply reply = at.get(new Operation.ScanMerged(range), PATIENCE);
     assertThat(reply).isInstanceOf(MergedPage.class);
     return (MergedPage) reply;
   }
@@ -51,7 +52,7 @@ class CrdtScanTest extends TwoPeers {
     }
     made.add(Peers.increment(a, "l", 1));
     made.forEach(Peers::wait);
-    Peers.await("all at a", none -> all(a, "k/", 1000, 1 << 20).size() == 1500);
+    Await.until("all at a", () -> all(a, "k/", 1000, 1 << 20).size() == 1500);
     for (int limit : new int[] {1000, 7, 1500}) {
       TreeMap<String, Shown> told = new TreeMap<>();
       List<MergedKey> keys = all(a, "k/", limit, 1 << 20);

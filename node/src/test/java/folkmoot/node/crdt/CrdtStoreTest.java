@@ -1,5 +1,6 @@
 package folkmoot.node.crdt;
 
+import static folkmoot.node.Await.PATIENCE;
 import static folkmoot.node.crdt.Peers.number;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import folkmoot.crdt.bucket.Bucket;
 import folkmoot.crdt.update.Limits;
 import folkmoot.crdt.update.ReplicatedType;
+import folkmoot.node.Await;
 import folkmoot.node.crdt.Peers.Peer;
 import folkmoot.node.engine.Engine;
 import folkmoot.protocol.client.ClientReply;
@@ -93,7 +95,7 @@ class CrdtStoreTest {
           one.ask(
               Peers.GROUP,
               new Operation.Merge("thing", "flag", new Update.Enable(), new Breadth.Local()),
-              Duration.ofSeconds(5));
+              PATIENCE);
 
       assertThat(Peers.wait(first)).isInstanceOf(ClientReply.Merged.class);
       assertThat(code(Peers.wait(second))).isEqualTo("conflict another_type");
@@ -172,16 +174,16 @@ class CrdtStoreTest {
     try (Peers peers = new Peers(folder, 1)) {
       Peer one = peers.start("a");
       one.keep(Peers.GROUP, "gone.2.0");
-      Peers.wait(one.ask("gone.2.0", increment("c"), Duration.ofSeconds(5)));
+      Peers.wait(one.ask("gone.2.0", increment("c"), PATIENCE));
       one.update("note", "text", new Update.Insert(0, "stays"));
 
       one.keep(Peers.GROUP);
       one.system.tell(new Engine.DeleteGroups(group -> group.equals("gone.2.0")));
-      Peers.await(
+      Await.until(
           "it goes from the disk",
-          none -> one.entries().stream().noneMatch(id -> id.contains("gone.2.0")));
+          () -> one.entries().stream().noneMatch(id -> id.contains("gone.2.0")));
 
-      assertThat(Peers.wait(one.ask("gone.2.0", increment("c"), Duration.ofSeconds(5))))
+      assertThat(Peers.wait(one.ask("gone.2.0", increment("c"), PATIENCE)))
           .isInstanceOf(ClientReply.Unavailable.class);
       assertThat(one.shown("note")).isEqualTo(new Shown.Text("stays"));
       one.kill();
@@ -190,9 +192,7 @@ class CrdtStoreTest {
       assertThat(
               Peers.wait(
                   again.ask(
-                      "gone.2.0",
-                      new Operation.ReadMerged("c", new Breadth.Local()),
-                      Duration.ofSeconds(5))))
+                      "gone.2.0", new Operation.ReadMerged("c", new Breadth.Local()), PATIENCE)))
           .isInstanceOf(ClientReply.Absent.class);
       assertThat(again.shown("note")).isEqualTo(new Shown.Text("stays"));
     }
@@ -235,7 +235,7 @@ class CrdtStoreTest {
     return at.ask(
         Peers.GROUP,
         new Operation.Merge(key, "g_counter", new Update.Increment(by), new Breadth.Local()),
-        Duration.ofSeconds(10));
+        PATIENCE);
   }
 
   private static Breadth nodes(int count) {

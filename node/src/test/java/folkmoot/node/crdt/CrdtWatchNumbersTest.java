@@ -1,5 +1,6 @@
 package folkmoot.node.crdt;
 
+import static folkmoot.node.Await.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.crdt.Peers.Peer;
@@ -9,7 +10,6 @@ import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.data.ScanRange;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -99,7 +99,7 @@ class CrdtWatchNumbersTest {
     for (boolean more = true; more; ) {
       ScanRange range = new ScanRange("", after, 100, 1 << 20);
       ClientReply.MergedPage page =
-          (ClientReply.MergedPage) at.get(new Operation.ScanMerged(range), Duration.ofSeconds(10));
+          (ClientReply.MergedPage) at.get(new Operation.ScanMerged(range), PATIENCE);
       told += page.items().size();
       more = page.more();
       if (more) after = Optional.of(page.items().get(page.items().size() - 1).key());

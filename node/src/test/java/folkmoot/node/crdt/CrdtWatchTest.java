@@ -118,7 +118,7 @@ class CrdtWatchTest extends TwoPeers {
   void of_a_group_that_is_not_here_nothing_is_told() {
     TestProbe<CrdtFeed.Answer> probe = TestProbe.create(a.system);
     a.system.tell(new CrdtStore.Watch(new Begin(-1, "nowhere.1.0", "", KIB, probe.ref())));
-    probe.expectMessageClass(CrdtFeed.Unknown.class, Peers.PATIENCE);
+    probe.expectMessageClass(CrdtFeed.Unknown.class);
   }
 
   /** The watch begins and goes on while two nodes write to more keys than a bucket holds. */

@@ -1,10 +1,14 @@
 package folkmoot.node.crdt;
 
+import static folkmoot.node.Await.PATIENCE;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import folkmoot.crdt.bucket.BucketRules;
 import folkmoot.crdt.update.Limits;
 import folkmoot.crdt.update.UpdateContext;
+import folkmoot.node.Await;
+import folkmoot.node.FreePorts;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.faults.BlockedPeers;
 import folkmoot.node.time.Clock;
@@ -40,9 +44,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiPredicate;
-import java.util.function.Predicate;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -60,7 +62,6 @@ import org.apache.pekko.cluster.typed.Join;
 /** Actor systems with real remoting, each with a store and a disk of its own. */
 final class Peers implements AutoCloseable {
   static final String GROUP = "things.1.0";
-  static final Duration PATIENCE = Duration.ofSeconds(20);
   static final CrdtSettings SETTINGS =
       new CrdtSettings(
           8 << 10,
@@ -119,8 +120,9 @@ final class Peers implements AutoCloseable {
 
   private Peer start(String name, boolean removed) throws IOException {
     long incarnation = incarnations.merge(name, 1L, Long::sum);
-    Peer peer = new Peer(name, incarnation, ports.getOrDefault(name, 0), removed);
-    ports.put(name, Cluster.get(peer.system).selfMember().address().getPort().orElseThrow());
+    Peer peer =
+        new Peer(
+            name, incarnation, ports.computeIfAbsent(name, first -> FreePorts.next()), removed);
     running.add(peer);
     return peer;
   }
@@ -152,16 +154,7 @@ final class Peers implements AutoCloseable {
     return at.ask(
         GROUP,
         new Operation.Merge(key, "g_counter", new Update.Increment(by), new Breadth.Local()),
-        Duration.ofSeconds(10));
-  }
-
-  /** Looks again until it is so. */
-  static void await(String what, Predicate<Void> condition) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (!condition.test(null)) {
-      if (System.nanoTime() > deadline) throw new AssertionError("not in time: " + what);
-      LockSupport.parkNanos(10_000_000);
-    }
+        PATIENCE);
   }
 
   /** One node. */
@@ -267,10 +260,10 @@ final class Peers implements AutoCloseable {
 
     /** So many are Up in its eyes, and the replicator knows it. */
     void awaitMembers(int count) {
-      await(name + " sees " + count, none -> up() == count);
-      await(
+      Await.until(name + " sees " + count, () -> up() == count);
+      Await.until(
           name + "'s replicator knows " + count,
-          none -> !(read("nothing", new Breadth.Nodes(count)) instanceof ClientReply.Unavailable));
+          () -> !(read("nothing", new Breadth.Nodes(count)) instanceof ClientReply.Unavailable));
     }
 
     int up() {
@@ -311,11 +304,11 @@ final class Peers implements AutoCloseable {
     }
 
     ClientReply update(String key, String type, Update update, Breadth breadth) {
-      return get(new Operation.Merge(key, type, update, breadth), Duration.ofSeconds(5));
+      return get(new Operation.Merge(key, type, update, breadth), PATIENCE);
     }
 
     ClientReply read(String key, Breadth breadth) {
-      return get(new Operation.ReadMerged(key, breadth), Duration.ofSeconds(5));
+      return get(new Operation.ReadMerged(key, breadth), PATIENCE);
     }
 
     /** What it shows of a key by itself; null if nothing. */
@@ -327,7 +320,7 @@ final class Peers implements AutoCloseable {
     }
 
     void awaitShown(String key, Shown expected) {
-      await(name + " shows " + key + " as " + expected, none -> expected.equals(shown(key)));
+      Await.until(name + " shows " + key + " as " + expected, () -> expected.equals(shown(key)));
     }
 
     void awaitNumber(String key, long expected) {
@@ -338,7 +331,7 @@ final class Peers implements AutoCloseable {
     void kill() {
       running.remove(this);
       system.terminate();
-      ActorTestKit.shutdown(system, PATIENCE);
+      ActorTestKit.shutdown(system);
       disk.close();
     }
 

@@ -29,7 +29,7 @@ final class WatchingClient {
     this.at = at;
     this.probe = TestProbe.create(at.system);
     ask(new Begin(number, Peers.GROUP, prefix, batchBytes, probe.ref()));
-    probe.expectMessageClass(Begun.class, Peers.PATIENCE);
+    probe.expectMessageClass(Begun.class);
   }
 
   void ask(CrdtFeed.Request request) {
@@ -43,7 +43,7 @@ final class WatchingClient {
   }
 
   Pulled taken() {
-    Pulled pulled = probe.expectMessageClass(Pulled.class, Peers.PATIENCE);
+    Pulled pulled = probe.expectMessageClass(Pulled.class);
     for (MergedKey key : pulled.keys()) {
       last.put(key.key(), key);
       told.add(key.key());

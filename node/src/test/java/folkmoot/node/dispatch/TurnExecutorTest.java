@@ -1,5 +1,6 @@
 package folkmoot.node.dispatch;
 
+import static folkmoot.node.Await.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayDeque;
@@ -102,6 +103,7 @@ class TurnExecutorTest {
   }
 
   private static CompletableFuture<Thread> submit(TurnExecutor to) {
-    return CompletableFuture.supplyAsync(Thread::currentThread, to).orTimeout(20, TimeUnit.SECONDS);
+    return CompletableFuture.supplyAsync(Thread::currentThread, to)
+        .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 }

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 @Tag("long")
 class DeafnessTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final ActorSystem<String> one = system();
   private final ActorSystem<String> two = system();
@@ -56,8 +55,8 @@ class DeafnessTest {
 
   @AfterEach
   void stop() {
-    ActorTestKit.shutdown(one, PATIENCE);
-    ActorTestKit.shutdown(two, PATIENCE);
+    ActorTestKit.shutdown(one);
+    ActorTestKit.shutdown(two);
   }
 
   private static String address(ActorSystem<?> system) {
@@ -70,7 +69,6 @@ class DeafnessTest {
 
   private void unreachable(ActorSystem<?> at, int count) {
     poll.awaitAssert(
-        PATIENCE,
         () -> {
           assertThat(unreachableAt(at)).isEqualTo(count);
           return null;
@@ -85,7 +83,6 @@ class DeafnessTest {
       system.tell("");
     }
     poll.awaitAssert(
-        PATIENCE,
         () -> {
           for (ActorSystem<String> system : List.of(one, two)) {
             assertThat(Cluster.get(system).state().getMembers()).hasSize(2);

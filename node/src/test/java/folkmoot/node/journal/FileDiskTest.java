@@ -1,5 +1,6 @@
 package folkmoot.node.journal;
 
+import static folkmoot.node.Await.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -64,7 +65,7 @@ class FileDiskTest extends DiskContract {
                 folder.resolve("a").resolve("b").toString())
             .start();
     try {
-      assertThat(other.waitFor(60, TimeUnit.SECONDS)).isTrue();
+      assertThat(other.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
       assertThat(other.exitValue()).isEqualTo(Opener.IN_USE);
     } finally {
       other.destroyForcibly();

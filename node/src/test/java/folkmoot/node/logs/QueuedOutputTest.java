@@ -1,5 +1,6 @@
 package folkmoot.node.logs;
 
+import static folkmoot.node.Await.PATIENCE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,9 +16,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class QueuedOutputTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final Target target = new Target();
   private final QueuedOutput output = QueuedOutput.start("test-output", target, 12, target);

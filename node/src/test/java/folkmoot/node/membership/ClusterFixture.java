@@ -2,6 +2,7 @@ package folkmoot.node.membership;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import folkmoot.node.FreePorts;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.membership.DowningRule;
 import folkmoot.protocol.membership.FormationRule;
@@ -34,7 +35,6 @@ import org.apache.pekko.cluster.typed.Cluster;
  * nodes hear of each other.
  */
 final class ClusterFixture {
-  static final Duration PATIENCE = Duration.ofSeconds(40);
   static final Duration PRESENCE_TIMEOUT = Duration.ofSeconds(2);
   private static final TreeSet<Voter> VOTERS =
       new TreeSet<>(List.of(voter("a"), voter("b"), voter("c")));
@@ -87,8 +87,9 @@ final class ClusterFixture {
   /** Starts a node, at the port that it had before if there was one. */
   NodeFixture start(String name) {
     long incarnation = incarnations.merge(name, 1L, Long::sum);
-    NodeFixture node = new NodeFixture(name, incarnation, ports.getOrDefault(name, 0));
-    ports.put(name, node.port());
+    NodeFixture node =
+        new NodeFixture(name, incarnation, ports.computeIfAbsent(name, first -> FreePorts.next()));
+
     running.add(node);
     registry.tell(new Started(node));
     return node;
@@ -118,7 +119,6 @@ final class ClusterFixture {
     for (NodeFixture node : nodes) all.add(node.cluster().selfMember().uniqueAddress() + " Up");
     for (NodeFixture node : nodes) {
       restartsAskedFor.awaitAssert(
-          PATIENCE,
           () -> {
             TreeSet<String> seen = new TreeSet<>();
             for (Member member : node.cluster().state().getMembers()) {
@@ -181,7 +181,7 @@ final class ClusterFixture {
       running.remove(this);
       registry.tell(new Stopped(this));
       system.terminate();
-      ActorTestKit.shutdown(system, PATIENCE);
+      ActorTestKit.shutdown(system);
     }
 
     private Hello hello(long epoch) {

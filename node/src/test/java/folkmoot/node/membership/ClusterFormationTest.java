@@ -110,7 +110,7 @@ class ClusterFormationTest {
     assertThat(c.isUp()).as("on its island").isTrue();
 
     clusterFixture.heal(c);
-    assertThat(clusterFixture.restartsAskedFor.receiveMessage(ClusterFixture.PATIENCE))
+    assertThat(clusterFixture.restartsAskedFor.receiveMessage())
         .isEqualTo("c: this node is in the Pekko Cluster of epoch 1, but epoch 2 was formed by a");
     c.kill();
     c = clusterFixture.start("c");
@@ -120,7 +120,7 @@ class ClusterFormationTest {
   @Test
   void aNodeThatWasDownedAsksForANewActorSystemAndJoinsWithIt() {
     a.cluster().manager().tell(new Down(c.cluster().selfMember().address()));
-    assertThat(clusterFixture.restartsAskedFor.receiveMessage(ClusterFixture.PATIENCE))
+    assertThat(clusterFixture.restartsAskedFor.receiveMessage())
         .isEqualTo("c: this node was downed in the Pekko Cluster");
     assertThat(c.system.whenTerminated().isCompleted()).as("the process goes on").isFalse();
     c.kill();
@@ -165,7 +165,7 @@ class ClusterFormationTest {
   void whoLearnsFromTheLogThatItWasDownedAsksForANewActorSystem() {
     ClusterMember away = ClusterMembers.of(c.cluster().selfMember());
     c.system.tell(new Membership.Applied(new FormCluster(1, "a", 1, new TreeSet<>(List.of(away)))));
-    assertThat(clusterFixture.restartsAskedFor.receiveMessage(ClusterFixture.PATIENCE))
+    assertThat(clusterFixture.restartsAskedFor.receiveMessage())
         .isEqualTo("c: this actor system was downed in the Pekko Cluster of epoch 1");
   }
 }

@@ -40,9 +40,7 @@ class BusyReplicaTest {
   void aReadAtABusyFollowerSeesAllThatIsCommitted() {
     try (ReplicaRig rig = following(MANY, 3)) {
       rig.ask(1, new Operation.Read("k", ReadLevel.EVENTUAL, 0));
-      assertThat(
-              rig.client.expectMessageClass(ClientReply.Found.class, ReplicaRig.PATIENCE).version())
-          .isEqualTo(3);
+      assertThat(rig.client.expectMessageClass(ClientReply.Found.class).version()).isEqualTo(3);
     }
   }
 
@@ -50,7 +48,7 @@ class BusyReplicaTest {
   void aWaitingReadAsksTheLeaderForItsCommitIndex() {
     try (ReplicaRig rig = following(MANY, 0)) {
       rig.ask(1, new Operation.Read("k", ReadLevel.EVENTUAL, 0));
-      rig.client.expectMessageClass(ClientReply.Absent.class, ReplicaRig.PATIENCE);
+      rig.client.expectMessageClass(ClientReply.Absent.class);
       long earlier = rig.sent(RaftMessage.RequestReadIndex.class).readId();
 
       rig.ask(2, new Operation.Read("k", ReadLevel.READ_YOUR_WRITES, 5));
@@ -66,9 +64,7 @@ class BusyReplicaTest {
       rig.hear(
           new RaftMessage.AppendEntries(
               ReplicaRig.GROUP, 1, ReplicaRig.SECOND, MANY, 1, List.of(), 5, 2));
-      assertThat(
-              rig.client.expectMessageClass(ClientReply.Found.class, ReplicaRig.PATIENCE).version())
-          .isEqualTo(5);
+      assertThat(rig.client.expectMessageClass(ClientReply.Found.class).version()).isEqualTo(5);
     }
   }
 
@@ -102,6 +98,6 @@ class BusyReplicaTest {
 
   private static long applied(ReplicaRig rig) {
     rig.ask(0, new Operation.Describe(0));
-    return rig.client.expectMessageClass(NodeStatus.class, ReplicaRig.PATIENCE).appliedIndex();
+    return rig.client.expectMessageClass(NodeStatus.class).appliedIndex();
   }
 }

@@ -1,5 +1,6 @@
 package folkmoot.node.raft;
 
+import static folkmoot.node.Await.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.journal.DiskFile;
@@ -51,8 +52,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("timed")
 @Tag("long")
 class HangingDiskTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
-  private static final Duration LOOK = Duration.ofMillis(20);
 
   /**
    * Wide, since the machine may be busy: what is shown here is who waits for whom, not how long.
@@ -230,8 +229,6 @@ class HangingDiskTest {
   private Node awaitLeader(Predicate<Node> which) {
     TestProbe<Object> waiting = kit.createTestProbe();
     return waiting.awaitAssert(
-        PATIENCE,
-        LOOK,
         () -> {
           List<Node> leaders = nodes.stream().filter(Node::leads).filter(which).toList();
           assertThat(leaders).hasSize(1);
@@ -245,7 +242,7 @@ class HangingDiskTest {
     node.replica.tell(
         new RaftReplica.Client(
             new ClientRequest("test", 1, "default", put, PATIENCE, client.ref())));
-    return client.receiveMessage(PATIENCE);
+    return client.receiveMessage();
   }
 
   @Test
@@ -280,8 +277,6 @@ class HangingDiskTest {
     leader.disk.goOn();
     TestProbe<Object> waiting = kit.createTestProbe();
     waiting.awaitAssert(
-        PATIENCE,
-        LOOK,
         () -> {
           assertThat(leader.view.leaderId()).contains(next.voter.nodeId());
           return null;

@@ -1,7 +1,6 @@
 package folkmoot.node.raft;
 
 import static folkmoot.node.raft.ReplicaRig.GROUP;
-import static folkmoot.node.raft.ReplicaRig.PATIENCE;
 import static folkmoot.node.raft.ReplicaRig.SECOND;
 import static folkmoot.node.raft.ReplicaRig.THIRD;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -104,6 +103,6 @@ class LeaderDownTest {
 
   private Role role() {
     rig.ask(0, new Operation.Describe(0));
-    return rig.client.expectMessageClass(NodeStatus.class, PATIENCE).role();
+    return rig.client.expectMessageClass(NodeStatus.class).role();
   }
 }

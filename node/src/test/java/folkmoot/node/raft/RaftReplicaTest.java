@@ -1,5 +1,6 @@
 package folkmoot.node.raft;
 
+import static folkmoot.node.Await.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.journal.Journal;
@@ -110,7 +111,7 @@ class RaftReplicaTest {
 
   private static void expectClosed(ReplicaRig rig) {
     rig.notices.fishForMessage(
-        ReplicaRig.PATIENCE,
+        PATIENCE,
         notice ->
             notice instanceof RaftReplica.Closed
                 ? FishingOutcomes.complete()
@@ -174,8 +175,7 @@ class RaftReplicaTest {
       rig.hear(
           new RaftMessage.ReadIndexReply(
               "default", 1, ReplicaRig.SECOND, asked.readId(), ReadVerdict.CONFIRMED, 0));
-      assertThat(rig.client.receiveMessage(ReplicaRig.PATIENCE))
-          .isInstanceOf(ClientReply.Absent.class);
+      assertThat(rig.client.receiveMessage()).isInstanceOf(ClientReply.Absent.class);
     }
   }
 
@@ -185,7 +185,7 @@ class RaftReplicaTest {
       rig.ask(1, new Operation.Read("k", ReadLevel.STRONG, 0));
       rig.sent(RaftMessage.RequestReadIndex.class);
       rig.pass(Duration.ofMillis(300));
-      assertThat(rig.client.receiveMessage(ReplicaRig.PATIENCE))
+      assertThat(rig.client.receiveMessage())
           .isEqualTo(
               new ClientReply.NotLeader(
                   1, new ClientReply.Served("node-1", Role.CANDIDATE, Optional.empty())));
@@ -198,7 +198,7 @@ class RaftReplicaTest {
       for (int read = 1; read <= 101; read++) {
         rig.ask(read, new Operation.Read("k", ReadLevel.STRONG, 0));
       }
-      assertThat(rig.client.receiveMessage(ReplicaRig.PATIENCE))
+      assertThat(rig.client.receiveMessage())
           .isEqualTo(new ClientReply.Overloaded(101, "waiting_reads", 100));
     }
   }
@@ -212,7 +212,7 @@ class RaftReplicaTest {
       rig.hear(
           new RaftMessage.ReadIndexReply(
               "default", 1, ReplicaRig.SECOND, asked.readId(), ReadVerdict.OVERLOADED, 0));
-      assertThat(rig.client.receiveMessage(ReplicaRig.PATIENCE))
+      assertThat(rig.client.receiveMessage())
           .isEqualTo(new ClientReply.Overloaded(1, "waiting_reads", 100));
     }
   }
@@ -250,7 +250,7 @@ class RaftReplicaTest {
       rig.acknowledge(ReplicaRig.SECOND, 3, 2);
       List<Long> answered = new ArrayList<>();
       for (int i = 0; i < 4; i++) {
-        answered.add(rig.client.receiveMessage(ReplicaRig.PATIENCE).requestId());
+        answered.add(rig.client.receiveMessage().requestId());
       }
       assertThat(answered).containsExactly(1L, 2L, 3L, 4L);
     }

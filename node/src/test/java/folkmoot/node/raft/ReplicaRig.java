@@ -1,5 +1,7 @@
 package folkmoot.node.raft;
 
+import static folkmoot.node.Await.PATIENCE;
+
 import folkmoot.node.journal.Journal;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.statemachine.StateMachineSettings;
@@ -45,7 +47,7 @@ final class ReplicaRig implements AutoCloseable {
   static final Voter SELF = new Voter("node-1", "disk-1");
   static final Voter SECOND = new Voter("node-2", "disk-2");
   static final Voter THIRD = new Voter("node-3", "disk-3");
-  static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIME_LEFT = Duration.ofSeconds(10);
   static final String GROUP = "default";
   static final RaftSettings SETTINGS = settings(1024);
 
@@ -165,8 +167,8 @@ final class ReplicaRig implements AutoCloseable {
       tell(
           new RaftReplica.Client(
               new ClientRequest(
-                  "test", 0, "default", new Operation.Describe(0), PATIENCE, steps.ref())));
-      steps.receiveMessage(PATIENCE);
+                  "test", 0, "default", new Operation.Describe(0), TIME_LEFT, steps.ref())));
+      steps.receiveMessage();
     }
   }
 
@@ -227,7 +229,7 @@ final class ReplicaRig implements AutoCloseable {
     tell(
         new RaftReplica.Client(
             new ClientRequest(
-                "gateway", requestId, mark, "default", operation, PATIENCE, client.ref())));
+                "gateway", requestId, mark, "default", operation, TIME_LEFT, client.ref())));
   }
 
   /** The next message of this kind to any peer; those of other kinds are passed over. */

@@ -84,6 +84,6 @@ class ReplicaStartTest {
 
   private static Role role(ReplicaRig rig) {
     rig.ask(0, new Operation.Describe(0));
-    return rig.client.expectMessageClass(NodeStatus.class, ReplicaRig.PATIENCE).role();
+    return rig.client.expectMessageClass(NodeStatus.class).role();
   }
 }

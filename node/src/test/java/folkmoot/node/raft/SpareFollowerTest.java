@@ -1,7 +1,6 @@
 package folkmoot.node.raft;
 
 import static folkmoot.node.raft.ReplicaRig.GROUP;
-import static folkmoot.node.raft.ReplicaRig.PATIENCE;
 import static folkmoot.node.raft.ReplicaRig.SECOND;
 import static folkmoot.node.raft.ReplicaRig.THIRD;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -57,7 +56,7 @@ class SpareFollowerTest {
     rig.pass(Duration.ofMillis(10));
     assertThat(nextEntriesOfTheThird()).containsExactly(2L);
     rig.acknowledge(THIRD, 2, 1);
-    rig.client.expectMessageClass(ClientReply.Written.class, PATIENCE);
+    rig.client.expectMessageClass(ClientReply.Written.class);
 
     put(3, new WriteConcern.Majority());
     assertThat(nextEntriesOfTheThird()).containsExactly(3L);
@@ -109,14 +108,14 @@ class SpareFollowerTest {
     rig.ask(1, new Operation.Read("k", ReadLevel.STRONG, 0));
     next(THIRD, message -> message.round() == 2);
     rig.acknowledge(SECOND, 1, 2);
-    rig.client.expectMessageClass(ClientReply.Absent.class, PATIENCE);
+    rig.client.expectMessageClass(ClientReply.Absent.class);
 
     rig.ask(2, new Operation.Read("k", ReadLevel.STRONG, 0));
     next(SECOND, message -> message.round() == 3);
     rig.pass(Duration.ofMillis(10));
     assertThat(next(THIRD, message -> message.round() > 2).round()).isEqualTo(4);
     rig.acknowledge(THIRD, 1, 4);
-    rig.client.expectMessageClass(ClientReply.Absent.class, PATIENCE);
+    rig.client.expectMessageClass(ClientReply.Absent.class);
   }
 
   /** As on a WAN: the answers take longer than the leader waits for a majority. */
@@ -134,7 +133,7 @@ class SpareFollowerTest {
   private void commitWithTheSecond(long index) {
     put(index, new WriteConcern.Majority());
     rig.acknowledge(SECOND, index, 1);
-    rig.client.expectMessageClass(ClientReply.Written.class, PATIENCE);
+    rig.client.expectMessageClass(ClientReply.Written.class);
   }
 
   private void put(long index, WriteConcern concern) {

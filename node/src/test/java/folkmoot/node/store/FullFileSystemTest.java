@@ -1,5 +1,7 @@
 package folkmoot.node.store;
 
+import static folkmoot.node.Await.PATIENCE;
+
 import folkmoot.node.store.StateStore.Change;
 import folkmoot.protocol.store.StateRules;
 import folkmoot.protocol.store.StoreCommand.Put;
@@ -7,7 +9,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -34,7 +35,6 @@ class FullFileSystemTest {
   /** What runs in the namespace. */
   static final class Inside {
     private static final int KEYS = 400;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final RocksSettings SMALL = new RocksSettings(2 << 20, 1 << 20, 2);
 
     private final Path folder;

@@ -1,5 +1,6 @@
 package folkmoot.node.store;
 
+import static folkmoot.node.Await.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.store.StateStore.Change;
@@ -80,7 +81,7 @@ class ReclaimerTest {
         store.flush();
       }
       // RocksDB learns of the garbage in a compaction, which it starts at the fourth file.
-      long deadline = System.nanoTime() + 60_000_000_000L;
+      long deadline = System.nanoTime() + PATIENCE.toNanos();
       while (dataBytes() >= 3 * ALL / 2 && System.nanoTime() - deadline < 0)
         stores.reclaimer().reclaimNow();
       assertThat(dataBytes()).isLessThan(3 * ALL / 2);

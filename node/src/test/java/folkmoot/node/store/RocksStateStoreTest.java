@@ -1,5 +1,6 @@
 package folkmoot.node.store;
 
+import static folkmoot.node.Await.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -133,7 +134,7 @@ class RocksStateStoreTest extends StateStoreContract {
   @Test
   void a_full_write_buffer_moves_the_flushed_index() {
     byte[] value = new byte[64 << 10];
-    long deadline = System.nanoTime() + 60_000_000_000L;
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (store.flushedIndex() == 0 && System.nanoTime() < deadline) {
       apply(Optional.of(new Put("key-" + store.appliedIndex() % 50, value)));
     }

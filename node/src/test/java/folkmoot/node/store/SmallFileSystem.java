@@ -1,5 +1,6 @@
 package folkmoot.node.store;
 
+import static folkmoot.node.Await.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -45,7 +46,7 @@ public final class SmallFileSystem {
             .redirectErrorStream(true)
             .start();
     String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+    assertThat(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
     Assumptions.assumeFalse(said.contains(NOT_ALLOWED) || said.contains("unshare:"), said);
     assertThat(said).endsWith("good\n");
     assertThat(process.exitValue()).isZero();

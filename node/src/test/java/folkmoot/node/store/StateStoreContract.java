@@ -1,5 +1,6 @@
 package folkmoot.node.store;
 
+import static folkmoot.node.Await.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -288,7 +289,7 @@ abstract class StateStoreContract extends SnapshotContract {
     apply(put("a", "1"));
     store.startFlush();
     store.startFlush();
-    long deadline = System.nanoTime() + 20_000_000_000L;
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (store.flushedIndex() < 1 && System.nanoTime() < deadline) Thread.onSpinWait();
     assertThat(store.flushedIndex()).isEqualTo(1);
     crash();

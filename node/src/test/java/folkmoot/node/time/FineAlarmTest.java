@@ -28,7 +28,7 @@ class FineAlarmTest {
     for (int round = 0; round < 50; round++) {
       long from = System.nanoTime();
       alarm.tell(probe.ref(), round, Duration.ofMillis(5));
-      probe.expectMessage(Duration.ofSeconds(10), round);
+      probe.expectMessage(round);
       took.add((System.nanoTime() - from) / 1e6);
     }
     assertThat(took).allMatch(millis -> millis >= 5);

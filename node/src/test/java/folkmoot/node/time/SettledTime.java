@@ -1,8 +1,9 @@
 package folkmoot.node.time;
 
+import static folkmoot.node.Await.PATIENCE;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import java.time.Duration;
 import java.util.PriorityQueue;
 import java.util.concurrent.ThreadFactory;
 import org.apache.pekko.actor.Cancellable;
@@ -20,7 +21,6 @@ import scala.concurrent.duration.FiniteDuration;
  * <p>Asks for actors on the default dispatcher, or on that of the calling thread.
  */
 public final class SettledTime extends ExplicitlyTriggeredScheduler {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   private final Work work = new Work();
   private final PriorityQueue<Due> queue = new PriorityQueue<>();

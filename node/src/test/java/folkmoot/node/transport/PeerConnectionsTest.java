@@ -1,8 +1,10 @@
 package folkmoot.node.transport;
 
+import static folkmoot.node.Await.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import folkmoot.node.FreePorts;
 import folkmoot.node.time.Clock;
 import folkmoot.node.transport.ProcessMonitor.PeerDown;
 import folkmoot.protocol.metrics.Meters;
@@ -43,13 +45,13 @@ class PeerConnectionsTest {
 
   @Test
   void aPeerWhosePortIsClosedTooIsDown() throws IOException {
-    acceptAndEnd(0, () -> reports.expectNoMessage(Duration.ofMillis(100)));
+    acceptAndEnd(FreePorts.next(), () -> reports.expectNoMessage(Duration.ofMillis(100)));
     reports.expectMessage(new PeerDown("node-2"));
   }
 
   @Test
   void anIdleConnectionThatWasOnlyDroppedIsOpenedAgain() throws IOException {
-    try (ServerSocket peer = listen(0)) {
+    try (ServerSocket peer = listen(FreePorts.next())) {
       watch(peer.getLocalPort());
       peer.accept().close();
       try (Socket again = peer.accept()) {
@@ -61,7 +63,7 @@ class PeerConnectionsTest {
 
   @Test
   void aPeerIsReportedOnceForEachOfItsStarts() throws IOException {
-    int port = acceptAndEnd(0, () -> {});
+    int port = acceptAndEnd(FreePorts.next(), () -> {});
     reports.expectMessage(new PeerDown("node-2"));
     reports.expectNoMessage(Duration.ofMillis(200));
     acceptAndEnd(port, () -> {});
@@ -70,41 +72,37 @@ class PeerConnectionsTest {
 
   @Test
   void aPeerThatNeverListenedIsNotReported() throws IOException {
-    int port;
-    try (ServerSocket closed = listen(0)) {
-      port = closed.getLocalPort();
-    }
-    watch(port);
+    watch(FreePorts.next());
     reports.expectNoMessage(Duration.ofMillis(300));
   }
 
   /** The system closes the sockets of a process one after the other. */
   @Test
   void aPeerWhosePortClosesLastIsDown() throws IOException {
-    try (ServerSocket peer = listen(0)) {
+    try (ServerSocket peer = listen(FreePorts.next())) {
       watch(peer.getLocalPort());
       peer.accept().close();
     }
-    reports.expectMessage(Duration.ofSeconds(10), new PeerDown("node-2"));
+    reports.expectMessage(new PeerDown("node-2"));
   }
 
   /** Linux may drop a connection without a reset if the port closes during its handshake. */
   @Test
   void aPeerIsDownAlthoughTheConnectionThatWasOpenedAgainNeverEnds() throws IOException {
     Socket silent;
-    try (ServerSocket peer = listen(0)) {
+    try (ServerSocket peer = listen(FreePorts.next())) {
       watch(peer.getLocalPort());
       peer.accept().close();
       silent = peer.accept();
     }
     try (silent) {
-      reports.expectMessage(Duration.ofSeconds(10), new PeerDown("node-2"));
+      reports.expectMessage(new PeerDown("node-2"));
     }
   }
 
   @Test
   void theConnectionEndsWhenThePeerIsForgottenOrTheMonitorStops() throws IOException {
-    try (ServerSocket peer = listen(0)) {
+    try (ServerSocket peer = listen(FreePorts.next())) {
       watch(peer.getLocalPort());
       endsAfter(peer, () -> connections.tell(new ProcessMonitor.Forget("node-2")));
       watch(peer.getLocalPort());
@@ -116,7 +114,7 @@ class PeerConnectionsTest {
   /** Else the probe would wait for ever on a connection that a restarted host has forgotten. */
   @Test
   void theSystemChecksTheIdleConnectionWithinASecond() throws IOException {
-    try (ServerSocket peer = listen(0)) {
+    try (ServerSocket peer = listen(FreePorts.next())) {
       watch(peer.getLocalPort());
       try (Socket connection = peer.accept()) {
         connection.setKeepAlive(true);
@@ -149,7 +147,7 @@ class PeerConnectionsTest {
 
   private static void endsAfter(ServerSocket peer, Runnable cause) throws IOException {
     try (Socket connection = peer.accept()) {
-      connection.setSoTimeout(10_000);
+      connection.setSoTimeout((int) PATIENCE.toMillis());
       cause.run();
       assertThat(connection.getInputStream().read()).isEqualTo(-1);
     }
@@ -175,7 +173,7 @@ class PeerConnectionsTest {
 
   private static ServerSocket listen(int port) throws IOException {
     ServerSocket socket = new ServerSocket(port, 10, InetAddress.getByName("127.0.0.1"));
-    socket.setSoTimeout(10_000);
+    socket.setSoTimeout((int) PATIENCE.toMillis());
     return socket;
   }
 }

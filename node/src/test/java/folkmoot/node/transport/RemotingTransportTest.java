@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import folkmoot.gateway.metrics.PrometheusMeters;
+import folkmoot.node.FreePorts;
 import folkmoot.protocol.client.Forwarded;
 import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.membership.NodeHeartbeat;
@@ -12,8 +13,6 @@ import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.wire.WireMessage;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +33,6 @@ import org.junit.jupiter.api.Test;
 @Tag("timed")
 @Tag("long")
 class RemotingTransportTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final Duration ADVERTISEMENTS = Duration.ofMillis(100);
   private static final WireCodec CODEC = new WireCodec();
 
@@ -82,13 +80,13 @@ class RemotingTransportTest {
     }
 
     WireMessage hear() {
-      return heard.receiveMessage(PATIENCE).message();
+      return heard.receiveMessage().message();
     }
 
     long errors() {
       TestProbe<Transport.ErrorCount> counts = TestProbe.create(system);
       system.tell(new Transport.CountErrors(counts.getRef()));
-      return counts.receiveMessage(PATIENCE).networkErrors();
+      return counts.receiveMessage().networkErrors();
     }
   }
 
@@ -172,7 +170,7 @@ class RemotingTransportTest {
   @Test
   void aPeerThatWasNotThereIsReachedOnceItHasSaidHello() throws IOException {
     Peer one = start("node-1", 0, 1);
-    int port = freePort();
+    int port = FreePorts.next();
     for (int i = 0; i < 100; i++) {
       one.system.tell(new Transport.SendTo("127.0.0.1:" + port, WireSamples.hello(false)));
     }
@@ -182,7 +180,7 @@ class RemotingTransportTest {
   @Test
   void aPeerThatStoppedAndStartedAgainIsReachedOnceItHasSaidHello() throws IOException {
     Peer one = start("node-1", 0, 1);
-    int port = freePort();
+    int port = FreePorts.next();
     Peer former = start("node-2", port, 1);
     assertReachedAfterHello(one, former);
     ActorTestKit.shutdown(former.system);
@@ -196,7 +194,7 @@ class RemotingTransportTest {
   @Test
   void whatCameBeforeTheLinksWereThereDoesNotMakeThemDeaf() throws IOException {
     Peer one = start("node-1", 0, 1);
-    int port = freePort();
+    int port = FreePorts.next();
     ActorTestKit two = ActorTestKit.create("folkmoot", config(port));
     try {
       TestProbe<DeadLetter> early = TestProbe.create(DeadLetter.class, two.system());
@@ -207,14 +205,14 @@ class RemotingTransportTest {
       Transport.SendTo message =
           new Transport.SendTo("127.0.0.1:" + port, WireSamples.timeoutNow(1));
       one.system.tell(message);
-      early.receiveMessage(PATIENCE);
+      early.receiveMessage();
       TestProbe<Frame> links = TestProbe.create(Frame.class, two.system());
       two.spawn(handedOnTo(links.ref()), RemotingFrameSender.LINKS_NAME);
       // Longer than a peer needs to be told how to shorten the name of whom it speaks to.
       long until = System.nanoTime() + ADVERTISEMENTS.multipliedBy(20).toNanos();
       while (System.nanoTime() - until < 0) {
         one.system.tell(message);
-        links.receiveMessage(PATIENCE);
+        links.receiveMessage();
       }
     } finally {
       two.shutdownTestKit();
@@ -237,11 +235,5 @@ class RemotingTransportTest {
     WireMessage heard = two.hear();
     while (heard instanceof Hello) heard = two.hear();
     assertThat(heard).isEqualTo(WireSamples.timeoutNow(5));
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return probe.getLocalPort();
-    }
   }
 }

@@ -1,5 +1,6 @@
 package folkmoot.node.transport;
 
+import static folkmoot.node.Await.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -10,7 +11,6 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
-import java.time.Duration;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 
 /** Holds what {@link TcpConnections} assumes of Pekko's internals. */
 class TcpConnectionsTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
   private final ActorTestKit kit = ActorTestKit.create();
@@ -56,7 +55,7 @@ class TcpConnectionsTest {
   void acceptedConnectionsStayAndAreCheckedByTheSystem() throws IOException {
     manager.tell(
         TcpMessage.bind(handler.getRef(), new InetSocketAddress(LOOPBACK, 0), 1), handler.getRef());
-    InetSocketAddress own = handler.expectMsgClass(PATIENCE, Tcp.Bound.class).localAddress();
+    InetSocketAddress own = handler.expectMsgClass(Tcp.Bound.class).localAddress();
     try (Socket peer = new Socket(LOOPBACK, own.getPort())) {
       register();
       peer.setKeepAlive(true);
@@ -76,7 +75,7 @@ class TcpConnectionsTest {
   }
 
   private void register() {
-    handler.expectMsgClass(PATIENCE, Tcp.Connected.class);
+    handler.expectMsgClass(Tcp.Connected.class);
     handler.getLastSender().tell(TcpMessage.register(handler.getRef()), handler.getRef());
   }
 

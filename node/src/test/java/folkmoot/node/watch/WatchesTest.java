@@ -1,5 +1,6 @@
 package folkmoot.node.watch;
 
+import static folkmoot.node.Await.PATIENCE;
 import static folkmoot.node.watch.AppliedGroup.delete;
 import static folkmoot.node.watch.AppliedGroup.keep;
 import static folkmoot.node.watch.AppliedGroup.put;
@@ -439,7 +440,7 @@ class WatchesTest {
 
   /** That a watch has ended is heard by others, too, and by some of them before. */
   private Opened openOnceThereIsRoom() {
-    long deadline = System.nanoTime() + Duration.ofSeconds(10).toNanos();
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (true) {
       watches.tell(ask("", Optional.empty()));
       WatchReply reply = client.receiveMessage();

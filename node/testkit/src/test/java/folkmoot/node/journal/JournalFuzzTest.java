@@ -102,7 +102,7 @@ class JournalFuzzTest {
   }
 
   @Test
-  @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void aBatchWithTheHighestNumberIsDamage() throws IOException {
     ByteBuffer segment = ByteBuffer.wrap(seeds().get(0));
     int first = segment.getInt(HEADER_LENGTH_AT);

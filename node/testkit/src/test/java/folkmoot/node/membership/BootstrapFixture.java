@@ -1,5 +1,7 @@
 package folkmoot.node.membership;
 
+import static folkmoot.node.Await.PATIENCE;
+
 import folkmoot.node.simulation.SimulatedDisk;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.membership.BootstrapRule;
@@ -30,7 +32,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Several nodes that bootstrap, each with a disk, on a network that may be cut. */
 final class BootstrapFixture {
-  static final Duration PATIENCE = Duration.ofSeconds(20);
 
   private final ActorTestKit testKit;
   private final Random random = new Random(7);

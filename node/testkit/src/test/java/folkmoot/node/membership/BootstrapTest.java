@@ -73,7 +73,6 @@ class BootstrapTest {
   /** The links of a house, which write down what they are told, may come a little later. */
   private static void eventually(House house, Runnable assertion) {
     house.outcomes.awaitAssert(
-        BootstrapFixture.PATIENCE,
         () -> {
           assertion.run();
           return null;
@@ -305,7 +304,7 @@ class BootstrapTest {
     a.disk.stopAfter(0);
     c.start();
     TestProbe<Bootstrap.Outcome> watcher = a.outcomes;
-    watcher.expectTerminated(a.bootstrap, BootstrapFixture.PATIENCE);
+    watcher.expectTerminated(a.bootstrap);
     assertThat(a.joined).isEmpty();
     a.crash();
     a.start();

@@ -192,7 +192,6 @@ class RaftGroupsTest {
     replicas.expectMessage("a HeartbeatTick");
     String refused =
         lost.awaitAssert(
-            Duration.ofSeconds(20),
             () -> {
               ask("a");
               return lost.expectMessageClass(String.class, Duration.ofMillis(300));
@@ -208,13 +207,13 @@ class RaftGroupsTest {
     assertThat(elsewhere.receiveMessage().group()).as("once dropped").isEqualTo("a");
     closed.expectMessage(new Engine.GroupClosed("a"));
     tell("b", new RaftReplica.RetryReads());
-    kit.<Object>createTestProbe().expectTerminated(groups, Duration.ofSeconds(10));
+    kit.<Object>createTestProbe().expectTerminated(groups);
   }
 
   @Test
   void withoutItsCatalogANodeDoesNotGoOn() {
     started(Keyspace.SYSTEM);
     tell(Keyspace.SYSTEM, new RaftReplica.HeartbeatTick());
-    kit.<Object>createTestProbe().expectTerminated(groups, Duration.ofSeconds(10));
+    kit.<Object>createTestProbe().expectTerminated(groups);
   }
 }
