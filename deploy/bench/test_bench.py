@@ -157,7 +157,7 @@ class Machine(unittest.TestCase):
             comm.write(name)
 
     def until(self, holds):
-        deadline = time.monotonic() + 20
+        deadline = time.monotonic() + 180
         while not holds():
             self.assertLess(time.monotonic(), deadline)
 

@@ -16,7 +16,7 @@ class FreePortsTest {
   @Test
   void mavenPassesTheNumberOfTheFork() {
     assumeTrue(System.getProperty("surefire.test.class.path") != null, "Maven runs this test");
-    assertThat(System.getProperty("test.fork")).matches("[1-4]");
+    assertThat(Integer.getInteger("test.fork")).isBetween(1, FORKS);
   }
 
   @Test

@@ -2,6 +2,7 @@ package folkmoot.embedded;
 
 import static folkmoot.embedded.Nodes.failure;
 import static folkmoot.embedded.Nodes.within;
+import static folkmoot.node.Await.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -45,6 +46,7 @@ abstract class ClientContract {
 
   private static final User ANN = new User("Oslo", new BigDecimal("0.10000000000000000000010"));
   private static final Duration MINUTE = Duration.ofMinutes(1);
+  private static final Duration HOUR = Duration.ofHours(1);
 
   private EmbeddedNode node;
   private FolkmootClient client;
@@ -131,7 +133,7 @@ abstract class ClientContract {
 
   @Test
   void conditionsAndKeysOfWritesHold() {
-    long first = within(keys.put("once", 1, WriteOptions.ifAbsent().and(WriteOptions.ttl(MINUTE))));
+    long first = within(keys.put("once", 1, WriteOptions.ifAbsent().and(WriteOptions.ttl(HOUR))));
     assertThat(failure(keys.put("once", 2, WriteOptions.ifAbsent())))
         .returns(412, FolkmootException::status)
         .returns(FolkmootException.Outcome.NOT_APPLIED, FolkmootException::outcome);
@@ -256,14 +258,36 @@ abstract class ClientContract {
   }
 
   @Test
-  void aLockRenewsItselfAndPassesOn() {
-    HeldLock first = within(client.lock("a/b", "ann", Duration.ofSeconds(8))).orElseThrow();
-    assertThat(within(client.lock("a/b", "bob", MINUTE, Duration.ofMillis(8500))))
-        .as("beyond the TTL")
-        .isEmpty();
+  void aLockRenewsItselfUntilARenewalIsRefused() {
+    Await.withSomeTtl("a lock outlasts its TTL", this::isRenewed);
+  }
+
+  private boolean isRenewed(Duration ttl) {
+    String name = "renewed-" + ttl.toSeconds();
+    Optional<HeldLock> held = within(client.lock(name, "ann", ttl));
+    if (held.isEmpty()) return false;
+    HeldLock lock = held.get();
+    if (within(client.lock(name, "bob", HOUR, ttl.plus(ttl.dividedBy(2)))).isPresent()) {
+      assertThat(lock.isHeld()).as("both hold it").isFalse();
+      return false;
+    }
+    if (!lock.isHeld()) return false;
+    // This is refused if the lock has just expired, which is a loss as well.
+    within(
+        client
+            .call("DELETE", "/v1/locks/" + name + "?force=true", "")
+            .exceptionally(expired -> null));
+    within(lock.lost());
+    assertThat(lock.isHeld()).isFalse();
+    within(lock.release());
+    return true;
+  }
+
+  @Test
+  void aLockPassesOn() {
+    HeldLock first = within(client.lock("a/b", "ann", HOUR)).orElseThrow();
     assertThat(first.isHeld()).isTrue();
-    CompletableFuture<Optional<HeldLock>> waiting =
-        client.lock("a/b", "bob", Duration.ofSeconds(6), MINUTE);
+    CompletableFuture<Optional<HeldLock>> waiting = client.lock("a/b", "bob", HOUR, PATIENCE);
     within(first.release());
     HeldLock second = within(waiting).orElseThrow();
     assertThat(second.fencingToken()).isGreaterThan(first.fencingToken());
@@ -271,8 +295,6 @@ abstract class ClientContract {
     assertThat(first.lost()).isNotDone();
 
     within(client.call("DELETE", "/v1/locks/a%2Fb?force=true", ""));
-    within(second.lost());
-    assertThat(second.isHeld()).isFalse();
     within(second.release());
   }
 

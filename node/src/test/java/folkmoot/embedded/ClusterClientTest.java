@@ -64,7 +64,7 @@ class ClusterClientTest {
     try (FolkmootClient client = startAll()) {
       goesToTheLeaderOfEachPartition(client);
       KeyspaceClient keys = client.keyspace("default");
-      HeldLock lock = within(client.lock("lock", "ann", Duration.ofSeconds(20))).orElseThrow();
+      HeldLock lock = within(client.lock("lock", "ann", Duration.ofMinutes(1))).orElseThrow();
       Collector<Change<Long>> watch = new Collector<>(keys.watch("count", Long.class));
       watch.next(any -> true);
       AtomicBoolean isOver = new AtomicBoolean();

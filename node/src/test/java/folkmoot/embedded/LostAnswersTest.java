@@ -12,11 +12,13 @@ import folkmoot.client.HeldLock;
 import folkmoot.client.KeyspaceClient;
 import folkmoot.client.NewEvent;
 import folkmoot.embedded.LossyProxy.Fate;
+import folkmoot.node.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -150,14 +152,22 @@ class LostAnswersTest {
   @Test
   void aHolderThatIsCutOffKnowsOfItsLossBeforeTheNextGrant() {
     within(within(node.client().lock("other", "bob", PATIENCE)).orElseThrow().release());
+    Await.withSomeTtl("the lock is taken although an answer is lost", this::isTakenAndThenCutOff);
+  }
+
+  private boolean isTakenAndThenCutOff(Duration ttl) {
+    String name = "lock-" + ttl.toSeconds();
     loseNextAnswer(() -> {});
-    HeldLock first = within(client.lock("lock", "ann", Duration.ofSeconds(4))).orElseThrow();
+    Optional<HeldLock> held = within(client.lock(name, "ann", ttl));
+    if (held.isEmpty()) return false;
+    HeldLock first = held.get();
     CompletableFuture<Boolean> overlaps =
         node.client()
-            .lock("lock", "bob", PATIENCE, PATIENCE)
+            .lock(name, "bob", PATIENCE, PATIENCE)
             .thenApply(next -> next.isEmpty() || first.isHeld());
     proxy.requests = () -> Fate.VANISHES;
     within(first.lost());
     assertThat(within(overlaps)).isFalse();
+    return true;
   }
 }

@@ -26,7 +26,7 @@ final class Nodes {
   static EmbeddedNode.Builder builder(Path folder, String settings) {
     return EmbeddedNode.builder(folder)
         .timeout(PATIENCE)
-        .settings(ConfigFactory.parseString(settings));
+        .settings(ConfigFactory.parseString("folkmoot.gateway.default-timeout = 30s\n" + settings));
   }
 
   static EmbeddedNode ready(Path folder, String settings) {

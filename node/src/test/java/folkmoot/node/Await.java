@@ -3,6 +3,7 @@ package folkmoot.node;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /** Waits for what other threads do. */
 public final class Await {
@@ -20,5 +21,15 @@ public final class Await {
         throw new AssertionError("never came: " + what);
       LockSupport.parkNanos(PAUSE_NANOS);
     }
+  }
+
+  /**
+   * Shows what only holds if the machine keeps up with a TTL: doubles the TTL until it does. What
+   * must hold with any TTL is asserted in the attempt.
+   */
+  public static void withSomeTtl(String what, Predicate<Duration> attempt) {
+    for (Duration ttl = Duration.ofSeconds(1); !attempt.test(ttl); ttl = ttl.multipliedBy(2))
+      if (ttl.multipliedBy(4).compareTo(PATIENCE) > 0)
+        throw new AssertionError("with no TTL up to " + ttl + ": " + what);
   }
 }

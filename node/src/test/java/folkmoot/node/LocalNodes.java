@@ -111,7 +111,16 @@ final class LocalNodes implements AutoCloseable {
   }
 
   private void awaitReady(int node) {
-    Await.until("node " + node, () -> send("GET", node, "/health/ready", "").statusCode() == 200);
+    Await.until("node " + node, () -> isReady(node));
+  }
+
+  private boolean isReady(int node) {
+    try {
+      return send("GET", node, "/health/ready", "").statusCode() == 200;
+    } catch (UncheckedIOException restarting) {
+      // Nodes that do not hear each other for a while form their cluster again.
+      return false;
+    }
   }
 
   ActorSystem<?> system(int node) {
@@ -127,14 +136,28 @@ final class LocalNodes implements AutoCloseable {
     Config settings =
         ConfigFactory.parseMap(
             Map.of(
-                "folkmoot.node-id", id(node),
-                "folkmoot.http-port", http(node),
-                "folkmoot.remote-port", remote(node),
-                "folkmoot.peers", String.join(",", peers),
-                "folkmoot.data-dir", folder.resolve(id(node)).toString(),
-                "folkmoot.faults.enabled", true,
+                "folkmoot.node-id",
+                id(node),
+                "folkmoot.http-port",
+                http(node),
+                "folkmoot.remote-port",
+                remote(node),
+                "folkmoot.peers",
+                String.join(",", peers),
+                "folkmoot.data-dir",
+                folder.resolve(id(node)).toString(),
+                "folkmoot.faults.enabled",
+                true,
+                // A busy machine is no reason to refuse a request, or to change the leader.
+                "folkmoot.gateway.default-timeout",
+                "30s",
+                "folkmoot.gateway.leader-wait",
+                "30s",
+                "folkmoot.raft.slow-disk-timeout",
+                "10m",
                 // Writes wait for the batch before them, so a test can see them in the metrics.
-                "folkmoot.raft.batch-delay", "50ms"));
+                "folkmoot.raft.batch-delay",
+                "50ms"));
     Config config =
         ConfigFactory.parseMap(moreSettings)
             .withFallback(settings)

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each metric in docs/metrics.md is there, well formed, and moves when it should. */
-@Tag("timed")
+@Tag("slow")
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MetricsTest {
@@ -38,7 +39,16 @@ class MetricsTest {
 
   @BeforeAll
   static void start() throws IOException {
-    nodes = new LocalNodes(3, folder);
+    // The leader stays until a test stops it.
+    nodes =
+        new LocalNodes(
+            3,
+            folder,
+            Map.of(
+                "folkmoot.raft.election-timeout-min", "10s",
+                "folkmoot.raft.election-timeout-max", "11s",
+                "folkmoot.raft.check-quorum-window", "11s",
+                "folkmoot.placement.balance-after", "off"));
   }
 
   @AfterAll
@@ -266,7 +276,7 @@ class MetricsTest {
     int follower = nodes.withRole(false);
     String peer = "127.0.0.1:" + nodes.remote(follower);
     String cut =
-        "{\"kind\":\"partition\",\"groups\":[[\"%s\"],[\"%s\"]],\"durationSeconds\":60}"
+        "{\"kind\":\"partition\",\"groups\":[[\"%s\"],[\"%s\"]],\"durationSeconds\":600}"
             .formatted(LocalNodes.id(leader), LocalNodes.id(follower));
     assertThat(nodes.send("POST", leader, "/v1/faults", cut).statusCode()).isEqualTo(201);
     Await.until(
@@ -278,7 +288,7 @@ class MetricsTest {
     awaitAbove(leader, 0, "folkmoot_link_dropped_frames_total", "peer", peer);
     awaitAbove(leader, 0, "folkmoot_raft_follower_lag_entries", "peer", LocalNodes.id(follower));
     Thread waiting =
-        new Thread(() -> nodes.send("PUT", leader, "/key/all?w=all&timeout=20000", "1"));
+        new Thread(() -> nodes.send("PUT", leader, "/key/all?w=all&timeout=30000", "1"));
     waiting.start();
     awaitAbove(leader, 0, "folkmoot_raft_pending_writes");
     awaitAbove(leader, 0, "folkmoot_gateway_in_flight");
@@ -293,7 +303,7 @@ class MetricsTest {
     assertThat(nodes.send("PUT", leader, stock, "3").statusCode()).isEqualTo(200);
     assertThat(now(leader, "folkmoot_quorum_writes_without_context_total")).isEqualTo(2);
     assertThat(now(leader, "folkmoot_quorum_siblings_replaced_unread_total")).isEqualTo(2);
-    String delay = "{\"kind\":\"delay\",\"delayMs\":200,\"durationSeconds\":60}";
+    String delay = "{\"kind\":\"delay\",\"delayMs\":200,\"durationSeconds\":600}";
     assertThat(nodes.send("POST", leader, "/v1/faults", delay).statusCode()).isEqualTo(201);
     awaitAbove(leader, 0, "folkmoot_link_held_bytes");
     assertThat(nodes.send("DELETE", leader, "/v1/faults", "").statusCode()).isEqualTo(200);

@@ -83,7 +83,7 @@ class MonitorTest {
     succeed(
         "POST",
         0,
-        "/v1/keyspaces?timeout=25000",
+        "/v1/keyspaces?timeout=30000",
         "{'name':'orders','members':['node-1','node-2','node-3']}");
   }
 
@@ -149,16 +149,16 @@ class MonitorTest {
   @Order(2)
   void aNewKeyspaceDoesNotInheritConflicts() {
     String carts = "{'name':'carts','strategy':'multi_master'}";
-    succeed("POST", 0, "/v1/keyspaces?timeout=25000", carts);
+    succeed("POST", 0, "/v1/keyspaces?timeout=30000", carts);
     for (String value : List.of("1", "2"))
       nodes.send("PUT", 0, "/v1/keyspaces/carts/keys/a", value, "X-Causal-Context", "");
     Await.until(
         "a conflict", () -> get(0, "/v1/conflicts").at("/lastMinute/0/conflicts").asInt() > 0);
-    succeed("DELETE", 0, "/v1/keyspaces/carts?timeout=25000", "");
+    succeed("DELETE", 0, "/v1/keyspaces/carts?timeout=30000", "");
     Await.until(
         "the end of its metrics",
         () -> !nodes.send("GET", 0, "/metrics", "").body().contains("\"carts\""));
-    succeed("POST", 0, "/v1/keyspaces?timeout=25000", carts);
+    succeed("POST", 0, "/v1/keyspaces?timeout=30000", carts);
     Await.until(
         "no conflicts", () -> get(0, "/v1/conflicts").at("/keyspaces/0/conflicts").asInt(-1) == 0);
   }

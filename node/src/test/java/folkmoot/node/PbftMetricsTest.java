@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The members of a PBFT group show what they execute, and who of them lies. */
-@Tag("timed")
+@Tag("slow")
 @Tag("long")
 class PbftMetricsTest {
   static final String PREFIX = "folkmoot_pbft_";

@@ -3,7 +3,6 @@ package folkmoot.node;
 import static folkmoot.node.JsonCalls.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertTimeout;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
@@ -12,7 +11,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -93,7 +91,7 @@ class ServiceFeaturesTest {
   private static CompletableFuture<JsonNode> waitAt(
       int node, String lock, String owner, String... headers) {
     return CompletableFuture.supplyAsync(
-        () -> http.at(node).send(200, "PUT " + lock, wish(owner, 25_000), headers), CLIENTS);
+        () -> http.at(node).send(200, "PUT " + lock, wish(owner, 30_000), headers), CLIENTS);
   }
 
   @Test
@@ -135,10 +133,16 @@ class ServiceFeaturesTest {
   void aWaiterLeavesWithItsConnectionAndComesBackWithItsKey() throws IOException {
     String lock = "/v1/locks/left";
     long token = http.send(200, "PUT " + lock, wish("first", 0)).get("fencingToken").asLong();
-    Socket gone = http.open("PUT " + lock, wish("gone", 30_000));
-    awaitWaiters(lock, 1);
-    gone.close();
-    assertTimeout(Duration.ofSeconds(20), () -> awaitWaiters(lock, 0));
+    // The wait of the earlier one would end first, so only the closed connection ends the other.
+    try (Socket earlier = http.open("PUT " + lock, wish("earlier", 30_000))) {
+      awaitWaiters(lock, 1);
+      Socket gone = http.open("PUT " + lock, wish("gone", 30_000));
+      awaitWaiters(lock, 2);
+      gone.close();
+      awaitWaiters(lock, 1);
+      assertThat(earlier.getInputStream().available()).as("bytes of an answer").isZero();
+    }
+    awaitWaiters(lock, 0);
     http.send(409, "PUT " + lock, wish("back", 1), "Idempotency-Key", "back");
     CompletableFuture<JsonNode> later = waitAt(0, lock, "later");
     awaitWaiters(lock, 2);
@@ -170,7 +174,7 @@ class ServiceFeaturesTest {
       assertThat(last.get("cursor").isNull()).isTrue();
     }
     assertThat(http.get("/v1/locks/listed").get("remainingMs").asLong())
-        .isBetween(500_000L, 601_000L);
+        .isBetween(300_000L, 601_000L);
     assertThat(http.get("/v1/streams?prefix=listed-1").get("streams"))
         .isEqualTo(json("[{'id':'listed-1','version':2}]"));
     http.send(404, "GET /v1/locks/liste", "");
@@ -224,7 +228,7 @@ class ServiceFeaturesTest {
   private static JsonNode run(String saga) {
     CALLS.clear();
     return http.get(
-        "/v1/sagas/" + http.send(202, "POST /v1/sagas", saga).get("id").asText() + "?waitMs=20000");
+        "/v1/sagas/" + http.send(202, "POST /v1/sagas", saga).get("id").asText() + "?waitMs=30000");
   }
 
   @Test

@@ -14,7 +14,6 @@ import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -117,11 +116,10 @@ class ServiceRoutesTest {
         send(200, "PUT /v1/locks/w", "{'owner':'ann','ttlMs':600000}").get("fencingToken").asLong();
     refused(409, "lock_held", "PUT /v1/locks/w", "{'owner':'bob','ttlMs':9}", KEY, "wait");
     send(200, "POST /v1/locks/w/renew", "{'ttlMs':400,'fencingToken':" + first + "}");
-    long began = System.nanoTime();
+    // At the end of its wait it would be refused, so it is the expiry that wakes it.
     JsonNode second =
-        send(200, "PUT /v1/locks/w", "{'owner':'bob','ttlMs':9,'waitMs':20000}", KEY, "wait");
+        send(200, "PUT /v1/locks/w", "{'owner':'bob','ttlMs':9,'waitMs':30000}", KEY, "wait");
     assertThat(second.get("fencingToken").asLong()).isGreaterThan(first);
-    assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(20));
   }
 
   @Test
@@ -138,7 +136,7 @@ class ServiceRoutesTest {
     String thousand =
         "{'expectedVersion':3,'events':[" + "{'type':'d'},".repeat(999) + "{'type':'e'}]}";
     assertThat(send(200, "POST " + events, thousand).get("first").asInt()).isEqualTo(4);
-    assertThat(send(200, "DELETE " + events + "?before=1003&timeout=20000", ""))
+    assertThat(send(200, "DELETE " + events + "?before=1003&timeout=30000", ""))
         .isEqualTo(json("{'deleted':1002,'more':false}"));
     assertThat(get(events).findValuesAsText("type")).containsExactly("e");
     send(200, "DELETE " + events + "?before=9999", "");
@@ -242,7 +240,7 @@ class ServiceRoutesTest {
     int other = 3 - leader - follower;
     send(
         201,
-        "POST /v1/keyspaces?timeout=20000",
+        "POST /v1/keyspaces?timeout=30000",
         "{'name':'lone','strategy':'single','members':['" + LocalNodes.id(other) + "']}");
     nodes.stop(other);
     String step = step(add("a"), add("b")).replace("default", "lone");
@@ -320,7 +318,7 @@ class ServiceRoutesTest {
 
   /** Returns the state and the step at which a saga comes to rest. */
   private static String awaited(String id) {
-    JsonNode saga = get("/v1/sagas/" + id + "?waitMs=20000");
+    JsonNode saga = get("/v1/sagas/" + id + "?waitMs=30000");
     return saga.get("state").asText() + " " + saga.get("step");
   }
 

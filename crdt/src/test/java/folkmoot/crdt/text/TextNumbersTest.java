@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * -am test -Dtest=TextNumbersTest -Dsurefire.failIfNoSpecifiedTests=false
  * -Dfolkmoot.crdt.rounds=10}.
  */
-@Tag("timed")
+@Tag("slow")
 @Tag("long")
 class TextNumbersTest {
   private static final int CHARACTERS = 100_000;

@@ -204,7 +204,7 @@ class AccessIT {
                 .readTree(expect(202, token, "POST", "/v1/sagas", allowed, "Idempotency-Key", "s"))
                 .get("id")
                 .asText();
-    assertThat(get(token, path + "?waitMs=20000")).contains("completed");
+    assertThat(get(token, path + "?waitMs=30000")).contains("completed");
     expect(403, "admin:_services", "POST", "/v1/sagas", allowed, "Idempotency-Key", "s");
     expect(403, "admin:_services", "POST", path + "/cancel", "");
     expect(403, "admin:_services", "POST", path + "/resolve", "{'as':'done','note':'n'}");

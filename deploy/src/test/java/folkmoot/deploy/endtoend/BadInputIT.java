@@ -12,6 +12,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -31,15 +32,17 @@ class BadInputIT {
   private static final Pattern STACK_TRACE =
       Pattern.compile("(?m)^(\\s+at [\\w.$/]+\\(|Caused by: |.* ERROR ).*");
 
-  /** Shorter than as delivered, so that silence is over soon. */
   @RegisterExtension
   static final LocalClusterExtension ground =
       LocalClusterExtension.forNodes(
           NODES,
-          "-Dfolkmoot.gateway.default-timeout=2s",
-          "-Dfolkmoot.gateway.max-timeout=3s",
-          "-Dfolkmoot.gateway.server.idle-timeout=4s",
-          "-Dfolkmoot.gateway.server.body-timeout=2s");
+          "-Dfolkmoot.gateway.server.body-timeout=3m",
+          "-Dfolkmoot.gateway.server.idle-timeout=1h");
+
+  /** Its node waits only briefly for the rest of a request. */
+  @RegisterExtension
+  static final LocalClusterExtension impatient =
+      LocalClusterExtension.forNodes(1, "-Dfolkmoot.gateway.server.body-timeout=2s");
 
   private int next;
 
@@ -206,13 +209,17 @@ class BadInputIT {
 
   @Test
   void halfARequestAndThenSilenceEnds() throws IOException {
-    try (Socket head = open(ground.port(1));
-        Socket body = open(ground.port(2))) {
+    RawNode node = new RawNode(impatient, 1).start(Map.of("PEERS", ""));
+    Poll.until(node::log, node::isReady);
+    try (Socket head = open(node.port());
+        Socket body = open(node.port())) {
       write(head, "GET /key/a HTTP/1.1\r\nHost: x\r\nX-Half");
       write(body, "PUT /key/bad HTTP/1.1\r\nHost: x\r\nContent-Length: 100\r\n\r\n{\"a\":");
       refused(readAll(body), 408, "request_timeout");
       refused(readAll(head), 400, "bad_request");
     }
+    assertThat(node.isReady()).isTrue();
+    assertThat(node.log()).doesNotContainPattern(STACK_TRACE);
   }
 
   @Test

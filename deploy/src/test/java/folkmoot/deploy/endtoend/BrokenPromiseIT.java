@@ -20,7 +20,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @Tag("long")
 class BrokenPromiseIT {
-  @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(3);
+  /** Only a leader is gullible, so the node that is cut off must still lead when that happens. */
+  @RegisterExtension
+  static final LocalClusterExtension ground = LocalClusterExtension.withElectionTimeout(3, 2);
 
   @BeforeAll
   static void up() {
@@ -31,10 +33,7 @@ class BrokenPromiseIT {
   @Test
   void demoTellsWhichPromiseIsBroken() {
     Said said = ground.moot("demo", "--json");
-    // If the leader changes just before the partition, the demo cuts off a follower, which is not
-    // gullible.
-    for (int tries = 1; tries < 3 && !said.out().contains("w=1 was answered"); tries++)
-      said = ground.moot("demo", "--json");
+
     assertThat(said.code()).as(said.toString()).isEqualTo(7);
     List<String> broken = new ArrayList<>();
     for (JsonNode each : said.json().get("promises")) {
@@ -49,7 +48,16 @@ class BrokenPromiseIT {
     Path folder = ground.file("check");
     // By this seed every partition cuts the leader off, both ways.
     String[] options = {
-      "--seconds", "8", "--nemesis", "partition", "--levels", "strong", "--seed", "9"
+      "--seconds",
+      "10",
+      "--fault-duration",
+      "9000",
+      "--nemesis",
+      "partition",
+      "--levels",
+      "strong",
+      "--seed",
+      "9"
     };
     Said said = CheckIT.check(ground, folder, options);
     assertThat(said.code()).as(said.toString()).isEqualTo(7);

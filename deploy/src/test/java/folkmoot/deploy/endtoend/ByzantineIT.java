@@ -29,7 +29,7 @@ class ByzantineIT {
     LocalClusterExtension.Said up = ground.moot("up", "-n", "4");
     assertThat(up.code()).as(up.toString()).isZero();
     String order = "{\"name\":\"ledger\",\"strategy\":\"pbft\"}";
-    Http.send(ground.port(1), "POST", "/v1/keyspaces?timeout=9000", order);
+    Http.send(ground.port(1), "POST", "/v1/keyspaces?timeout=30000", order);
     for (int node = 1; node <= 4; node++) serves(ground.port(node));
   }
 

@@ -25,19 +25,25 @@ class CheckIT {
 
   @Test
   void aClusterKeepsItsPromisesWhileItIsKilledPausedAndCut() throws IOException {
-    Path folder = ground.file("honest");
     try {
       assertThat(ground.moot("up", "-n", "3").code()).isZero();
       assertThat(ground.cluster().node("node-1").log()).content().contains("on the event loop");
       assertThat(ground.cluster().node("node-2").log()).content().contains("on a thread pool");
-      Said said = check(ground, folder, "--seconds", "12", "--nemesis", "partition,kill,pause");
-      assertThat(said.code()).as(said.toString()).isZero();
-      JsonNode result = said.json();
-      assertThat(result.get("violations").asInt()).isZero();
-      assertThat(result.get("unknown").asInt()).isZero();
-      assertThat(result.get("operations").asInt()).isGreaterThan(500);
-      assertThat(result.get("overlapped").asInt()).isGreaterThan(50);
-      assertThat(result.get("faultsByKind").size()).as(result.toString()).isEqualTo(3);
+      Path folder;
+      JsonNode result;
+      int seconds = 12;
+      // A slower machine needs longer for the same work. No run may find a violation.
+      do {
+        assertThat(seconds).as("seconds for enough work").isLessThan(100);
+        folder = ground.file("honest-" + seconds);
+        Said said =
+            check(ground, folder, "--seconds", "" + seconds, "--nemesis", "partition,kill,pause");
+        assertThat(said.code()).as(said.toString()).isZero();
+        result = said.json();
+        assertThat(result.get("violations").asInt()).isZero();
+        assertThat(result.get("unknown").asInt()).isZero();
+        seconds *= 2;
+      } while (!isEnoughWork(result));
       allLevelsAreJudged(result);
       assertThat(Files.readString(folder.resolve("check.html")))
           .contains("<canvas")
@@ -51,6 +57,14 @@ class CheckIT {
     }
   }
 
+  private static boolean isEnoughWork(JsonNode result) {
+    return result.get("operations").asInt() > 500
+        && result.get("overlapped").asInt() > 50
+        && result.get("faultsByKind").size() == 3
+        && result.get("levels").findValues("answered").stream()
+            .allMatch(count -> count.asInt() >= 5);
+  }
+
   private static void allLevelsAreJudged(JsonNode result) {
     List<String> levels = new ArrayList<>();
     result
@@ -61,7 +75,7 @@ class CheckIT {
               levels.add(level.getKey());
               assertThat(level.getValue().get("answered").asInt())
                   .as("%s", level)
-                  .isBetween(5, level.getValue().get("asked").asInt());
+                  .isLessThanOrEqualTo(level.getValue().get("asked").asInt());
             });
     assertThat(levels)
         .containsExactly(

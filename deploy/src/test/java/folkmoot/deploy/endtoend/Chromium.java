@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -74,6 +75,7 @@ final class Chromium implements AutoCloseable {
                 .setColorScheme(scheme)
                 // A secure cluster of a test has a CA of its own.
                 .setIgnoreHTTPSErrors(true));
+    window.setDefaultTimeout((double) PATIENCE.toMillis());
     window.onWebError(error -> problems.add(error.error()));
     window.onConsoleMessage(
         message -> {

@@ -10,7 +10,6 @@ import com.sun.net.httpserver.HttpHandler;
 import folkmoot.deploy.endtoend.ClientProcess.Language;
 import folkmoot.deploy.endtoend.ScriptedNodes.Request;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -109,11 +108,9 @@ class ClientRulesIT {
   @ParameterizedTest
   @EnumSource
   void aCallEndsAlthoughItsAnswersNeverDo(Language language) {
-    nodes.play(STALL, STALL, STALL, STALL);
-    ClientProcess client = client(language, 700, true);
-    long begun = System.nanoTime();
-    client.send("get", "a").expect("0 no_answer not_applied");
-    assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(10));
+    // A client that only limits each attempt would get as far as the last answer.
+    nodes.play(STALL, STALL, STALL, STALL, DONE);
+    client(language, 700, true).send("get", "a").expect("0 no_answer not_applied");
   }
 
   @ParameterizedTest

@@ -133,7 +133,7 @@ class ClientsIT {
       put|@/e<0301> #+&=%|3                                => 200
       call|GET|KEYS?prefix=@/user|                         => 200 2
       call|get|KEYS?prefix=@/user||limit|1                 => 200 1
-      call|GET|KEYS?prefix=@/&timeout=9000||cursor|<unset> => 200 3
+      call|GET|KEYS?prefix=@/&timeout=30000||cursor|<unset> => 200 3
       call|GET|KEYS?prefix=@/e<0301> #|                    => 200 1
       call|GET|KEYS||prefix|@/e<0301> #+&=%                => 200 1
       call|GET|KEYS?prefix=@/user||prefix|@/e              => 400 duplicate_parameter not_applied

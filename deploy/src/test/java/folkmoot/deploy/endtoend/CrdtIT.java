@@ -269,11 +269,11 @@ class CrdtIT extends CrdtNodes {
     String made = "{'name':'again','strategy':'crdt'}";
     String key = KEYSPACES + "/again/keys/k";
     for (int round = 0; round < 2; round++) {
-      assertThat(send(0, "POST", KEYSPACES + "?timeout=9000", made).status()).isEqualTo(201);
+      assertThat(send(0, "POST", KEYSPACES + "?timeout=30000", made).status()).isEqualTo(201);
       assertThat(send(0, "GET", key, "").status()).isEqualTo(404);
       String count = "{'type':'g_counter','op':'increment'}";
       assertThat(send(0, "POST", key + "/ops", count).json().get("value").asInt()).isEqualTo(1);
-      assertThat(send(0, "DELETE", KEYSPACES + "/again?timeout=9000", "").status()).isEqualTo(200);
+      assertThat(send(0, "DELETE", KEYSPACES + "/again?timeout=30000", "").status()).isEqualTo(200);
     }
   }
 

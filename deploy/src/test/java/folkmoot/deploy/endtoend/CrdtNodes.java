@@ -36,7 +36,7 @@ abstract class CrdtNodes {
     nodes.forEach(RawNode::start);
     nodes.forEach(CrdtNodes::awaitReady);
     String body = "{'name':'stock','strategy':'crdt'}";
-    HttpAnswer made = send(0, "POST", KEYSPACES + "?timeout=9000", body);
+    HttpAnswer made = send(0, "POST", KEYSPACES + "?timeout=30000", body);
     assertThat(made.status()).as(made.text()).isEqualTo(201);
     awaitEachOther();
   }

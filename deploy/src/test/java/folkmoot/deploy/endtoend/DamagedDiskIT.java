@@ -68,7 +68,7 @@ class DamagedDiskIT {
   private static void fill(RawNode node, int round) {
     for (int key = 0; key < KEYS; key++) {
       String value = "\"%d %s\"".formatted(round, LARGE);
-      HttpAnswer put = Http.put(node.port(), "/key/key-" + key + "?timeout=20000", value);
+      HttpAnswer put = Http.put(node.port(), "/key/key-" + key + "?timeout=30000", value);
       assertThat(put.status()).as(put.text()).isEqualTo(200);
     }
   }

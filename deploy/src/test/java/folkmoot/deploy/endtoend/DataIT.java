@@ -10,6 +10,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -185,10 +186,13 @@ class DataIT {
   /** Nobody writes anything else: the leader brings the time. */
   @Test
   void aKeyForATimeGoesByItself() {
+    long begun = System.nanoTime();
     assertThat(Http.put(nodes.get(0).port(), "/key/short?ttl=1500", "1").status()).isEqualTo(200);
     assertThat(Http.put(nodes.get(0).port(), "/key/long?ttl=600000", "1").status()).isEqualTo(200);
-    assertThat(Http.get(nodes.get(1).port(), "/key/short?consistency=strong").status())
-        .isEqualTo(200);
+    Poll.until(
+        "it expires",
+        () -> Http.get(nodes.get(1).port(), "/key/short?consistency=strong").status() == 404);
+    assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThan(Duration.ofSeconds(1));
     for (RawNode node : nodes)
       Poll.until(
           "it is gone",

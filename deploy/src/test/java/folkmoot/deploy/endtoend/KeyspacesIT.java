@@ -40,13 +40,13 @@ class KeyspacesIT {
   }
 
   private static JsonNode create(int node, String body) {
-    HttpAnswer made = send(node, "POST", KEYSPACES + "?timeout=9000", body);
+    HttpAnswer made = send(node, "POST", KEYSPACES + "?timeout=30000", body);
     assertThat(made.status()).as(made.text()).isEqualTo(201);
     return made.json();
   }
 
   private static void drop(int node, String name) {
-    HttpAnswer gone = send(node, "DELETE", KEYSPACES + "/" + name + "?timeout=9000", "");
+    HttpAnswer gone = send(node, "DELETE", KEYSPACES + "/" + name + "?timeout=30000", "");
     assertThat(gone.status()).as(gone.text()).isEqualTo(200);
   }
 

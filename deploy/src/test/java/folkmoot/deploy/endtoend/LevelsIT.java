@@ -241,7 +241,7 @@ class LevelsIT {
                 .toList());
     List<String> words = new ArrayList<>(List.of("partition"));
     words.addAll(List.of((node.id() + " / " + others).split(" ")));
-    words.addAll(List.of("--for", "2m", "--json"));
+    words.addAll(List.of("--for", "10m", "--json"));
     LocalClusterExtension.Said cut = ground.moot(words.toArray(String[]::new));
     assertThat(cut.code()).as(cut.toString()).isZero();
   }

@@ -40,6 +40,9 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
    */
   private static final String SHORT_LIVED = "-XX:TieredStopAtLevel=1";
 
+  /** A request that names no timeout gets the longest, since the machine may be busy. */
+  private static final String PATIENT = "-Dfolkmoot.gateway.default-timeout=30s";
+
   /** These commands start processes, which inherit their environment, or load plug-ins. */
   private static final Set<String> NEED_A_PROCESS =
       Set.of("up", "restart", "node", "recover", "demo", "check", "lock", "simulate");
@@ -58,6 +61,17 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
   /** Room for so many nodes, whose JVMs get these options. */
   static LocalClusterExtension forNodes(int nodes, String... nodeOptions) {
     return new LocalClusterExtension(nodes, nodeOptions);
+  }
+
+  /** Room for nodes whose leaders stay, unless they stop or are silent for so many seconds. */
+  static LocalClusterExtension withElectionTimeout(int nodes, int seconds) {
+    return forNodes(
+        nodes,
+        "-Dfolkmoot.raft.election-timeout-min=" + seconds + "s",
+        "-Dfolkmoot.raft.election-timeout-max=" + (seconds + 1) + "s",
+        "-Dfolkmoot.raft.check-quorum-window=" + (seconds + 1) + "s",
+        "-Dfolkmoot.raft.slow-disk-timeout=10m",
+        "-Dfolkmoot.placement.balance-after=off");
   }
 
   @Override
@@ -111,7 +125,7 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
 
   /** Options for the JVM of each node here. */
   List<String> nodeOptions() {
-    List<String> options = new ArrayList<>(List.of(tag(), SHORT_LIVED));
+    List<String> options = new ArrayList<>(List.of(tag(), SHORT_LIVED, PATIENT));
     options.addAll(nodeOptions);
     return options;
   }

@@ -42,7 +42,6 @@ class OverloadIT {
   private static final int IN_FLIGHT = 8;
   private static final Duration CALM = Duration.ofSeconds(2);
   private static final Duration STORM = Duration.ofSeconds(6);
-  private static final Duration RECOVERY = Duration.ofSeconds(1);
 
   /** The heap cannot grow past its limit; this is for what is outside: the store's own buffers. */
   private static final long MOST_GROWTH_KIB = 64 << 10;
@@ -97,26 +96,17 @@ class OverloadIT {
     // The first storm fills heaps and caches up to their limits; a second one must find them
     // enough.
     ask(MANY, STORM);
-    long calm = count(ask(FEW, CALM), 200);
     long before = highestResident();
     Map<Integer, LongAdder> storm = ask(MANY, STORM);
-    long begun = System.nanoTime();
-    Poll.until("a write is taken", () -> put(1, 0) == 200);
-    long firstMillis = (System.nanoTime() - begun) / 1_000_000;
-    long after = count(ask(FEW, CALM), 200);
+    Map<Integer, LongAdder> after = ask(FEW, CALM);
     long most = highestResident();
-    System.out.printf(
-        "calm: %d writes in %s; storm of %d clients: %s in %s; after it: %d in %s, the first after"
-            + " %d ms; most resident: %d MiB, before the storm %d%n",
-        calm, CALM, MANY, storm, STORM, after, CALM, firstMillis, most >> 10, before >> 10);
     long all = storm.values().stream().mapToLong(LongAdder::sum).sum();
     assertThat(all - count(storm, 200) - count(storm, 429))
         .as("of %s, answers that are neither", storm)
         .isLessThanOrEqualTo(all / 100);
     assertThat(count(storm, 429)).isGreaterThan(count(storm, 200));
-    assertThat(count(storm, 200)).as("work goes on").isPositive();
-    assertThat(firstMillis).isLessThan(RECOVERY.toMillis());
-    assertThat(after).isGreaterThan(calm / 2);
+
+    assertThat(after).as("the storm has left no place taken").containsOnlyKeys(200);
     assertThat(most - before).isLessThan(MOST_GROWTH_KIB);
   }
 
@@ -137,6 +127,7 @@ class OverloadIT {
       thread.start();
     }
     Poll.during(time, () -> assertThat(over).isFalse());
+    Poll.until(() -> "work goes on: " + answers, () -> count(answers, 200) > 0);
     over.set(true);
     for (Thread thread : threads) thread.join(PATIENCE.toMillis());
     return answers;

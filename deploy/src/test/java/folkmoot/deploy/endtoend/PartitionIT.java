@@ -52,7 +52,7 @@ class PartitionIT {
     assertThat(Http.put(former.port(), "/key/a", "1").status()).isEqualTo(200);
     List<Integer> many = without(former);
 
-    LocalClusterExtension.Said cut = partition(former.id() + " / " + others(former), "5m");
+    LocalClusterExtension.Said cut = partition(former.id() + " / " + others(former), "10m");
     assertThat(cut.code()).as(cut.toString()).isZero();
     assertThat(cut.json().path("appliedOn")).hasSize(NODES);
     assertThat(cut.json().path("missing")).isEmpty();
@@ -96,7 +96,7 @@ class PartitionIT {
     for (ClusterNode node : ground.cluster().nodes()) before.put(node.id(), unreachable(node));
     // It hears all and is heard by nobody: nobody answers it.
     LocalClusterExtension.Said cut =
-        ground.moot("partition", former.id(), "--one-way", "--for", "10s", "--json");
+        ground.moot("partition", former.id(), "--one-way", "--for", "10m", "--json");
     assertThat(cut.code()).as(cut.toString()).isZero();
     assertThat(cut.json().path("appliedOn")).hasSize(NODES);
     ClusterNode next = leader(without(former));
@@ -105,7 +105,10 @@ class PartitionIT {
     refused(Http.get(former.port(), "/key/b?consistency=strong&timeout=1000"));
     // Pekko Cluster does not hear it either.
     logged(next, "Marking node as UNREACHABLE", before.get(next.id()) + 1);
-    // Nobody heals it.
+    assertThat(ground.moot("heal").code()).isZero();
+    // Nobody heals this one.
+    String brief = "{\"kind\":\"partition\",\"groups\":[[\"n1\"],[\"n2\"]],\"durationSeconds\":2}";
+    assertThat(Http.send(former.port(), "POST", "/v1/faults", brief).status()).isEqualTo(201);
     Poll.until("over at all nodes", () -> ports.stream().allMatch(port -> faults(port).isEmpty()));
     assertThat(served(former.port(), "GET", "/key/b?consistency=strong", "").status())
         .isEqualTo(200);
@@ -119,7 +122,7 @@ class PartitionIT {
     List<String> keys = List.of("k1", "k2", "k3", "k4", "k5");
     for (String line :
         new String[] {"loss 10%", "duplicate 30%", "delay 5ms --jitter 20ms n1 / n2,n3"}) {
-      LocalClusterExtension.Said said = ground.moot((line + " --for 2m --json").split(" "));
+      LocalClusterExtension.Said said = ground.moot((line + " --for 10m --json").split(" "));
       assertThat(said.code()).as(said.toString()).isZero();
     }
     try (Clients clients = Clients.start(writeLedger, keys, ports)) {

@@ -37,7 +37,7 @@ class PbftIT {
     moot("up", "-n", "5");
     nodes = ground.cluster().nodes();
     String ledger = "{'name':'ledger','strategy':'pbft'}";
-    HttpAnswer made = send(nodes.get(0), "POST", "/v1/keyspaces?timeout=20000", ledger);
+    HttpAnswer made = send(nodes.get(0), "POST", "/v1/keyspaces?timeout=30000", ledger);
     assertThat(made.status()).as(made.text()).isEqualTo(201);
   }
 
@@ -151,8 +151,9 @@ class PbftIT {
   void eachMemberHasACopyUntilItExpires() {
     ClusterNode node = nodes.get(0);
     String key = LEDGER + "/keys/brief";
-    assertThat(send(node, "PUT", key + "?ttl=2000", "1").status()).isEqualTo(200);
+    assertThat(send(node, "PUT", key + "?ttl=600000", "1").status()).isEqualTo(200);
     Poll.untilAsserted(() -> assertThat(copies(node, key)).containsOnly("1"));
+    assertThat(send(node, "PUT", key + "?ttl=2000", "1").status()).isEqualTo(200);
     Poll.untilAsserted(() -> assertThat(copies(node, key)).containsOnly("null"));
   }
 
@@ -173,7 +174,7 @@ class PbftIT {
     Set<Long> sums = new TreeSet<>(Set.of(1L));
     for (ClusterNode node : nodes) {
       if (node.id().equals(primary)) continue;
-      HttpAnswer answer = send(node, "POST", sum + "?timeout=20000", "");
+      HttpAnswer answer = send(node, "POST", sum + "?timeout=30000", "");
       assertThat(answer.status()).as("%s: %s", node.id(), answer.text()).isEqualTo(200);
       sums.add(answer.json().path("value").asLong());
     }
@@ -182,7 +183,7 @@ class PbftIT {
     kill(nodes);
     moot("up");
     for (ClusterNode node : nodes) {
-      HttpAnswer answer = send(node, "GET", LEDGER + "/keys/sum?timeout=20000", "");
+      HttpAnswer answer = send(node, "GET", LEDGER + "/keys/sum?timeout=30000", "");
       assertThat(answer.json().path("value").asLong()).as(answer.text()).isEqualTo(5);
     }
   }

@@ -61,7 +61,7 @@ public final class Poll {
   }
 
   /** For as long as it lasts: something must hold at every look. */
-  static void during(Duration time, Runnable assertion) {
+  public static void during(Duration time, Runnable assertion) {
     long begun = System.nanoTime();
     while (System.nanoTime() - begun < time.toNanos()) {
       assertion.run();

@@ -23,8 +23,10 @@ class RegionsIT {
   private static final String KEYSPACES = "/v1/keyspaces/";
   private static final Set<String> OVERSEAS = Set.of("node-4", "node-5");
 
+  /** A leader without a majority goes on leading for as long as a test needs it. */
   @RegisterExtension
-  static final LocalClusterExtension ground = LocalClusterExtension.forNodes(NODES);
+  static final LocalClusterExtension ground =
+      LocalClusterExtension.forNodes(NODES, "-Dfolkmoot.raft.check-quorum-window=3m");
 
   @BeforeAll
   static void up() {
@@ -49,7 +51,7 @@ class RegionsIT {
 
   private static void create(String name, String rest) {
     String order = "{'name':'%s'%s}".formatted(name, rest);
-    HttpAnswer made = send(1, "POST", "/v1/keyspaces?timeout=9000", order);
+    HttpAnswer made = send(1, "POST", "/v1/keyspaces?timeout=30000", order);
     assertThat(made.status()).as(made.text()).isEqualTo(201);
   }
 
@@ -148,7 +150,7 @@ class RegionsIT {
 
     int leader = number(send(1, "GET", KEYSPACES + "sides", "").json().at("/groups/0/leader"));
     cutTheOcean();
-    HttpAnswer alone = send(leader, "PUT", key + "?w=local_majority&timeout=1000", "3");
+    HttpAnswer alone = send(leader, "PUT", key + "?w=local_majority", "3");
     assertThat(alone.status()).as("by the leader's side: " + alone.text()).isEqualTo(200);
     assertThat(alone.headers().get("X-Effective-Consistency")).isEqualTo("eventual");
     HttpAnswer more = send(leader, "PUT", key + "?w=3&timeout=1000", "4");

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -162,12 +163,14 @@ class ServicesIT {
   @Test
   void theWriteOfAHolderThatWasPausedPastItsTtlIsRefused() throws Exception {
     moot("put fence 0");
-    Command holder = hold("report", "4s");
+    Command holder = hold("report", "30s");
     long old = tokenOf(holder);
     List<ProcessHandle> children = holder.process().descendants().toList();
     assertThat(writeFenced(old)).isTrue();
     ProcessIdentity paused = ProcessIdentity.of(holder.process().pid()).orElseThrow();
     paused.signal("STOP");
+    // Its TTL ends now, so that it can be long enough for a busy machine.
+    insist("POST", "/v1/locks/report/renew", "{\"fencingToken\":" + old + ",\"ttlMs\":1}");
     assertThat(writeFenced(nextToken("report"))).isTrue();
     assertThat(writeFenced(old)).isFalse();
     paused.signal("CONT");
@@ -177,7 +180,7 @@ class ServicesIT {
 
   @Test
   void aSubscriberResumesAndALockLastsWhenTheLeaderIsKilled() throws IOException {
-    Command holder = hold("lasting", "8s");
+    Command holder = hold("lasting", "30s");
     tokenOf(holder);
     ClusterNode leader = leaderOf("_services");
     List<Integer> ports =
@@ -198,13 +201,12 @@ class ServicesIT {
           .containsExactly(1L, 2L, 3L, 4L);
       assertThat(subscriber.connections()).isGreaterThan(1);
     }
-    Command rival = ground.start(Map.of(), "lock", "lasting", "--wait", "9s", "--", "true");
+    awaitRenewal("lasting");
     moot("restart " + leader.id());
-    assertThat(LocalClusterExtension.await(rival).code()).isEqualTo(4);
+    assertThat(ground.moot("lock", "lasting", "--", "true").code()).isEqualTo(4);
     holder.process().destroy();
     assertThat(LocalClusterExtension.await(holder).err()).doesNotContain("the lock");
-    // The rival keeps its place for two more seconds.
-    moot("lock lasting --wait 10s -- true");
+    moot("lock lasting -- true");
   }
 
   /** The survivor lacks the end of the log, so its indices alone would repeat tokens. */
@@ -226,7 +228,7 @@ class ServicesIT {
                 .contains("mark"));
     payments.during("/charges", () -> kill(warehouse));
     for (int i = 0; i < 100; i++)
-      insist("PUT", "/v1/locks/lost-" + i, "{\"owner\":\"test\",\"ttlMs\":60000}");
+      insist("PUT", "/v1/locks/lost-" + i, "{\"owner\":\"test\",\"ttlMs\":600000}");
     long highest = nextToken("recovered");
     List<ClusterNode> lost = running();
     lost.forEach(ServicesIT::kill);
@@ -340,6 +342,16 @@ class ServicesIT {
   private static long tokenOf(Command holder) throws IOException {
     Poll.until("a token", () -> Files.size(holder.out()) > 0);
     return Long.parseLong(Files.readString(holder.out()).strip());
+  }
+
+  private static void awaitRenewal(String lock) {
+    AtomicLong before = new AtomicLong(Long.MAX_VALUE);
+    Poll.until(
+        "a renewal",
+        () -> {
+          long now = insist("GET", "/v1/locks/" + lock, "").get("remainingMs").asLong();
+          return now - 1000 > before.getAndSet(now);
+        });
   }
 
   private static long nextToken(String lock) {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class LeaseTest {
   private static final ActorSystem system =
-      Fixture.application("unused", "folkmoot.pekko.lease.lease-operation-timeout = 60s");
+      Fixture.application("unused", "folkmoot.pekko.lease.lease-operation-timeout = 3m");
 
   @AfterAll
   static void stop() {
@@ -54,26 +54,37 @@ class LeaseTest {
     assertThat(List.of(ann.checkLease(), bob.checkLease())).containsExactly(false, true);
   }
 
+  /** A sixth of the TTL is left for the callback, so a slower machine needs a longer TTL. */
   @Test
   void aHolderThatIsCutOffHearsOfTheLossBeforeTheNextGrant() throws IOException {
+    within(lease(system, "makes the services", "bob").acquire());
+    for (long ttlSeconds = 3; !hearsOfTheLossInTime(ttlSeconds); ttlSeconds *= 2)
+      assertThat(2 * ttlSeconds).as("the next TTL").isLessThan(Fixture.PATIENCE.toSeconds());
+  }
+
+  private static boolean hearsOfTheLossInTime(long ttlSeconds) throws IOException {
     Link link = new Link(Fixture.NODE.httpPort());
     ActorSystem cutOff =
         Fixture.application(
             "unused",
-            "folkmoot.pekko { urls = [\"http://127.0.0.1:"
-                + link.port()
-                + "\"], lease.heartbeat-timeout = 6s }");
+            """
+            folkmoot.pekko.urls = ["http://127.0.0.1:%d"]
+            folkmoot.pekko.lease { heartbeat-timeout = %2$ds, lease-operation-timeout = %2$ds }
+            """
+                .formatted(link.port(), ttlSeconds));
     try {
-      within(lease(system, "makes the services", "bob").acquire());
-      Lease ann = lease(cutOff, "cut", "ann");
+      String name = "cut " + ttlSeconds;
+      Lease ann = lease(cutOff, name, "ann");
       CompletableFuture<Optional<Throwable>> lost = new CompletableFuture<>();
-      assertThat(within(ann.acquire(lost::complete))).isTrue();
+      if (!within(ann.acquire(lost::complete).exceptionally(late -> false))) return false;
       link.cut();
-      var next = Fixture.NODE.client().lock("cut", "bob", Fixture.PATIENCE, Fixture.PATIENCE);
+      var next = Fixture.NODE.client().lock(name, "bob", Fixture.PATIENCE, Fixture.PATIENCE);
       assertThat(within(next)).isPresent();
-      assertThat(lost).isCompleted();
+      boolean hasHeard = lost.isDone();
       assertThat(ann.checkLease()).isFalse();
+      assertThat(within(lost)).containsInstanceOf(LeaseException.class);
       assertThat(failure(ann.acquire())).isInstanceOf(LeaseException.class);
+      return hasHeard;
     } finally {
       link.cut();
       Fixture.stop(cutOff);

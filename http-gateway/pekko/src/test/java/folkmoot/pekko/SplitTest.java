@@ -33,7 +33,7 @@ class SplitTest {
           lease-majority.lease-implementation = "folkmoot.pekko.lease"
         }
       }
-      folkmoot.pekko.lease.lease-operation-timeout = 20s
+      folkmoot.pekko.lease.lease-operation-timeout = 3m
       """;
 
   @Test

@@ -1,6 +1,7 @@
 package folkmoot.gateway.http;
 
 import static folkmoot.gateway.TestSettings.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -37,13 +38,16 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -86,6 +90,8 @@ final class GatewayServerFixture implements AutoCloseable {
   /** The actors that the routes ask directly. */
   final List<ActorRef<?>> askedParts = new ArrayList<>();
 
+  private volatile LongSupplier clock = System::nanoTime;
+
   private final HttpClient client =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -109,7 +115,7 @@ final class GatewayServerFixture implements AutoCloseable {
             Gateway.create(
                 settings,
                 new Gateway.Dependencies(engine::tell, forwarder),
-                System::nanoTime,
+                () -> clock.getAsLong(),
                 new AtomicLong()::incrementAndGet,
                 meters));
     Optional<ActorRef<FaultRequest>> faults =
@@ -138,6 +144,32 @@ final class GatewayServerFixture implements AutoCloseable {
                     meters))
             .toCompletableFuture()
             .join();
+  }
+
+  /** No request times out until {@link #passAllDeadlines}. */
+  void stopTheClock() {
+    long now = clock.getAsLong();
+    clock = () -> now;
+  }
+
+  void passAllDeadlines() {
+    long later = clock.getAsLong() + Duration.ofMinutes(1).toNanos();
+    clock = () -> later;
+  }
+
+  /** Waits until so many operations wait for their answers. */
+  void awaitInFlight(int count) {
+    kit.createTestProbe()
+        .awaitAssert(
+            () ->
+                assertThat(get("/metrics").body().lines())
+                    .contains("folkmoot_gateway_in_flight " + count + ".0"));
+  }
+
+  /** Sends a write that the engine never answers, and returns its status. */
+  CompletableFuture<Integer> putUnanswered(String body) {
+    return CompletableFuture.supplyAsync(
+        () -> put("/key/!silence", body).statusCode(), task -> new Thread(task).start());
   }
 
   private static Served leader(String node) {

@@ -1,11 +1,13 @@
 package folkmoot.gateway.http;
 
+import static folkmoot.gateway.TestSettings.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -18,29 +20,33 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Bytes that no client library sends: each gets a 4xx or is cut off, and the node lives on. */
-@Tag("timed")
+@Tag("slow")
 @Tag("long")
 class HostileTest {
   private static GatewayServerFixture door;
+
+  /** It waits only briefly for the rest of a request. */
+  private static GatewayServerFixture impatient;
 
   @BeforeAll
   static void open() {
     door =
         new GatewayServerFixture(
-            "max-timeout = 500 ms, default-timeout = 400 ms, leader-wait = 100 ms",
-            "server.idle-timeout = 1500 ms",
-            "server.body-timeout = 700 ms",
+            "server { body-timeout = 3 minutes, idle-timeout = 1 h }",
             "server.max-discarded-bytes = 2 MiB",
             "server.max-connections = 20");
+    impatient = new GatewayServerFixture("server { body-timeout = 700 ms, idle-timeout = 1 h }");
   }
 
   @AfterAll
   static void close() {
     door.close();
+    impatient.close();
   }
 
   @AfterEach
   void theNodeLivesOn() {
+    assertThat(impatient.get("/health/live").statusCode()).isEqualTo(200);
     assertThat(door.get("/health/live").statusCode()).isEqualTo(200);
   }
 
@@ -62,7 +68,7 @@ class HostileTest {
         "GET /key/% HTTP/1.1\\r\\nHost: x\\r\\n\\r\\n             | 400 | bad_percent_escape",
         "GET /key/a?w=%q HTTP/1.1\\r\\nHost: x\\r\\n\\r\\n        | 400 | bad_percent_escape",
         "GET /key/a b HTTP/1.1\\r\\nHost: x\\r\\n\\r\\n           | 505 | http_version_not_supported",
-        "FROB /key/a HTTP/1.1\\r\\nHost: x\\r\\n\\r\\n            | 405 | method_not_allowed",
+        "FROB /key/a HTTP/1.1\\r\\nHost: x\\r\\nConnection: close\\r\\n\\r\\n | 405 | method_not_allowed",
         "GET /key/a HTTP/1.1\\r\\n\\r\\n                          | 400 | bad_request",
         "GET /key/a HTTP/9.9\\r\\nHost: x\\r\\n\\r\\n             | 505 | http_version_not_supported",
         "GET /key/a HTTP/1.1\\r\\nHost: x\\r\\nBad Header\\r\\n\\r\\n | 400 | bad_request",
@@ -101,12 +107,12 @@ class HostileTest {
 
   @Test
   void halfAHeadThenSilenceIsA400() {
-    isOurs(door.raw("GET /key/a HTTP/1.1\r\nHost: x\r\nX-Half"), 400, "bad_request");
+    isOurs(impatient.raw("GET /key/a HTTP/1.1\r\nHost: x\r\nX-Half"), 400, "bad_request");
   }
 
   @Test
   void aHeadInDribletsIsCutOffInTime() throws IOException {
-    try (Socket socket = door.open()) {
+    try (Socket socket = impatient.open()) {
       OutputStream out = socket.getOutputStream();
       out.write("GET /key/a HTTP/1.1\r\nHost: x\r\nX-Long: ".getBytes(StandardCharsets.US_ASCII));
       sendUntilAnswered(socket, "y");
@@ -117,7 +123,7 @@ class HostileTest {
   /** On a connection that has served a request, too. */
   @Test
   void aLaterHeadInDribletsIsCutOffInTime() throws IOException {
-    try (Socket socket = door.open()) {
+    try (Socket socket = impatient.open()) {
       OutputStream out = socket.getOutputStream();
       out.write("GET /health/live HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
       while (socket.getInputStream().read() != '}') continue;
@@ -130,12 +136,12 @@ class HostileTest {
   @Test
   void halfABodyThenSilenceIsA408() {
     String request = "PUT /key/a HTTP/1.1\r\nHost: x\r\nContent-Length: 100\r\n\r\n{\"a\":";
-    isOurs(door.raw(request), 408, "request_timeout");
+    isOurs(impatient.raw(request), 408, "request_timeout");
   }
 
   @Test
   void aBodyInDribletsIsCutOffInTime() throws IOException {
-    try (Socket socket = door.open()) {
+    try (Socket socket = impatient.open()) {
       String head = "PUT /key/a HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n";
       socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
       sendUntilAnswered(socket, "1\r\n1\r\n");
@@ -144,8 +150,9 @@ class HostileTest {
   }
 
   private static void sendUntilAnswered(Socket socket, String piece) throws IOException {
-    long end = System.nanoTime() + 5_000_000_000L;
-    while (System.nanoTime() < end && socket.getInputStream().available() == 0) {
+    long begun = System.nanoTime();
+    while (socket.getInputStream().available() == 0) {
+      assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(PATIENCE);
       socket.getOutputStream().write(piece.getBytes(StandardCharsets.US_ASCII));
       LockSupport.parkNanos(50_000_000);
     }

@@ -1,11 +1,10 @@
 package folkmoot.gateway.http;
 
-import static folkmoot.gateway.TestSettings.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpResponse;
-import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +34,7 @@ class MetricsTest {
   @Test
   void requestsAreCountedByRouteMethodAndStatus() {
     try (GatewayServerFixture door = new GatewayServerFixture("leader-wait = 50 ms")) {
+      long begun = System.nanoTime();
       for (int i = 0; i < 3; i++) door.put("/key/a" + i, "1");
       door.get("/key/nowhere");
       door.send("HEAD", "/key/a1", "");
@@ -54,7 +54,7 @@ class MetricsTest {
       String puts = "{method=\"PUT\",route=\"/key/{key}\"}";
       assertThat(sample(door, "folkmoot_http_request_latency_seconds_count" + puts)).contains(4.0);
       assertThat(sample(door, "folkmoot_http_request_latency_seconds_sum" + puts).orElseThrow())
-          .isBetween(0.02, 30.0);
+          .isBetween(0.02, (System.nanoTime() - begun) / 1e9);
     }
   }
 
@@ -90,25 +90,17 @@ class MetricsTest {
 
   @Test
   void whatIsUnderWayShowsAndGoesAway() {
-    try (GatewayServerFixture door =
-        new GatewayServerFixture("default-timeout = 3 s", "max-in-flight = 1")) {
-      Thread waiting = new Thread(() -> door.put("/key/!silence", "1"));
-      waiting.start();
-      awaitInFlight(door, 1.0);
+    try (GatewayServerFixture door = new GatewayServerFixture("max-in-flight = 1")) {
+      door.stopTheClock();
+      CompletableFuture<Integer> waiting = door.putUnanswered("1");
+      door.awaitInFlight(1);
       assertThat(door.put("/key/a", "1").statusCode()).isEqualTo(429);
       assertThat(sample(door, "folkmoot_gateway_door_refusals_total{limit=\"requests_in_flight\"}"))
           .contains(1.0);
-      awaitInFlight(door, 0.0);
+      door.passAllDeadlines();
+      assertThat(waiting.join()).isEqualTo(504);
+      door.awaitInFlight(0);
     }
-  }
-
-  private static void awaitInFlight(GatewayServerFixture server, double expected) {
-    Instant deadline = Instant.now().plus(PATIENCE);
-    Optional<Double> seen = sample(server, "folkmoot_gateway_in_flight");
-    while (!seen.equals(Optional.of(expected)) && Instant.now().isBefore(deadline)) {
-      seen = sample(server, "folkmoot_gateway_in_flight");
-    }
-    assertThat(seen).contains(expected);
   }
 
   private static Optional<Double> requests(

@@ -1,5 +1,6 @@
 package folkmoot.gateway.http;
 
+import static folkmoot.gateway.TestSettings.PATIENCE;
 import static folkmoot.gateway.http.GatewayServerFixture.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -19,7 +20,6 @@ import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -187,18 +187,27 @@ class NodeTest {
   }
 
   @Test
-  void aDrainSaysNotReadyAnswersWhatIsUnderWayAndFreesThePort() throws IOException {
-    try (GatewayServerFixture door = new GatewayServerFixture("server.drain-notice = 1 s");
-        Socket slow = door.open()) {
-      String request =
-          "PUT /key/!silence?timeout=2500 HTTP/1.1\r\nHost: x\r\nContent-Length: 1\r\n\r\n1";
-      slow.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+  void aDrainSaysNotReadyFirst() {
+    try (GatewayServerFixture door = new GatewayServerFixture("server.drain-notice = 1 minute")) {
       assertThat(door.get("/health/ready").statusCode()).isEqualTo(200);
-      CompletableFuture<Done> drained =
-          door.server.drain(Duration.ofSeconds(8)).toCompletableFuture();
+      door.server.drain(PATIENCE);
       HttpResponse<String> ready = door.get("/health/ready");
       assertThat(ready.statusCode()).isEqualTo(503);
       assertThat(json(ready).get("reason").asText()).contains("shutting down");
+    }
+  }
+
+  @Test
+  void aDrainAnswersWhatIsUnderWayAndFreesThePort() throws IOException {
+    try (GatewayServerFixture door = new GatewayServerFixture();
+        Socket slow = door.open()) {
+      door.stopTheClock();
+      String request = "PUT /key/!silence HTTP/1.1\r\nHost: x\r\nContent-Length: 1\r\n\r\n1";
+      slow.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+      door.awaitInFlight(1);
+      CompletableFuture<Done> drained = door.server.drain(PATIENCE).toCompletableFuture();
+      door.kit.createTestProbe().awaitAssert(() -> assertThatThrownBy(() -> door.open().close()));
+      door.passAllDeadlines();
       assertThat(GatewayServerFixture.readAll(slow))
           .startsWith("HTTP/1.1 504")
           .contains("\"unknown\"");

@@ -1,18 +1,17 @@
 package folkmoot.gateway.http;
 
-import static folkmoot.gateway.TestSettings.PATIENCE;
 import static folkmoot.gateway.http.GatewayServerFixture.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Past a limit the door says so at once, names it, and lets in again as soon as there is room. */
-@Tag("timed")
+@Tag("slow")
 @Tag("long")
 class OverloadTest {
   private static void refused(HttpResponse<String> response, String limit) {
@@ -27,15 +26,14 @@ class OverloadTest {
   void aClientThatUpdatesOneKeyAllTheTimeDoesNotStarveAThousandOthers() {
     try (GatewayServerFixture door =
         new GatewayServerFixture("client-rate = 5", "client-burst = 10")) {
-      int hotRefused = 0;
+      long begun = System.nanoTime();
+      int hotServed = 0;
       int othersServed = 0;
       for (int other = 0; other < 1000; other++) {
         if (other % 10 == 0) {
           HttpResponse<String> hot = door.put("/key/hot", "1", "X-Client-Id", "greedy");
-          if (hot.statusCode() != 200) {
-            refused(hot, "client_rate");
-            hotRefused++;
-          }
+          if (hot.statusCode() == 200) hotServed++;
+          else refused(hot, "client_rate");
         }
         HttpResponse<String> put =
             door.put("/key/other-" + other, "1", "X-Client-Id", "client-" + other);
@@ -43,9 +41,9 @@ class OverloadTest {
       }
       assertThat(othersServed).isEqualTo(1000);
       for (int i = 0; i < 100; i++) {
-        if (door.put("/key/hot", "1", "X-Client-Id", "greedy").statusCode() == 429) hotRefused++;
+        if (door.put("/key/hot", "1", "X-Client-Id", "greedy").statusCode() == 200) hotServed++;
       }
-      assertThat(hotRefused).isGreaterThan(50);
+      assertThat(hotServed).isBetween(10, 10 + (int) (5 * secondsSince(begun)));
       assertThat(door.get("/status").statusCode()).as("operators are not counted").isEqualTo(200);
     }
   }
@@ -54,14 +52,18 @@ class OverloadTest {
   void withoutANameAClientIsItsAddress() {
     try (GatewayServerFixture door =
         new GatewayServerFixture("client-rate = 1", "client-burst = 1")) {
+      // This loads the classes, which may take the second in which a client is refused.
+      door.put("/key/a", "1", "X-Client-Id", "first");
+      long begun = System.nanoTime();
       assertThat(door.put("/key/a", "1").statusCode()).isEqualTo(200);
-      refused(door.put("/key/a", "1"), "client_rate");
-      refused(door.put("/key/a", "1", "X-Client-Id", ""), "client_rate");
-      refused(door.put("/key/a", "1", "Remote-Address", "192.0.2.1"), "client_rate");
+      refusedAtFirst(door.put("/key/a", "1"), begun);
+      refusedAtFirst(door.put("/key/a", "1", "X-Client-Id", ""), begun);
+      refusedAtFirst(door.put("/key/a", "1", "Remote-Address", "192.0.2.1"), begun);
       assertThat(door.put("/key/a", "1", "X-Client-Id", "me").statusCode()).isEqualTo(200);
       String name = "x".repeat(128);
+      begun = System.nanoTime();
       assertThat(door.put("/key/a", "1", "X-Client-Id", name + "a").statusCode()).isEqualTo(200);
-      refused(door.put("/key/a", "1", "X-Client-Id", name + "b"), "client_rate");
+      refusedAtFirst(door.put("/key/a", "1", "X-Client-Id", name + "b"), begun);
     }
   }
 
@@ -69,15 +71,13 @@ class OverloadTest {
   @Test
   void asManyRequestsAsMayWaitAreHeldAndNoMore() {
     try (GatewayServerFixture door = new GatewayServerFixture("max-in-flight = 8")) {
-      List<CompletableFuture<Integer>> answers =
-          IntStream.range(0, 60)
-              .mapToObj(
-                  i ->
-                      CompletableFuture.supplyAsync(
-                          () -> door.put("/key/!silence?timeout=1500", "1").statusCode()))
-              .toList();
-      List<Integer> statuses = answers.stream().map(CompletableFuture::join).toList();
-      assertThat(statuses).containsOnly(429, 504);
+      door.stopTheClock();
+      List<CompletableFuture<Integer>> held =
+          Stream.generate(() -> door.putUnanswered("1")).limit(8).toList();
+      door.awaitInFlight(8);
+      refused(door.put("/key/a", "1"), "requests_in_flight");
+      door.passAllDeadlines();
+      assertThat(held.stream().map(CompletableFuture::join)).containsOnly(504);
       assertThat(door.put("/key/a", "1").statusCode()).isEqualTo(200);
     }
   }
@@ -86,23 +86,24 @@ class OverloadTest {
   void bodiesAreHeldUpToALimit() {
     String large = "\"" + "x".repeat(700_000) + "\"";
     try (GatewayServerFixture door = new GatewayServerFixture("max-held-bytes = 1 MiB")) {
-      CompletableFuture<Integer> held = hold(door, large);
-      HttpResponse<String> second = door.put("/key/a", large);
-      long deadline = System.nanoTime() + PATIENCE.toNanos();
-      while (second.statusCode() == 200 && System.nanoTime() - deadline < 0) {
-        // It may be the one that found the other in its way.
-        if (held.isDone()) held = hold(door, large);
-        second = door.put("/key/a", large);
-      }
-      refused(second, "held_bytes");
+      door.stopTheClock();
+      CompletableFuture<Integer> held = door.putUnanswered(large);
+      door.awaitInFlight(1);
+      refused(door.put("/key/a", large), "held_bytes");
       assertThat(door.put("/key/a", "1").statusCode()).as("small ones fit").isEqualTo(200);
+      door.passAllDeadlines();
       assertThat(held.join()).isEqualTo(504);
       assertThat(door.put("/key/a", large).statusCode()).isEqualTo(200);
     }
   }
 
-  private static CompletableFuture<Integer> hold(GatewayServerFixture server, String body) {
-    return CompletableFuture.supplyAsync(
-        () -> server.put("/key/!silence?timeout=1500", body).statusCode());
+  /** The client has had its only token since {@code begun}, and gets the next after a second. */
+  private static void refusedAtFirst(HttpResponse<String> response, long begun) {
+    if (response.statusCode() == 200) assertThat(secondsSince(begun)).isGreaterThanOrEqualTo(1);
+    else refused(response, "client_rate");
+  }
+
+  private static double secondsSince(long begun) {
+    return (System.nanoTime() - begun) / 1e9;
   }
 }

@@ -10,7 +10,6 @@ import java.io.InputStream;
 import java.net.Socket;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -275,7 +274,7 @@ class WatchTest {
     try (GatewayServerFixture leaving = new GatewayServerFixture();
         Socket client = watch(leaving, "")) {
       readThrough(client.getInputStream(), "default-1009-0\"}");
-      leaving.server.drain(Duration.ofSeconds(8)).toCompletableFuture().join();
+      leaving.server.drain(PATIENCE).toCompletableFuture().join();
       // Behind the last chunk, which says that it is the last, the connection may just be cut.
       String rest = readThrough(client.getInputStream(), "\r\n0\r\n\r\n");
       assertThat(rest).contains("{\"reason\":\"stopping\",\"id\":\"835fda28:default-1009-0\"}");

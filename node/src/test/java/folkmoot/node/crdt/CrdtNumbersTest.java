@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -32,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Prints figures, and asserts none of them: {@code -Dfolkmoot.crdt.rounds=10} for more of them. */
-@Tag("timed")
+@Tag("slow")
 @Tag("long")
 class CrdtNumbersTest {
   private static final int ROUNDS = Integer.getInteger("folkmoot.crdt.rounds", 1);
@@ -100,7 +99,7 @@ class CrdtNumbersTest {
             1,
             Peers.GROUP,
             merge("c" + next.getAndIncrement() * 7919 % 1000),
-            Duration.ofSeconds(20),
+            PATIENCE,
             replyTo));
   }
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Prints figures, and asserts none of them: {@code -Dfolkmoot.crdt.rounds=10} for more of them. */
-@Tag("timed")
+@Tag("slow")
 @Tag("long")
 class CrdtWatchNumbersTest {
   private static final int ROUNDS = Integer.getInteger("folkmoot.crdt.rounds", 1);

@@ -3,6 +3,7 @@ package folkmoot.node.raft;
 import static folkmoot.node.Await.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.node.Await;
 import folkmoot.node.journal.DiskFile;
 import folkmoot.node.journal.FileDisk;
 import folkmoot.node.journal.ForwardingDisk;
@@ -34,6 +35,7 @@ import java.util.Random;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -43,27 +45,17 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three replicas with real journals, in real time and real threads, on disks whose sync hangs. */
-@Tag("timed")
+@Tag("slow")
 @Tag("long")
 class HangingDiskTest {
 
-  /**
-   * Wide, since the machine may be busy: what is shown here is who waits for whom, not how long.
-   */
-  private static final RaftSettings.Timing TIMING =
-      new RaftSettings.Timing(
-          Duration.ofMillis(50),
-          Duration.ofMillis(500),
-          Duration.ofMillis(1000),
-          Duration.ofMillis(2000),
-          Duration.ofMillis(1000),
-          Duration.ofMillis(2));
+  private static final Duration SOON = Duration.ofMillis(500);
+  private static final Duration NEVER = Duration.ofHours(1);
 
   @TempDir Path folder;
   private final ActorTestKit kit = ActorTestKit.create();
@@ -75,7 +67,7 @@ class HangingDiskTest {
     private final HangingDisk disk;
     private ActorRef<RaftReplica.Command> replica;
     private volatile ReplicaView view;
-    private volatile int changes;
+    private final AtomicInteger answers = new AtomicInteger();
 
     Node(Voter voter, HangingDisk disk) {
       this.voter = voter;
@@ -137,15 +129,15 @@ class HangingDiskTest {
     }
   }
 
-  @BeforeEach
-  void start() throws IOException {
+  /** Starts all nodes: the first with one timeout for elections, the others with another. */
+  private void start(Duration first, Duration others, Duration slowDisk) throws IOException {
     for (int number = 1; number <= 3; number++) {
       nodes.add(
           new Node(
               new Voter("node-" + number, "disk-" + number),
               new HangingDisk(FileDisk.open(folder.resolve("node-" + number)))));
     }
-    nodes.forEach(this::start);
+    for (Node node : nodes) start(node, node == nodes.get(0) ? first : others, slowDisk);
   }
 
   @AfterEach
@@ -155,7 +147,15 @@ class HangingDiskTest {
     for (Node node : nodes) node.disk.folder.close();
   }
 
-  private void start(Node node) {
+  private void start(Node node, Duration election, Duration slowDisk) {
+    RaftSettings.Timing timing =
+        new RaftSettings.Timing(
+            Duration.ofMillis(50),
+            election,
+            election.multipliedBy(2),
+            NEVER.multipliedBy(2),
+            slowDisk,
+            Duration.ofMillis(2));
     SortedSet<Voter> voters = new TreeSet<>();
     nodes.forEach(each -> voters.add(each.voter));
     RaftReplica.Dependencies dependencies =
@@ -191,7 +191,7 @@ class HangingDiskTest {
                     node.voter,
                     1,
                     Configuration.of(voters),
-                    TIMING,
+                    timing,
                     new RaftSettings.Limits(
                         1 << 16, 64, 1 << 20, 1 << 20, 1000, 1 << 20, 1 << 20, 1000),
                     RaftSettings.Memory.DEFAULT),
@@ -205,6 +205,10 @@ class HangingDiskTest {
     return Behaviors.receiveMessage(
         command -> {
           if (command instanceof Transport.Send send) {
+            if (send.message() instanceof RaftMessage.AppendEntriesReply reply)
+              nodes.stream()
+                  .filter(node -> node.voter.equals(reply.from()))
+                  .forEach(node -> node.answers.incrementAndGet());
             nodes.stream()
                 .filter(node -> node.voter.nodeId().equals(send.toNode()) && node.replica != null)
                 .forEach(
@@ -220,7 +224,6 @@ class HangingDiskTest {
         notice -> {
           if (notice instanceof RaftReplica.RoleChanged changed) {
             node.view = changed.view();
-            node.changes++;
           }
           return Behaviors.same();
         });
@@ -236,6 +239,17 @@ class HangingDiskTest {
         });
   }
 
+  /** A disk that is only slow may cost the leadership, too. */
+  private Node awaitLeaderThatWrites(Predicate<Node> which) {
+    return kit.createTestProbe()
+        .awaitAssert(
+            () -> {
+              Node leader = awaitLeader(which);
+              assertThat(put(leader, "0")).isInstanceOf(ClientReply.Written.class);
+              return leader;
+            });
+  }
+
   private ClientReply put(Node node, String value) {
     TestProbe<ClientReply> client = kit.createTestProbe();
     Operation put = new Operation.Put("key", value.getBytes(), new WriteConcern.Majority());
@@ -246,40 +260,38 @@ class HangingDiskTest {
   }
 
   @Test
-  void aFollowersDiskHoldsUpNeitherHeartbeatsNorWrites() {
+  void aFollowersDiskHoldsUpNeitherHeartbeatsNorWrites() throws IOException {
+    start(SOON, NEVER, NEVER.multipliedBy(2));
     Node leader = awaitLeader(node -> true);
     Node follower = nodes.stream().filter(node -> node != leader).findFirst().orElseThrow();
     assertThat(put(leader, "0")).isInstanceOf(ClientReply.Written.class);
     long term = leader.view.term();
     follower.disk.hang();
-    long until = System.nanoTime() + Duration.ofSeconds(4).toNanos();
-    for (int i = 1; System.nanoTime() < until; i++) {
+    for (int i = 1; i <= 20; i++) {
       assertThat(put(leader, String.valueOf(i))).isInstanceOf(ClientReply.Written.class);
+      int answers = follower.answers.get();
+      Await.until("an answer to a heartbeat", () -> follower.answers.get() > answers);
     }
     assertThat(leader.leads()).isTrue();
     assertThat(nodes).allMatch(node -> node.view.term() == term);
   }
 
   @Test
-  void aLeaderWhoseSyncHangsIsReplacedAndFollowsWhenItIsDone() {
-    Node leader = awaitLeader(node -> true);
-    assertThat(put(leader, "0")).isInstanceOf(ClientReply.Written.class);
+  void aLeaderWhoseSyncHangsIsReplacedAndFollowsWhenItIsDone() throws IOException {
+    start(SOON, SOON, SOON.multipliedBy(2));
+    Node leader = awaitLeaderThatWrites(node -> true);
     leader.disk.hang();
     TestProbe<ClientReply> client = kit.createTestProbe();
     Operation put = new Operation.Put("key", "1".getBytes(), new WriteConcern.Majority());
     leader.replica.tell(
         new RaftReplica.Client(
             new ClientRequest("test", 2, "default", put, PATIENCE, client.ref())));
-    Node next = awaitLeader(node -> node != leader);
-    assertThat(put(next, "2")).isInstanceOf(ClientReply.Written.class);
+    awaitLeaderThatWrites(node -> node != leader);
     assertThat(leader.leads()).isFalse();
 
     leader.disk.goOn();
-    TestProbe<Object> waiting = kit.createTestProbe();
-    waiting.awaitAssert(
-        () -> {
-          assertThat(leader.view.leaderId()).contains(next.voter.nodeId());
-          return null;
-        });
+    Await.until(
+        "it follows",
+        () -> leader.view.leaderId().filter(id -> !id.equals(leader.voter.nodeId())).isPresent());
   }
 }

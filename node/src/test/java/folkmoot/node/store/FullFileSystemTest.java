@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * lost, and all goes on when there is room. In a process of its own, in a namespace in which a file
  * system of 64 MiB is mounted; where that is not allowed, the test is left out.
  */
-@Tag("timed")
+@Tag("slow")
 @Tag("long")
 class FullFileSystemTest {
   @TempDir private Path folder;

@@ -2,9 +2,8 @@ package folkmoot.node.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.node.Await;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.junit.jupiter.api.AfterAll;
@@ -24,15 +23,15 @@ class FineAlarmTest {
   /** The scheduler of the actor system is never this early: it waits for a tick of 10 ms. */
   @Test
   void it_is_never_early_and_not_always_late() {
-    List<Double> took = new ArrayList<>();
-    for (int round = 0; round < 50; round++) {
-      long from = System.nanoTime();
-      alarm.tell(probe.ref(), round, Duration.ofMillis(5));
-      probe.expectMessage(round);
-      took.add((System.nanoTime() - from) / 1e6);
-    }
-    assertThat(took).allMatch(millis -> millis >= 5);
-    assertThat(took).anyMatch(millis -> millis < 8);
+    for (int round = 0; round < 50; round++) assertThat(millisForFive()).isGreaterThanOrEqualTo(5);
+    Await.until("an alarm within 8 ms", () -> millisForFive() < 8);
+  }
+
+  private double millisForFive() {
+    long from = System.nanoTime();
+    alarm.tell(probe.ref(), 0, Duration.ofMillis(5));
+    probe.expectMessage(0);
+    return (System.nanoTime() - from) / 1e6;
   }
 
   @Test

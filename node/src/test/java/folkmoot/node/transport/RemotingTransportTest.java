@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Real actor systems, real Artery over TCP on loopback, no cluster joined. */
-@Tag("timed")
+@Tag("slow")
 @Tag("long")
 class RemotingTransportTest {
   private static final Duration ADVERTISEMENTS = Duration.ofMillis(100);

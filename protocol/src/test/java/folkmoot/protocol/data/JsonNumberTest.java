@@ -2,11 +2,13 @@ package folkmoot.protocol.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.SplittableRandom;
-import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -82,18 +84,20 @@ class JsonNumberTest {
 
   /** A general decimal would be spread out: these are short texts that stand for long ones. */
   @Test
+  @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void aHugeExponentCostsNothing() {
-    Assertions.assertTimeoutPreemptively(
-        Duration.ofSeconds(5),
-        () -> {
-          JsonNumber huge = JsonNumber.of("1e999999999");
-          assertThat(huge).isGreaterThan(JsonNumber.of("9e999999998"));
-          assertThat(huge.toLong()).isEmpty();
-          assertThat(JsonNumber.of("-1e999999999")).isLessThan(JsonNumber.of("1e-999999999"));
-          assertThat(JsonNumber.of("1e" + "9".repeat(100_000))).isGreaterThan(huge);
-          String digits = "7".repeat(1_000_000);
-          assertThat(JsonNumber.of(digits)).isLessThan(JsonNumber.of(digits + "0"));
-        });
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    long before = threads.getCurrentThreadCpuTime();
+    JsonNumber huge = JsonNumber.of("1e999999999");
+    assertThat(huge).isGreaterThan(JsonNumber.of("9e999999998"));
+    assertThat(huge.toLong()).isEmpty();
+    assertThat(JsonNumber.of("-1e999999999")).isLessThan(JsonNumber.of("1e-999999999"));
+    assertThat(JsonNumber.of("1e" + "9".repeat(100_000))).isGreaterThan(huge);
+    String digits = "7".repeat(1_000_000);
+    assertThat(JsonNumber.of(digits)).isLessThan(JsonNumber.of(digits + "0"));
+    assertThat(Duration.ofNanos(threads.getCurrentThreadCpuTime() - before))
+        .as("CPU time")
+        .isLessThan(Duration.ofSeconds(5));
   }
 
   @ParameterizedTest
