@@ -4,17 +4,20 @@ import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /** Renews a lock, and knows for how long it is still held. */
 public final class Lease {
   private final LockClient client;
   private final long token;
   private final Duration ttl;
+  private final LongSupplier clock;
   private final ScheduledExecutorService renewals = Executors.newSingleThreadScheduledExecutor();
   private volatile long renewedNanos;
   private volatile boolean isRefused;
 
-  Lease(LockClient client, long token, Duration ttl, long renewedNanos) {
+  Lease(LockClient client, long token, Duration ttl, long renewedNanos, LongSupplier clock) {
+    this.clock = clock;
     this.client = client;
     this.token = token;
     this.ttl = ttl;
@@ -23,6 +26,11 @@ public final class Lease {
 
   public long token() {
     return token;
+  }
+
+  /** Returns the time on the clock by which the lock ends. */
+  long nanos() {
+    return clock.getAsLong();
   }
 
   /** Renews on another thread, so that no request delays the end of the command. */
@@ -42,7 +50,7 @@ public final class Lease {
 
   /** Returns the share of the TTL that has passed; at 1 another holder may have the lock. */
   double used() {
-    return isRefused ? 1 : (double) (System.nanoTime() - renewedNanos) / ttl.toNanos();
+    return isRefused ? 1 : (double) (nanos() - renewedNanos) / ttl.toNanos();
   }
 
   /** Gives the lock back, and tells whether it was held until now. Without an answer it expires. */

@@ -84,7 +84,7 @@ public final class LockClient {
   private Lease confirm(long token) {
     return renew(token)
         .filter(renewed -> renewed.answer().ok())
-        .map(renewed -> new Lease(this, token, ttl, renewed.sentNanos()))
+        .map(renewed -> new Lease(this, token, ttl, renewed.sentNanos(), System::nanoTime))
         .orElseThrow(
             () ->
                 Failure.unavailable(

@@ -90,9 +90,9 @@ public final class LockedRun {
   /** Returns when all have ended, so that the next holder meets none of them. */
   private void stop(ProcessTree tree) {
     tree.scan().forEach(ProcessHandle::destroy);
-    long begun = System.nanoTime();
+    long begun = lease.nanos();
     for (List<ProcessHandle> left = tree.scan(); !left.isEmpty(); left = tree.scan()) {
-      if (lease.used() >= KILL_AT || System.nanoTime() - begun >= LONGEST_GRACE.toNanos())
+      if (lease.used() >= KILL_AT || lease.nanos() - begun >= LONGEST_GRACE.toNanos())
         left.forEach(ProcessHandle::destroyForcibly);
       NodeProcess.rest(STOP_POLL);
     }
