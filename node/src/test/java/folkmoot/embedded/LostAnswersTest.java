@@ -2,6 +2,7 @@ package folkmoot.embedded;
 
 import static folkmoot.embedded.Nodes.failure;
 import static folkmoot.embedded.Nodes.within;
+import static folkmoot.node.Await.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.client.EventStream;
@@ -11,11 +12,13 @@ import folkmoot.client.HeldLock;
 import folkmoot.client.KeyspaceClient;
 import folkmoot.client.NewEvent;
 import folkmoot.embedded.LossyProxy.Fate;
+import folkmoot.node.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -50,7 +53,7 @@ class LostAnswersTest {
   @BeforeEach
   void connect() throws IOException {
     proxy = new LossyProxy(node.httpPort());
-    client = FolkmootClient.builder(proxy.url()).timeout(Duration.ofSeconds(20)).build();
+    client = FolkmootClient.builder(proxy.url()).timeout(PATIENCE).build();
   }
 
   @AfterEach
@@ -148,15 +151,23 @@ class LostAnswersTest {
 
   @Test
   void aHolderThatIsCutOffKnowsOfItsLossBeforeTheNextGrant() {
-    within(within(node.client().lock("other", "bob", Nodes.PATIENCE)).orElseThrow().release());
+    within(within(node.client().lock("other", "bob", PATIENCE)).orElseThrow().release());
+    Await.withSomeTtl("the lock is taken although an answer is lost", this::isTakenAndThenCutOff);
+  }
+
+  private boolean isTakenAndThenCutOff(Duration ttl) {
+    String name = "lock-" + ttl.toSeconds();
     loseNextAnswer(() -> {});
-    HeldLock first = within(client.lock("lock", "ann", Duration.ofSeconds(4))).orElseThrow();
+    Optional<HeldLock> held = within(client.lock(name, "ann", ttl));
+    if (held.isEmpty()) return false;
+    HeldLock first = held.get();
     CompletableFuture<Boolean> overlaps =
         node.client()
-            .lock("lock", "bob", Nodes.PATIENCE, Nodes.PATIENCE)
+            .lock(name, "bob", PATIENCE, PATIENCE)
             .thenApply(next -> next.isEmpty() || first.isHeld());
     proxy.requests = () -> Fate.VANISHES;
     within(first.lost());
     assertThat(within(overlaps)).isFalse();
+    return true;
   }
 }

@@ -10,7 +10,6 @@ import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,25 +20,30 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** {@code moot check} finds no violation in a cluster that is killed, paused and cut. */
 @Tag("long")
 class CheckIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(3);
 
   @Test
   void aClusterKeepsItsPromisesWhileItIsKilledPausedAndCut() throws IOException {
-    Path folder = ground.file("honest");
     try {
       assertThat(ground.moot("up", "-n", "3").code()).isZero();
       assertThat(ground.cluster().node("node-1").log()).content().contains("on the event loop");
       assertThat(ground.cluster().node("node-2").log()).content().contains("on a thread pool");
-      Said said = check(ground, folder, "--seconds", "12", "--nemesis", "partition,kill,pause");
-      assertThat(said.code()).as(said.toString()).isZero();
-      JsonNode result = said.json();
-      assertThat(result.get("violations").asInt()).isZero();
-      assertThat(result.get("unknown").asInt()).isZero();
-      assertThat(result.get("operations").asInt()).isGreaterThan(500);
-      assertThat(result.get("overlapped").asInt()).isGreaterThan(50);
-      assertThat(result.get("faultsByKind").size()).as(result.toString()).isEqualTo(3);
+      Path folder;
+      JsonNode result;
+      int seconds = 12;
+      // A slower machine needs longer for the same work. No run may find a violation.
+      do {
+        assertThat(seconds).as("seconds for enough work").isLessThan(100);
+        folder = ground.file("honest-" + seconds);
+        Said said =
+            check(ground, folder, "--seconds", "" + seconds, "--nemesis", "partition,kill,pause");
+        assertThat(said.code()).as(said.toString()).isZero();
+        result = said.json();
+        assertThat(result.get("violations").asInt()).isZero();
+        assertThat(result.get("unknown").asInt()).isZero();
+        seconds *= 2;
+      } while (!isEnoughWork(result));
       allLevelsAreJudged(result);
       assertThat(Files.readString(folder.resolve("check.html")))
           .contains("<canvas")
@@ -53,6 +57,14 @@ class CheckIT {
     }
   }
 
+  private static boolean isEnoughWork(JsonNode result) {
+    return result.get("operations").asInt() > 500
+        && result.get("overlapped").asInt() > 50
+        && result.get("faultsByKind").size() == 3
+        && result.get("levels").findValues("answered").stream()
+            .allMatch(count -> count.asInt() >= 5);
+  }
+
   private static void allLevelsAreJudged(JsonNode result) {
     List<String> levels = new ArrayList<>();
     result
@@ -63,7 +75,7 @@ class CheckIT {
               levels.add(level.getKey());
               assertThat(level.getValue().get("answered").asInt())
                   .as("%s", level)
-                  .isBetween(5, level.getValue().get("asked").asInt());
+                  .isLessThanOrEqualTo(level.getValue().get("asked").asInt());
             });
     assertThat(levels)
         .containsExactly(
@@ -104,9 +116,7 @@ class CheckIT {
             "--fault-duration=60000",
             "--nemesis=pause");
     Poll.until(
-        "a node is paused",
-        PATIENCE,
-        () -> ground.cluster().nodes().stream().anyMatch(CheckIT::isPaused));
+        "a node is paused", () -> ground.cluster().nodes().stream().anyMatch(CheckIT::isPaused));
     ProcessIdentity check = ProcessIdentity.of(command.process().pid()).orElseThrow();
     assertThat(signal(check)).isTrue();
     Said said = LocalClusterExtension.await(command);

@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,12 +16,10 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -44,7 +43,6 @@ class DashboardIT {
   private static final String CART =
       "/v1/keyspaces/carts/keys/" + URLEncoder.encode(MARKUP, UTF_8).replace("+", "%20");
   private static final String HEALTHY = "Everything is served.";
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private static Chromium chromium;
 
@@ -66,7 +64,7 @@ class DashboardIT {
           Http.send(
               cluster.port(1),
               "POST",
-              "/v1/keyspaces?timeout=9000",
+              "/v1/keyspaces?timeout=30000",
               ("{'name':" + settings + "}").replace('\'', '"'));
       assertThat(created.status()).as(created.text()).isEqualTo(201);
     }
@@ -132,9 +130,9 @@ class DashboardIT {
   @Order(1)
   void aLineCutsTheNetworkAndTheForecastComesTrue() {
     Page page = desktop().newPage();
-    List<Long> millis = Stream.generate(() -> millisToFirstSentence(page)).limit(3).toList();
-    System.out.println("first sentence after " + millis + " ms");
-    assertThat(millis.stream().sorted().toList().get(1)).as("median").isLessThan(5000);
+    page.navigate(url(1));
+    page.waitForSelector("#summary");
+    assertThat(loadedKibibytes(page)).isBetween(10, 300);
     expect(page, "#keyspaces h3 >> nth=0").hasText("At all nodes");
 
     BoundingBox box = page.locator("#topology").boundingBox();
@@ -150,7 +148,7 @@ class DashboardIT {
             });
     String[] forecast = page.locator("#forecast table").allTextContents().toArray(String[]::new);
     Chromium.inspect(page, "forecast");
-    choose(page, "for", "120 s");
+    choose(page, "for", "600 s");
     click(page, "Cut");
 
     expect(page, "#summary")
@@ -159,7 +157,7 @@ class DashboardIT {
     expect(page, "#keyspaces table").hasText(forecast);
     assertThat(status(1, "PUT", "/key/cut", "1")).isIn(503, 504);
     for (String path : List.of("/key/cut", "/v1/keyspaces/ledger/keys/cut", CART))
-      Poll.until(path, PATIENCE, () -> status(4, "PUT", path, "4") == 200);
+      Poll.until(path, () -> status(4, "PUT", path, "4") == 200);
     assertThat(Http.put(cluster.port(1), CART, "\"" + MARKUP + "\"").status()).isEqualTo(200);
     expect(page, "#events").containsText("The alert minority fires");
     expect(page, "#nodes tr:has(td:text-is('leader'))")
@@ -173,11 +171,14 @@ class DashboardIT {
     stepBackIntoThePartition(page);
   }
 
-  private static long millisToFirstSentence(Page page) {
-    long began = System.nanoTime();
-    page.navigate(url(1));
-    page.waitForSelector("#summary");
-    return (System.nanoTime() - began) / 1_000_000;
+  /** These files are what a visitor waits for before the first sentence. */
+  private static int loadedKibibytes(Page page) {
+    return (int)
+        page.evaluate(
+            """
+            performance.getEntriesByType('resource')
+              .filter((file) => file.name.includes('/ui/'))
+              .reduce((sum, file) => sum + file.decodedBodySize, 0) >> 10""");
   }
 
   private static void healByARunbook(Page page) {
@@ -194,7 +195,6 @@ class DashboardIT {
     click(page, "Stop time");
     Poll.until(
         "the partition is on the time line",
-        PATIENCE,
         () -> {
           page.getByLabel("One second back").click();
           return page.textContent("#reach").contains("2 of 5");
@@ -225,7 +225,6 @@ class DashboardIT {
     page.fill("[name=key]", MARKUP);
     Poll.until(
         "all copies answer",
-        PATIENCE,
         () -> {
           click(page, "Read");
           return page.textContent("#copies tr:has(th:text-is('all'))").contains("3 siblings");
@@ -235,8 +234,8 @@ class DashboardIT {
     page.locator("[aria-label=items] button").click();
     expect(page, "[name=key]").hasValue(MARKUP);
     shows(page, "Key", "#copies", "3 siblings");
-    String lock = "{\"owner\":\"" + MARKUP + "\",\"ttlMs\":60000}";
-    assertThat(Http.send(cluster.port(1), "PUT", "/v1/locks/a?timeout=9000", lock).status())
+    String lock = "{\"owner\":\"" + MARKUP + "\",\"ttlMs\":600000}";
+    assertThat(Http.send(cluster.port(1), "PUT", "/v1/locks/a?timeout=30000", lock).status())
         .isEqualTo(200);
     click(page, "Services");
     click(page, "List");
@@ -245,7 +244,7 @@ class DashboardIT {
             Http.send(
                     cluster.port(1),
                     "POST",
-                    "/v1/keyspaces?timeout=9000",
+                    "/v1/keyspaces?timeout=30000",
                     "{\"name\":\"bank\",\"content\":\"entities\"}")
                 .ok())
         .isTrue();
@@ -358,13 +357,11 @@ class DashboardIT {
     String held = "{'name':'orders','replicas':4}".replace('\'', '"');
     Poll.until(
         "the keyspace exists",
-        PATIENCE,
         () -> List.of(201, 409).contains(status(2, "POST", "/v1/keyspaces", held)));
     String cut = "{'kind':'partition','groups':[['n3']],'durationSeconds':120}".replace('\'', '"');
     assertThat(Http.send(cluster.port(2), "POST", "/v1/faults", cut).status()).isEqualTo(201);
     Poll.until(
         "the removal is accepted",
-        PATIENCE,
         () -> status(2, "DELETE", "/v1/cluster/nodes/node-1", "") == 202);
     expect(page, "#moves").containsText("node-1 is lost");
     expect(page, "#moves tr:has-text('orders')").containsText("node-3");

@@ -1,5 +1,7 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import folkmoot.deploy.FreePorts;
@@ -31,13 +33,15 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  */
 final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback {
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final long COMMAND_SECONDS = 150;
 
   /**
    * Optimizing takes longer than most nodes live here: of what a start costs, it is 40 %. A class
    * that is about load or memory says {@code -XX:TieredStopAtLevel=4}, which is what is shipped.
    */
   private static final String SHORT_LIVED = "-XX:TieredStopAtLevel=1";
+
+  /** A request that names no timeout gets the longest, since the machine may be busy. */
+  private static final String PATIENT = "-Dfolkmoot.gateway.default-timeout=30s";
 
   /** These commands start processes, which inherit their environment, or load plug-ins. */
   private static final Set<String> NEED_A_PROCESS =
@@ -57,6 +61,17 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
   /** Room for so many nodes, whose JVMs get these options. */
   static LocalClusterExtension forNodes(int nodes, String... nodeOptions) {
     return new LocalClusterExtension(nodes, nodeOptions);
+  }
+
+  /** Room for nodes whose leaders stay, unless they stop or are silent for so many seconds. */
+  static LocalClusterExtension withElectionTimeout(int nodes, int seconds) {
+    return forNodes(
+        nodes,
+        "-Dfolkmoot.raft.election-timeout-min=" + seconds + "s",
+        "-Dfolkmoot.raft.election-timeout-max=" + (seconds + 1) + "s",
+        "-Dfolkmoot.raft.check-quorum-window=" + (seconds + 1) + "s",
+        "-Dfolkmoot.raft.slow-disk-timeout=10m",
+        "-Dfolkmoot.placement.balance-after=off");
   }
 
   @Override
@@ -110,7 +125,7 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
 
   /** Options for the JVM of each node here. */
   List<String> nodeOptions() {
-    List<String> options = new ArrayList<>(List.of(tag(), SHORT_LIVED));
+    List<String> options = new ArrayList<>(List.of(tag(), SHORT_LIVED, PATIENT));
     options.addAll(nodeOptions);
     return options;
   }
@@ -217,7 +232,7 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
 
   static Said await(Command command) {
     try {
-      if (!command.process().waitFor(COMMAND_SECONDS, TimeUnit.SECONDS)) {
+      if (!command.process().waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
         command.process().destroyForcibly();
         throw new AssertionError("moot " + command.words() + " does not end");
       }

@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,7 +12,6 @@ import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,7 +25,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** A PBFT keyspace on real JVMs: four of five nodes are its members, and all of them serve it. */
 @Tag("long")
 class PbftIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final String KEYSPACES = "/v1/keyspaces/";
   private static final String LEDGER = KEYSPACES + "ledger";
 
@@ -38,7 +37,7 @@ class PbftIT {
     moot("up", "-n", "5");
     nodes = ground.cluster().nodes();
     String ledger = "{'name':'ledger','strategy':'pbft'}";
-    HttpAnswer made = send(nodes.get(0), "POST", "/v1/keyspaces?timeout=20000", ledger);
+    HttpAnswer made = send(nodes.get(0), "POST", "/v1/keyspaces?timeout=30000", ledger);
     assertThat(made.status()).as(made.text()).isEqualTo(201);
   }
 
@@ -152,9 +151,10 @@ class PbftIT {
   void eachMemberHasACopyUntilItExpires() {
     ClusterNode node = nodes.get(0);
     String key = LEDGER + "/keys/brief";
+    assertThat(send(node, "PUT", key + "?ttl=600000", "1").status()).isEqualTo(200);
+    Poll.untilAsserted(() -> assertThat(copies(node, key)).containsOnly("1"));
     assertThat(send(node, "PUT", key + "?ttl=2000", "1").status()).isEqualTo(200);
-    Poll.untilAsserted(PATIENCE, () -> assertThat(copies(node, key)).containsOnly("1"));
-    Poll.untilAsserted(PATIENCE, () -> assertThat(copies(node, key)).containsOnly("null"));
+    Poll.untilAsserted(() -> assertThat(copies(node, key)).containsOnly("null"));
   }
 
   private static List<String> copies(ClusterNode node, String key) {
@@ -174,7 +174,7 @@ class PbftIT {
     Set<Long> sums = new TreeSet<>(Set.of(1L));
     for (ClusterNode node : nodes) {
       if (node.id().equals(primary)) continue;
-      HttpAnswer answer = send(node, "POST", sum + "?timeout=20000", "");
+      HttpAnswer answer = send(node, "POST", sum + "?timeout=30000", "");
       assertThat(answer.status()).as("%s: %s", node.id(), answer.text()).isEqualTo(200);
       sums.add(answer.json().path("value").asLong());
     }
@@ -183,7 +183,7 @@ class PbftIT {
     kill(nodes);
     moot("up");
     for (ClusterNode node : nodes) {
-      HttpAnswer answer = send(node, "GET", LEDGER + "/keys/sum?timeout=20000", "");
+      HttpAnswer answer = send(node, "GET", LEDGER + "/keys/sum?timeout=30000", "");
       assertThat(answer.json().path("value").asLong()).as(answer.text()).isEqualTo(5);
     }
   }

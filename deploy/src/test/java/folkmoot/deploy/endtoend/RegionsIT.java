@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.HttpAnswer;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -21,12 +20,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long")
 class RegionsIT {
   private static final int NODES = 5;
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final String KEYSPACES = "/v1/keyspaces/";
   private static final Set<String> OVERSEAS = Set.of("node-4", "node-5");
 
+  /** A leader without a majority goes on leading for as long as a test needs it. */
   @RegisterExtension
-  static final LocalClusterExtension ground = LocalClusterExtension.forNodes(NODES);
+  static final LocalClusterExtension ground =
+      LocalClusterExtension.forNodes(NODES, "-Dfolkmoot.raft.check-quorum-window=3m");
 
   @BeforeAll
   static void up() {
@@ -41,7 +41,7 @@ class RegionsIT {
     }
     for (int number = 1; number <= NODES; number++) {
       int port = ground.port(number);
-      Poll.until("ready at " + port, PATIENCE, () -> Http.ready(port));
+      Poll.until("ready at " + port, () -> Http.ready(port));
     }
   }
 
@@ -51,7 +51,7 @@ class RegionsIT {
 
   private static void create(String name, String rest) {
     String order = "{'name':'%s'%s}".formatted(name, rest);
-    HttpAnswer made = send(1, "POST", "/v1/keyspaces?timeout=9000", order);
+    HttpAnswer made = send(1, "POST", "/v1/keyspaces?timeout=30000", order);
     assertThat(made.status()).as(made.text()).isEqualTo(201);
   }
 
@@ -91,7 +91,6 @@ class RegionsIT {
     cutTheOcean();
     Poll.until(
         "two copies of three are enough",
-        PATIENCE,
         () -> send(1, "PUT", KEYSPACES + "three/keys/k", "2").status() == 200);
   }
 
@@ -99,7 +98,7 @@ class RegionsIT {
   void aReadIsServedInTheRegionThatItPrefersWhateverItsLevel() {
     assertThat(send(1, "PUT", "/key/far", "1").status()).isEqualTo(200);
     // After a partition, a node is passed over until it has said Hello and knows the leader.
-    Poll.untilAsserted(PATIENCE, RegionsIT::allReadsAreServedInTheirRegion);
+    Poll.untilAsserted(RegionsIT::allReadsAreServedInTheirRegion);
   }
 
   private static void allReadsAreServedInTheirRegion() {
@@ -126,7 +125,6 @@ class RegionsIT {
     cutTheOcean();
     Poll.until(
         "a leader on this side",
-        PATIENCE,
         () -> send(1, "GET", "/key/near?consistency=strong", "").status() == 200);
     HttpAnswer cut = send(1, "GET", "/key/near?region=eu-west-1&consistency=strong", "");
     assertThat(cut.status()).as(cut.text()).isEqualTo(200);
@@ -152,7 +150,7 @@ class RegionsIT {
 
     int leader = number(send(1, "GET", KEYSPACES + "sides", "").json().at("/groups/0/leader"));
     cutTheOcean();
-    HttpAnswer alone = send(leader, "PUT", key + "?w=local_majority&timeout=1000", "3");
+    HttpAnswer alone = send(leader, "PUT", key + "?w=local_majority", "3");
     assertThat(alone.status()).as("by the leader's side: " + alone.text()).isEqualTo(200);
     assertThat(alone.headers().get("X-Effective-Consistency")).isEqualTo("eventual");
     HttpAnswer more = send(leader, "PUT", key + "?w=3&timeout=1000", "4");

@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,11 +18,11 @@ import folkmoot.deploy.lifecycle.Shutdown;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -38,7 +39,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
 class ServicesIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String SECRET = "q7Zk2-w9Xv4";
   private static final int TOO_MUCH = 1000;
   private static final String ORDER =
@@ -163,12 +163,14 @@ class ServicesIT {
   @Test
   void theWriteOfAHolderThatWasPausedPastItsTtlIsRefused() throws Exception {
     moot("put fence 0");
-    Command holder = hold("report", "4s");
+    Command holder = hold("report", "30s");
     long old = tokenOf(holder);
     List<ProcessHandle> children = holder.process().descendants().toList();
     assertThat(writeFenced(old)).isTrue();
     ProcessIdentity paused = ProcessIdentity.of(holder.process().pid()).orElseThrow();
     paused.signal("STOP");
+    // Its TTL ends now, so that it can be long enough for a busy machine.
+    insist("POST", "/v1/locks/report/renew", "{\"fencingToken\":" + old + ",\"ttlMs\":1}");
     assertThat(writeFenced(nextToken("report"))).isTrue();
     assertThat(writeFenced(old)).isFalse();
     paused.signal("CONT");
@@ -178,7 +180,7 @@ class ServicesIT {
 
   @Test
   void aSubscriberResumesAndALockLastsWhenTheLeaderIsKilled() throws IOException {
-    Command holder = hold("lasting", "8s");
+    Command holder = hold("lasting", "30s");
     tokenOf(holder);
     ClusterNode leader = leaderOf("_services");
     List<Integer> ports =
@@ -189,23 +191,22 @@ class ServicesIT {
     append(0);
     try (Watcher subscriber = Watcher.ofStream(ports, "orders")) {
       append(1);
-      Poll.until("two events", PATIENCE, () -> subscriber.changes().size() >= 2);
+      Poll.until("two events", () -> subscriber.changes().size() >= 2);
       kill(leader);
       append(2);
       append(3);
-      Poll.until("four events", PATIENCE, () -> subscriber.changes().size() >= 4);
+      Poll.until("four events", () -> subscriber.changes().size() >= 4);
       assertThat(subscriber.changes())
           .extracting(Watcher.Change::version)
           .containsExactly(1L, 2L, 3L, 4L);
       assertThat(subscriber.connections()).isGreaterThan(1);
     }
-    Command rival = ground.start(Map.of(), "lock", "lasting", "--wait", "9s", "--", "true");
+    awaitRenewal("lasting");
     moot("restart " + leader.id());
-    assertThat(LocalClusterExtension.await(rival).code()).isEqualTo(4);
+    assertThat(ground.moot("lock", "lasting", "--", "true").code()).isEqualTo(4);
     holder.process().destroy();
     assertThat(LocalClusterExtension.await(holder).err()).doesNotContain("the lock");
-    // The rival keeps its place for two more seconds.
-    moot("lock lasting --wait 10s -- true");
+    moot("lock lasting -- true");
   }
 
   /** The survivor lacks the end of the log, so its indices alone would repeat tokens. */
@@ -221,21 +222,19 @@ class ServicesIT {
         "{\"expectedVersion\":\"any\",\"events\":[{\"type\":\"mark\",\"data\":1}]}");
     Poll.until(
         "the survivor has the saga",
-        PATIENCE,
         () ->
             Http.get(warehouse.port(), "/v1/streams/replicated/events?consistency=eventual")
                 .text()
                 .contains("mark"));
     payments.during("/charges", () -> kill(warehouse));
     for (int i = 0; i < 100; i++)
-      insist("PUT", "/v1/locks/lost-" + i, "{\"owner\":\"test\",\"ttlMs\":60000}");
+      insist("PUT", "/v1/locks/lost-" + i, "{\"owner\":\"test\",\"ttlMs\":600000}");
     long highest = nextToken("recovered");
     List<ClusterNode> lost = running();
     lost.forEach(ServicesIT::kill);
     moot("restart " + warehouse.id());
     String recover = "recover --timeout 100 --lost " + lost.get(0).id() + "," + lost.get(1).id();
-    Poll.untilAsserted(
-        PATIENCE, () -> assertThat(moot(recover + " --preview").out()).contains("_services"));
+    Poll.untilAsserted(() -> assertThat(moot(recover + " --preview").out()).contains("_services"));
     moot(recover);
     assertThat(nextToken("recovered")).isGreaterThan(highest);
     assertEnds(id, "compensated");
@@ -272,7 +271,6 @@ class ServicesIT {
     String path = "/v1/sagas/" + id;
     Poll.until(
         () -> "it waits: " + read(path),
-        PATIENCE,
         () -> read(path).path("waitsFor").asText().equals("stock"));
     assertThat(read(path).path("state").asText()).isEqualTo(state);
     ClusterNode coordinator = leaderOf("_services");
@@ -325,10 +323,7 @@ class ServicesIT {
     assertThat(ProcessIdentity.of(holder.process().pid()).orElseThrow().signal(signal)).isTrue();
 
     assertThat(children).isNotEmpty();
-    Poll.until(
-        "the command has ended",
-        PATIENCE,
-        () -> children.stream().noneMatch(ProcessIdentity::lives));
+    Poll.until("the command has ended", () -> children.stream().noneMatch(ProcessIdentity::lives));
   }
 
   private static Command hold(String lock, String ttl) {
@@ -345,8 +340,18 @@ class ServicesIT {
   }
 
   private static long tokenOf(Command holder) throws IOException {
-    Poll.until("a token", PATIENCE, () -> Files.size(holder.out()) > 0);
+    Poll.until("a token", () -> Files.size(holder.out()) > 0);
     return Long.parseLong(Files.readString(holder.out()).strip());
+  }
+
+  private static void awaitRenewal(String lock) {
+    AtomicLong before = new AtomicLong(Long.MAX_VALUE);
+    Poll.until(
+        "a renewal",
+        () -> {
+          long now = insist("GET", "/v1/locks/" + lock, "").get("remainingMs").asLong();
+          return now - 1000 > before.getAndSet(now);
+        });
   }
 
   private static long nextToken(String lock) {
@@ -374,7 +379,6 @@ class ServicesIT {
     List<ClusterNode> found = new ArrayList<>();
     Poll.until(
         "a leader of " + keyspace,
-        PATIENCE,
         () -> {
           String id = read("/v1/keyspaces/" + keyspace).at("/groups/0/leader").asText();
           return found.addAll(running().stream().filter(node -> node.id().equals(id)).toList());

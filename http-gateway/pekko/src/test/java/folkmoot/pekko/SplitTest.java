@@ -33,7 +33,7 @@ class SplitTest {
           lease-majority.lease-implementation = "folkmoot.pekko.lease"
         }
       }
-      folkmoot.pekko.lease.lease-operation-timeout = 20s
+      folkmoot.pekko.lease.lease-operation-timeout = 3m
       """;
 
   @Test
@@ -66,7 +66,6 @@ class SplitTest {
   private static void awaitMembers(ActorSystem of, int count) {
     new TestKit(of)
         .awaitAssert(
-            Fixture.PATIENCE,
             () ->
                 assertThat(Cluster.get(of).state().getMembers())
                     .hasSize(count)

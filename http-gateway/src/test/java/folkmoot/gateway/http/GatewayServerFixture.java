@@ -1,5 +1,8 @@
 package folkmoot.gateway.http;
 
+import static folkmoot.gateway.TestSettings.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigFactory;
@@ -42,7 +45,9 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -85,6 +90,8 @@ final class GatewayServerFixture implements AutoCloseable {
   /** The actors that the routes ask directly. */
   final List<ActorRef<?>> askedParts = new ArrayList<>();
 
+  private volatile LongSupplier clock = System::nanoTime;
+
   private final HttpClient client =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -108,7 +115,7 @@ final class GatewayServerFixture implements AutoCloseable {
             Gateway.create(
                 settings,
                 new Gateway.Dependencies(engine::tell, forwarder),
-                System::nanoTime,
+                () -> clock.getAsLong(),
                 new AtomicLong()::incrementAndGet,
                 meters));
     Optional<ActorRef<FaultRequest>> faults =
@@ -139,6 +146,32 @@ final class GatewayServerFixture implements AutoCloseable {
             .join();
   }
 
+  /** No request times out until {@link #passAllDeadlines}. */
+  void stopTheClock() {
+    long now = clock.getAsLong();
+    clock = () -> now;
+  }
+
+  void passAllDeadlines() {
+    long later = clock.getAsLong() + Duration.ofMinutes(1).toNanos();
+    clock = () -> later;
+  }
+
+  /** Waits until so many operations wait for their answers. */
+  void awaitInFlight(int count) {
+    kit.createTestProbe()
+        .awaitAssert(
+            () ->
+                assertThat(get("/metrics").body().lines())
+                    .contains("folkmoot_gateway_in_flight " + count + ".0"));
+  }
+
+  /** Sends a write that the engine never answers, and returns its status. */
+  CompletableFuture<Integer> putUnanswered(String body) {
+    return CompletableFuture.supplyAsync(
+        () -> put("/key/!silence", body).statusCode(), task -> new Thread(task).start());
+  }
+
   private static Served leader(String node) {
     return new Served(node, Role.LEADER, Optional.of(node));
   }
@@ -151,7 +184,7 @@ final class GatewayServerFixture implements AutoCloseable {
   HttpResponse<String> send(String method, String path, byte[] body, String... headers) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port() + path))
-            .timeout(Duration.ofSeconds(20))
+            .timeout(PATIENCE)
             .method(
                 method,
                 body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));
@@ -173,7 +206,7 @@ final class GatewayServerFixture implements AutoCloseable {
     return send("PUT", path, body, headers);
   }
 
-  /** Sends {@code bytes} as they are and reads until the server closes, or 10 s of silence. */
+  /** Sends {@code bytes} as they are and reads until the server closes. */
   String raw(String bytes) {
     try (Socket socket = open()) {
       socket.getOutputStream().write(bytes.getBytes(StandardCharsets.ISO_8859_1));
@@ -185,7 +218,7 @@ final class GatewayServerFixture implements AutoCloseable {
 
   Socket open() throws IOException {
     Socket socket = new Socket("127.0.0.1", port());
-    socket.setSoTimeout(10_000);
+    socket.setSoTimeout((int) PATIENCE.toMillis());
     return socket;
   }
 

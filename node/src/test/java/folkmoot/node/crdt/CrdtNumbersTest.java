@@ -1,5 +1,6 @@
 package folkmoot.node.crdt;
 
+import static folkmoot.node.Await.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.crdt.Peers.Peer;
@@ -14,7 +15,6 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Prints figures, and asserts none of them: {@code -Dfolkmoot.crdt.rounds=10} for more of them. */
-@Tag("timed")
+@Tag("slow")
 @Tag("long")
 class CrdtNumbersTest {
   private static final int ROUNDS = Integer.getInteger("folkmoot.crdt.rounds", 1);
@@ -70,7 +70,7 @@ class CrdtNumbersTest {
       at.system.systemActorOf(
           asker(at, each, next, all), "asker-" + numbers.incrementAndGet(), Props.empty());
     }
-    assertThat(all.await(60, TimeUnit.SECONDS)).isTrue();
+    assertThat(all.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
   }
 
   private static Behavior<ClientReply> asker(
@@ -99,7 +99,7 @@ class CrdtNumbersTest {
             1,
             Peers.GROUP,
             merge("c" + next.getAndIncrement() * 7919 % 1000),
-            Duration.ofSeconds(20),
+            PATIENCE,
             replyTo));
   }
 
@@ -108,7 +108,7 @@ class CrdtNumbersTest {
   }
 
   private static CompletionStage<ClientReply> increment(Peer at, String key) {
-    return at.ask(Peers.GROUP, merge(key), Duration.ofSeconds(20));
+    return at.ask(Peers.GROUP, merge(key), PATIENCE);
   }
 
   @Test
