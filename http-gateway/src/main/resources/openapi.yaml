@@ -913,7 +913,7 @@ paths:
                     properties:
                       error: { type: string }
                       code: { const: not_all_updated }
-                      nodes: { type: array, items: { type: string }, description: The nodes to update first. }
+                      nodes: { type: array, items: { type: string }, description: "The nodes to update first, or those that hold the format." }
                       outcome: { const: not_applied }
                   - type: object
                     required: [error, code, outcome]
@@ -2505,7 +2505,7 @@ components:
             required: [error, code]
             properties: { error: { type: string }, code: { const: session_token_lost } }
     NotRun:
-      description: As for other writes; or an increment is impossible, or some nodes are too old for a step. Nothing was applied.
+      description: As for other writes; or an increment is impossible, or some nodes are too old for a step or hold the format. Nothing was applied.
       content:
         application/json:
           schema:
@@ -2526,7 +2526,7 @@ components:
     ServiceFailure:
       description: >-
         400, 401, 403, 408, 409, 413, 415, 429, 503 or 504, as for keys and transactions. 409 is not_all_updated until all nodes have a release
-        with the services. 429 may also be waiting_requests or subscriptions.
+        with the services, and while the format is held below theirs. 429 may also be waiting_requests or subscriptions.
       content:
         application/json:
           schema:
@@ -3100,6 +3100,7 @@ components:
         - security
         - release
         - level
+        - format
         - metrics
         - canLoseMoreNodes
       properties:
@@ -3139,6 +3140,15 @@ components:
           description: >-
             The highest level of messages and formats that this release understands. A feature of a later level can be used once all
             nodes have reached it.
+        format:
+          type: object
+          description: The format of the cluster, as far as this node knows.
+          required: [inUse, heldAt, heldBy, wayBackOpen]
+          properties:
+            inUse: { type: [integer, "null"], format: int32, description: "The highest format that the cluster has used. Null until the node knows the catalog." }
+            heldAt: { type: [integer, "null"], format: int32, description: "The lowest MAX_FORMAT of all members. Null if the format is not held." }
+            heldBy: { type: array, items: { type: string }, description: The members with that setting. }
+            wayBackOpen: { type: [boolean, "null"], description: "Whether a release of the format heldAt can read the data. Null if inUse or heldAt is null." }
         metrics:
           type: object
           required: [operationsCommitted, leadershipChanges, networkErrors, consensusTimeMs, replicationLagMs]

@@ -126,6 +126,7 @@ final class Node {
         peers::urls,
         peers::notMember,
         actors.entities().table()::all,
+        actors.node::formatHolds,
         environment.meters());
   }
 

@@ -32,17 +32,20 @@ import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Forward;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.Role;
+import folkmoot.protocol.membership.FormatHolds;
 import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.raft.Voter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -89,6 +92,7 @@ public final class NodeActors {
   private final ActorRef<GroupStorage.Command> storage;
   private final ActorRef<SagaCoordinator.Leads> sagas;
   private volatile Optional<Entities> entities = Optional.empty();
+  private volatile Set<String> founderIds = Set.of();
   private Optional<ActorRef<Keyspaces.Command>> catalog = Optional.empty();
 
   /**
@@ -103,7 +107,12 @@ public final class NodeActors {
     heartbeatTable = new HeartbeatTable(environment.clock(), environment.incarnation());
     peers =
         new PeerDirectory(
-            self(), environment.clock(), settings.presence(), heartbeatTable, this::notReady);
+            self(),
+            environment.clock(),
+            settings.presence(),
+            heartbeatTable,
+            this::notReady,
+            environment.maxFormat());
     peers.stands(self(), location.region(), location.datacenter());
     transport = start(environment.transport(guardian.system()), RemotingFrameSender.LINKS_NAME);
     journal =
@@ -263,6 +272,7 @@ public final class NodeActors {
    * @param listener is told each version, on the thread of the catalog
    */
   public void startCatalog(SortedSet<Voter> founders, Consumer<Catalog> listener) {
+    founderIds = founders.stream().map(Voter::nodeId).collect(Collectors.toSet());
     Keyspaces.Dependencies dependencies =
         new Keyspaces.Dependencies(
             environment.self(),
@@ -272,7 +282,7 @@ public final class NodeActors {
             storage,
             watches,
             keyspaces,
-            peers::below,
+            peers,
             environment.rules().catalog(),
             environment.rules().removal(),
             environment.settings().placement(),
@@ -281,6 +291,18 @@ public final class NodeActors {
             environment.clock(),
             listener.andThen(known -> onCatalog()));
     catalog = Optional.of(start(Keyspaces.create(dependencies), "catalog"));
+  }
+
+  /** Returns the holds that count, which are those of members. Any thread may ask. */
+  FormatHolds formatHolds() {
+    return peers
+        .holds()
+        .among(
+            keyspaces
+                .catalog()
+                .flatMap(Catalog::topology)
+                .map(topology -> topology.nodes().keySet())
+                .orElse(founderIds));
   }
 
   private void onCatalog() {

@@ -131,6 +131,11 @@ public interface NodeEnvironment {
     return Optional.empty();
   }
 
+  /** Returns the format at which this node holds its cluster. */
+  default Optional<Integer> maxFormat() {
+    return Optional.empty();
+  }
+
   default ReplicaObserver raftObserver(Keyspace.Group group) {
     return ReplicaObserver.NONE;
   }

@@ -2,26 +2,30 @@ package folkmoot.node;
 
 import folkmoot.crdt.ReplicaId;
 import folkmoot.gateway.PeerLocations;
+import folkmoot.node.catalog.Keyspaces;
 import folkmoot.node.crdt.CrdtDisk;
 import folkmoot.node.heartbeat.PeerLiveness;
 import folkmoot.node.membership.Membership;
 import folkmoot.node.raft.RaftReplica;
 import folkmoot.node.time.Clock;
 import folkmoot.protocol.Release;
+import folkmoot.protocol.membership.FormatHolds;
 import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /** What the parts of a node want to know of each other for its status; read from any thread. */
-final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations {
+final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations, Keyspaces.Levels {
   /** How often what has to be asked for is asked for. */
   static final Duration LOOK = Duration.ofSeconds(1);
 
@@ -33,6 +37,7 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations {
   private final ConcurrentSkipListMap<String, Speaks> spoken = new ConcurrentSkipListMap<>();
   private final ConcurrentSkipListMap<String, String> places = new ConcurrentSkipListMap<>();
   private final PeerLiveness pulses;
+  private final Optional<Speaks.Hold> ownHold;
   private final Supplier<String> notReady;
   private volatile long networkErrors;
   private volatile IntSupplier formatLevel = () -> Release.FIRST_LEVEL;
@@ -43,14 +48,21 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations {
    * @param self the id of this node
    * @param presence a node that has said no Hello for so long counts as not there
    * @param notReady why some keyspace cannot be served here; empty if all can
+   * @param maxFormat the format at which this node holds its cluster
    */
   PeerDirectory(
-      String self, Clock clock, Duration presence, PeerLiveness pulses, Supplier<String> notReady) {
+      String self,
+      Clock clock,
+      Duration presence,
+      PeerLiveness pulses,
+      Supplier<String> notReady,
+      Optional<Integer> maxFormat) {
     this.self = self;
     this.clock = clock;
     this.presence = presence;
     this.pulses = pulses;
     this.notReady = notReady;
+    this.ownHold = maxFormat.map(format -> new Speaks.Hold(format, Release.LEVEL));
   }
 
   /** A start of another node, on one of its disks. */
@@ -72,19 +84,40 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations {
   }
 
   /**
-   * The nodes that have not said in their present incarnation that they understand this level. A
-   * node of the first release never says so.
+   * The nodes that have not said in their present incarnation that they allow this level. A node of
+   * the first release never says so.
    */
-  SortedSet<String> below(int level, SortedSet<String> nodeIds) {
+  @Override
+  public SortedSet<String> below(int level, SortedSet<String> nodeIds) {
     SortedSet<String> below = new TreeSet<>(nodeIds);
     below.removeIf(nodeId -> levelOf(nodeId) >= level);
     return below;
   }
 
   private int levelOf(String nodeId) {
-    if (nodeId.equals(self)) return Release.LEVEL;
+    if (nodeId.equals(self)) return ownHold.map(this::allowedLevel).orElse(Release.LEVEL);
     Speaks speaks = spoken.get(nodeId);
-    return speaks == null ? Release.FIRST_LEVEL : speaks.level();
+    if (speaks == null) return Release.FIRST_LEVEL;
+    // A node that waits to be added does not know yet which format is in use.
+    return speaks.hold().map(this::allowedLevel).orElse(speaks.level());
+  }
+
+  private int allowedLevel(Speaks.Hold hold) {
+    return hold.allowedLevel(formatLevel());
+  }
+
+  /** A node that is down still holds the format, until it says otherwise. */
+  @Override
+  public FormatHolds holds() {
+    SortedMap<String, Integer> byNode = new TreeMap<>();
+    spoken.forEach(
+        (nodeId, speaks) -> speaks.hold().ifPresent(hold -> byNode.put(nodeId, hold.maxFormat())));
+    ownHold.ifPresent(hold -> byNode.put(self, hold.maxFormat()));
+    return new FormatHolds(byNode);
+  }
+
+  Speaks withOwnHold(Speaks speaks) {
+    return ownHold.map(hold -> speaks.holding(hold, formatLevel())).orElse(speaks);
   }
 
   /** A node has not said its level in its present incarnation. */

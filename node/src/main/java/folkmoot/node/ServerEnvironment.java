@@ -80,6 +80,11 @@ record ServerEnvironment(
   }
 
   @Override
+  public Optional<Integer> maxFormat() {
+    return node.maxFormat();
+  }
+
+  @Override
   public Signatures signatures() {
     return data.signatures();
   }

@@ -4,11 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.heartbeat.HeartbeatTable;
 import folkmoot.node.time.Clock;
+import folkmoot.protocol.membership.FormatHolds;
 import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PeerDirectoryTest {
   private final PeerDirectory peers =
@@ -17,7 +23,44 @@ class PeerDirectoryTest {
           Clock.system(),
           Duration.ofSeconds(5),
           new HeartbeatTable(Clock.system(), 1),
-          () -> "");
+          () -> "",
+          Optional.empty());
+
+  private static Speaks holding(int maxFormat, int knownLevel, int formatInUse) {
+    return new Speaks("disk", 1, knownLevel, "now", Optional.empty(), Optional.empty())
+        .holding(new Speaks.Hold(maxFormat, knownLevel), formatInUse);
+  }
+
+  private boolean allows(int level) {
+    return peers.below(level, new TreeSet<>(List.of("node-1", "node-2"))).isEmpty();
+  }
+
+  /** Released nodes read only {@code level}, and send no message above it. */
+  @ParameterizedTest
+  @CsvSource({"6, 1, 6", "6, 9, 9", "11, 1, 10"})
+  void aHoldAllowsWhatIsInUseAndNothingThatTheReleaseLacks(int maxFormat, int inUse, int allowed) {
+    Speaks speaks = holding(maxFormat, 10, inUse);
+    assertThat(speaks.level()).isEqualTo(allowed);
+    assertThat(speaks.knownLevel()).isEqualTo(10);
+
+    peers.readFormatLevelFrom(() -> inUse);
+    peers.speaks("node-2", holding(maxFormat, 10, 1));
+    assertThat(allows(allowed)).isTrue();
+    assertThat(allows(allowed + 1)).isFalse();
+  }
+
+  @Test
+  void theLowestSettingCountsAndARefusalNamesAllThatForbidIt() {
+    peers.speaks("node-2", holding(9, 12, 1));
+    peers.speaks("node-3", holding(6, 12, 1));
+    FormatHolds holds = peers.holds();
+    assertThat(holds.heldAt()).contains(6);
+    assertThat(holds.heldBy()).containsExactly("node-3");
+    assertThat(holds.objection(6)).isEmpty();
+    assertThat(holds.objection(9).orElseThrow()).contains("restart node-3 without");
+    assertThat(holds.objection(10).orElseThrow()).contains("restart node-2, node-3 without");
+    assertThat(holds.among(Set.of("node-1", "node-2")).heldAt()).contains(9);
+  }
 
   /** Both disks have been started once, so that the incarnation does not tell them apart. */
   @Test

@@ -194,7 +194,7 @@ public final class Restore implements AutoCloseable {
       if (!hasNewVersions)
         warnings.add(
             name
-                + ": some nodes have an older release, so versions begin again; clients must forget their ETags");
+                + ": some nodes have an older release or hold the format, so versions begin again; clients must forget their ETags");
     }
     services.ifPresent(all -> all.idleRecords(groups()).load(terminal));
   }

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
     name = "status",
     description =
         "Shows every node: role, term, indices, how many may still fail, who is not ready and why,"
-            + " and the faults in force.",
+            + " the format, and the faults in force.",
     footer = {
       "",
       "Ends with 0 if at least one node answers, else with 5; with 7 if the nodes are of several clusters."
@@ -58,6 +58,10 @@ final class StatusCommand extends MootCommand {
             : ClusterSnapshot.ofRemote(target.nodes(surroundings));
     Warnings warnings = Warnings.of(clusterSnapshot);
     StatusReport.stateTable(clusterSnapshot).lines().forEach(terminal::say);
+    StatusReport.format(clusterSnapshot)
+        .map(StatusReport::formatLine)
+        .map(Terminal::plain)
+        .ifPresent(terminal::say);
     StatusReport.lines(warnings).forEach(terminal::say);
     for (ClusterSnapshot.Finding each : clusterSnapshot.findings())
       if (!each.problem().isEmpty())

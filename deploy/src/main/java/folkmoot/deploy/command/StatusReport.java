@@ -9,8 +9,10 @@ import folkmoot.deploy.client.Warnings;
 import folkmoot.deploy.terminal.Table;
 import folkmoot.deploy.terminal.Terminal;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** A look at the cluster, for people and for scripts. */
 final class StatusReport {
@@ -25,7 +27,8 @@ final class StatusReport {
           "region",
           "datacenter",
           "release",
-          "level");
+          "level",
+          "format");
 
   private StatusReport() {}
 
@@ -74,6 +77,43 @@ final class StatusReport {
     return table;
   }
 
+  /**
+   * Returns the format of the cluster, unless no node tells it. A node may lag behind, and any node
+   * can raise the format: so the highest format and the weakest hold count.
+   */
+  static Optional<ObjectNode> format(ClusterSnapshot clusterSnapshot) {
+    List<JsonNode> told =
+        clusterSnapshot.findings().stream()
+            .map(finding -> finding.status().path("format"))
+            .filter(format -> format.path("inUse").isInt())
+            .toList();
+    int inUse = told.stream().mapToInt(format -> format.get("inUse").asInt()).max().orElse(0);
+    return told.stream()
+        .max(Comparator.comparingInt(format -> format.path("heldAt").asInt(Integer.MAX_VALUE)))
+        .map(weakest -> withFormatInUse(weakest.deepCopy(), inUse));
+  }
+
+  private static ObjectNode withFormatInUse(ObjectNode format, int inUse) {
+    JsonNode heldAt = format.path("heldAt");
+    if (heldAt.isInt()) format.put("wayBackOpen", inUse <= heldAt.asInt());
+    return format.put("inUse", inUse);
+  }
+
+  /** Says whether the way back to an older release is open. */
+  static String formatLine(JsonNode format) {
+    String inUse = "format " + format.path("inUse").asInt() + " is in use";
+    if (!format.path("heldAt").isInt())
+      return inUse
+          + " and not held: a request may raise it, and end the way back to an older release";
+    return String.format(
+        Locale.ROOT,
+        "%1$s, held at %2$d by %3$s: the way back to a release of format %2$d is %4$s",
+        inUse,
+        format.path("heldAt").asInt(),
+        words(format.path("heldBy")),
+        format.path("wayBackOpen").asBoolean() ? "open" : "closed");
+  }
+
   /** A line for each node that is not ready, and for each fault in force. */
   static List<String> lines(Warnings warnings) {
     List<String> lines = new ArrayList<>();
@@ -118,6 +158,7 @@ final class StatusReport {
       if (reason != null) ((ObjectNode) node).put("notReady", reason);
     }
     warnings.clusters().keySet().forEach(root.putArray("clusterIds")::add);
+    root.set("format", format(clusterSnapshot).orElse(null));
     root.putArray("faults").addAll(warnings.faults().values());
     return root;
   }

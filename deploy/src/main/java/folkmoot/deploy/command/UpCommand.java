@@ -32,7 +32,8 @@ import picocli.CommandLine.Option;
           + "and `moot node remove` change their number.",
       "",
       "MOOT_HOME is the folder of the data (.moot in the repository), MOOT_PORT the first port, "
-          + "MOOT_NODE_OPTS more options for the nodes' JVMs, which win over the defaults."
+          + "MOOT_NODE_OPTS more options for the nodes' JVMs, which win over the defaults. "
+          + "MAX_FORMAT holds the format at the nodes that are started."
     })
 final class UpCommand extends MootCommand {
   private static final int DEFAULT_NODES = 5;

@@ -119,6 +119,7 @@ final class Training {
     Files.createDirectories(node.data());
     ProcessBuilder builder = process(command, node.log());
     builder.environment().remove("HOST");
+    builder.environment().remove("MAX_FORMAT");
     builder.environment().putAll(NodeProcess.settings(cluster, node));
     return builder.start();
   }

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code moot status} says of nodes that are not well, and of what is wrong on purpose. */
 class StatusCommandTest {
@@ -82,6 +84,34 @@ class StatusCommandTest {
     second.play(asked -> new Answer(0, ""));
     assertThat(shell.run("status")).isZero();
     assertThat(shell.out()).doesNotContain("fault").contains("offline");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          6    | 6    | true  | format 6 is in use, held at 6 by node-1: the way back to a release of format 6 is open
+          null | null | true  | format 6 is in use, held at 6 by node-1: the way back to a release of format 6 is open
+          9    | 6    | false | format 9 is in use, held at 6 by node-1: the way back to a release of format 6 is closed
+          5    | null | null  | format 6 is in use and not held
+          """)
+  void theHighestFormatAndTheWeakestHoldCount(
+      String inUse, String heldAt, String isOpen, String line) {
+    first.play(asked -> withFormat(asked, "6", "6"));
+    second.play(asked -> withFormat(asked, inUse, heldAt));
+    assertThat(shell.run("status")).isZero();
+    assertThat(shell.out()).contains(line);
+    assertThat(shell.run("status", "--json")).isZero();
+    assertThat(shell.json().at("/format/wayBackOpen")).hasToString(isOpen);
+  }
+
+  private Answer withFormat(Asked asked, String inUse, String heldAt) {
+    String status =
+        "{\"role\":\"follower\",\"format\":{\"inUse\":%s,\"heldAt\":%s,\"heldBy\":[\"node-1\"],\"wayBackOpen\":null}}";
+    return asked.path().equals("/status")
+        ? new Answer(200, status.formatted(inUse, heldAt))
+        : answer(asked, "follower", 200, "1");
   }
 
   @Test

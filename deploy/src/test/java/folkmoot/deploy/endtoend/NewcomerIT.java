@@ -129,7 +129,7 @@ class NewcomerIT {
     }
     assertThat(status.path("answering").asInt()).isEqualTo(NODES);
     assertThat(status.path("canLoseMoreNodes").asInt()).isEqualTo(1);
-    assertThat(ground.launch("status").lines()).hasSize(1 + NODES);
+    assertThat(ground.launch("status").lines()).hasSize(2 + NODES);
   }
 
   @Test

@@ -100,6 +100,7 @@ final class Routes {
             gateway,
             responses,
             shared.answers(),
+            backends,
             () -> leaving.get().or(backends.notMember()));
     this.faults = new FaultRoute(shared.system(), settings, backends.faults(), responses);
     this.contract = new OpenApiRoute(responses);

@@ -24,6 +24,7 @@ import folkmoot.protocol.client.FaultRequest;
 import folkmoot.protocol.client.Forward;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.client.WatchRequest;
+import folkmoot.protocol.membership.FormatHolds;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -134,6 +135,7 @@ final class GatewayServerFixture implements AutoCloseable {
                     () -> List.of("http://node-2:4000", "http://[::1]:4003"),
                     Optional::empty,
                     TreeMap::new,
+                    () -> FormatHolds.NONE,
                     meters))
             .toCompletableFuture()
             .join();

@@ -14,6 +14,7 @@ import folkmoot.gateway.routes.common.Backends;
 import folkmoot.gateway.server.GatewayServer;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.WatchRequest;
+import folkmoot.protocol.membership.FormatHolds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -62,6 +63,7 @@ class NodeTest {
               "security",
               "release",
               "level",
+              "format",
               "metrics",
               "canLoseMoreNodes");
       assertThat(status.get("nodeId").asText()).isEqualTo("node-1");
@@ -176,6 +178,7 @@ class NodeTest {
                               List::of,
                               Optional::empty,
                               TreeMap::new,
+                              () -> FormatHolds.NONE,
                               door.meters))
                       .toCompletableFuture()
                       .join())

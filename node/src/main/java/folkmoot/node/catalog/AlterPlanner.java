@@ -82,7 +82,7 @@ record AlterPlanner(CatalogPlanner planner, Catalog catalog) {
     if (altered.equals(keyspace)) return new Unchanged();
     SortedSet<String> behind = planner.below(Keyspace.ALTER_LEVEL, catalog);
     if (!behind.isEmpty())
-      return new Refuse(new CatalogReply.NotAllUpdated(type.strategy(), behind));
+      return new Refuse(planner.notAllUpdated(type.strategy(), Keyspace.ALTER_LEVEL, behind));
     Catalog next = catalog.with(topology).with(altered).atLevel(Keyspace.ALTER_LEVEL);
     return objection(next, altered, type)
         .orElseGet(() -> new Write(planner.membership().schedule(next)));

@@ -111,7 +111,7 @@ record CatalogPlanner(
       return new Refuse(new CatalogReply.Refused(invalid.get().field(), invalid.get().reason()));
     SortedSet<String> behind = below(type.level(settings), catalog);
     if (!behind.isEmpty())
-      return new AwaitNews(new CatalogReply.NotAllUpdated(type.strategy(), behind));
+      return new AwaitNews(notAllUpdated(type.strategy(), type.level(settings), behind));
     List<SortedSet<Voter>> placement = type.place(name, settings, sites);
     Optional<CatalogReply> objection =
         membership.plugins().objectionToCreate(type.strategy(), placement);
@@ -161,7 +161,7 @@ record CatalogPlanner(
     RaftStrategy raft = RaftStrategy.RAFT;
     SortedSet<String> behind = below(Transaction.NEW_STEPS_LEVEL, catalog);
     if (!behind.isEmpty())
-      return new AwaitNews(new CatalogReply.NotAllUpdated(raft.strategy(), behind));
+      return new AwaitNews(notAllUpdated(raft.strategy(), Transaction.NEW_STEPS_LEVEL, behind));
     Catalog next = catalog.atLevel(Transaction.NEW_STEPS_LEVEL).sealed(seals.get());
     if (withServices && catalog.find(Keyspace.SERVICES).isEmpty()) {
       SortedSet<NodeLocation> sites = membership.nodes().sites(catalog);
@@ -182,7 +182,7 @@ record CatalogPlanner(
     SortedSet<String> behind = below(level, catalog);
     return behind.isEmpty()
         ? new Write(catalog.atLevel(level))
-        : new Refuse(new CatalogReply.NotAllUpdated("", behind));
+        : new Refuse(notAllUpdated("", level, behind));
   }
 
   /** Returns the members that may not have reached a level. */
@@ -191,6 +191,10 @@ record CatalogPlanner(
     return membership
         .levels()
         .below(level, new TreeSet<>(membership.nodes().topology(catalog).nodes().keySet()));
+  }
+
+  CatalogReply notAllUpdated(String strategy, int level, SortedSet<String> behind) {
+    return new CatalogReply.NotAllUpdated(strategy, behind, membership.hold(level, behind));
   }
 
   private static CatalogReply keysUnknown(SortedSet<String> nodeIds) {

@@ -19,6 +19,7 @@ import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.data.VersionRule;
+import folkmoot.protocol.membership.FormatHolds;
 import folkmoot.protocol.placement.PlacementRule;
 import folkmoot.protocol.placement.RemovalRule;
 import folkmoot.protocol.raft.SurvivorRule;
@@ -112,6 +113,11 @@ public final class Keyspaces {
   public interface Levels {
     /** Those of these nodes that have not said that they have reached this level. */
     SortedSet<String> below(int level, SortedSet<String> nodeIds);
+
+    /** Returns the nodes that hold the format, members or not. */
+    default FormatHolds holds() {
+      return FormatHolds.NONE;
+    }
   }
 
   private static final Duration LOOK = Duration.ofMillis(500);
@@ -210,6 +216,7 @@ public final class Keyspaces {
     dependencies.listener().accept(catalog);
     tellWhatChanged(before);
     warnOfMissingEngines(before);
+    warnOfLateHold(before);
     for (Waiting each : List.copyOf(waiting)) {
       if (each.version() <= version) each.replyTo().tell(new Known(catalog));
     }
@@ -251,6 +258,17 @@ public final class Keyspaces {
                 "this node does not serve the keyspace {}: it lacks the plug-in or the release with the strategy {}",
                 keyspace.name(),
                 keyspace.settings().strategy());
+  }
+
+  private void warnOfLateHold(Catalog before) {
+    Integer own = dependencies.levels().holds().byNode().get(dependencies.self().nodeId());
+    if (own != null && before.level() <= own && own < catalog.level())
+      context
+          .getLog()
+          .warn(
+              "MAX_FORMAT is {}, but the cluster already uses format {}: it stays there, and only a backup leads back to an older format",
+              own,
+              catalog.level());
   }
 
   private void tellWhatChanged(Catalog before) {

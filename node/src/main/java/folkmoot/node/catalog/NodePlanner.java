@@ -198,7 +198,14 @@ record NodePlanner(
         levels.below(Topology.LEVEL, new TreeSet<>(nodes.topology(catalog).nodes().keySet())));
   }
 
-  private static Plan notAllUpdated(SortedSet<String> behind) {
+  /** Returns how to release the format, if one of these nodes holds it below a level. */
+  Optional<String> hold(int level, SortedSet<String> behind) {
+    return levels.holds().among(behind).objection(level);
+  }
+
+  private Plan notAllUpdated(SortedSet<String> behind) {
+    Optional<String> hold = hold(Topology.LEVEL, behind);
+    if (hold.isPresent()) return new AwaitNews(refusal(Cause.NOT_ALL_UPDATED, "%s", hold.get()));
     return new AwaitNews(
         refusal(
             Cause.NOT_ALL_UPDATED,

@@ -52,7 +52,11 @@ record RecoveryPlanner(NodePlanner membership, SortedSet<String> lost, Catalog c
     SortedSet<String> behind = membership.levels().below(Topology.LEVEL, survivors());
     return behind.isEmpty()
         ? Optional.empty()
-        : Optional.of("These nodes need an upgrade first: " + NodePlanner.names(behind));
+        : membership
+            .hold(Topology.LEVEL, behind)
+            .or(
+                () ->
+                    Optional.of("These nodes need an upgrade first: " + NodePlanner.names(behind)));
   }
 
   /** Returns the disk on which a node runs, unless that one was replaced. */

@@ -1,6 +1,7 @@
 package folkmoot.node.membership;
 
 import folkmoot.protocol.membership.DiskAssignments;
+import folkmoot.protocol.membership.Speaks;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Where a node looks for the others.
@@ -28,6 +30,7 @@ import java.util.function.Supplier;
  * @param joins true if this node must never found a cluster
  * @param plugins the strategies that plug-ins add to this node
  * @param entities gives the versions of the types of entities at this node
+ * @param hold adds to what this node says that it holds the format, if it does
  */
 public record BootstrapSettings(
     String address,
@@ -43,7 +46,8 @@ public record BootstrapSettings(
     Optional<Integer> httpPort,
     boolean joins,
     List<String> plugins,
-    Supplier<SortedMap<String, Integer>> entities) {
+    Supplier<SortedMap<String, Integer>> entities,
+    UnaryOperator<Speaks> hold) {
   public BootstrapSettings {
     configured = Collections.unmodifiableSortedSet(new TreeSet<>(configured));
     expectedIds = Collections.unmodifiableSortedMap(new TreeMap<>(expectedIds));

@@ -113,17 +113,21 @@ final class HelloSender {
   }
 
   private Speaks speaks() {
-    return new Speaks(
-        identity.voter().diskId(),
-        identity.incarnation(),
-        Release.CURRENT.level(),
-        Release.CURRENT.name(),
-        settings.publicKey(),
-        settings.httpPort(),
-        identity.start().id(),
-        Optional.empty(),
-        Optional.of(settings.plugins()),
-        Optional.of(settings.entities().get()));
+    return settings
+        .hold()
+        .apply(
+            new Speaks(
+                identity.voter().diskId(),
+                identity.incarnation(),
+                Release.CURRENT.level(),
+                Release.CURRENT.name(),
+                settings.publicKey(),
+                settings.httpPort(),
+                identity.start().id(),
+                Optional.empty(),
+                Optional.of(settings.plugins()),
+                Optional.of(settings.entities().get()),
+                Optional.empty()));
   }
 
   private Hello hello(KnownPeers heard, boolean answer) {

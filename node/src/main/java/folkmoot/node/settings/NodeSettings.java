@@ -9,6 +9,7 @@ import folkmoot.node.journal.JournalSettings;
 import folkmoot.node.raft.RaftEngine;
 import folkmoot.node.scrub.ScrubSettings;
 import folkmoot.node.watch.WatchSettings;
+import folkmoot.protocol.Release;
 import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.client.QuorumSize;
 import folkmoot.protocol.client.WriteConcern;
@@ -35,6 +36,7 @@ import java.util.Optional;
  * @param eventLoop whether actors run on the thread of the HTTP sockets
  * @param openNetwork whether it may listen on a network
  * @param logFormat how lines of the log are written
+ * @param maxFormat the format at which this node holds its cluster
  */
 public record NodeSettings(
     NodeAddresses where,
@@ -55,7 +57,8 @@ public record NodeSettings(
     boolean faults,
     boolean eventLoop,
     OpenNetwork openNetwork,
-    LogFormat logFormat) {
+    LogFormat logFormat,
+    Optional<Integer> maxFormat) {
   /** Stands where the JVM found bytes that are not in the encoding of the locale. */
   private static final char UNREADABLE = '\uFFFD';
 
@@ -96,7 +99,15 @@ public record NodeSettings(
         Setting.of(folkmoot, "faults.enabled", "FAULTS_ENABLED").flag(),
         eventLoop(Setting.of(folkmoot, "event-loop")),
         OpenNetwork.of(Setting.of(folkmoot, "insecure", "INSECURE")),
-        logFormat(folkmoot));
+        logFormat(folkmoot),
+        maxFormat(Setting.of(folkmoot, "max-format", "MAX_FORMAT")));
+  }
+
+  /** A format that this release does not know is allowed: the setting outlasts a rollback. */
+  private static Optional<Integer> maxFormat(Setting setting) {
+    return setting.isGiven()
+        ? Optional.of(setting.count(Release.FIRST_LEVEL, 1000))
+        : Optional.empty();
   }
 
   private static String writeQuorum(Config folkmoot, NodeAddresses where) {

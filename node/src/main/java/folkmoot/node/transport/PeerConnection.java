@@ -295,7 +295,7 @@ final class PeerConnection {
       return;
     }
     if (message instanceof Speaks speaks) {
-      peerLevel = speaks.level();
+      peerLevel = speaks.knownLevel();
       lives.hear(speaks.start());
     }
     String channel = message.channel();

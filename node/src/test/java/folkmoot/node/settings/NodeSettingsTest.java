@@ -94,7 +94,21 @@ class NodeSettingsTest {
                 false,
                 Runtime.getRuntime().availableProcessors() <= 2,
                 OpenNetwork.WARNED,
-                LogFormat.TEXT));
+                LogFormat.TEXT,
+                Optional.empty()));
+  }
+
+  @Test
+  void theFormatMayBeHeldAboveThisRelease() {
+    assertThat(settings("MAX_FORMAT", "999").maxFormat()).contains(999);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0", "-1", "six", "6.0", "1001"})
+  void aFormatIsAWholeNumber(String value) {
+    assertThatThrownBy(() -> settings("MAX_FORMAT", value))
+        .hasMessageContainingAll(
+            "MAX_FORMAT (folkmoot.max-format)", "a whole number from 1 to 1000");
   }
 
   @Test

@@ -39,9 +39,15 @@ public sealed interface CatalogReply {
   /**
    * It needs a release that some nodes do not have yet.
    *
-   * @param nodes that are to be updated first
+   * @param nodes that are to be updated first, or that hold the format
+   * @param hold says how to release the format, if it is held
    */
-  record NotAllUpdated(String strategy, SortedSet<String> nodes) implements CatalogReply {}
+  record NotAllUpdated(String strategy, SortedSet<String> nodes, Optional<String> hold)
+      implements CatalogReply {
+    public NotAllUpdated(String strategy, SortedSet<String> nodes) {
+      this(strategy, nodes, Optional.empty());
+    }
+  }
 
   /** Nothing was changed, nothing is known: {@code reason} is one short sentence. */
   record Unavailable(String reason) implements CatalogReply {}

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  *
  * @param diskId of the sender, as in its Hello: a node has another key on another disk
  * @param incarnation of the sender, as in its Hello
- * @param level of messages and formats, see {@link Release}
+ * @param level of messages and formats that the sender allows, see {@link Release}
  * @param release the name of the sender's build
  * @param publicKey of the sender, in hexadecimal: at most 64 bytes, since the catalog keeps it
  * @param httpPort of the sender; empty below level 5
@@ -24,6 +24,7 @@ import java.util.regex.Pattern;
  * @param plugins the strategies that plug-ins add to the sender
  * @param entities the versions of its types of entities, by their names; 0 for one whose workers
  *     are stuck
+ * @param hold is present if the sender holds the format
  */
 public record Speaks(
     String diskId,
@@ -35,12 +36,26 @@ public record Speaks(
     Optional<Long> startId,
     Optional<Start> heard,
     Optional<List<String>> plugins,
-    Optional<SortedMap<String, Integer>> entities)
+    Optional<SortedMap<String, Integer>> entities,
+    Optional<Hold> hold)
     implements WireMessage {
   /** The channel on which a node expects it. */
   public static final String CHANNEL = "speaks";
 
   private static final Pattern PUBLIC_KEY = Pattern.compile("([0-9a-f]{2}){1,64}");
+
+  /**
+   * The sender has the setting {@code max-format}. Releases that do not know this field obey the
+   * hold all the same, because {@link Speaks#level} is lowered.
+   *
+   * @param knownLevel the level of the sender's release
+   */
+  public record Hold(int maxFormat, int knownLevel) {
+    /** Returns the highest level that the sender allows. It cannot forbid what is in use. */
+    public int allowedLevel(int formatInUse) {
+      return Math.min(knownLevel, Math.max(maxFormat, formatInUse));
+    }
+  }
 
   /**
    * @throws IllegalArgumentException if the public key is malformed
@@ -89,6 +104,7 @@ public record Speaks(
         startId,
         heard,
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -108,7 +124,29 @@ public record Speaks(
         startId,
         ofReceiver,
         plugins,
-        entities);
+        entities,
+        hold);
+  }
+
+  /** Returns this as a node says it that holds the format. */
+  public Speaks holding(Hold held, int formatInUse) {
+    return new Speaks(
+        diskId,
+        incarnation,
+        held.allowedLevel(formatInUse),
+        release,
+        publicKey,
+        httpPort,
+        startId,
+        heard,
+        plugins,
+        entities,
+        Optional.of(held));
+  }
+
+  /** Returns the level of the messages that the sender reads. A hold does not lower it. */
+  public int knownLevel() {
+    return hold.map(Hold::knownLevel).orElse(level);
   }
 
   @Override

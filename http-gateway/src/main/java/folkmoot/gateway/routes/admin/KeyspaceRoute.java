@@ -172,11 +172,14 @@ public final class KeyspaceRoute {
           request,
           409,
           Responses.error(
-                  String.format(
-                      Locale.ROOT,
-                      "The strategy \"%s\" with these settings needs a newer release on %s: update them first",
-                      behind.strategy(),
-                      String.join(", ", behind.nodes())),
+                  behind
+                      .hold()
+                      .orElse(
+                          String.format(
+                              Locale.ROOT,
+                              "The strategy \"%s\" with these settings needs a newer release on %s: update them first",
+                              behind.strategy(),
+                              String.join(", ", behind.nodes()))),
                   "not_all_updated")
               .list("nodes", behind.nodes())
               .field("outcome", Responses.NOT_APPLIED));

@@ -3,15 +3,19 @@ package folkmoot.gateway.routes.admin;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.json.JsonWriter;
+import folkmoot.gateway.routes.common.Backends;
 import folkmoot.gateway.routes.common.DataAnswers;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.StoreCalls;
 import folkmoot.protocol.Release;
+import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.DiskRoom;
 import folkmoot.protocol.client.NodeStatus;
 import folkmoot.protocol.client.Role;
+import folkmoot.protocol.membership.FormatHolds;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -26,6 +30,7 @@ public final class NodeRoutes {
   private final StoreCalls gateway;
   private final Responses responses;
   private final DataAnswers answers;
+  private final Backends backends;
   private final Supplier<Optional<String>> obstacle;
 
   /**
@@ -37,11 +42,13 @@ public final class NodeRoutes {
       StoreCalls gateway,
       Responses responses,
       DataAnswers answers,
+      Backends backends,
       Supplier<Optional<String>> obstacle) {
     this.settings = settings;
     this.gateway = gateway;
     this.responses = responses;
     this.answers = answers;
+    this.backends = backends;
     this.obstacle = obstacle;
   }
 
@@ -148,9 +155,34 @@ public final class NodeRoutes {
             .field("security", settings.self().exposure().security())
             .field("release", Release.CURRENT.name())
             .field("level", Release.CURRENT.level());
+    format(body);
     metrics(body, status);
     if (!keepsDefault) body.field("keepsDefault", false);
     return body.field("canLoseMoreNodes", status.canLoseMoreNodes());
+  }
+
+  /** Returns the highest format that the cluster has used, once this node knows the catalog. */
+  public Optional<Integer> formatInUse() {
+    return backends.keyspaces().catalog().map(Catalog::level);
+  }
+
+  public FormatHolds formatHolds() {
+    return backends.formatHolds().get();
+  }
+
+  private void format(JsonWriter body) {
+    Optional<Integer> inUse = formatInUse();
+    FormatHolds holds = formatHolds();
+    body.begin("format")
+        .raw("inUse", orNull(inUse))
+        .raw("heldAt", orNull(holds.heldAt()))
+        .list("heldBy", holds.heldBy())
+        .raw("wayBackOpen", orNull(inUse.flatMap(used -> holds.heldAt().map(held -> used <= held))))
+        .end();
+  }
+
+  private static byte[] orNull(Optional<?> numberOrFlag) {
+    return numberOrFlag.map(String::valueOf).orElse("null").getBytes(StandardCharsets.UTF_8);
   }
 
   private static void metrics(JsonWriter body, NodeStatus status) {

@@ -7,6 +7,7 @@ import folkmoot.gateway.metrics.PrometheusMeters;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.FaultRequest;
 import folkmoot.protocol.client.WatchRequest;
+import folkmoot.protocol.membership.FormatHolds;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -24,6 +25,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  * @param peerUrls the HTTP addresses of the other nodes, to which the dashboard may connect
  * @param notMember says how to add this node while it is no member of its cluster
  * @param entityTypes gives the versions at the nodes that answer, by type and then by node
+ * @param formatHolds gives the members that hold the format, as far as this node has heard
  * @param meters where the parts of the node report
  */
 public record Backends(
@@ -35,6 +37,7 @@ public record Backends(
     Supplier<List<String>> peerUrls,
     Supplier<Optional<String>> notMember,
     Supplier<SortedMap<String, SortedMap<String, Integer>>> entityTypes,
+    Supplier<FormatHolds> formatHolds,
     PrometheusMeters meters) {
   public KeyspaceCache keyspaces() {
     return store.keyspaces();

@@ -72,9 +72,12 @@ public record StepGate(KeyspaceCache keyspaces, CatalogAsker catalog, Responses 
   private HttpResponse refusal(RequestInfo request, CatalogReply reply) {
     if (reply instanceof CatalogReply.NotAllUpdated behind) {
       String error =
-          "This request needs a newer release on "
-              + String.join(", ", behind.nodes())
-              + ": update them first";
+          behind
+              .hold()
+              .orElse(
+                  "This request needs a newer release on "
+                      + String.join(", ", behind.nodes())
+                      + ": update them first");
       return responses.json(
           request,
           409,

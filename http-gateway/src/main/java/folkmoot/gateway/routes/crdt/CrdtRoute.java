@@ -125,8 +125,12 @@ public final class CrdtRoute {
       RequestInfo request, Operation.Merge merge, Duration timeout, Answer refusal) {
     Continuation<CatalogReply> then =
         reply -> {
-          if (reply instanceof CatalogReply.NotAllUpdated)
-            return CompletableFuture.completedFuture(answers.failure(request, refusal));
+          if (reply instanceof CatalogReply.NotAllUpdated behind)
+            return CompletableFuture.completedFuture(
+                behind
+                    .hold()
+                    .map(hold -> responses.refusal(request, tooLargeWhileHeld(hold)))
+                    .orElseGet(() -> answers.failure(request, refusal)));
           if (reply instanceof CatalogReply.Unavailable || reply instanceof CatalogReply.Unknown)
             return CompletableFuture.completedFuture(catalog.failure(request, NO_CATALOG));
           return gateway
@@ -136,6 +140,12 @@ public final class CrdtRoute {
     return catalog
         .ask(timeout, to -> new CatalogRequest.RaiseLevel(CrdtStrategy.COMPACT_LEVEL, timeout, to))
         .thenCompose(reply -> then.respond(reply, request, responses));
+  }
+
+  /** The status and the code are those of older releases, which a restore relies on. */
+  private static BadRequest tooLargeWhileHeld(String hold) {
+    return new BadRequest(
+        413, "The value fits only in the compact form. " + hold, ClientReply.Refused.TOO_LARGE);
   }
 
   private CompletionStage<HttpResponse> read(RequestInfo request, String rawKey) throws BadRequest {

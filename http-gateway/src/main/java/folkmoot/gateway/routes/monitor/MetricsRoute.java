@@ -34,6 +34,12 @@ public final class MetricsRoute {
           "version",
           "commit",
           "level");
+  private static final Metric FORMAT =
+      Metric.gauge("folkmoot_format_in_use", "The highest format that the cluster has used.");
+  private static final Metric HELD_AT =
+      Metric.gauge(
+          "folkmoot_format_held_at",
+          "The format at which the cluster is held; 0 if it is not held.");
   private static final String READY =
       "# HELP folkmoot_ready 1 if /health/ready answers 200.\n"
           + "# TYPE folkmoot_ready gauge\nfolkmoot_ready ";
@@ -56,6 +62,8 @@ public final class MetricsRoute {
 
   /** Asks for the readiness last, so that the gauges do not count this question as waiting. */
   public CompletionStage<HttpResponse> serve(RequestInfo request) {
+    meters.gauge(FORMAT).set(node.formatInUse().orElse(0));
+    meters.gauge(HELD_AT).set(node.formatHolds().heldAt().orElse(0));
     return scrape()
         .thenCompose(
             scraped ->

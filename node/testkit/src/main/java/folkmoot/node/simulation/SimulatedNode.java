@@ -117,7 +117,8 @@ final class SimulatedNode implements NodeActors.Guardian {
         Optional.empty(),
         Optional.empty(),
         Optional.of(environment.pluginStrategies()),
-        actors.entities().map(entities -> entities.table().own()));
+        actors.entities().map(entities -> entities.table().own()),
+        Optional.empty());
   }
 
   @Override

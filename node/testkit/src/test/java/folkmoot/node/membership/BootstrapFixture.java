@@ -95,7 +95,8 @@ final class BootstrapFixture {
               Optional.empty(),
               joins,
               List.of(),
-              TreeMap::new);
+              TreeMap::new,
+              speaks -> speaks);
       bootstrap =
           testKit.spawn(
               Bootstrap.create(

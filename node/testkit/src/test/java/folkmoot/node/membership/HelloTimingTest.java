@@ -57,7 +57,8 @@ class HelloTimingTest {
             Optional.empty(),
             false,
             List.of(),
-            TreeMap::new);
+            TreeMap::new,
+            speaks -> speaks);
     testKit.spawn(
         Bootstrap.create(settings, identity, transport.ref(), BootstrapRule.STRICT, parent.ref()));
     Transport.Register register = transport.expectMessageClass(Transport.Register.class);

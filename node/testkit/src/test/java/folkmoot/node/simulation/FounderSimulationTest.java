@@ -172,7 +172,8 @@ class FounderSimulationTest {
               Optional.empty(),
               !join.isEmpty(),
               List.of(),
-              TreeMap::new);
+              TreeMap::new,
+              speaks -> speaks);
       String name = id + "-" + ++starts;
       system.spawn(
           Behaviors.<Bootstrap.Outcome>setup(context -> node(context, name, settings, identity)),
