@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Passes TCP connections on to a node, until it is told to fail in some way. */
 final class FaultyProxy implements AutoCloseable {
@@ -32,6 +33,7 @@ final class FaultyProxy implements AutoCloseable {
   private final Map<Socket, Thread> readersOfClients = new ConcurrentHashMap<>();
   private final Thread acceptor;
   private volatile Failure failure;
+  private final AtomicBoolean losesAnswer = new AtomicBoolean();
 
   FaultyProxy(int nodePort) throws IOException {
     acceptor =
@@ -59,6 +61,11 @@ final class FaultyProxy implements AutoCloseable {
     }
   }
 
+  /** Closes the connection in place of the next answer, and then goes on as before. */
+  void loseNextAnswer() {
+    losesAnswer.set(true);
+  }
+
   private void accept(int nodePort) throws IOException {
     Socket client = listener.accept();
     sockets.add(client);
@@ -84,7 +91,8 @@ final class FaultyProxy implements AutoCloseable {
   private void passAnswers(Socket node, Socket client) throws IOException {
     byte[] bytes = new byte[1 << 16];
     for (int count; (count = node.getInputStream().read(bytes)) > 0; ) {
-      if (failure == null) client.getOutputStream().write(bytes, 0, count);
+      if (losesAnswer.getAndSet(false)) client.close();
+      else if (failure == null) client.getOutputStream().write(bytes, 0, count);
       if (failure == Failure.CUTS_THE_ANSWER) client.getOutputStream().write(bytes, 0, count - 1);
       if (failure == Failure.CUTS_THE_ANSWER || failure == Failure.CLOSES_AT_THE_ANSWER)
         client.close();

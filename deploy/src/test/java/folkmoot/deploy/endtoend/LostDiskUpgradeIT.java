@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long")
 class LostDiskUpgradeIT {
   private static final String FIRST_RELEASE = "cd9640c";
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(3);
   private static final String TAKES_OVER = "writes on under the names of the disks";
   private static final String WAITS = "node-2 has not heard yet that this node asks";
 

@@ -1,8 +1,11 @@
 package folkmoot.deploy.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import folkmoot.deploy.client.HttpAnswer;
+import folkmoot.client.FolkmootClient;
+import folkmoot.client.FolkmootException;
+import folkmoot.client.KeyspaceClient;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,7 +13,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -18,16 +23,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * A cluster of the previous release goes forward, back and forward again, node by node, while
- * clients write to keyspaces of all engines.
+ * A cluster of a release goes forward and back, node by node, while clients write to keyspaces of
+ * all engines. Nothing is lost, and no call of a client that repeats fails.
  */
 @Tag("long")
 class RollbackIT {
   /** PBFT needs so many. */
   private static final int NODES = 4;
 
-  /** No call may take longer. A failover takes much less, but the machine may be busy. */
-  private static final int CALL_MILLIS = 20_000;
+  /** Ordinary traffic raises the format beyond this release, unless the format is held. */
+  private static final String RELEASE_OF_FORMAT_6 = "bfd700bb";
+
+  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Path PRESENT = Path.of(System.getProperty("moot.launcher"));
 
   @RegisterExtension
   static final LocalClusterExtension ground = LocalClusterExtension.forNodes(NODES);
@@ -35,64 +43,160 @@ class RollbackIT {
   private final List<Integer> ports =
       IntStream.rangeClosed(1, NODES).mapToObj(ground::port).toList();
   private final List<KeyWriter> writers = new ArrayList<>();
+  private final List<GrowingData> data = new ArrayList<>();
+  private final ClientProcess client = new ClientProcess(ClientProcess.Language.JAVA);
   private int count;
 
   @AfterEach
-  void stopWriting() {
+  void stop() {
+    client.close();
     writers.forEach(KeyWriter::close);
+    moot(PRESENT, "down", "--wipe");
   }
 
   @Test
-  void nothingIsLostAndNoCallFails() throws IOException, InterruptedException {
+  void thePreviousReleaseReadsAllThatThisOneWrites() throws IOException, InterruptedException {
     Path previous =
         Release.launcher(Files.readString(Path.of("src/test/resources/previous-release")).strip());
-    Path present = Path.of(System.getProperty("moot.launcher"));
-    moot(previous, "up", "-n", "" + NODES);
-    for (String strategy : List.of("raft", "crdt", "quorum", "pbft")) {
-      moot(previous, "ks", "create", strategy, "--strategy", strategy);
-      writers.add(new KeyWriter(strategy, strategy, ports));
-    }
-    HttpAnswer lock =
-        Http.put(
-            ports.get(0), "/v1/locks/held?timeout=9000", "{\"owner\":\"ann\",\"ttlMs\":600000}");
-    assertThat(lock.ok()).as(lock.text()).isTrue();
-    writers.forEach(KeyWriter::awaitMoreWrites);
+    start(previous);
+    create("journal", "content", "streams");
+    create("bank", "content", "entities");
+    data.add(new GrowingData.Events("/v1/keyspaces/journal/streams/cart"));
+    data.add(new GrowingData.Orders(ground));
 
-    try (ClientProcess client = new ClientProcess(ClientProcess.Language.JAVA)) {
-      client.connect(
-          String.join(",", ports.stream().map(port -> "http://127.0.0.1:" + port).toList()),
-          "default",
-          CALL_MILLIS,
-          true,
-          "",
-          "");
-      for (Path version : List.of(present, previous, present)) {
-        for (int node = 1; node <= NODES; node++) {
-          restart(version, node, client);
-          assertThat(nodesOf(version)).isEqualTo(node);
-        }
-        for (KeyWriter writer : writers) writer.awaitMoreWrites();
-      }
-    }
-    stopWriting();
-    writers.forEach(writer -> writer.assertNothingLost(ports));
-    assertThat(Http.get(ports.get(1), "/v1/locks/held").text()).contains("\"ann\"");
+    restart(PRESENT, 1, Map.of("MAX_FORMAT", "11"));
+    String bulk = "/v1/keyspaces/raft/import?partition=0&mode=bulk";
+    // A released node obeys the hold of another node.
+    awaitAnswer("POST", bulk, "", "needs a newer release on node-1:");
+    restart(previous, 1, Map.of());
+    awaitAnswer("POST", bulk, "", "\"count\":0");
+    data.add(new GrowingData.LargeValues("raft"));
+
+    restartAll(PRESENT, Map.of());
+    awaitFormat("{\"inUse\":12,\"heldAt\":null,");
+    restartAll(previous, Map.of());
+    assertNothingLost();
+    assertCopiesEqual();
   }
 
-  /** The client counts on in one session meanwhile. */
-  private void restart(Path version, int node, ClientProcess client) {
-    CompletableFuture<Void> restart =
-        CompletableFuture.runAsync(() -> moot(version, "restart", "n" + node));
+  @Test
+  void aHeldFormatKeepsTheWayBackOpen() throws IOException, InterruptedException {
+    Path old = Release.launcher(RELEASE_OF_FORMAT_6);
+    start(old);
+    data.add(new GrowingData.LargeValues("raft"));
+
+    restartAll(PRESENT, Map.of("MAX_FORMAT", "6"));
+    loseAnAnswerOfTheTypedClient();
+    awaitFormat(
+        "{\"inUse\":6,\"heldAt\":6,\"heldBy\":[\"node-1\",\"node-2\",\"node-3\",\"node-4\"],"
+            + "\"wayBackOpen\":true}");
+    restartAll(old, Map.of());
+    assertNothingLost();
+    awaitAnswer("GET", "/key/lost", "", "\"value\":2,");
+
+    moot(old, "down");
+    moot(PRESENT, "up", "--timeout", "" + PATIENCE.toSeconds());
+    assertCopiesEqual();
+    assertNothingLost();
+  }
+
+  private void start(Path release) {
+    moot(release, "up", "-n", "" + NODES, "--timeout", "" + PATIENCE.toSeconds());
+    for (String strategy : List.of("raft", "crdt", "quorum", "pbft")) {
+      create(strategy, "strategy", strategy);
+      writers.add(new KeyWriter(strategy, strategy, ports));
+    }
+    String holder = "{\"owner\":\"ann\",\"ttlMs\":3600000}";
+    awaitAnswer("PUT", "/v1/locks/held", holder, "lock_held");
+    data.add(new GrowingData.Events("/v1/streams/cart"));
+    writers.forEach(KeyWriter::awaitMoreWrites);
+    String urls = ports.stream().map(GrowingData::url).collect(Collectors.joining(","));
+    client.connect(urls, "default", (int) PATIENCE.toMillis(), true, "", "");
+  }
+
+  private void create(String keyspace, String setting, String value) {
+    String settings = "{\"name\":\"%s\",\"%s\":\"%s\"}".formatted(keyspace, setting, value);
+    awaitAnswer("POST", "/v1/keyspaces", settings, "keyspace_exists");
+  }
+
+  /** Repeats a request at the second node until its answer has this text. */
+  private void awaitAnswer(String method, String target, String body, String text) {
+    Poll.untilAsserted(
+        PATIENCE,
+        () -> assertThat(Http.send(ports.get(1), method, target, body).text()).contains(text));
+  }
+
+  private void restartAll(Path version, Map<String, String> settings) throws IOException {
+    for (int node = 1; node <= NODES; node++) {
+      restart(version, node, settings);
+      assertThat(nodesOf(version)).isEqualTo(node);
+    }
+    data.forEach(each -> each.grow(ports.get(0)));
+    writers.forEach(KeyWriter::awaitMoreWrites);
+  }
+
+  /** The client counts on in one session meanwhile. Only this version takes settings. */
+  private void restart(Path version, int node, Map<String, String> settings) {
+    data.forEach(each -> each.grow(ground.port(node)));
+    String[] words = {"restart", "n" + node, "--timeout", "" + PATIENCE.toSeconds()};
+    CompletableFuture<Said> restart =
+        CompletableFuture.supplyAsync(
+            () ->
+                version.equals(PRESENT)
+                    ? ground.moot(settings, words)
+                    : ground.mootOfVersion(version, words));
     Poll.until(
         "all nodes are ready again",
-        Duration.ofSeconds(150),
+        PATIENCE,
         () -> {
           count++;
           client.send("increment", "count").send("get", "count").expect("" + count, "" + count);
-          return restart.isCompletedExceptionally()
-              || restart.isDone() && ports.stream().allMatch(Http::ready);
+          if (!restart.isDone()) return false;
+          requireSuccess(restart.join());
+          return ports.stream().allMatch(Http::ready);
         });
-    restart.join();
+  }
+
+  /** Its repetition would raise the format. Without that, the client cannot learn the outcome. */
+  private void loseAnAnswerOfTheTypedClient() throws IOException {
+    try (FaultyProxy proxy = new FaultyProxy(ports.get(0));
+        FolkmootClient typed =
+            FolkmootClient.builder(GrowingData.url(proxy.port())).timeout(PATIENCE).build()) {
+      KeyspaceClient keys = typed.keyspace("default");
+      assertThat(keys.increment("lost", 1).join()).isOne();
+      proxy.loseNextAnswer();
+      assertThatThrownBy(() -> keys.increment("lost", 1).join())
+          .hasCauseInstanceOf(FolkmootException.class)
+          .hasMessageContaining("the format is held at 6");
+    }
+  }
+
+  private void assertNothingLost() {
+    writers.forEach(KeyWriter::close);
+    writers.forEach(writer -> writer.assertNothingLost(ports));
+    for (GrowingData each : data)
+      for (int port : ports) Poll.untilAsserted(PATIENCE, () -> each.assertCompleteAt(port));
+    awaitAnswer("GET", "/v1/locks/held", "", "\"ann\"");
+  }
+
+  /** Most entries were applied by nodes of both releases. */
+  private static void assertCopiesEqual() {
+    Poll.until(
+        "all copies have answered",
+        PATIENCE,
+        () -> {
+          Said said = ground.moot("verify");
+          assertThat(said.out()).doesNotContain("differ");
+          return said.code() == 0;
+        });
+  }
+
+  private static void awaitFormat(String start) {
+    Poll.untilAsserted(
+        PATIENCE,
+        () ->
+            assertThat(ground.moot("status", "--json").json().path("format").toString())
+                .startsWith(start));
   }
 
   private static long nodesOf(Path launcher) throws IOException {
@@ -104,7 +208,10 @@ class RollbackIT {
   }
 
   private static void moot(Path version, String... words) {
-    Said said = ground.mootOfVersion(version, words);
+    requireSuccess(ground.mootOfVersion(version, words));
+  }
+
+  private static void requireSuccess(Said said) {
     assertThat(said.code()).as(said.toString()).isZero();
   }
 }

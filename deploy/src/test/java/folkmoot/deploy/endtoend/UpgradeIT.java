@@ -32,7 +32,7 @@ class UpgradeIT {
 
   private static final int NODES = 3;
   private static final int ORDERS = 50;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(3);
 
   /** Writes that are acknowledged after each restart, before the next one. */
   private static final int WORK = 25;

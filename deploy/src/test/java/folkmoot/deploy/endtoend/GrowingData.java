@@ -1,0 +1,153 @@
+package folkmoot.deploy.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import folkmoot.client.FolkmootClient;
+import folkmoot.client.KeyspaceClient;
+import folkmoot.deploy.client.HttpAnswer;
+import folkmoot.deploy.client.KeyPath;
+import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Random;
+import java.util.stream.IntStream;
+
+/** Writes data of one kind step by step, and knows what every node must have afterwards. */
+interface GrowingData {
+  Duration PATIENCE = Duration.ofMinutes(3);
+
+  void grow(int port);
+
+  void assertCompleteAt(int port);
+
+  static String url(int port) {
+    return "http://127.0.0.1:" + port;
+  }
+
+  /** The typed client puts values that are large enough to raise the format. */
+  final class LargeValues implements GrowingData {
+    private final String keyspace;
+    private int count;
+
+    LargeValues(String keyspace) {
+      this.keyspace = keyspace;
+    }
+
+    /** One key is replaced each time, so that only the history has its earlier values. */
+    @Override
+    public void grow(int port) {
+      count++;
+      try (FolkmootClient client = FolkmootClient.builder(url(port)).timeout(PATIENCE).build()) {
+        put(client.keyspace(keyspace), "large-" + count);
+        put(client.keyspace(keyspace), "large-last");
+      }
+    }
+
+    private void put(KeyspaceClient keys, String key) {
+      Poll.until(
+          "the put of " + key,
+          PATIENCE,
+          () -> keys.put(key, value(count)).handle((version, failure) -> failure == null).join());
+    }
+
+    @Override
+    public void assertCompleteAt(int port) {
+      for (int number = 1; number <= count; number++) assertValue(port, "large-" + number, number);
+      assertValue(port, "large-last", count);
+    }
+
+    private void assertValue(int port, String key, int number) {
+      HttpAnswer found =
+          Http.get(port, KeyPath.ofKeyspace(keyspace, key) + "?consistency=eventual");
+      assertThat(found.json().path("value").asText().equals(value(number)))
+          .as("%s at %d, with status %d", key, port, found.status())
+          .isTrue();
+    }
+
+    private static String value(int number) {
+      byte[] bytes = new byte[32 << 10];
+      new Random(number).nextBytes(bytes);
+      return HexFormat.of().formatHex(bytes);
+    }
+  }
+
+  /** A stream gets one event in each step. */
+  final class Events implements GrowingData {
+    private final String path;
+    private int count;
+
+    Events(String stream) {
+      this.path = stream + "/events";
+    }
+
+    @Override
+    public void grow(int port) {
+      String append =
+          "{\"expectedVersion\":%d,\"events\":[{\"type\":\"added\",\"data\":%d}]}"
+              .formatted(count, count + 1);
+      count++;
+      Poll.untilAsserted(
+          PATIENCE,
+          () -> {
+            Http.send(port, "POST", path, append);
+            assertCompleteAt(port);
+          });
+    }
+
+    @Override
+    public void assertCompleteAt(int port) {
+      HttpAnswer found = Http.get(port, path + "?consistency=eventual");
+      assertThat(found.json().path("events").findValues("data").stream().map(JsonNode::asInt))
+          .as(found.text())
+          .containsExactlyElementsOf(IntStream.rangeClosed(1, count).boxed().toList());
+    }
+  }
+
+  /** An entity of the example bank gets money, and a timer that sends it to another entity. */
+  final class Orders implements GrowingData {
+    /** A node is restarted right after each step, and that takes longer. */
+    private static final int DELAY_MILLIS = 3000;
+
+    private final LocalClusterExtension ground;
+    private int count;
+
+    Orders(LocalClusterExtension ground) {
+      this.ground = ground;
+    }
+
+    @Override
+    public void grow(int port) {
+      count++;
+      ask(port, "Deposit", "{\"amount\":3}");
+      ask(
+          port,
+          "Order",
+          "{\"reference\":\"order-%d\",\"transfer\":{\"to\":\"bob\",\"amount\":1},\"delayMillis\":%d}"
+              .formatted(count, DELAY_MILLIS));
+    }
+
+    private void ask(int port, String command, String body) {
+      String line = "entity ask bank bank-account ann %s %s --url %s --retry-for %d";
+      Said said =
+          ground.moot(line.formatted(command, body, url(port), PATIENCE.toSeconds()).split(" "));
+      assertThat(said.code()).as(said.toString()).isZero();
+    }
+
+    @Override
+    public void assertCompleteAt(int port) {
+      assertAccount(port, "ann", 2 * count);
+      assertAccount(port, "bob", count);
+    }
+
+    /** Each booking has added 1 on average. */
+    private static void assertAccount(int port, String id, int bookings) {
+      HttpAnswer found =
+          Http.get(
+              port, "/v1/keyspaces/bank/entities/bank-account/" + id + "?consistency=eventual");
+      assertThat(found.json().path("state").toString())
+          .as(found.text())
+          .isEqualTo("{\"balance\":%d,\"bookings\":%d}", bookings, bookings);
+    }
+  }
+}
