@@ -37,9 +37,9 @@
     <scala.binary>2.13</scala.binary>
     <!-- For the JVMs of tests: most end before the optimizing compiler pays off. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
-    <!-- The tags of the tests that `mvn test` leaves out. -->
-    <not.quick>slow | timed</not.quick>
-    <!-- The tags of the tests that `mvn verify` leaves out. -->
+    <!-- The tag of the tests that `mvn test` leaves out. -->
+    <not.quick>slow</not.quick>
+    <!-- The tag of the tests that `mvn verify` leaves out. -->
     <not.verified>long</not.verified>
     <quick.forks>2</quick.forks>
     <format.check.phase>none</format.check.phase>
@@ -417,18 +417,6 @@
               <forkCount>${quick.forks}</forkCount>
             </configuration>
           </execution>
-          <!-- They measure time or use the whole machine: one at a time. -->
-          <execution>
-            <id>timed</id>
-            <phase>integration-test</phase>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <groups>timed</groups>
-              <excludedGroups>${not.verified}</excludedGroups>
-            </configuration>
-          </execution>
           <!-- They take long enough that the optimizing compiler pays off. -->
           <execution>
             <id>slow</id>
@@ -678,10 +666,6 @@
           <plugin>
             <artifactId>maven-surefire-plugin</artifactId>
             <executions>
-              <execution>
-                <id>timed</id>
-                <phase>none</phase>
-              </execution>
               <execution>
                 <id>slow</id>
                 <phase>none</phase>

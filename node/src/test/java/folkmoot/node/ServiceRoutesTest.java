@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * quotes here.
  */
 @Tag("slow")
+@Tag("long")
 @Timeout(600)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ServiceRoutesTest {

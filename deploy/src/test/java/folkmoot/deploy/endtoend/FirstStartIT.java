@@ -34,7 +34,7 @@ class FirstStartIT {
     Said up = ground.mootOfVersion(moot, "up", "-n", "1");
     assertThat(up.code()).as(up.toString()).isZero();
     Poll.until(
-        "the lists are used up", Duration.ofMinutes(5), () -> !Files.exists(built.classLists()));
+        "the lists are used up", () -> !Files.exists(built.classLists()));
     assertThat(built.folder().resolve("archives.log")).isEmptyFile();
     assertThat(built.commandArchive()).exists();
 

@@ -31,7 +31,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class NewcomerIT {
   private static final int NODES = 3;
   private static final int LINES = 5000;
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   @RegisterExtension
   static final LocalClusterExtension ground = LocalClusterExtension.forNodes(NODES);
@@ -139,7 +138,6 @@ class NewcomerIT {
     assertThat(killed.code()).isZero();
     assertThat(process(3).state()).isEqualTo(NodeProcess.State.DEAD);
     Poll.untilAsserted(
-        PATIENCE,
         () -> {
           JsonNode status = ground.launch("status", "--json").json();
           assertThat(status.path("canLoseMoreNodes").asInt(-1)).isZero();
@@ -149,7 +147,6 @@ class NewcomerIT {
     assertThat(ground.launch("put", "while-one-is-gone", "true").code()).isZero();
     everyoneBack("restart", "n3");
     Poll.untilAsserted(
-        PATIENCE,
         () ->
             assertThat(Http.get(ground.port(3), "/key/while-one-is-gone").status()).isEqualTo(200));
   }
@@ -162,7 +159,6 @@ class NewcomerIT {
     JsonNode held = ground.launch("status", "--json").json().path("nodes").get(0);
     assertThat(held.path("state").asText()).isEqualTo("paused");
     Poll.untilAsserted(
-        PATIENCE,
         () -> assertThat(ground.launch("put", "while-one-is-still", "1").code()).isZero());
     LocalClusterExtension.Said refused = ground.launch("up");
     assertThat(refused.code()).isEqualTo(5);
@@ -184,7 +180,7 @@ class NewcomerIT {
         ground.start(
             Map.of(), "load", file.toString(), "--connections", "1", "--batch", "2", "--json");
     Path loads = ground.home().resolve("loads");
-    Poll.until("the load has got somewhere", PATIENCE, () -> somethingIn(loads));
+    Poll.until("the load has got somewhere", () -> somethingIn(loads));
     assertThat(slow.process().isAlive()).as("still loading").isTrue();
     slow.process().destroyForcibly();
     assertThat(LocalClusterExtension.await(slow).code()).isNotZero();
@@ -318,7 +314,7 @@ class NewcomerIT {
     assertThat(said.code()).as(said.toString()).isZero();
     for (int number = 1; number <= NODES; number++) {
       int port = ground.port(number);
-      Poll.until(() -> Http.get(port, "/health/ready").text(), PATIENCE, () -> Http.ready(port));
+      Poll.until(() -> Http.get(port, "/health/ready").text(), () -> Http.ready(port));
     }
   }
 }

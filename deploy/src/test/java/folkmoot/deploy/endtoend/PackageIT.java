@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
@@ -24,8 +25,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * machine with Java and without Maven or a compiler on the path. Where the tests run as root,
  * another user runs it.
  */
+@Tag("long")
 class PackageIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final int NOBODY = 65534;
   private static final List<String> BUILD_TOOLS = List.of("mvn", "mvnDebug", "javac");
 
@@ -115,7 +116,6 @@ class PackageIT {
   }
 
   @Test
-  @Tag("long")
   void aNodeRunsByItsEnvironment() throws IOException, InterruptedException {
     Path data = ground.home().resolve("data");
     Path log = ground.file("node.log");

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
+@Tag("long")
 class LeaseTest {
   private static final ActorSystem system =
       Fixture.application("unused", "folkmoot.pekko.lease.lease-operation-timeout = 3m");

@@ -28,6 +28,7 @@ import scala.Option;
 
 /** Runs Pekko's test suite for plug-ins with all its options. No other class may use ScalaTest. */
 @Tag("slow")
+@Tag("long")
 class TckTest {
   private static Stream<DynamicTest> run(Suite spec, int tests) {
     Queue<Event> events = new ConcurrentLinkedQueue<>();
