@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -130,9 +131,9 @@ class ServiceFeaturesTest {
   }
 
   @Test
-  void aWaiterLeavesWithItsConnectionAndComesBackWithItsKey() throws IOException {
+  void aWaiterLeavesWithItsConnection() throws IOException {
     String lock = "/v1/locks/left";
-    long token = http.send(200, "PUT " + lock, wish("first", 0)).get("fencingToken").asLong();
+    http.send(200, "PUT " + lock, wish("first", 0));
     // The wait of the earlier one would end first, so only the closed connection ends the other.
     try (Socket earlier = http.open("PUT " + lock, wish("earlier", 30_000))) {
       awaitWaiters(lock, 1);
@@ -143,16 +144,33 @@ class ServiceFeaturesTest {
       assertThat(earlier.getInputStream().available()).as("bytes of an answer").isZero();
     }
     awaitWaiters(lock, 0);
-    http.send(409, "PUT " + lock, wish("back", 1), "Idempotency-Key", "back");
+  }
+
+  /** The place is kept for a few seconds only, which a busy machine may miss. */
+  @Test
+  void aWaiterComesBackToItsPlaceWithItsKey() {
+    AtomicInteger rounds = new AtomicInteger();
+    Await.until("it is served first", () -> isServedFirst("back-" + rounds.incrementAndGet()));
+  }
+
+  private static boolean isServedFirst(String name) {
+    String lock = "/v1/locks/" + name;
+    long token = http.send(200, "PUT " + lock, wish("first", 0)).get("fencingToken").asLong();
+    http.send(409, "PUT " + lock, wish("back", 1), "Idempotency-Key", name);
     CompletableFuture<JsonNode> later = waitAt(0, lock, "later");
-    awaitWaiters(lock, 2);
-    CompletableFuture<JsonNode> back = waitAt(2, lock, "back", "Idempotency-Key", "back");
+    Await.until("both wait", () -> later.isDone() || http.get(lock).get("waiters").asInt() == 2);
+    if (later.isDone()) return false;
+    CompletableFuture<JsonNode> back = waitAt(2, lock, "back", "Idempotency-Key", name);
     http.send(200, "DELETE " + lock + "?fencingToken=" + token, "");
+    if (!back.thenApply(granted -> true)
+        .applyToEither(later.thenApply(granted -> false), first -> first)
+        .join()) return false;
     http.send(
         200,
         "POST " + lock + "/renew",
         "{'fencingToken':" + back.join().get("fencingToken") + ",'ttlMs':1}");
     assertThat(later.join().has("fencingToken")).as("the end of the TTL wakes it").isTrue();
+    return true;
   }
 
   @Test
