@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,8 +32,7 @@ class FirstStartIT {
 
     Said up = ground.mootOfVersion(moot, "up", "-n", "1");
     assertThat(up.code()).as(up.toString()).isZero();
-    Poll.until(
-        "the lists are used up", () -> !Files.exists(built.classLists()));
+    Poll.until("the lists are used up", () -> !Files.exists(built.classLists()));
     assertThat(built.folder().resolve("archives.log")).isEmptyFile();
     assertThat(built.commandArchive()).exists();
 

@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -8,14 +9,12 @@ import folkmoot.client.KeyspaceClient;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.KeyPath;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
-import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Random;
 import java.util.stream.IntStream;
 
 /** Writes data of one kind step by step, and knows what every node must have afterwards. */
 interface GrowingData {
-  Duration PATIENCE = Duration.ofMinutes(3);
 
   void grow(int port);
 
@@ -47,7 +46,6 @@ interface GrowingData {
     private void put(KeyspaceClient keys, String key) {
       Poll.until(
           "the put of " + key,
-          PATIENCE,
           () -> keys.put(key, value(count)).handle((version, failure) -> failure == null).join());
     }
 
@@ -88,7 +86,6 @@ interface GrowingData {
               .formatted(count, count + 1);
       count++;
       Poll.untilAsserted(
-          PATIENCE,
           () -> {
             Http.send(port, "POST", path, append);
             assertCompleteAt(port);

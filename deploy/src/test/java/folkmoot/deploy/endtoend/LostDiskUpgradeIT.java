@@ -10,7 +10,6 @@ import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long")
 class LostDiskUpgradeIT {
   private static final String FIRST_RELEASE = "cd9640c";
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
   private static final String TAKES_OVER = "writes on under the names of the disks";
   private static final String WAITS = "node-2 has not heard yet that this node asks";
 
@@ -72,14 +70,13 @@ class LostDiskUpgradeIT {
   /** As soon as the node was heard on its new disk. */
   private static void replaceDisk(int number) {
     String[] words = {"node", "replace", "node-" + number};
-    Poll.untilAsserted(PATIENCE, () -> requireSuccess(ground.moot(words)));
+    Poll.untilAsserted(() -> requireSuccess(ground.moot(words)));
   }
 
   private static void awaitLog(String line) {
     Path log = loser().log();
     Poll.until(
         line,
-        PATIENCE,
         () -> {
           try {
             return Files.readString(log).contains(line);
@@ -100,7 +97,7 @@ class LostDiskUpgradeIT {
   /** All nodes have what this one adds to a set and to a counter. */
   private void add(int number) {
     String flag = "{\"type\":\"flag\",\"op\":\"enable\"}";
-    Poll.untilAsserted(PATIENCE, () -> requireSuccess(update(number, "all-are-there", flag)));
+    Poll.untilAsserted(() -> requireSuccess(update(number, "all-are-there", flag)));
     String song = "song-%02d".formatted(songs.size());
     songs.add(song);
     String add = "{\"type\":\"or_set\",\"op\":\"add\",\"value\":\"%s\"}".formatted(song);
@@ -124,7 +121,6 @@ class LostDiskUpgradeIT {
 
   private static void shows(int node, String key, String value) {
     Poll.untilAsserted(
-        PATIENCE,
         () -> {
           HttpAnswer found = Http.get(ground.port(node), KeyPath.ofKeyspace("stock", key));
           assertThat(found.json().path("value").toString()).as(found.text()).isEqualTo(value);

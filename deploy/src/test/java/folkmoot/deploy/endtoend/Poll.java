@@ -48,18 +48,6 @@ public final class Poll {
     }
   }
 
-  static void until(String what, Duration ignored, Callable<Boolean> condition) {
-    until(what, condition);
-  }
-
-  static void until(Supplier<String> what, Duration ignored, Callable<Boolean> condition) {
-    until(what, condition);
-  }
-
-  static void untilAsserted(Duration ignored, Runnable assertion) {
-    untilAsserted(assertion);
-  }
-
   /** For as long as it lasts: something must hold at every look. */
   public static void during(Duration time, Runnable assertion) {
     long begun = System.nanoTime();

@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,7 +11,6 @@ import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +34,6 @@ class RollbackIT {
   /** Ordinary traffic raises the format beyond this release, unless the format is held. */
   private static final String RELEASE_OF_FORMAT_6 = "bfd700bb";
 
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
   private static final Path PRESENT = Path.of(System.getProperty("moot.launcher"));
 
   @RegisterExtension
@@ -122,7 +121,6 @@ class RollbackIT {
   /** Repeats a request at the second node until its answer has this text. */
   private void awaitAnswer(String method, String target, String body, String text) {
     Poll.untilAsserted(
-        PATIENCE,
         () -> assertThat(Http.send(ports.get(1), method, target, body).text()).contains(text));
   }
 
@@ -147,7 +145,6 @@ class RollbackIT {
                     : ground.mootOfVersion(version, words));
     Poll.until(
         "all nodes are ready again",
-        PATIENCE,
         () -> {
           count++;
           client.send("increment", "count").send("get", "count").expect("" + count, "" + count);
@@ -175,7 +172,7 @@ class RollbackIT {
     writers.forEach(KeyWriter::close);
     writers.forEach(writer -> writer.assertNothingLost(ports));
     for (GrowingData each : data)
-      for (int port : ports) Poll.untilAsserted(PATIENCE, () -> each.assertCompleteAt(port));
+      for (int port : ports) Poll.untilAsserted(() -> each.assertCompleteAt(port));
     awaitAnswer("GET", "/v1/locks/held", "", "\"ann\"");
   }
 
@@ -183,7 +180,6 @@ class RollbackIT {
   private static void assertCopiesEqual() {
     Poll.until(
         "all copies have answered",
-        PATIENCE,
         () -> {
           Said said = ground.moot("verify");
           assertThat(said.out()).doesNotContain("differ");
@@ -193,7 +189,6 @@ class RollbackIT {
 
   private static void awaitFormat(String start) {
     Poll.untilAsserted(
-        PATIENCE,
         () ->
             assertThat(ground.moot("status", "--json").json().path("format").toString())
                 .startsWith(start));

@@ -9,7 +9,6 @@ import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -32,7 +31,6 @@ class UpgradeIT {
 
   private static final int NODES = 3;
   private static final int ORDERS = 50;
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
 
   /** Writes that are acknowledged after each restart, before the next one. */
   private static final int WORK = 25;
@@ -125,14 +123,12 @@ class UpgradeIT {
   private void work() {
     Poll.until(
         () -> "all are ready: " + ports.stream().map(Http::status).toList(),
-        PATIENCE,
         () -> ports.stream().allMatch(Http::ready));
     long before = writeLedger.acknowledgedCount();
-    Poll.until("more writes", PATIENCE, () -> writeLedger.acknowledgedCount() >= before + WORK);
+    Poll.until("more writes", () -> writeLedger.acknowledgedCount() >= before + WORK);
     for (int port : ports) visit(port);
     for (int port : ports) {
       Poll.untilAsserted(
-          PATIENCE,
           () -> {
             HttpAnswer found = Http.get(port, KeyPath.ofKeyspace("stock", "visits"));
             assertThat(found.json().path("value").asInt()).as(found.text()).isEqualTo(visits);
@@ -152,7 +148,6 @@ class UpgradeIT {
     String[] found = new String[1];
     Poll.until(
         "a leader",
-        PATIENCE,
         () -> {
           for (int port : ports) {
             Http.status(port)
