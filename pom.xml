@@ -340,8 +340,8 @@
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <systemPropertyVariables>
-              <!-- Each fork takes its ports from a range of its own. -->
-              <test.fork>${surefire.forkNumber}</test.fork>
+              <!-- Each fork has its own ports. Without the zero, Maven would leave nothing of the value. -->
+              <test.fork>0${surefire.forkNumber}</test.fork>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -351,7 +351,7 @@
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
-              <test.fork>${surefire.forkNumber}</test.fork>
+              <test.fork>0${surefire.forkNumber}</test.fork>
             </systemPropertyVariables>
           </configuration>
         </plugin>

@@ -293,24 +293,24 @@
           <excludedGroups>${not.verified}</excludedGroups>
         </configuration>
         <executions>
-          <!-- Each starts clusters that use the whole machine: one at a time. -->
+          <!-- Their clusters use the whole machine: one at a time. -->
           <execution>
             <goals>
               <goal>integration-test</goal>
               <goal>verify</goal>
             </goals>
             <configuration>
-              <groups>!waiting</groups>
+              <groups>alone</groups>
             </configuration>
           </execution>
-          <!-- These mostly wait, and measure no time: two at a time. -->
+          <!-- All others: two at a time. -->
           <execution>
-            <id>waiting</id>
+            <id>in-pairs</id>
             <goals>
               <goal>integration-test</goal>
             </goals>
             <configuration>
-              <groups>waiting</groups>
+              <groups>!alone</groups>
               <forkCount>2</forkCount>
             </configuration>
           </execution>

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
  * of what it was told itself.
  */
 @Tag("long")
-@Tag("waiting")
 class AbsentIT extends CrdtNodes {
   private static final int ABSENT = 2;
 

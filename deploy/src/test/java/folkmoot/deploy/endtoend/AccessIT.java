@@ -43,7 +43,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
-@Tag("waiting")
 class AccessIT {
   @RegisterExtension
   static final LocalClusterExtension ground =

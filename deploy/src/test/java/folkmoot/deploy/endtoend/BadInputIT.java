@@ -26,7 +26,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What nobody should send, sent to every node of a running cluster: refused, and nothing more. */
 @Tag("long")
-@Tag("waiting")
 class BadInputIT {
   private static final int NODES = 3;
   private static final Pattern STACK_TRACE =

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
-@Tag("waiting")
 class BootstrapIT {
 
   /** Twice the time between two Hellos of nodes that wait, and more than an election takes. */

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The primary of a PBFT keyspace lies, and the clients of the other nodes do not notice. */
 @Tag("long")
+@Tag("alone")
 class ByzantineIT {
   private static final String KEYSPACE = "/v1/keyspaces/ledger";
   private static final String KEYS = KEYSPACE + "/keys";

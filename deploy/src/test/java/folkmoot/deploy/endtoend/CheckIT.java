@@ -19,6 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** {@code moot check} finds no violation in a cluster that is killed, paused and cut. */
 @Tag("long")
+@Tag("alone")
 class CheckIT {
 
   @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(3);

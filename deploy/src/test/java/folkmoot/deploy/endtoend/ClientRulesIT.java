@@ -22,7 +22,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The three clients react alike to answers that real nodes give only by chance. */
 @Tag("long")
-@Tag("waiting")
 class ClientRulesIT {
   private static final String ONE = "{\"value\":1}";
   private static final HttpHandler DONE = answer(200, ONE);

@@ -31,7 +31,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The three single-file clients work with a secure cluster, also while its leaders are killed. */
 @Tag("long")
-@Tag("waiting")
 class ClientsIT {
   private static final int ROUNDS = 2;
   private static final int INCREMENTS_PER_ROUND = 200;

@@ -30,7 +30,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
-@Tag("waiting")
 class DamagedDiskIT {
   private static final Duration SEVERAL_ELECTIONS = Duration.ofSeconds(3);
   private static final int KEYS = 40;

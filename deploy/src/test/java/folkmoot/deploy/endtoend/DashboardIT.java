@@ -36,6 +36,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
+@Tag("alone")
 class DashboardIT {
   @RegisterExtension static final LocalClusterExtension cluster = LocalClusterExtension.forNodes(5);
 

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Conditions, sums, transactions, scans and keys for a time on real JVMs, whose leader is killed.
  */
 @Tag("long")
-@Tag("waiting")
 class DataIT {
   private static final String KEYS = "/v1/keyspaces/default/keys";
 

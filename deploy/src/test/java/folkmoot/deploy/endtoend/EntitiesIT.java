@@ -19,7 +19,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Runs the example bank from {@code PLUGINS_DIR} on real nodes, of which the first lacks it. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
-@Tag("waiting")
 class EntitiesIT {
 
   @RegisterExtension

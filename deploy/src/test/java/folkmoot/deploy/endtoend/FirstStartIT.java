@@ -15,7 +15,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The first {@code moot up} after a build leaves the class-data archives for later starts. */
 @Tag("long")
-@Tag("waiting")
 class FirstStartIT {
   @RegisterExtension
   static final LocalClusterExtension ground =

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A node on a disk that is really full: it says so, serves what it has, and goes on by itself. */
 @Tag("long")
-@Tag("waiting")
 class FullDiskIT {
   private static final int MEBIBYTES = 64;
   private static final int RESERVE = 8 << 20;

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("waiting")
 class IdentitiesIT {
   @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(3);
 

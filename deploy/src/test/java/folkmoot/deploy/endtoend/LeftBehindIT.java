@@ -13,7 +13,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * of its own, and joins theirs with a new actor system in the same process.
  */
 @Tag("long")
-@Tag("waiting")
 class LeftBehindIT {
 
   @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(3);

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * nowhere else, what is promised holds while a node is cut off, and what is weaker is weaker.
  */
 @Tag("long")
-@Tag("waiting")
 class LevelsIT {
   private static final int NODES = 3;
   private static final ObjectMapper JSON = new ObjectMapper();

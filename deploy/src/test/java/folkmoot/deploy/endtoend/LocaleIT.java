@@ -15,7 +15,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** In a locale that has digits of its own, what a node writes for machines has the usual ones. */
 @Tag("long")
-@Tag("waiting")
 class LocaleIT {
   private static final Map<String, String> ALONE = Map.of("PEERS", "", "LOG_FORMAT", "json");
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * each time, and all nodes get every update: they would miss one if a dot were used for two.
  */
 @Tag("long")
+@Tag("alone")
 class LostDiskUpgradeIT {
   private static final String FIRST_RELEASE = "cd9640c";
   private static final String TAKES_OVER = "writes on under the names of the disks";

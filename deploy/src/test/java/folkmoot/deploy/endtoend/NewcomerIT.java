@@ -27,6 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * The first hour with Folkmoot: the commands of the documentation as they stand, and some mistakes.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("alone")
 class NewcomerIT {
   private static final int NODES = 3;
   private static final int LINES = 5000;

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * two leaders.
  */
 @Tag("long")
+@Tag("alone")
 class NothingLostIT {
   private static final int NODES = 5;
   private static final int MAJORITY = 3;

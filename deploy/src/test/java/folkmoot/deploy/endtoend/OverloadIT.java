@@ -32,6 +32,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * where it was, and as soon as it is over everything is as before.
  */
 @Tag("long")
+@Tag("alone")
 class OverloadIT {
   private static final int NODES = 3;
   private static final int FEW = 4;

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A PBFT keyspace on real JVMs: four of five nodes are its members, and all of them serve it. */
 @Tag("long")
+@Tag("alone")
 class PbftIT {
   private static final String KEYSPACES = "/v1/keyspaces/";
   private static final String LEDGER = KEYSPACES + "ledger";

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** A quorum keyspace on real JVMs that are cut off, killed, and lose a disk. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
-@Tag("waiting")
 class QuorumIT {
   private static final String KEYS = "/v1/keyspaces/stock/keys/";
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * reads are served, and what a majority of one datacenter is.
  */
 @Tag("long")
+@Tag("alone")
 class RegionsIT {
   private static final int NODES = 5;
   private static final String KEYSPACES = "/v1/keyspaces/";

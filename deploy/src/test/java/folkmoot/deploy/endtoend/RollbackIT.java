@@ -27,6 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * all engines. Nothing is lost, and no call of a client that repeats fails.
  */
 @Tag("long")
+@Tag("alone")
 class RollbackIT {
   /** PBFT needs so many. */
   private static final int NODES = 4;

@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Uses sagas, locks and streams while nodes and clients are killed or paused. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
+@Tag("alone")
 class ServicesIT {
   private static final String SECRET = "q7Zk2-w9Xv4";
   private static final int TOO_MUCH = 1000;

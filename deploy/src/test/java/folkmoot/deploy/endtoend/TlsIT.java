@@ -33,7 +33,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** One secure cluster refuses strangers, grows, and gets another CA while it runs. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
-@Tag("waiting")
 class TlsIT {
   private static final List<String> HOSTS = List.of("127.0.0.1", "localhost");
   private static final String NODE = ClusterSecrets.NODE_NAME;

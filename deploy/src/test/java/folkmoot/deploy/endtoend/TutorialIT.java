@@ -10,7 +10,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Types the commands of docs/tutorial.md. Each answer must contain the comment of its line. */
 @Tag("long")
-@Tag("waiting")
 class TutorialIT {
   @RegisterExtension static final LocalClusterExtension cluster = LocalClusterExtension.forNodes(3);
 

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * nodes be added and removed.
  */
 @Tag("long")
+@Tag("alone")
 class UpgradeIT {
   /** It wrote format 1. */
   private static final String FIRST_RELEASE = "cd9640c";
