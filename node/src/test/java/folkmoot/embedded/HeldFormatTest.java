@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.client.FolkmootClient;
 import folkmoot.client.FolkmootException;
 import folkmoot.client.KeyspaceClient;
+import folkmoot.node.Await;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ class HeldFormatTest {
     node = Nodes.ready(folder, HOLD);
     for (String strategy : new String[] {"raft", "crdt", "quorum"})
       within(node.client().createKeyspace(strategy, Map.of("strategy", strategy)));
-    within(node.client().lock("lock", "ann", Nodes.PATIENCE));
+    within(node.client().lock("lock", "ann", Await.PATIENCE));
   }
 
   @AfterAll
@@ -111,7 +112,7 @@ class HeldFormatTest {
   void aWriteWhoseAnswerWasLostIsNotRepeated() throws IOException {
     try (LossyProxy proxy = new LossyProxy(node.httpPort());
         FolkmootClient remote =
-            FolkmootClient.builder(proxy.url()).timeout(Nodes.PATIENCE).build()) {
+            FolkmootClient.builder(proxy.url()).timeout(Await.PATIENCE).build()) {
       KeyspaceClient keys = remote.keyspace("raft");
       within(keys.increment("count", 1));
       AtomicBoolean isLost = new AtomicBoolean();
@@ -140,7 +141,7 @@ class HeldFormatTest {
       assertThat(format(released))
           .hasToString("{\"inUse\":1,\"heldAt\":null,\"heldBy\":[],\"wayBackOpen\":null}");
       putLargeValue(released);
-      Nodes.await("format 12", () -> format(released).get("inUse").asInt() == 12);
+      Await.until("format 12", () -> format(released).get("inUse").asInt() == 12);
     }
     try (EmbeddedNode late = Nodes.ready(folder, HOLD)) {
       assertThat(format(late))

@@ -125,7 +125,7 @@ class PackageIT {
     builder.environment().put("PORT", "" + ground.port(1));
     builder.environment().put("DATA_DIR", data.toString());
     Process node = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
-    Poll.until("ready; see " + log, PATIENCE, () -> Http.ready(ground.port(1)));
+    Poll.until("ready; see " + log, () -> Http.ready(ground.port(1)));
     assertThat(Http.put(ground.port(1), "/key/a", "1").status()).isEqualTo(200);
     assertThat(data.resolve("journal")).isDirectory();
     node.destroy();

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A released version: its sources from the history of this repository, built by its launcher. */
 final class Release {
-  private static final long UNPACKING_SECONDS = 60;
+  private static final long UNPACKING_SECONDS = Poll.PATIENCE.toSeconds();
 
   /** Longer than a command may take: on a busy machine the build takes minutes. */
   private static final long BUILD_SECONDS = 900;
