@@ -3,12 +3,16 @@ package folkmoot.pow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.simulation.EngineSimulation;
-import folkmoot.node.simulation.Simulation;
 import folkmoot.pow.rules.DifficultyRule;
 import folkmoot.pow.rules.PowRules;
 import folkmoot.protocol.Rules;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -16,7 +20,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The simulation finds each broken rule, by the invariant that the rule is there for. */
 @Tag("long")
 class PowMutantsIT {
-  private static final int MUTANT_SEEDS = 100;
+  private static final int MUTANT_SEEDS = 200;
+
+  /** The violations by the standard rules: a seed that finds several mutants runs once for all. */
+  private static final Map<Long, List<String>> SOUND = new ConcurrentHashMap<>();
 
   private enum Mutant {
     LONGEST_CHAIN("most work", (PowRules.ForkRule) (other, tip) -> other.height() > tip.height()),
@@ -43,17 +50,24 @@ class PowMutantsIT {
     }
   }
 
-  private static Simulation.Report run(long seed, PowRules rules) {
-    return EngineSimulation.run(seed, EngineSimulation.Plan.of(new ProofOfWork(rules)));
+  private static List<String> violations(long seed, PowRules rules) {
+    return EngineSimulation.run(seed, EngineSimulation.Plan.of(new ProofOfWork(rules)))
+        .violations();
   }
 
   @ParameterizedTest
   @EnumSource(Mutant.class)
   void itFinds(Mutant mutant) {
     Pattern expected = Pattern.compile("(" + mutant.invariant + "): ");
-    boolean isFound = false;
-    for (long seed = 1; seed <= MUTANT_SEEDS && !isFound; seed++)
-      isFound = run(seed, mutant.rules).violations().stream().anyMatch(expected.asPredicate());
-    assertThat(isFound).as("%s violates %s", mutant, mutant.invariant).isTrue();
+    OptionalLong found =
+        LongStream.rangeClosed(1, MUTANT_SEEDS)
+            .filter(
+                seed -> violations(seed, mutant.rules).stream().anyMatch(expected.asPredicate()))
+            .findFirst();
+    assertThat(found).as("a seed in which %s violates %s", mutant, mutant.invariant).isPresent();
+    assertThat(
+            SOUND.computeIfAbsent(found.getAsLong(), seed -> violations(seed, PowRules.standard())))
+        .as("seed %d, without the mutant", found.getAsLong())
+        .isEmpty();
   }
 }

@@ -106,7 +106,11 @@ class FoundingAgreementTest {
 
   private static void assertFoundOut(BootstrapRule broken) {
     for (long seed = 0; seed < MOST_SEEDS; seed++) {
-      if (!new FoundingModel(seed, false, broken).run(400, 0.1).violation.isEmpty()) return;
+      if (new FoundingModel(seed, false, broken).run(400, 0.1).violation.isEmpty()) continue;
+      assertThat(new FoundingModel(seed, false, BootstrapRule.STRICT).run(400, 0.1).violation)
+          .as("seed %d, by the strict rule", seed)
+          .isEmpty();
+      return;
     }
     throw new AssertionError("the broken rule passed %d seeds".formatted(MOST_SEEDS));
   }

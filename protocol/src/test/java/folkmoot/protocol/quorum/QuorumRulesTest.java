@@ -89,6 +89,9 @@ class QuorumRulesTest {
       try {
         QuorumHistory.play(seed, mutant.policy(), mutant.rules(), mutant.mistake());
       } catch (Violation found) {
+        assertThat(QuorumHistory.play(seed, mutant.policy(), STANDARD, Mistake.NONE))
+            .as("deleted keys that the standard rules keep for ever in history %d", seed)
+            .isZero();
         return true;
       }
     }

@@ -6,7 +6,6 @@ import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.Voter;
-import folkmoot.protocol.store.StateRules;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.SortedMap;
@@ -14,6 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /**
@@ -26,7 +26,7 @@ final class CatalogJudge {
 
   private final ViolationLog log;
   private final GroupInvariants invariants;
-  private final StateRules rules;
+  private final IntFunction<RaftInvariants> ofVoters;
   private final TreeMap<Long, Heard> heard = new TreeMap<>();
   private final SortedMap<String, Configuration> begun = new TreeMap<>();
   private final SortedMap<Voter, SortedSet<String>> forgotten = new TreeMap<>();
@@ -37,12 +37,12 @@ final class CatalogJudge {
   private Consumer<Voter> onStep = leader -> {};
 
   /**
-   * @param rules by which the states of all groups are made
+   * @param ofVoters makes the invariants of a group that begins with so many voters
    */
-  CatalogJudge(ViolationLog log, GroupInvariants invariants, StateRules rules) {
+  CatalogJudge(ViolationLog log, GroupInvariants invariants, IntFunction<RaftInvariants> ofVoters) {
     this.log = log;
     this.invariants = invariants;
-    this.rules = rules;
+    this.ofVoters = ofVoters;
   }
 
   /** The catalog of the latest version that any node has heard of. */
@@ -142,7 +142,7 @@ final class CatalogJudge {
         configuration,
         known);
     if (invariants.find(group).isEmpty())
-      invariants.add(group, new RaftInvariants(log, configuration.voters().size(), rules));
+      invariants.add(group, ofVoters.apply(configuration.voters().size()));
     if (known == null)
       invariants
           .find(group)

@@ -21,6 +21,7 @@ import java.util.OptionalInt;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
@@ -141,8 +142,11 @@ public final class GroupsSimulation extends SimulationDriver {
     scene = plan.changesNodes() ? Optional.of(scenes.get(random.nextInt(3))) : Optional.empty();
     int founders =
         scene.map(each -> each.fewestNodes() + random.nextInt(3)).orElse(conditions.nodes());
-    invariants.add(Keyspace.SYSTEM, new RaftInvariants(log, founders, conditions.applied()));
-    catalogs = new CatalogJudge(log, invariants, conditions.applied());
+    IntFunction<RaftInvariants> ofVoters =
+        voters ->
+            new RaftInvariants(log, voters, conditions.applied(), RaftCluster.mostFactor(lots));
+    invariants.add(Keyspace.SYSTEM, ofVoters.apply(founders));
+    catalogs = new CatalogJudge(log, invariants, ofVoters);
     hosting =
         new RaftCluster.Hosting(
             Machines.first(founders),
@@ -170,7 +174,7 @@ public final class GroupsSimulation extends SimulationDriver {
             invariants,
             RaftCluster.withDrawnBackOff(rules, lots),
             Optional.of(hosting));
-    faults = new RaftFaults(world, cluster, conditions, Selection.ALL);
+    faults = new RaftFaults(world, cluster, conditions, Selection.ALL, RaftFault::strike);
     groups = new GroupsWorld(world, conditions, invariants, scene);
     settled = new GroupsSettled(log, cluster, invariants, catalogs);
   }

@@ -2,6 +2,7 @@ package folkmoot.node.simulation;
 
 import folkmoot.node.pbft.PbftEngine;
 import folkmoot.node.simulation.SeededAdversary.Mood;
+import folkmoot.node.simulation.SimulatedNetwork.Weather;
 import folkmoot.node.statemachine.StateMachineSettings;
 import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StateStore.Versioned;
@@ -101,6 +102,7 @@ public final class PbftSimulation extends SimulationDriver {
   }
 
   private final Plan plan;
+  private final Weather healed;
   private final int nodes;
   private final int spares;
   private final boolean viaGateway;
@@ -112,8 +114,9 @@ public final class PbftSimulation extends SimulationDriver {
   private final PbftFaults faults;
   private final List<Judges.Ended> ended = new ArrayList<>();
 
-  private PbftSimulation(long seed, Plan plan, Optional<Consumer<String>> trace) {
+  private PbftSimulation(long seed, Plan plan, Optional<Consumer<String>> trace, Weather healed) {
     super(seed, trace);
+    this.healed = healed;
     this.plan = plan;
     Random random = lots.of("conditions", 0);
     nodes = plan.nodes().orElse(random.nextInt(8) == 0 ? 7 : 4);
@@ -170,12 +173,17 @@ public final class PbftSimulation extends SimulationDriver {
 
   /** Runs one seed to its end, or to the first violation. */
   public static Simulation.Report run(long seed, Plan plan) {
-    return new PbftSimulation(seed, plan, Optional.empty()).runSeed();
+    return new PbftSimulation(seed, plan, Optional.empty(), Weather.FAIR).runSeed();
   }
 
   /** Runs one seed, and gives {@code trace} a line for each event. */
   public static Simulation.Report run(long seed, Plan plan, Optional<Consumer<String>> trace) {
-    return new PbftSimulation(seed, plan, trace).runSeed();
+    return new PbftSimulation(seed, plan, trace, Weather.FAIR).runSeed();
+  }
+
+  /** Runs one seed whose network has this weather when all else is healed. */
+  static Simulation.Report runWith(long seed, Plan plan, Weather healed) {
+    return new PbftSimulation(seed, plan, Optional.empty(), healed).runSeed();
   }
 
   @Override
@@ -214,6 +222,7 @@ public final class PbftSimulation extends SimulationDriver {
 
   @Override
   void settle() {
+    world.network().weather(healed);
     if (lots.of("silence", 0).nextBoolean())
       adversaries.values().forEach(SeededAdversary::fallSilent);
     if (spares > 0)
@@ -297,7 +306,7 @@ public final class PbftSimulation extends SimulationDriver {
   /** Often what members said last before all is healed is lost, or all of them were stopped. */
   private void loseLastWords() {
     int lot = lots.of("last words", 0).nextInt(3);
-    if (lot == 0) world.network().weather(new SimulatedNetwork.Weather(1, 0, 0, 20));
+    if (lot == 0) world.network().weather(new Weather(1, 0, 0, 20));
     if (lot == 1)
       for (SimulatedMachine machine : cluster.machines().members())
         cluster.machines().crash(machine, (int) LAST_WORDS.toMillis());

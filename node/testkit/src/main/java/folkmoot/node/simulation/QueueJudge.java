@@ -65,13 +65,15 @@ final class QueueJudge {
   private void await(int user, long ttl, long index) {
     Duration patience =
         Duration.ofMillis(world.isHealed() ? 8000 : 1 + world.chance().nextInt(3000));
+    // A waiter that takes the holder for an earlier attempt of its own asks while the lock is held.
+    boolean seesOwn = waiters % 4 == 3;
     LockWaiter.Request request =
         new LockWaiter.Request(
             NAME,
             "w" + ++waiters,
             new byte[0],
             ttl,
-            value -> false,
+            value -> seesOwn,
             patience,
             world.chance().nextBoolean(),
             () -> false,

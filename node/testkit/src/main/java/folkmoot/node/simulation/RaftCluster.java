@@ -79,8 +79,12 @@ final class RaftCluster extends SimulatedCluster {
   }
 
   /** Timeouts grow only on every seventh seed: fixed ones cause more elections. */
+  static int mostFactor(SeededRandom seed) {
+    return seed.isEvery(7) ? TimeoutFactors.MOST : 1;
+  }
+
   static NodeRules withDrawnBackOff(NodeRules rules, SeededRandom seed) {
-    return seed.isEvery(7)
+    return mostFactor(seed) > 1
         ? rules
         : rules.with(
             new BackOffRule() {

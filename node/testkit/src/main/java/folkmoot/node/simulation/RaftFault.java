@@ -69,7 +69,7 @@ final class RaftFault extends Fault {
 
   private final String id;
   private final Faults faults;
-  private final RaftCluster cluster;
+  final RaftCluster cluster;
   private final Conditions conditions;
 
   RaftFault(String id, Random chance, Faults faults, RaftCluster cluster, Conditions conditions) {
@@ -104,7 +104,7 @@ final class RaftFault extends Fault {
 
   // ---- leaders
 
-  private void crashLeader() {
+  void crashLeader() {
     crash(primary());
   }
 

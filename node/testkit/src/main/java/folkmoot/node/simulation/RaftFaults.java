@@ -4,6 +4,7 @@ import folkmoot.protocol.raft.Voter;
 import java.util.Locale;
 import java.util.Random;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 
 /**
  * The faults of a cluster of Raft replicas. In some moods there are others on the election of a
@@ -13,15 +14,21 @@ final class RaftFaults extends Faults {
   private final RaftCluster cluster;
   private final Conditions conditions;
   private final SeededRandom seededRandom;
+  private final Consumer<RaftFault> strike;
   private long installing;
   private long steps;
   private int figure8Act;
 
   RaftFaults(
-      Machines.World world, RaftCluster cluster, Conditions conditions, Selection selection) {
+      Machines.World world,
+      RaftCluster cluster,
+      Conditions conditions,
+      Selection selection,
+      Consumer<RaftFault> strike) {
     super(world, cluster.machines(), selection, conditions.faultPauseMillis());
     this.cluster = cluster;
     this.conditions = conditions;
+    this.strike = strike;
     this.seededRandom = world.lots();
   }
 
@@ -82,7 +89,7 @@ final class RaftFaults extends Faults {
 
   @Override
   void strike(String id, Random chance) {
-    fault(id, chance).strike();
+    strike.accept(fault(id, chance));
   }
 
   private RaftFault fault(String id, Random chance) {

@@ -62,8 +62,9 @@ final class RaftInvariants implements ReplicaObserver {
 
   /**
    * @param rules by which entries are to be applied
+   * @param mostFactor by how much replicas may stretch their timeouts
    */
-  RaftInvariants(ViolationLog findings, int voters, StateRules rules) {
+  RaftInvariants(ViolationLog findings, int voters, StateRules rules, int mostFactor) {
     this.findings = findings;
     this.logs = new LogInvariants(findings);
     List<LogEntry> committed = logs.committed();
@@ -75,7 +76,7 @@ final class RaftInvariants implements ReplicaObserver {
     this.leaderStabilityInvariant = new LeaderStabilityInvariant(findings);
     this.rejectedWriteInvariant = new RejectedWriteInvariant(findings);
     this.readRoundInvariant = new ReadRoundInvariant(findings);
-    this.factors = new TimeoutFactors(findings);
+    this.factors = new TimeoutFactors(findings, mostFactor);
     this.patience = new SlowDiskInvariant(findings, factors, Configuration.majority(voters));
     this.pausedLeaderInvariant = new PausedLeaderInvariant(findings, factors);
     this.snapshots = new SnapshotInvariants(findings, committed, rules);
@@ -365,6 +366,7 @@ final class RaftInvariants implements ReplicaObserver {
 
   @Override
   public void round(Voter self, long term, long round) {
+    said.merge(self, 1L, Long::sum);
     readRoundInvariant.opened(term, round);
     changes.ifPresent(each -> each.round(self, term, factors.of(self)));
     pausedLeaderInvariant.leads(self, term, "a round is opened");
@@ -442,7 +444,7 @@ final class RaftInvariants implements ReplicaObserver {
         });
   }
 
-  /** How many messages this voter has sent. */
+  /** How often this voter has spoken. The heartbeats of a leader count by their rounds. */
   long saidBy(Voter voter) {
     return said.getOrDefault(voter, 0L);
   }

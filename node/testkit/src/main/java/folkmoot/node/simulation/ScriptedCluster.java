@@ -8,6 +8,7 @@ import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Mark;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.Role;
+import folkmoot.protocol.raft.BackOffRule;
 import folkmoot.protocol.token.SessionToken;
 import java.time.Duration;
 import java.util.List;
@@ -61,7 +62,10 @@ public final class ScriptedCluster implements AutoCloseable {
     log = world.findings();
     network = world.network();
     livelockInvariant = new LivelockInvariant(time, log);
-    invariants = new RaftInvariants(log, settings.nodes(), conditions.applied());
+    // A user's own rule may back off as far as it likes.
+    int mostFactor =
+        settings.backOff() == BackOffRule.DOUBLING ? TimeoutFactors.MOST : Integer.MAX_VALUE;
+    invariants = new RaftInvariants(log, settings.nodes(), conditions.applied(), mostFactor);
     NodeRules rules =
         NodeRules.STANDARD
             .with(settings.rules())

@@ -176,12 +176,15 @@ public final class Simulation extends SimulationDriver {
   private final History history;
   private final Watchers watchers;
 
-  private Simulation(long seed, Plan plan, Optional<Consumer<String>> trace) {
+  private Simulation(
+      long seed, Plan plan, Optional<Consumer<String>> trace, Consumer<RaftFault> strike) {
     super(seed, trace);
     this.plan = plan;
     conditions = Conditions.draw(lots, plan);
     history = new History(this::nowNanos);
-    invariants = new RaftInvariants(log, conditions.nodes(), conditions.applied());
+    invariants =
+        new RaftInvariants(
+            log, conditions.nodes(), conditions.applied(), RaftCluster.mostFactor(lots));
     NodeRules rules =
         RaftCluster.withDrawnBackOff(
             NodeRules.STANDARD.with(plan.rules()).with(plan.journal()), lots);
@@ -192,7 +195,7 @@ public final class Simulation extends SimulationDriver {
             GroupInvariants.of(RaftCluster.GROUP, invariants),
             rules,
             Optional.empty());
-    faults = new RaftFaults(world, cluster, conditions, plan.selection());
+    faults = new RaftFaults(world, cluster, conditions, plan.selection(), strike);
     watchers = new Watchers(log, invariants, conditions);
     liveness =
         new LivenessInvariant(world, cluster, invariants, conditions.snapshots().spareEntries());
@@ -200,12 +203,17 @@ public final class Simulation extends SimulationDriver {
 
   /** Runs one seed to its end, or to the first violation. */
   public static Report run(long seed, Plan plan) {
-    return new Simulation(seed, plan, Optional.empty()).runSeed();
+    return new Simulation(seed, plan, Optional.empty(), RaftFault::strike).runSeed();
   }
 
   /** Runs one seed, and gives {@code trace} a line for each event. */
   public static Report run(long seed, Plan plan, Consumer<String> trace) {
-    return new Simulation(seed, plan, Optional.of(trace)).runSeed();
+    return new Simulation(seed, plan, Optional.of(trace), RaftFault::strike).runSeed();
+  }
+
+  /** Runs one seed in which each fault by the clock is this one, whatever the mood. */
+  static Report runWith(long seed, Plan plan, Consumer<RaftFault> strike) {
+    return new Simulation(seed, plan, Optional.empty(), strike).runSeed();
   }
 
   @Override

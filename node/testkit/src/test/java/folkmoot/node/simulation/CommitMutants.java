@@ -11,12 +11,14 @@ final class CommitMutants extends MutantFamily {
 
   private void commit() {
     add(
+        RaftScripts.FIGURE_8,
         "Raft §5.4.2",
         "entries of earlier terms are committed by counting",
         (CommitRule)
             (configuration, durable, log, term, committed) ->
                 Math.max(committed, counted(configuration, durable, log)));
     add(
+        RaftScripts.FIGURE_8,
         "Raft §5.4.2",
         "one copy of the leader's no-op is enough to commit earlier terms by counting",
         (CommitRule)

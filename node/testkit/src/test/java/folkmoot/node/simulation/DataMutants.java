@@ -33,6 +33,7 @@ final class DataMutants extends MutantFamily {
         "a condition is ignored where the write is applied",
         (ConditionRule) (condition, version) -> true);
     add(
+        RaftTargets.TASKS,
         "RFC 9110 §13.1.1",
         "any version that is there matches",
         (ConditionRule)
@@ -51,6 +52,7 @@ final class DataMutants extends MutantFamily {
 
   private void sums() {
     add(
+        RaftScripts.LARGE_SUM,
         "increment",
         "a sum that is too large wraps around",
         (IncrementRule)

@@ -32,6 +32,7 @@ final class DiskMutants extends MutantFamily {
           }
         });
     add(
+        RaftScripts.LOST_TERM,
         "damage",
         "a term goes with the part of the log that bore it",
         new BrokenRecovery() {
@@ -41,6 +42,7 @@ final class DiskMutants extends MutantFamily {
           }
         });
     add(
+        RaftScripts.EARLY_VOTE,
         "damage",
         "any entry of a later leader makes a log whole",
         new BrokenRecovery() {
@@ -72,6 +74,7 @@ final class DiskMutants extends MutantFamily {
 
   private void states() {
     add(
+        RaftScripts.READ_WITHOUT_STATE,
         "damage",
         "a state answers while it is rebuilt",
         new BrokenRebuilding() {
@@ -81,6 +84,7 @@ final class DiskMutants extends MutantFamily {
           }
         });
     add(
+        RaftScripts.READ_WITHOUT_STATE,
         "damage",
         "a state is what it was as soon as the log goes on from it",
         new BrokenRebuilding() {
@@ -90,6 +94,7 @@ final class DiskMutants extends MutantFamily {
           }
         });
     add(
+        RaftScripts.SHORT_LOG_WITHOUT_STATE,
         "damage",
         "a snapshot is a state of the log, whatever entry the log has there",
         new BrokenRebuilding() {

@@ -38,6 +38,7 @@ final class ElectionMutants extends MutantFamily {
                     ? Standing.CURRENT
                     : PAPER.term().judge(own, message));
     add(
+        RaftScripts.LATE_VOTE,
         "Raft §5.2",
         "a vote given in an earlier term is counted in this one",
         "a late vote is dropped by its term, and if it were not, the tally would not count it",
@@ -51,6 +52,7 @@ final class ElectionMutants extends MutantFamily {
 
   private void votes() {
     add(
+        RaftScripts.DOUBLED_VOTES,
         "Raft §5.2",
         "answers are counted, not voters",
         won(
@@ -58,6 +60,7 @@ final class ElectionMutants extends MutantFamily {
                 answers.stream().filter(TallyRule.Answer::granted).count()
                     >= Configuration.majority(configuration.voters().size())));
     add(
+        RaftScripts.LATE_CANDIDATE,
         "Raft §5.2",
         "whoever answers has voted",
         won(
@@ -82,6 +85,7 @@ final class ElectionMutants extends MutantFamily {
             (own, log, request) ->
                 PAPER.vote().grants(new HardState(own.term(), Optional.empty()), log, request));
     add(
+        RaftScripts.LATE_CANDIDATE,
         "Raft §5.4.1",
         "a vote for a log that is not up to date",
         (VoteRule) (own, log, request) -> PAPER.vote().grants(own, new LogPosition(0, 0), request));

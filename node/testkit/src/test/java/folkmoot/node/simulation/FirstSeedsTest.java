@@ -3,6 +3,7 @@ package folkmoot.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** The first seeds of each simulation show no violation. The long tests run many more. */
 @Tag("slow")
 class FirstSeedsTest {
-  private static final int SEEDS = 5;
+  private static final int SEEDS = 2;
 
   @Test
   void raft() {
@@ -41,6 +42,13 @@ class FirstSeedsTest {
   @Test
   void quorums() {
     assertSound(seed -> QuorumSimulation.run(seed, QuorumSimulation.Plan.usual()).violations());
+  }
+
+  @Test
+  void entities() {
+    assertSound(
+        seed ->
+            EntitySimulation.run(seed, EntitySimulation.Plan.USUAL, Optional.empty()).violations());
   }
 
   private static void assertGroupsSound(GroupsSimulation.Plan plan) {

@@ -46,15 +46,14 @@ class FounderSimulationTest {
   private static final String FOUNDER = "node-1";
   private static final WireCodec CODEC = new WireCodec();
 
-  record Plan(BootstrapRule rule) {}
+  public record Plan(BootstrapRule rule) {}
 
   private static final Plan STRICT = new Plan(BootstrapRule.STRICT);
 
   static Stream<MutantHunt> hunts() {
     return Stream.of(
         new MutationTarget<>(STRICT, FounderSimulationTest::run)
-            .huntIn(
-                "bootstrap: a wiped founder keeps its own cluster", new Plan(new NeverYields())));
+            .hunt("bootstrap: a wiped founder keeps its own cluster", new NeverYields()));
   }
 
   private static final class NeverYields implements BootstrapRule {

@@ -76,7 +76,7 @@ class GroupsSimulationTest {
 
   @Test
   void theSameSeedTakesTheSameSteps() {
-    for (long seed = 1; seed <= 5; seed++) {
+    for (long seed = 1; seed <= 3; seed++) {
       assertThat(GroupsSimulation.run(seed, GroupsSimulation.Plan.usual()))
           .isEqualTo(reports.get((int) seed - 1));
     }

@@ -32,6 +32,7 @@ final class IdempotencyMutants extends MutantFamily {
                     .idempotency()
                     .repeated(Outcome.done(index, first.count()), answer, known, asked, index)));
     add(
+        RaftScripts.EARLIER_CLOCK,
         "thesis §6.3",
         "log time goes back with the clock of a later leader",
         (LogTimeRule) (before, entryMillis) -> entryMillis);

@@ -18,12 +18,10 @@ class JournalMutantsTest {
 
   static Stream<MutantHunt> hunts() {
     return Stream.of(
-        hunt("a damaged entry is handed out", broken(true, true)),
-        hunt("a damaged journal is cut before that is known", broken(false, false)));
-  }
-
-  private static MutantHunt hunt(String mistake, JournalRule rule) {
-    return MutantsTest.SIMULATION.hunt("journal: " + mistake, rule);
+        RaftTargets.DAMAGED_REPLAYS.hunt(
+            "journal: a damaged entry is handed out", broken(true, true)),
+        RaftTargets.ANY.hunt(
+            "journal: a damaged journal is cut before that is known", broken(false, false)));
   }
 
   private static JournalRule broken(boolean allMayLeave, boolean marks) {

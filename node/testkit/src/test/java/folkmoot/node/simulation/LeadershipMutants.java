@@ -22,31 +22,44 @@ final class LeadershipMutants extends MutantFamily {
 
   private void leading() {
     add(
+        RaftScripts.LONELY_LEADER,
         "thesis §6.2",
         "check-quorum counts what is sent",
         (CheckQuorumRule) (configuration, heard, now, window) -> true);
     add(
+        RaftScripts.LONELY_LEADER,
         "thesis §6.2",
         "one answer fewer than a majority keeps a leader",
         (CheckQuorumRule)
             (configuration, heard, now, window) ->
                 now - secondBest(configuration, heard) <= window.toNanos());
     add(
+        RaftScripts.LONELY_LEADER,
         "thesis §6.2",
         "who has answered within ten windows counts as there",
         (CheckQuorumRule)
             (configuration, heard, now, window) ->
                 PAPER.checkQuorum().holds(configuration, heard, now, window.multipliedBy(10)));
     add(
+        RaftScripts.EARLY_HAND_OVER,
         "thesis §3.10",
         "a leader hands over to one whose log is not complete",
         (HandOverRule) (durable, lastIndex, answers) -> answers);
   }
 
   private void idleness() {
-    add("slow disk", "a leader waits for its disk for ever", slowDisk(true, false));
-    add("slow disk", "whoever's disk hangs may stand", slowDisk(false, true));
     add(
+        RaftScripts.HANGING_LEADER,
+        "slow disk",
+        "a leader waits for its disk for ever",
+        slowDisk(true, false));
+    add(
+        RaftScripts.HANGING_FOLLOWER,
+        "slow disk",
+        "whoever's disk hangs may stand",
+        slowDisk(false, true));
+    add(
+        RaftScripts.HANGING_LEADER,
         "slow disk",
         "a leader gives up only if all others are faster",
         new PromptDisks() {
@@ -65,6 +78,7 @@ final class LeadershipMutants extends MutantFamily {
         "a leader goes on after a pause until its next sweep",
         (PauseRule) (silent, allowance, electionMax, checkQuorum) -> false);
     add(
+        RaftScripts.TWO_PAUSES,
         "pause",
         "the lateness of a replica excuses any pause",
         (PauseRule)
@@ -73,7 +87,7 @@ final class LeadershipMutants extends MutantFamily {
   }
 
   private void resting() {
-    add("rest", "whoever rests is there for ever", restsForEver());
+    add(RaftTargets.SLOW_CLIENTS, "rest", "whoever rests is there for ever", restsForEver());
   }
 
   private static RestRule restsForEver() {

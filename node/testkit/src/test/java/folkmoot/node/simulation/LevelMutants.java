@@ -18,6 +18,7 @@ final class LevelMutants extends MutantFamily {
 
   private void seen() {
     add(
+        RaftTargets.CUT_OFF_LEADERS,
         "docs/consistency.md",
         "a read does not wait for what its client has seen",
         (SeenRule)
@@ -26,6 +27,7 @@ final class LevelMutants extends MutantFamily {
                     ? SeenRule.Verdict.LOST
                     : SeenRule.Verdict.THERE);
     add(
+        RaftTargets.CUT_OFF_LEADERS,
         "docs/consistency.md",
         "what was seen goes by its index, whoever's entry came there",
         (SeenRule)
@@ -57,6 +59,7 @@ final class LevelMutants extends MutantFamily {
           }
         });
     add(
+        RaftTargets.CUT_OFF_LEADERS,
         "docs/consistency.md",
         "a write is appended behind a log that lacks what its client has seen",
         new SeenRule() {
@@ -83,6 +86,7 @@ final class LevelMutants extends MutantFamily {
           }
         });
     add(
+        RaftTargets.SLOW_DISK,
         "docs/consistency.md",
         "an index that was confirmed once is fresh for ever",
         new BrokenStaleness() {
@@ -92,6 +96,7 @@ final class LevelMutants extends MutantFamily {
           }
         });
     add(
+        RaftTargets.SLOW_DISK,
         "docs/consistency.md",
         "whatever state is here is fresh enough once any index is",
         new BrokenStaleness() {

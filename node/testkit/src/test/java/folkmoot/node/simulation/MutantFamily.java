@@ -23,9 +23,14 @@ abstract class MutantFamily {
     return mutants;
   }
 
-  /** Adds one with one rule broken. */
+  /** Adds one with one rule broken, which many seeds of the short simulation find. */
   final void add(String source, String mistake, Object rule) {
-    mutants.add(new Mutant(source, mistake, "", PAPER.with(rule)));
+    add(RaftTargets.ANY, source, mistake, rule);
+  }
+
+  /** Adds one with one rule broken, which needs chosen seeds or a script. */
+  final void add(MutationTarget<?> target, String source, String mistake, Object rule) {
+    add(target, source, mistake, "", PAPER.with(rule));
   }
 
   /**
@@ -33,8 +38,9 @@ abstract class MutantFamily {
    *
    * @param twice why one is not enough
    */
-  final void add(String source, String mistake, String twice, RaftRules rules) {
-    mutants.add(new Mutant(source, mistake, twice, rules));
+  final void add(
+      MutationTarget<?> target, String source, String mistake, String twice, RaftRules rules) {
+    mutants.add(new Mutant(source, mistake, twice, rules, target));
   }
 
   static long counted(Configuration configuration, ToLongFunction<Voter> durable, LogTerms log) {

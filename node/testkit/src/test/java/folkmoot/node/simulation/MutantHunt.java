@@ -5,66 +5,52 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 
 /**
  * The search for a seed with which a simulation finds a mutant.
  *
  * @param mutant its name
+ * @param suits chooses the seeds that are tried
  * @param broken runs a seed with the mutant, and returns the violations
  * @param sound runs the same seed without it
  */
 record MutantHunt(
-    String mutant, LongFunction<List<String>> broken, LongFunction<List<String>> sound) {
-  /** A build tries so many seeds when the recorded one does not find the mutant. */
-  private static final int SPARE = 50;
+    String mutant,
+    LongPredicate suits,
+    LongFunction<List<String>> broken,
+    LongFunction<List<String>> sound) {
+  private static final int MOST_SEEDS = 200;
 
-  /** So many seeds run side by side; the lowest of them that finds the mutant counts. */
-  private static final int BATCH = 2 * Runtime.getRuntime().availableProcessors();
+  /** The search ends here, also if no seed suits. */
+  private static final long LAST_SEED = 1_000_000;
 
   /** A seed that finds the mutant, and the first violation. */
   record Found(long seed, String violation) {}
 
   /**
-   * Finds the mutant by its recorded seed, or by one of the first few.
+   * Finds the mutant by its recorded seed, or else by one of the first that suit.
    *
-   * @throws AssertionError if none of them finds it; the message names the command that searches on
+   * @throws AssertionError if none finds it, or if that seed also fails without the mutant
    */
-  void run() {
-    long recorded = MutantSeeds.of(mutant);
-    Found found = find(recorded, SPARE).orElseThrow(() -> new AssertionError(notFound(recorded)));
-    System.out.printf(
-        "| %s | %d%s | %s |%n",
-        mutant,
-        found.seed(),
-        found.seed() == recorded ? "" : " (recorded: %d)".formatted(recorded),
-        found.violation());
-  }
-
-  private String notFound(long recorded) {
-    return "neither the recorded seed %d nor the first %d seeds find the mutant \"%s\"; to search more of them and to record one, run:%n  %s"
-        .formatted(recorded, SPARE, mutant, MutantSeeds.REFRESH);
-  }
-
-  /**
-   * Searches for a seed that finds the mutant, and proves that without the mutant it finds nothing.
-   *
-   * @param first the seed that is tried before all others
-   * @param others the number of other seeds, from 1 on
-   */
-  Optional<Found> find(long first, int others) {
-    Optional<Found> found = violation(first);
-    for (long from = 1; from <= others && found.isEmpty(); from += BATCH) {
-      found =
-          LongStream.range(from, from + BATCH)
-              .parallel()
-              .mapToObj(this::violation)
-              .flatMap(Optional::stream)
-              .findFirst();
-    }
-    found.ifPresent(
-        by -> assertThat(sound.apply(by.seed())).as("seed %d, no mutant", by.seed()).isEmpty());
+  Found run() {
+    Found found =
+        MutantSeeds.of(mutant)
+            .flatMap(this::tryOn)
+            .or(() -> seeds(MOST_SEEDS).mapToObj(this::tryOn).flatMap(Optional::stream).findFirst())
+            .orElseThrow(
+                () ->
+                    new AssertionError(
+                        "none of %d seeds finds the mutant \"%s\"; see \"Add a mutant\" in docs/contributing.md"
+                            .formatted(MOST_SEEDS, mutant)));
+    System.out.printf("| %s | %d | %s |%n", mutant, found.seed(), found.violation());
     return found;
+  }
+
+  /** Returns how many of the first seeds that suit find the mutant. */
+  long finds(int seeds) {
+    return seeds(seeds).filter(seed -> tryOn(seed).isPresent()).count();
   }
 
   @Override
@@ -72,7 +58,14 @@ record MutantHunt(
     return mutant;
   }
 
-  private Optional<Found> violation(long seed) {
-    return broken.apply(seed).stream().findFirst().map(violation -> new Found(seed, violation));
+  private LongStream seeds(int count) {
+    return LongStream.rangeClosed(1, LAST_SEED).filter(suits).limit(count);
+  }
+
+  private Optional<Found> tryOn(long seed) {
+    List<String> violations = broken.apply(seed);
+    if (violations.isEmpty()) return Optional.empty();
+    assertThat(sound.apply(seed)).as("seed %d, without the mutant \"%s\"", seed, mutant).isEmpty();
+    return Optional.of(new Found(seed, violations.get(0)));
   }
 }

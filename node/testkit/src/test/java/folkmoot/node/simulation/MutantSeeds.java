@@ -6,28 +6,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The file that records a seed for each mutant: one a line, the seed and the mutant's name. */
+/**
+ * The file that saves a build the search: each line has a seed and the name of the mutant that it
+ * found. A line that is missing or out of date costs only time.
+ */
 final class MutantSeeds {
-  /** The command that writes the file. */
-  static final String REFRESH =
-      "mvn -pl node/testkit -am test -Dtest=MutantSeedsTest -Dsurefire.failIfNoSpecifiedTests=false -Dfolkmoot.mutants=write";
-
   private static final Path FILE = Path.of("src", "test", "resources", "mutant-seeds.txt");
 
   private MutantSeeds() {}
 
-  static long of(String mutant) {
-    Long seed = read().get(mutant);
-    if (seed != null) return seed;
-    throw new AssertionError(
-        "%s has no seed for the mutant \"%s\"; to record one, run:%n  %s"
-            .formatted(FILE, mutant, REFRESH));
+  static Optional<Long> of(String mutant) {
+    return Optional.ofNullable(read().get(mutant));
   }
 
-  /** The seeds by the names of the mutants, in the order of the file. */
-  static Map<String, Long> read() {
+  /** The seeds by the names of the mutants. */
+  private static Map<String, Long> read() {
     Map<String, Long> seeds = new LinkedHashMap<>();
     try {
       for (String line : Files.readAllLines(FILE)) {

@@ -5,49 +5,71 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Each mutant has a recorded seed; {@code -Dfolkmoot.mutants=write} searches and records them. */
+/**
+ * Knows the mutants of all simulations. {@code -Dfolkmoot.mutants=write} records their seeds, and
+ * {@code -Dfolkmoot.mutants=count} prints how many seeds find each.
+ */
 class MutantSeedsTest {
-  private static final int MOST_SEEDS = 10_000;
+  private static final int COUNTED = 50;
 
-  @Test
-  void eachMutantHasOne() throws IOException {
-    List<MutantHunt> hunts =
-        Stream.of(
-                MutantsTest.hunts(),
-                JournalMutantsTest.hunts(),
-                CatalogMutantsTest.hunts(),
-                MembershipSimulationTest.hunts(),
-                ServicesSimulationTest.hunts(),
-                PbftSimulationTest.hunts(),
-                QuorumSimulationTest.hunts(),
-                FounderSimulationTest.hunts(),
-                StoreWorkloadsTest.hunts(),
-                EntitySimulationTest.hunts())
-            .flatMap(all -> all)
-            .toList();
-    if (System.getProperty("folkmoot.mutants", "").equals("write")) MutantSeeds.write(find(hunts));
-    assertThat(MutantSeeds.read().keySet())
-        .as("the mutants that have a seed; to record them, run: %s", MutantSeeds.REFRESH)
-        .containsExactlyElementsOf(hunts.stream().map(MutantHunt::mutant).toList());
+  /** With so many finds, 200 seeds miss a mutant in about one of a billion builds. */
+  private static final int ENOUGH = 5;
+
+  static List<MutantHunt> hunts() {
+    return Stream.of(
+            MutantsTest.hunts(),
+            JournalMutantsTest.hunts(),
+            SlowClusterTest.hunts(),
+            CatalogMutantsTest.hunts(),
+            MembershipSimulationTest.hunts(),
+            ServicesSimulationTest.hunts(),
+            PbftSimulationTest.hunts(),
+            QuorumSimulationTest.hunts(),
+            FounderSimulationTest.hunts(),
+            StoreWorkloadsTest.hunts(),
+            EntitySimulationTest.hunts())
+        .flatMap(all -> all)
+        .toList();
   }
 
-  /** A recorded seed stays if it still finds its mutant. */
-  private static Map<String, Long> find(List<MutantHunt> hunts) {
-    Map<String, Long> recorded = MutantSeeds.read();
-    List<Optional<MutantHunt.Found>> found =
+  /** The requests are no tests of their own, which every build would report as skipped. */
+  @Test
+  void eachMutantHasANameOfItsOwn() throws IOException {
+    List<MutantHunt> hunts = hunts();
+    assertThat(hunts).extracting(MutantHunt::mutant).doesNotHaveDuplicates();
+    String request = System.getProperty("folkmoot.mutants", "");
+    if (request.equals("write")) write(hunts);
+    if (request.equals("count")) count(hunts);
+  }
+
+  private static void write(List<MutantHunt> hunts) throws IOException {
+    MutantSeeds.write(
         hunts.parallelStream()
-            .map(hunt -> hunt.find(recorded.getOrDefault(hunt.mutant(), 1L), MOST_SEEDS))
-            .toList();
-    Map<String, Long> seeds = new LinkedHashMap<>();
-    for (int i = 0; i < hunts.size(); i++) {
-      String mutant = hunts.get(i).mutant();
-      found.get(i).ifPresent(by -> seeds.put(mutant, by.seed()));
-    }
-    return seeds;
+            .collect(
+                Collectors.toMap(
+                    MutantHunt::mutant,
+                    hunt -> hunt.run().seed(),
+                    (first, second) -> first,
+                    LinkedHashMap::new)));
+  }
+
+  /** {@code -Dfolkmoot.mutant=TEXT} counts only those whose names have that text. */
+  private static void count(List<MutantHunt> hunts) {
+    String part = System.getProperty("folkmoot.mutant", "");
+    List<MutantHunt> named = hunts.stream().filter(hunt -> hunt.mutant().contains(part)).toList();
+    assertThat(named).as("the mutants with \"%s\" in their names", part).isNotEmpty();
+    assertThat(named.parallelStream().filter(MutantSeedsTest::isRare).toList())
+        .as("the mutants that fewer than %d of %d seeds find", ENOUGH, COUNTED)
+        .isEmpty();
+  }
+
+  private static boolean isRare(MutantHunt hunt) {
+    long finds = hunt.finds(COUNTED);
+    System.out.printf("| %s | %d of %d |%n", hunt, finds, COUNTED);
+    return finds < ENOUGH;
   }
 }

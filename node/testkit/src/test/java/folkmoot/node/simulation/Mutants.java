@@ -25,8 +25,14 @@ final class Mutants {
    * @param source section of the paper, or page of {@code docs}, that states the rule
    * @param mistake what is done wrong
    * @param twice why two rules are broken; empty for one
+   * @param target where it is found
    */
-  record Mutant(String source, String mistake, String twice, RaftRules rules) {
+  record Mutant(
+      String source, String mistake, String twice, RaftRules rules, MutationTarget<?> target) {
+    MutantHunt hunt() {
+      return target.hunt(toString(), rules);
+    }
+
     /** The names of the rules that are not the paper's. */
     List<String> broken() {
       List<String> names = new ArrayList<>();

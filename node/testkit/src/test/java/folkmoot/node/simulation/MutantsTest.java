@@ -3,7 +3,6 @@ package folkmoot.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.simulation.Mutants.Mutant;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -25,29 +24,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 @Tag("long")
 class MutantsTest {
-  static final MutationTarget<Simulation.Plan> SIMULATION = target(Simulation.Plan.small());
-
-  /** A group becomes idle only if its clients are slow. */
-  private static final Simulation.Plan SLOW_CLIENTS =
-      Simulation.Plan.of(Duration.ofSeconds(40)).withRate(1);
-
-  private static MutationTarget<Simulation.Plan> target(Simulation.Plan sound) {
-    return new MutationTarget<>(sound, (seed, plan) -> Simulation.run(seed, plan).violations());
-  }
-
   static Stream<Mutant> mutants() {
     return Mutants.all().stream();
   }
 
   static Stream<MutantHunt> hunts() {
-    return mutants()
-        .map(
-            mutant ->
-                mutant.source().equals("rest")
-                    ? target(SLOW_CLIENTS)
-                        .huntIn(mutant.toString(), SLOW_CLIENTS.by(mutant.rules()))
-                    : SIMULATION.huntIn(
-                        mutant.toString(), Simulation.Plan.small().by(mutant.rules())));
+    return mutants().map(Mutant::hunt);
   }
 
   private static final ExecutorService CORES =

@@ -105,12 +105,16 @@ final class PbftMutants {
         of(
             "§4.3: a member that has lost a part of its log goes on",
             (CorruptLogRule) (stable, begun, view, lostView) -> true),
-        of("§4.5.2: a member waits for a short time, which does not double", impatient()),
         of(
             "§4.6: the first state that is offered is taken over",
             (StateTransferRule) (members, offering) -> true),
         of("§4.1: the first reply is believed", (ReplyRule) (members, agreeing) -> true),
         of("§4.1: any request is executed", (RequestRule) (client, request) -> Optional.empty()));
+  }
+
+  /** Returns the mutant that only a network brings out which stays slow. */
+  static PbftMutant ofSlowNetworks() {
+    return of("§4.5.2: a member waits for a short time, which does not double", impatient());
   }
 
   /** Returns the mutants that only an exchange of members brings out. */

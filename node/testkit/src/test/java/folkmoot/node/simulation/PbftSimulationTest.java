@@ -3,6 +3,8 @@ package folkmoot.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.simulation.PbftMutants.PbftMutant;
+import folkmoot.node.simulation.SimulatedNetwork.Weather;
+import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -42,7 +44,6 @@ class PbftSimulationTest {
                     .isEmpty());
   }
 
-  /** A fault that never comes about tests nothing. */
   /** A gateway that heard too few members has sent writes to the primary, and has repeated them. */
   @Test
   void aNodeAsksTheGroupItself() {
@@ -50,6 +51,7 @@ class PbftSimulationTest {
       assertThat(PbftSimulation.run(seed, PbftSimulation.Plan.usual()).violations()).isEmpty();
   }
 
+  /** A fault that never comes about tests nothing. */
   @Test
   void everyKindOfFaultComesAbout() {
     SortedMap<String, Integer> faults = new TreeMap<>();
@@ -74,16 +76,23 @@ class PbftSimulationTest {
 
   static Stream<MutantHunt> hunts() {
     PbftSimulation.Plan usual = PbftSimulation.Plan.usual();
-    return Stream.concat(
-        hunts(usual.withFixedMembers(), PbftMutants.all()),
-        hunts(usual, PbftMutants.ofExchanges()));
+    PbftMutant impatient = PbftMutants.ofSlowNetworks();
+    MutationTarget<PbftSimulation.Plan> slow =
+        new MutationTarget<>(
+            PbftSimulation.Plan.of(Duration.ofSeconds(50)).withNodes(4).withFixedMembers(),
+            (seed, plan) ->
+                PbftSimulation.runWith(seed, plan, new Weather(0, 0, 0, 100)).violations());
+    return Stream.of(
+            hunts(usual.withFixedMembers(), PbftMutants.all()),
+            Stream.of(slow.hunt(impatient.toString(), impatient.rules())),
+            hunts(usual, PbftMutants.ofExchanges()))
+        .flatMap(all -> all);
   }
 
   private static Stream<MutantHunt> hunts(PbftSimulation.Plan sound, List<PbftMutant> mutants) {
     MutationTarget<PbftSimulation.Plan> simulation =
         new MutationTarget<>(sound, (seed, plan) -> PbftSimulation.run(seed, plan).violations());
-    return mutants.stream()
-        .map(mutant -> simulation.huntIn(mutant.toString(), sound.by(mutant.rules())));
+    return mutants.stream().map(mutant -> simulation.hunt(mutant.toString(), mutant.rules()));
   }
 
   @ParameterizedTest(name = "{0}")

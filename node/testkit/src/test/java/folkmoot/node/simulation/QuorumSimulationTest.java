@@ -75,8 +75,7 @@ class QuorumSimulationTest {
     QuorumSimulation.Plan sound = QuorumSimulation.Plan.usual().withMoves(moves);
     MutationTarget<QuorumSimulation.Plan> target =
         new MutationTarget<>(sound, (seed, plan) -> QuorumSimulation.run(seed, plan).violations());
-    return mutants.stream()
-        .map(mutant -> target.huntIn(mutant.toString(), sound.by(mutant.rules())));
+    return mutants.stream().map(mutant -> target.hunt(mutant.toString(), mutant.rules()));
   }
 
   @ParameterizedTest(name = "{0}")

@@ -24,7 +24,7 @@ class RaftInvariantsTest {
   private static final Voter C = new Voter("c", "c");
 
   private final ViolationLog log = new ViolationLog(() -> 0);
-  private final RaftInvariants invariants = new RaftInvariants(log, 3, StateRules.paper());
+  private final RaftInvariants invariants = new RaftInvariants(log, 3, StateRules.paper(), 1);
   private final LogEntry ofTerm1 = entry(1, 1);
   private final LogEntry ofTerm3 = entry(3, 2);
 
@@ -78,6 +78,12 @@ class RaftInvariantsTest {
     durable(C, 4, 0, List.of());
     leads(C, 4);
     assertThat(log.violations()).singleElement().asString().startsWith("leader completeness");
+  }
+
+  @Test
+  void nobodyBacksOffWhereTimeoutsAreFixed() {
+    invariants.backedOff(B, 2);
+    assertThat(log.violations()).singleElement().asString().startsWith("back-off");
   }
 
   @Test

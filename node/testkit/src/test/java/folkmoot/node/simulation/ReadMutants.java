@@ -19,6 +19,7 @@ final class ReadMutants extends MutantFamily {
     add("thesis §6.4", "a refusal in this term echoes a round of an earlier one", echoing());
     add("thesis §6.4", "a leader answers reads without a round", rounds(-1_000_000));
     add(
+        RaftScripts.EARLY_READ,
         "thesis §6.4",
         "a leader reads before its no-op is committed",
         new BrokenReads() {

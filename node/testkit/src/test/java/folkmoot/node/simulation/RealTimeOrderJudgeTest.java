@@ -18,15 +18,14 @@ class RealTimeOrderJudgeTest {
   void itFindsALeaderThatReadsWithoutARound() {
     Simulation.Plan broken =
         Simulation.Plan.small().by(RaftRules.paper().with(ReadMutants.rounds(-1_000_000)));
-    long recorded = MutantSeeds.of("thesis §6.4: a leader answers reads without a round");
-    LongStream seeds = LongStream.concat(LongStream.of(recorded), LongStream.rangeClosed(1, 60));
     assertThat(
-            seeds.anyMatch(
-                seed ->
-                    Simulation.run(seed, broken)
-                        .violations()
-                        .toString()
-                        .contains(RealTimeOrderJudge.NAME + ": ")))
+            LongStream.rangeClosed(1, 200)
+                .anyMatch(
+                    seed ->
+                        Simulation.run(seed, broken)
+                            .violations()
+                            .toString()
+                            .contains(RealTimeOrderJudge.NAME + ": ")))
         .isTrue();
   }
 }

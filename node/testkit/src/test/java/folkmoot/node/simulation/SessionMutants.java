@@ -16,6 +16,7 @@ final class SessionMutants extends MutantFamily {
 
   private void sessions() {
     add(
+        RaftTargets.CRASHING_LEADERS,
         "thesis §6.3",
         "a repeated write is applied again",
         new BrokenSessions() {
@@ -25,6 +26,7 @@ final class SessionMutants extends MutantFamily {
           }
         });
     add(
+        RaftTargets.LATE_WRITES,
         "thesis §6.3",
         "a late write that nobody awaits is applied",
         new BrokenSessions() {
@@ -43,6 +45,7 @@ final class SessionMutants extends MutantFamily {
           }
         });
     add(
+        RaftTargets.CRASHING_LEADERS,
         "thesis §6.3",
         "it is remembered that a write was done, and not what came of it",
         new BrokenSessions() {

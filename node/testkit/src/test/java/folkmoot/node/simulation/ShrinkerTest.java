@@ -2,6 +2,7 @@ package folkmoot.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.protocol.raft.RaftRules;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -12,23 +13,19 @@ import org.junit.jupiter.api.Test;
 class ShrinkerTest {
   private static final int MOST_OPERATIONS = 400;
 
+  /** A leader answers reads without a round. */
+  private static final Simulation.Plan BROKEN =
+      Simulation.Plan.small().by(RaftRules.paper().with(ReadMutants.rounds(-1_000_000)));
+
   private static Shrinker.Limits runs(int most) {
-    return new Shrinker.Limits(most, Duration.ofMinutes(5), System::nanoTime);
+    return new Shrinker.Limits(most, Duration.ofMinutes(5), () -> 0);
   }
 
   @Test
   void whatDoesNotMatterIsLeftOut() {
-    Simulation.Plan plan =
-        Simulation.Plan.small()
-            .by(
-                Mutants.all().stream()
-                    .filter(mutant -> mutant.mistake().contains("without a round"))
-                    .findFirst()
-                    .orElseThrow()
-                    .rules());
-    Simulation.Report failed = firstWithFaults(plan, 30, 23);
+    Simulation.Report failed = firstWithFaults(30, 23);
 
-    Shrinker.Shrunk shrunk = Shrinker.shrink(failed, plan, runs(300));
+    Shrinker.Shrunk shrunk = Shrinker.shrink(failed, BROKEN, runs(300));
 
     assertThat(shrunk.faults().before()).isGreaterThanOrEqualTo(30);
     assertThat(shrunk.faults().left()).isLessThanOrEqualTo(shrunk.faults().before() / 3);
@@ -39,18 +36,16 @@ class ShrinkerTest {
 
   @Test
   void aBoundOnTheRunsIsKept() {
-    Simulation.Plan plan = Simulation.Plan.small().by(Mutants.all().get(0).rules());
-    Simulation.Report failed = firstWithFaults(plan, 3, 40);
-    Shrinker.Shrunk shrunk = Shrinker.shrink(failed, plan, runs(5));
+    Simulation.Report failed = firstWithFaults(3, 1);
+    Shrinker.Shrunk shrunk = Shrinker.shrink(failed, BROKEN, runs(5));
     assertThat(shrunk.runs()).isLessThanOrEqualTo(5);
     assertThat(shrunk.report().kind()).isEqualTo(failed.kind());
   }
 
   /** One that is not so long that the runs do not suffice to look at all of it. */
-  private static Simulation.Report firstWithFaults(
-      Simulation.Plan plan, int least, long knownSeed) {
+  private static Simulation.Report firstWithFaults(int least, long knownSeed) {
     for (long seed = knownSeed; seed < knownSeed + 1000; seed++) {
-      Simulation.Report report = Simulation.run(seed, plan);
+      Simulation.Report report = Simulation.run(seed, BROKEN);
       boolean isLong = report.operations() > MOST_OPERATIONS;
       if (!report.violations().isEmpty() && report.events().size() >= least && !isLong)
         return report;

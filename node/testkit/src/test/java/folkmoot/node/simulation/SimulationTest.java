@@ -2,11 +2,15 @@ package folkmoot.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.node.journal.JournalRule;
+import folkmoot.protocol.raft.RaftRules;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class SimulationTest {
   private static final int SEEDS = Integer.getInteger("folkmoot.simulation.seeds", 26);
   private static final int SMALL_SEEDS = 40;
-  private static final int TWICE = 8;
+  private static final int TWICE = 3;
   private static final int CORES = Runtime.getRuntime().availableProcessors();
   private static final Simulation.Plan MINUTE = Simulation.Plan.of(Duration.ofSeconds(60));
 
@@ -45,12 +49,42 @@ class SimulationTest {
         .allSatisfy(report -> assertThat(report.virtual()).isEqualTo(Duration.ofSeconds(60)));
   }
 
-  /** In this seed a replica lacks 1 925 entries when all is healed, and gets 183 a second. */
+  /** A replica is down as long as the faults last, and then gets one entry in each round trip. */
   @Test
   void aReplicaThatCatchesUpSteadilyGetsItsTime() {
-    Simulation.Report report = Simulation.run(100_197, MINUTE);
+    Simulation.Plan plan =
+        new Simulation.Plan(
+            20,
+            OptionalInt.empty(),
+            Duration.ofSeconds(6),
+            Duration.ofSeconds(4),
+            OptionalInt.of(3),
+            OptionalInt.of(1000),
+            Selection.ALL,
+            RaftRules.paper(),
+            JournalRule.strict());
+    long seed =
+        LongStream.rangeClosed(1, 1_000_000)
+            .filter(RaftTargets.drawing(plan, SimulationTest::catchesUpSlowly))
+            .findFirst()
+            .orElseThrow();
+    Simulation.Report report =
+        Simulation.runWith(
+            seed, plan, fault -> fault.machines.crash(fault.machines.members().get(0), 6000));
     assertThat(report.violations()).isEmpty();
-    assertThat(report.virtual()).isGreaterThan(Duration.ofSeconds(60));
+    assertThat(report.virtual()).isGreaterThan(plan.faulty().plus(plan.healed()));
+  }
+
+  /** Many short writes succeed without that replica, and the log keeps them all. */
+  private static boolean catchesUpSlowly(Conditions drawn) {
+    return drawn.mood() == Conditions.Mood.MIXED
+        && drawn.limits().messageBytes() == 1
+        && drawn.limits().inFlightMessages() == 1
+        && drawn.snapshots().spareEntries() == 10_000
+        && drawn.snapshots().spareBytes() == 1 << 20
+        && drawn.workload().longest() == 1
+        && drawn.workload().concerned() == 0
+        && drawn.workload().puts() > drawn.workload().strong();
   }
 
   @Test

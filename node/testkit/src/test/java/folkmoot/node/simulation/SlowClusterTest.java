@@ -8,10 +8,15 @@ import folkmoot.testkit.Moot;
 import folkmoot.testkit.TestCluster;
 import folkmoot.testkit.TestNode;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Slow nodes elect a leader and keep it, and quick ones replace a leader as soon as ever. */
 @Tag("slow")
@@ -58,54 +63,48 @@ class SlowClusterTest {
         }
       };
 
-  private static LongStream seeds() {
-    return LongStream.rangeClosed(1, SEEDS);
+  private static final MutationTarget<Moot> KEEP_A_LEADER =
+      target(SlowClusterTest::keepALeader, "no leader stays");
+  private static final MutationTarget<Moot> SLOW_DOWN =
+      target(SlowClusterTest::mostlySlowDownWithOneLeader, "too many clusters lose their leader");
+  private static final MutationTarget<Moot> RECOVER =
+      target(SlowClusterTest::recover, "the failover is slow");
+
+  private static MutationTarget<Moot> target(Predicate<Moot> holds, String violation) {
+    return new MutationTarget<>(
+        Moot.of(3), (seed, moot) -> holds.test(moot.seed(seed)) ? List.of() : List.of(violation));
+  }
+
+  static Stream<MutantHunt> hunts() {
+    return Stream.of(
+        KEEP_A_LEADER.hunt("back-off: timeouts do not grow", NEVER_BACKS_OFF),
+        KEEP_A_LEADER.hunt(
+            "back-off: timeouts shrink while they are needed", FORGETS_WHAT_IS_NEEDED),
+        SLOW_DOWN.hunt("back-off: timeouts grow only after elections", WAITS_FOR_FAILED_TERMS),
+        RECOVER.hunt("back-off: timeouts never shrink", NEVER_FORGETS));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("hunts")
+  void theScriptFindsIt(MutantHunt hunt) {
+    hunt.run();
   }
 
   @Test
   void slowNodesElectALeaderThatStays() {
-    assertThat(seeds()).allMatch(seed -> keepALeader(seed, BackOffRule.DOUBLING));
+    for (long seed = 1; seed <= SEEDS; seed++)
+      assertThat(KEEP_A_LEADER.soundRun(seed)).as("seed %d", seed).isEmpty();
   }
 
-  @Test
-  void timeoutsThatDoNotGrowAreFound() {
-    assertThat(seeds().anyMatch(seed -> !keepALeader(seed, NEVER_BACKS_OFF))).isTrue();
-  }
-
-  @Test
-  void timeoutsThatShrinkWhileTheyAreNeededAreFound() {
-    assertThat(
-            LongStream.rangeClosed(1, 30)
-                .anyMatch(seed -> !keepALeader(seed, FORGETS_WHAT_IS_NEEDED)))
-        .isTrue();
-  }
-
-  /**
-   * A delay can exceed the timeout before that has grown. Without the rule, no seed keeps its
-   * leader.
-   */
   @Test
   void nodesThatSlowDownMostlyKeepTheirLeader() {
-    assertThat(
-            LongStream.rangeClosed(1, 20)
-                .filter(seed -> slowDownWithOneLeader(seed, BackOffRule.DOUBLING)))
-        .hasSizeGreaterThanOrEqualTo(15);
-  }
-
-  @Test
-  void timeoutsThatGrowOnlyAfterElectionsAreFound() {
-    assertThat(seeds().anyMatch(seed -> !slowDownWithOneLeader(seed, WAITS_FOR_FAILED_TERMS)))
-        .isTrue();
+    assertThat(SLOW_DOWN.soundRun(1)).isEmpty();
   }
 
   @Test
   void failoverIsQuickAgainWhenTheNodesAre() {
-    assertThat(seeds()).allMatch(seed -> recover(seed, BackOffRule.DOUBLING));
-  }
-
-  @Test
-  void timeoutsThatNeverShrinkAreFound() {
-    assertThat(seeds().anyMatch(seed -> !recover(seed, NEVER_FORGETS))).isTrue();
+    for (long seed = 1; seed <= SEEDS; seed++)
+      assertThat(RECOVER.soundRun(seed)).as("seed %d", seed).isEmpty();
   }
 
   @Test
@@ -125,16 +124,28 @@ class SlowClusterTest {
   }
 
   /** Returns true if a leader comes that stays for 20 s. */
-  private static boolean keepALeader(long seed, BackOffRule rule) {
-    try (TestCluster cluster = slow(seed, rule)) {
+  private static boolean keepALeader(Moot moot) {
+    try (TestCluster cluster = slow(moot)) {
       Optional<TestNode> leader = cluster.leader();
       return leader.isPresent()
           && !cluster.runUntil(() -> !cluster.leader().equals(leader), Duration.ofSeconds(20));
     }
   }
 
-  private static boolean slowDownWithOneLeader(long seed, BackOffRule rule) {
-    try (TestCluster cluster = Moot.of(3).seed(seed).rule(rule).start()) {
+  /**
+   * A delay can exceed the timeout before that has grown, so one cluster says nothing about the
+   * rule. Each seed stands for twenty of them.
+   */
+  private static boolean mostlySlowDownWithOneLeader(Moot moot) {
+    long last = 20 * moot.settings().seed();
+    return LongStream.rangeClosed(last - 19, last)
+            .filter(seed -> slowDownWithOneLeader(moot.seed(seed)))
+            .count()
+        >= 15;
+  }
+
+  private static boolean slowDownWithOneLeader(Moot moot) {
+    try (TestCluster cluster = moot.start()) {
       Optional<TestNode> leader = Optional.of(cluster.awaitLeader());
       for (int millis = 50; millis <= 500; millis += 50) {
         cluster.delay(Duration.ofMillis(millis));
@@ -145,8 +156,8 @@ class SlowClusterTest {
     }
   }
 
-  private static boolean recover(long seed, BackOffRule rule) {
-    try (TestCluster cluster = slow(seed, rule)) {
+  private static boolean recover(Moot moot) {
+    try (TestCluster cluster = slow(moot)) {
       cluster.heal();
       cluster.run(Duration.ofSeconds(35));
       boolean isQuick = failsOver(cluster);
@@ -155,8 +166,8 @@ class SlowClusterTest {
     }
   }
 
-  private static TestCluster slow(long seed, BackOffRule rule) {
-    TestCluster cluster = Moot.of(3).seed(seed).rule(rule).start();
+  private static TestCluster slow(Moot moot) {
+    TestCluster cluster = moot.start();
     cluster.delay(SLOW);
     cluster.run(Duration.ofSeconds(20));
     return cluster;

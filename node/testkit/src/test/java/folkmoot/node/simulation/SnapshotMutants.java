@@ -26,13 +26,18 @@ final class SnapshotMutants extends MutantFamily {
         (CompactionRule) (flushed, spare, held) -> Math.min(flushed + 1, Math.min(spare, held)));
     add("thesis §5.1", "nobody lets go of anything", (CompactionRule) (flushed, spare, held) -> 0);
     add(
+        RaftScripts.SLOW_SNAPSHOT,
         "thesis §5.1",
         "the log goes while the snapshot that it continues is on its way",
         (CompactionRule) (flushed, spare, held) -> Math.min(flushed, spare));
   }
 
   private void installation() {
-    add("Raft §7", "an older snapshot is installed", (InstallRule) (committed, end) -> true);
+    add(
+        RaftScripts.NEEDLESS_SNAPSHOT,
+        "Raft §7",
+        "an older snapshot is installed",
+        (InstallRule) (committed, end) -> true);
     add(
         "Raft §7",
         "nobody fetches a snapshot",
@@ -52,6 +57,7 @@ final class SnapshotMutants extends MutantFamily {
           }
         });
     add(
+        RaftScripts.LONGER_LOG,
         "Raft §7",
         "what comes after the index of a snapshot stays, whatever entry is there",
         new BrokenInstall() {
