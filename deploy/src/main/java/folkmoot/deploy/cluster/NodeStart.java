@@ -105,13 +105,16 @@ public final class NodeStart {
     StringBuilder script =
         new StringBuilder(String.format(Locale.ROOT, WEIGHT, nice)).append(BATCH);
     for (ClusterNode node : nodes) {
+      Map<String, String> settings = NodeProcess.settings(cluster, node);
+      settings.put(
+          HeldFormat.VARIABLE, HeldFormat.forStart(node, HeldFormat.given(System.getenv())));
       script.append(
           String.format(
               Locale.ROOT,
               START,
               quoted(node.data().toString()),
               quoted(node.log().toString()),
-              settings(NodeProcess.settings(cluster, node)),
+              settings(settings),
               ownOptions(node)));
     }
     ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", DETACHED, "moot");

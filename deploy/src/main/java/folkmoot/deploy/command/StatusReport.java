@@ -79,7 +79,8 @@ final class StatusReport {
 
   /**
    * Returns the format of the cluster, unless no node tells it. A node may lag behind, and any node
-   * can raise the format: so the highest format and the weakest hold count.
+   * can raise the format: so the highest format and the weakest hold count. Only a hold of nodes
+   * that are down counts whoever tells it: a node that has not heard them raises nothing.
    */
   static Optional<ObjectNode> format(ClusterSnapshot clusterSnapshot) {
     List<JsonNode> told =
@@ -88,9 +89,23 @@ final class StatusReport {
             .filter(format -> format.path("inUse").isInt())
             .toList();
     int inUse = told.stream().mapToInt(format -> format.get("inUse").asInt()).max().orElse(0);
+    Comparator<JsonNode> weakness =
+        Comparator.comparingInt(format -> format.path("heldAt").asInt(Integer.MAX_VALUE));
     return told.stream()
-        .max(Comparator.comparingInt(format -> format.path("heldAt").asInt(Integer.MAX_VALUE)))
+        .filter(format -> isHeldBySilentNode(format, clusterSnapshot))
+        .max(weakness)
+        .or(() -> told.stream().max(weakness))
         .map(weakest -> withFormatInUse(weakest.deepCopy(), inUse));
+  }
+
+  private static boolean isHeldBySilentNode(JsonNode format, ClusterSnapshot clusterSnapshot) {
+    List<String> answering =
+        clusterSnapshot.findings().stream()
+            .map(finding -> finding.status().path("nodeId").asText())
+            .toList();
+    for (JsonNode holder : format.path("heldBy"))
+      if (!answering.contains(holder.asText())) return true;
+    return false;
   }
 
   private static ObjectNode withFormatInUse(ObjectNode format, int inUse) {
@@ -103,8 +118,7 @@ final class StatusReport {
   static String formatLine(JsonNode format) {
     String inUse = "format " + format.path("inUse").asInt() + " is in use";
     if (!format.path("heldAt").isInt())
-      return inUse
-          + " and not held: a request may raise it, and end the way back to an older release";
+      return inUse + " and not held: requests may use every format that all nodes know";
     return String.format(
         Locale.ROOT,
         "%1$s, held at %2$d by %3$s: the way back to a release of format %2$d is %4$s",

@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
       "",
       "MOOT_HOME is the folder of the data (.moot in the repository), MOOT_PORT the first port, "
           + "MOOT_NODE_OPTS more options for the nodes' JVMs, which win over the defaults. "
-          + "MAX_FORMAT holds the format at the nodes that are started."
+          + "MAX_FORMAT holds the format at the nodes that are started, until they start with an empty one."
     })
 final class UpCommand extends MootCommand {
   private static final int DEFAULT_NODES = 5;

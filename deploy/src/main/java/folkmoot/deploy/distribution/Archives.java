@@ -145,6 +145,10 @@ public final class Archives {
       lister.list(classList);
       write(writer.apply(classList, next), next);
       if (!fingerprint().equals(fingerprint)) throw new TrainingFailed("a build changed the jars");
+      // A JVM crashes on an archive that a power failure has cut short.
+      try (FileChannel written = FileChannel.open(next)) {
+        written.force(true);
+      }
       Changed.replace(next, archive);
       return true;
     } catch (TrainingFailed e) {

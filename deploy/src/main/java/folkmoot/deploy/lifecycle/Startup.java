@@ -3,6 +3,7 @@ package folkmoot.deploy.lifecycle;
 import folkmoot.deploy.client.ClusterSnapshot;
 import folkmoot.deploy.cluster.Cluster;
 import folkmoot.deploy.cluster.ClusterNode;
+import folkmoot.deploy.cluster.HeldFormat;
 import folkmoot.deploy.cluster.Installation;
 import folkmoot.deploy.cluster.NodeChanges.Stage;
 import folkmoot.deploy.cluster.NodeProcess;
@@ -42,6 +43,8 @@ public final class Startup {
    */
   public Startup(
       Cluster cluster, Installation installation, Terminal terminal, Optional<Duration> timeout) {
+    // A bad value is refused before a node is stopped for a restart.
+    HeldFormat.given(System.getenv());
     this.cluster = cluster;
     this.installation = installation;
     this.terminal = terminal;

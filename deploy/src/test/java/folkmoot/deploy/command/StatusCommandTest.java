@@ -106,9 +106,19 @@ class StatusCommandTest {
     assertThat(shell.json().at("/format/wayBackOpen")).hasToString(isOpen);
   }
 
+  @Test
+  void theHoldOfANodeThatIsDownCountsThoughOneNodeHasNotHeardIt() {
+    String status =
+        "{\"nodeId\":\"%s\",\"role\":\"follower\",\"format\":{\"inUse\":6,\"heldAt\":%s,\"heldBy\":[%s]}}";
+    first.play(asked -> new Answer(200, status.formatted("node-1", "null", "")));
+    second.play(asked -> new Answer(200, status.formatted("node-2", "6", "\"node-3\"")));
+    assertThat(shell.run("status")).isZero();
+    assertThat(shell.out()).contains("format 6 is in use, held at 6 by node-3");
+  }
+
   private Answer withFormat(Asked asked, String inUse, String heldAt) {
     String status =
-        "{\"role\":\"follower\",\"format\":{\"inUse\":%s,\"heldAt\":%s,\"heldBy\":[\"node-1\"],\"wayBackOpen\":null}}";
+        "{\"nodeId\":\"node-1\",\"role\":\"follower\",\"format\":{\"inUse\":%s,\"heldAt\":%s,\"heldBy\":[\"node-1\"],\"wayBackOpen\":null}}";
     return asked.path().equals("/status")
         ? new Answer(200, status.formatted(inUse, heldAt))
         : answer(asked, "follower", 200, "1");

@@ -35,6 +35,7 @@ class RollbackIT {
   /** Ordinary traffic raises the format beyond this release, unless the format is held. */
   private static final String RELEASE_OF_FORMAT_6 = "bfd700bb";
 
+  private static final Map<String, String> NO_HOLD = Map.of("MAX_FORMAT", "");
   private static final Path PRESENT = Path.of(System.getProperty("moot.launcher"));
 
   @RegisterExtension
@@ -72,7 +73,7 @@ class RollbackIT {
     awaitAnswer("POST", bulk, "", "\"count\":0");
     data.add(new GrowingData.LargeValues("raft"));
 
-    restartAll(PRESENT, Map.of());
+    restartAll(PRESENT, NO_HOLD);
     awaitFormat("{\"inUse\":12,\"heldAt\":null,");
     restartAll(previous, Map.of());
     assertNothingLost();
@@ -95,7 +96,7 @@ class RollbackIT {
     awaitAnswer("GET", "/key/lost", "", "\"value\":2,");
 
     moot(old, "down");
-    moot(PRESENT, "up", "--timeout", "" + PATIENCE.toSeconds());
+    requireSuccess(ground.moot(NO_HOLD, "up", "--timeout", "" + PATIENCE.toSeconds()));
     assertCopiesEqual();
     assertNothingLost();
   }

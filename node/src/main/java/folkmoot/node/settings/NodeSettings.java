@@ -13,6 +13,7 @@ import folkmoot.protocol.Release;
 import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.client.QuorumSize;
 import folkmoot.protocol.client.WriteConcern;
+import folkmoot.protocol.membership.FormatHolds;
 import folkmoot.protocol.membership.KnownPeers;
 import folkmoot.protocol.monitor.Thresholds;
 import java.nio.file.InvalidPathException;
@@ -106,7 +107,7 @@ public record NodeSettings(
   /** A format that this release does not know is allowed: the setting outlasts a rollback. */
   private static Optional<Integer> maxFormat(Setting setting) {
     return setting.isGiven()
-        ? Optional.of(setting.count(Release.FIRST_LEVEL, 1000))
+        ? Optional.of(setting.count(Release.FIRST_LEVEL, FormatHolds.HIGHEST))
         : Optional.empty();
   }
 

@@ -16,6 +16,9 @@ import java.util.TreeSet;
  * @param byNode the setting {@code max-format} of each node that has it
  */
 public record FormatHolds(SortedMap<String, Integer> byNode) {
+  /** The highest value of the setting. */
+  public static final int HIGHEST = 1000;
+
   public static final FormatHolds NONE = new FormatHolds(new TreeMap<>());
 
   public FormatHolds {
