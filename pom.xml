@@ -342,6 +342,8 @@
             <systemPropertyVariables>
               <!-- Each fork has its own ports. Without the zero, Maven would leave nothing of the value. -->
               <test.fork>0${surefire.forkNumber}</test.fork>
+              <!-- A test that JUnit cannot run, such as a private one, fails instead of being left out. -->
+              <junit.platform.discovery.issue.severity.critical>WARNING</junit.platform.discovery.issue.severity.critical>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -352,6 +354,7 @@
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <test.fork>0${surefire.forkNumber}</test.fork>
+              <junit.platform.discovery.issue.severity.critical>WARNING</junit.platform.discovery.issue.severity.critical>
             </systemPropertyVariables>
           </configuration>
         </plugin>
