@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.heartbeat.HeartbeatTable;
 import folkmoot.node.time.Clock;
-import folkmoot.protocol.membership.FormatHolds;
+import folkmoot.protocol.FormatHolds;
 import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;

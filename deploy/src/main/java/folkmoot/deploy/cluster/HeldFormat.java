@@ -1,8 +1,8 @@
 package folkmoot.deploy.cluster;
 
 import folkmoot.deploy.terminal.Failure;
+import folkmoot.protocol.FormatHolds;
 import folkmoot.protocol.Release;
-import folkmoot.protocol.membership.FormatHolds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package folkmoot.protocol.membership;
+package folkmoot.protocol;
 
 import java.util.Collections;
 import java.util.Locale;
@@ -11,7 +11,7 @@ import java.util.TreeSet;
 
 /**
  * Says which nodes hold the format of their cluster. Such a node counts as one of an older
- * {@linkplain folkmoot.protocol.Release release}, so a single one keeps the way back open.
+ * {@linkplain Release release}, so a single one keeps the way back open.
  *
  * @param byNode the setting {@code max-format} of each node that has it
  */
