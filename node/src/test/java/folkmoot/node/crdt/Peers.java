@@ -304,11 +304,11 @@ final class Peers implements AutoCloseable {
     }
 
     ClientReply update(String key, String type, Update update, Breadth breadth) {
-      return get(new Operation.Merge(key, type, update, breadth), PATIENCE);
+      return get(new Operation.Merge(key, type, update, breadth), timeLeft(breadth));
     }
 
     ClientReply read(String key, Breadth breadth) {
-      return get(new Operation.ReadMerged(key, breadth), PATIENCE);
+      return get(new Operation.ReadMerged(key, breadth), timeLeft(breadth));
     }
 
     /** What it shows of a key by itself; null if nothing. */
@@ -338,6 +338,14 @@ final class Peers implements AutoCloseable {
     SortedSet<String> entries() {
       return disk.names(name -> true);
     }
+  }
+
+  /**
+   * Distributed Data turns to further nodes only after a fifth of the time, so a request that needs
+   * other nodes must not get the whole patience.
+   */
+  static Duration timeLeft(Breadth breadth) {
+    return breadth instanceof Breadth.Local ? PATIENCE : Duration.ofSeconds(5);
   }
 
   static <T> T wait(CompletionStage<T> stage) {
