@@ -40,8 +40,11 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
    */
   private static final String SHORT_LIVED = "-XX:TieredStopAtLevel=1";
 
-  /** A request that names no timeout gets the longest, since the machine may be busy. */
-  private static final String PATIENT = "-Dfolkmoot.gateway.default-timeout=30s";
+  /**
+   * Gives a request that names no timeout the longest one, since the machine may be busy. This is
+   * no default, because some requests wait that long for a node that is down.
+   */
+  static final String PATIENT = "-Dfolkmoot.gateway.default-timeout=30s";
 
   /** These commands start processes, which inherit their environment, or load plug-ins. */
   private static final Set<String> NEED_A_PROCESS =
@@ -67,6 +70,7 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
   static LocalClusterExtension withElectionTimeout(int nodes, int seconds) {
     return forNodes(
         nodes,
+        PATIENT,
         "-Dfolkmoot.raft.election-timeout-min=" + seconds + "s",
         "-Dfolkmoot.raft.election-timeout-max=" + (seconds + 1) + "s",
         "-Dfolkmoot.raft.check-quorum-window=" + (seconds + 1) + "s",
@@ -125,7 +129,7 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
 
   /** Options for the JVM of each node here. */
   List<String> nodeOptions() {
-    List<String> options = new ArrayList<>(List.of(tag(), SHORT_LIVED, PATIENT));
+    List<String> options = new ArrayList<>(List.of(tag(), SHORT_LIVED));
     options.addAll(nodeOptions);
     return options;
   }

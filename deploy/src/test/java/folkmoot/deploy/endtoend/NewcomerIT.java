@@ -33,7 +33,8 @@ class NewcomerIT {
   private static final int LINES = 5000;
 
   @RegisterExtension
-  static final LocalClusterExtension ground = LocalClusterExtension.forNodes(NODES);
+  static final LocalClusterExtension ground =
+      LocalClusterExtension.forNodes(NODES, LocalClusterExtension.PATIENT);
 
   private static LocalClusterExtension.Said up;
 

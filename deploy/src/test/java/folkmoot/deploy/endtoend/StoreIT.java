@@ -265,7 +265,7 @@ class StoreIT {
 
     assertThat(Http.status(cluster.port(5)).orElseThrow().path("keepsDefault").asBoolean(true))
         .isFalse();
-    assertThat(Http.put(cluster.port(5), "/key/a", "1").ok()).isTrue();
+    assertThat(Http.put(cluster.port(5), "/key/a?timeout=30000", "1").ok()).isTrue();
     moot("status");
   }
 }
