@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the contract on a plug-in that has files of its own and uses the common operations. */
 @Tag("slow")
+@Tag("real-time")
 @Tag("long")
 class MemoryEngineContractTest extends EngineContract {
   private static final String KEY = "/v1/keyspaces/stock/keys/a";

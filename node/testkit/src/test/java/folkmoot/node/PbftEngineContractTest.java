@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
  * are the fewest that tolerate a faulty one.
  */
 @Tag("slow")
+@Tag("real-time")
 @Tag("long")
 class PbftEngineContractTest extends RaftEngineContractTest {
   @Override

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Every rule of the contract holds for quorum keyspaces, although their operations are calls. */
 @Tag("slow")
+@Tag("real-time")
 @Tag("long")
 class QuorumEngineContractTest extends EngineContract {
   private static final String KEY = "/v1/keyspaces/stock/keys/a";

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** Several real bootstrap actors found a cluster or join one, in manual time. */
 @Tag("slow")
+@Tag("real-time")
 @Tag("long")
 class BootstrapTest {
   private final ActorTestKit testKit = ActorTestKit.create(SettledTime.config());

@@ -34,6 +34,7 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
  * taken from the history of this repository.
  */
 @Tag("slow")
+@Tag("real-time")
 @Tag("long")
 class ReleasedExamplesTest {
   private static final String FIRST_RELEASE = "cd9640c";
