@@ -326,7 +326,7 @@ final class RaftScripts {
 
   /** A short pause makes the leader late, and the next one is just longer than check-quorum. */
   private static void twoPauses(TestCluster cluster) {
-    TestNode leader = settledLeader(cluster);
+    settledLeader(cluster);
     cluster.nodes().forEach(node -> cluster.pause(node, Duration.ofMillis(250)));
     cluster.run(Duration.ofMillis(400));
     cluster.nodes().forEach(node -> cluster.pause(node, Duration.ofMillis(680)));
