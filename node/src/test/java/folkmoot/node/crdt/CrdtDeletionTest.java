@@ -37,7 +37,8 @@ class CrdtDeletionTest {
   @TempDir Path folder;
 
   private static ClientReply delete(Peer at, String key, Breadth breadth) {
-    return at.get(new Operation.DeleteMerged(key, breadth), Peers.timeLeft(breadth).multipliedBy(2));
+    return at.get(
+        new Operation.DeleteMerged(key, breadth), Peers.timeLeft(breadth).multipliedBy(2));
   }
 
   private static List<String> keys(Peer at, int limit) {
