@@ -21,6 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -120,7 +121,7 @@ public final class Gateway {
   private final Map<Long, PendingRequest> flights = new LinkedHashMap<>();
   private final SortedMap<String, GroupState> groups = new TreeMap<>();
 
-  /** Writes that wait for a session, over all groups. */
+  /** Writes that wait for a session or for room for their results, over all groups. */
   private int waiting;
 
   /** Commands of entities that are under way. */
@@ -200,7 +201,7 @@ public final class Gateway {
     boolean isAsk = submit.operation() instanceof Operation.Ask;
     if (flights.size() + waiting >= settings.limits().maxInFlight()
         || (isAsk && asks >= settings.limits().maxAsks())) {
-      finish(answer, new Answer.TooMany(settings.limits().maxInFlight()));
+      finish(answer, tooMany());
       return Behaviors.same();
     }
     if (isAsk) {
@@ -215,14 +216,36 @@ public final class Gateway {
             now + submit.timeout().toNanos());
     PendingRequest.Client client =
         new PendingRequest.Client(group, submit.key(), submit.seen(), submit.trace(), answer);
-    if (state.isWrite() || submit.first().isEmpty()) enter(state, client, now);
+    if (ReadingTransactions.resultBytes(submit.operation()) > 0) {
+      waiting++;
+      group.readers().add(new PendingRequest(state, client, Optional.empty()));
+      startReaders(group, now);
+    } else if (state.isWrite() || submit.first().isEmpty()) enter(state, client, now);
     else take(policy.beginAt(state, submit.first().get(), now), client, now);
     return Behaviors.same();
   }
 
+  private void startReaders(GroupState group, long now) {
+    for (var next = group.readers().next(); next.isPresent(); next = group.readers().next()) {
+      waiting--;
+      enter(next.get().journey(), next.get().client(), now);
+    }
+  }
+
+  private void refuseReaders(GroupState group, Predicate<PendingRequest> which, Answer answer) {
+    for (PendingRequest refused : group.readers().remove(which)) {
+      waiting--;
+      finish(refused.client().answer(), answer);
+    }
+  }
+
+  private Answer tooMany() {
+    return new Answer.TooMany(settings.limits().maxInFlight());
+  }
+
   private Behavior<Command> onSubmitAt(SubmitAt submit) {
     if (flights.size() + waiting >= settings.limits().maxInFlight()) {
-      finish(submit.answer(), new Answer.TooMany(settings.limits().maxInFlight()));
+      finish(submit.answer(), tooMany());
       return Behaviors.same();
     }
     long now = nanoClock.getAsLong();
@@ -339,7 +362,13 @@ public final class Gateway {
     if (pending.journey().isWrite())
       pending.askedNode().ifPresent(node -> pending.client().group().answered(node, reply));
     long now = nanoClock.getAsLong();
+    if (reply instanceof ClientReply.Ran ran)
+      pending
+          .journey()
+          .place()
+          .ifPresent(place -> pending.client().group().session().remembers(place, ran.results()));
     take(policy.onReply(pending.journey(), reply, now), pending.journey(), pending.client(), now);
+    startReaders(pending.client().group(), now);
     return Behaviors.same();
   }
 
@@ -401,6 +430,7 @@ public final class Gateway {
   private Behavior<Command> onGone(GroupIsGone gone) {
     GroupState group = groups.remove(gone.group());
     if (group == null) return Behaviors.same();
+    refuseReaders(group, any -> true, tooMany());
     long now = nanoClock.getAsLong();
     List<PendingRequest> due = group.ends();
     waiting -= due.size();
@@ -425,6 +455,8 @@ public final class Gateway {
 
   private void endOverdueWaits(long now) {
     for (GroupState group : List.copyOf(groups.values())) {
+      refuseReaders(group, reader -> now - reader.journey().deadline() >= 0, tooMany());
+      startReaders(group, now);
       List<PendingRequest> late = group.overdue(now);
       waiting -= late.size();
       for (PendingRequest pending : late)
@@ -510,6 +542,7 @@ public final class Gateway {
 
   /** Nobody will hear the answers any more: a write that is out may yet be applied. */
   private Behavior<Command> onStop(PostStop stop) {
+    groups.values().forEach(group -> refuseReaders(group, any -> true, new Answer.Stopped()));
     List<PendingRequest> all = new ArrayList<>();
     groups.values().forEach(group -> all.addAll(group.ends()));
     all.addAll(flights.values());

@@ -1,7 +1,10 @@
 package folkmoot.gateway;
 
+import folkmoot.protocol.data.StepResult;
 import folkmoot.protocol.once.Turn;
+import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -10,16 +13,24 @@ import java.util.TreeSet;
  *
  * <p>What the state remembers reaches from the lowest place that is awaited to the latest. So that
  * one write that waits for long does not make that grow, it loses its place once {@code span}
- * others have come behind it: it goes on waiting for its attempt, and is not tried again.
+ * others, or a few MiB of results, have come behind it: it goes on waiting for its attempt, and is
+ * not tried again.
  */
 final class GatewaySession {
   /** Where a write stands. */
   record Place(long session, long sequence) {}
 
+  private static final int MAX_RESULT_BYTES = 4 << 20;
+
   private final int span;
   private final TreeSet<Long> awaited = new TreeSet<>();
   private Optional<Long> number = Optional.empty();
   private long latest;
+
+  /** The sizes of the results that the state keeps only because an earlier write is awaited. */
+  private final TreeMap<Long, Integer> results = new TreeMap<>();
+
+  private long resultBytes;
 
   /**
    * @param span how many places there are between the lowest and the latest, at most
@@ -37,6 +48,8 @@ final class GatewaySession {
     number = Optional.of(index);
     latest = 0;
     awaited.clear();
+    results.clear();
+    resultBytes = 0;
   }
 
   /** The group does not know it any more. */
@@ -56,10 +69,26 @@ final class GatewaySession {
     if (isCurrent(place)) awaited.remove(place.sequence());
   }
 
+  /** Notes the results of a transaction that has not left its place yet. */
+  void remembers(Place place, List<StepResult> steps) {
+    if (!isCurrent(place)
+        || !awaited.contains(place.sequence())
+        || awaited.first() == place.sequence()) return;
+    int bytes = steps.stream().mapToInt(step -> step.value().length).sum();
+    results.put(place.sequence(), bytes);
+    resultBytes += bytes;
+  }
+
+  private boolean keepsTooMuchFor(long lowest) {
+    while (!results.isEmpty() && results.firstKey() < lowest)
+      resultBytes -= results.pollFirstEntry().getValue();
+    return lowest <= latest - span || resultBytes > MAX_RESULT_BYTES;
+  }
+
   /** What an attempt bears; empty if the place is lost, and no attempt may be made. */
   Optional<Turn> turn(Place place) {
     if (!isCurrent(place)) return Optional.empty();
-    while (!awaited.isEmpty() && awaited.first() <= latest - span) awaited.pollFirst();
+    while (!awaited.isEmpty() && keepsTooMuchFor(awaited.first())) awaited.pollFirst();
     return awaited.contains(place.sequence())
         ? Optional.of(new Turn(place.session(), place.sequence(), awaited.first()))
         : Optional.empty();

@@ -14,6 +14,7 @@ final class GroupState {
   private final String id;
   private final GatewaySession session;
   private final AcknowledgedIndex order;
+  private final ReadingTransactions readers = new ReadingTransactions();
   private List<PendingRequest> waiting = new ArrayList<>();
   private boolean opening;
   private long highWater;
@@ -105,5 +106,9 @@ final class GroupState {
         waiting.stream().filter(pending -> now - pending.journey().due() >= 0).toList();
     waiting.removeAll(late);
     return late;
+  }
+
+  ReadingTransactions readers() {
+    return readers;
   }
 }

@@ -14,6 +14,7 @@ import folkmoot.protocol.client.ClientReply.Unknown;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.client.WriteConcern;
+import folkmoot.protocol.data.ScanRange;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -176,7 +177,12 @@ final class RetryPolicy {
    */
   private long due(RequestState state, long patience, boolean here, long now) {
     boolean waits = state.isWrite() && (here || !state.isRepeatable());
-    if (waits) return state.deadline();
+    // Such a scan may read many MiB, and a second one would only wait behind it.
+    boolean stillRuns =
+        here
+            && state.operation() instanceof Operation.Scan scan
+            && scan.range().content() == ScanRange.Content.KEYS;
+    if (waits || stillRuns) return state.deadline();
     return earlier(state.deadline(), now + doubled(patience, state.tries().repeats()));
   }
 

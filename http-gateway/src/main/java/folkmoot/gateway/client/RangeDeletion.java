@@ -22,6 +22,8 @@ import java.util.function.Consumer;
  * transaction. A key that is created between the two stays.
  */
 public final class RangeDeletion {
+  public static final String LATE_SCAN = "The keys of the range were not read before the deadline";
+
   private static final int MAX_KEYS = 1000;
 
   /** The keys must fit into one PBFT request. */
@@ -72,10 +74,7 @@ public final class RangeDeletion {
   private void onScanned(Keyspace.Group group, Answer answer) {
     if (!(answer.clientReply().orElse(null) instanceof ClientReply.Page page)) {
       failure =
-          failure.or(
-              () ->
-                  Optional.of(
-                      answer instanceof Answer.Timeout ? new Answer.NoLeader(nobody()) : answer));
+          failure.or(() -> Optional.of(answer instanceof Answer.Timeout ? lateScan() : answer));
       end(group, true);
     } else if (page.items().isEmpty() && options.key().isEmpty()) {
       seen = seen.and(((Answer.Replied) answer).seen());
@@ -96,8 +95,10 @@ public final class RangeDeletion {
     }
   }
 
-  private ClientReply.Served nobody() {
-    return new ClientReply.Served(store.self(), Role.LEARNER, Optional.empty());
+  /** A plain timeout of a deletion would say that it may have been applied. */
+  private Answer lateScan() {
+    return new Answer.CannotServe(
+        LATE_SCAN, new ClientReply.Served(store.self(), Role.LEARNER, Optional.empty()));
   }
 
   private void onDeleted(Keyspace.Group group, ClientReply.Page page, Answer answer) {

@@ -54,6 +54,7 @@ public final class RequestPipeline {
   private final BodyReader importBodies;
   private final Routes routes;
   private final RouteMeters meters;
+  private final UnsentResponses unsent;
 
   /**
    * @param ids for requests that bear none
@@ -82,7 +83,13 @@ public final class RequestPipeline {
     this.smallBodies = new BodyReader(system, settings, LockRoute.MAX_BODY_BYTES);
     this.importBodies = new BodyReader(system, settings, ImportRoute.MAX_BODY_BYTES);
     this.routes = new Routes(shared, leaving, this::answer);
+    this.unsent = new UnsentResponses();
     this.meters = new RouteMeters(backends.meters());
+  }
+
+  /** Returns the count that the connections of this node keep up to date. */
+  public UnsentResponses unsent() {
+    return unsent;
   }
 
   /** Answers {@code request}; the stage never fails. */
@@ -158,6 +165,8 @@ public final class RequestPipeline {
         .handle(
             (answer, failure) -> {
               admission.leave(size);
+              if (failure == null && !exchange.writes() && !unsent.hasRoomFor(answer))
+                return answered(exchange, began, answers.busy(exchange, "held_bytes", 1));
               return answered(exchange, began, answer, failure);
             });
   }

@@ -92,7 +92,7 @@ public final class GatewayServer {
                 backends.meters()),
             tuned,
             tls,
-            new HttpListener.Routes(requests::answer, requests::answerExcess));
+            new HttpListener.Routes(requests::answer, requests::answerExcess, requests.unsent()));
     GatewaySettings.Address address = settings.address();
     return listener
         .bind(address.host(), address.port(), server.backlog())

@@ -1,5 +1,6 @@
 package folkmoot.gateway.server;
 
+import folkmoot.gateway.routes.UnsentResponses;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Route;
 import io.netty.channel.Channel;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import javax.net.ssl.SSLSession;
@@ -92,6 +94,8 @@ final class HttpConnection implements Attributes.Attribute {
   private final Function<HttpRequest, CompletionStage<HttpResponse>> routes;
   private final Limits limits;
   private final BooleanSupplier isFull;
+  private final UnsentResponses unsent;
+  private final AtomicLong unsentBytes = new AtomicLong();
   private final CompletableFuture<Done> closed = new CompletableFuture<>();
   private volatile CompletableFuture<HttpResponse> response = new CompletableFuture<>();
   private volatile AsyncCallback<Runnable> inStream;
@@ -125,7 +129,9 @@ final class HttpConnection implements Attributes.Attribute {
       Channel socket,
       Function<HttpRequest, CompletionStage<HttpResponse>> routes,
       Limits limits,
-      BooleanSupplier isFull) {
+      BooleanSupplier isFull,
+      UnsentResponses unsent) {
+    this.unsent = unsent;
     this.socket = socket;
     this.routes = routes;
     this.limits = limits;
@@ -164,6 +170,20 @@ final class HttpConnection implements Attributes.Attribute {
                 request.addAttribute(RequestInfo.IS_CLOSED, () -> hasClientLeft || closed.isDone()))
             .toCompletableFuture();
     return response;
+  }
+
+  /** Counts a response until the socket has taken it. It runs on the thread that has made it. */
+  void hold(HttpResponse answer) {
+    int bytes = UnsentResponses.sizeOf(answer);
+    if (bytes == 0) return;
+    unsent.add(bytes);
+    unsentBytes.addAndGet(bytes);
+    if (closed.isDone()) release(Long.MAX_VALUE);
+  }
+
+  private void release(long bytes) {
+    if (unsentBytes.get() > 0)
+      unsent.add(-Math.min(bytes, unsentBytes.getAndUpdate(held -> Math.max(0, held - bytes))));
   }
 
   /** A verification limits each of its steps, and may be silent for minutes. */
@@ -222,6 +242,7 @@ final class HttpConnection implements Attributes.Attribute {
     private long movedNanos = System.nanoTime();
     private long headNanos;
     private long discardNanos;
+    private int writingBytes;
     private boolean isDiscarding;
 
     /** The method of the first request is complete. */
@@ -244,6 +265,7 @@ final class HttpConnection implements Attributes.Attribute {
     @Override
     public void postStop() {
       closed.complete(Done.getInstance());
+      release(Long.MAX_VALUE);
     }
 
     @Override
@@ -339,7 +361,9 @@ final class HttpConnection implements Attributes.Attribute {
       @Override
       public void onPush() {
         movedNanos = System.nanoTime();
-        push(TO_CLIENT, ((SendBytes) grab(FROM_HTTP)).bytes());
+        ByteString bytes = ((SendBytes) grab(FROM_HTTP)).bytes();
+        writingBytes = bytes.size();
+        push(TO_CLIENT, bytes);
       }
 
       @Override
@@ -359,6 +383,7 @@ final class HttpConnection implements Attributes.Attribute {
     private final class ToClient extends AbstractOutHandler {
       @Override
       public void onPull() {
+        release(writingBytes);
         if (!isClosed(FROM_HTTP)) pull(FROM_HTTP);
       }
 

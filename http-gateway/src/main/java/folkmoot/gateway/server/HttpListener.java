@@ -1,6 +1,7 @@
 package folkmoot.gateway.server;
 
 import folkmoot.gateway.GatewaySettings;
+import folkmoot.gateway.routes.UnsentResponses;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -44,7 +45,8 @@ final class HttpListener {
   /** Answers the requests of connections within the limit, and of those beyond it. */
   record Routes(
       Function<HttpRequest, CompletionStage<HttpResponse>> ordinary,
-      Function<HttpRequest, CompletionStage<HttpResponse>> excess) {}
+      Function<HttpRequest, CompletionStage<HttpResponse>> excess,
+      UnsentResponses unsent) {}
 
   /** Time to send the last response of a connection. */
   private static final Duration LAST = Duration.ofMillis(500);
@@ -156,7 +158,8 @@ final class HttpListener {
     Function<HttpRequest, CompletionStage<HttpResponse>> answers =
         excess.isEmpty() ? routes.ordinary() : request -> answer(socket, excess.get(), request);
     HttpConnection connection =
-        new HttpConnection(socket, from(socket.remoteAddress(), answers), limits, places::isFull);
+        new HttpConnection(
+            socket, from(socket.remoteAddress(), answers), limits, places::isFull, routes.unsent());
     excess.ifPresentOrElse(state -> places.takeSpare(connection, state), places::take);
     connections.put(socket, connection);
     starting++;

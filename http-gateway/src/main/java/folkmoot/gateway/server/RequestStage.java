@@ -1,5 +1,6 @@
 package folkmoot.gateway.server;
 
+import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.stream.Attributes;
@@ -46,10 +47,13 @@ final class RequestStage extends GraphStage<FlowShape<HttpRequest, HttpResponse>
             @Override
             public void onPush() {
               hasRequest = true;
+              HttpRequest request = grab(in);
+              boolean sendsBody = request.method() != HttpMethods.HEAD;
               connection
-                  .serve(grab(in))
+                  .serve(request)
                   .whenComplete(
                       (answer, failure) -> {
+                        if (failure == null && sendsBody) connection.hold(answer);
                         if (failure == null) answered.invoke(answer);
                         else failed.invoke(failure);
                       });

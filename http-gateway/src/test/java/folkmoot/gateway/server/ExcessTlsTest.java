@@ -4,6 +4,7 @@ import static folkmoot.gateway.TestSettings.PATIENCE;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.gateway.routes.UnsentResponses;
 import folkmoot.protocol.metrics.Meters;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -72,8 +73,8 @@ class ExcessTlsTest {
             Optional.of(() -> serverEngine(tls)),
             new HttpListener.Routes(
                 request -> CompletableFuture.completedFuture(HttpResponse.create()),
-                request ->
-                    CompletableFuture.completedFuture(HttpResponse.create().withStatus(202))))
+                request -> CompletableFuture.completedFuture(HttpResponse.create().withStatus(202)),
+                new UnsentResponses()))
         .bind("127.0.0.1", 0, 100)
         .toCompletableFuture()
         .join();

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import folkmoot.gateway.routes.UnsentResponses;
 import folkmoot.protocol.metrics.Meters;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -34,7 +35,8 @@ class HttpListenerTest {
               new ConnectionPlaces(1, 0, Meters.NONE),
               ServerSettings.create(kit.system().classicSystem()),
               Optional.empty(),
-              new HttpListener.Routes(HttpListenerTest::route, HttpListenerTest::route))
+              new HttpListener.Routes(
+                  HttpListenerTest::route, HttpListenerTest::route, new UnsentResponses()))
           .bind("127.0.0.1", 0, 10)
           .toCompletableFuture()
           .join();

@@ -206,7 +206,8 @@ public final class RaftEngine implements Engine, KeepsStates {
             : dependencies.stateMachine().startingAt(versionBase);
     ActorRef<StateMachine.Command> stateMachine =
         parent.spawn(
-            StateMachine.create(dependencies.host().states(), copy.storage(), settings, reportTo),
+            StateMachine.createForRaft(
+                dependencies.host().states(), copy.storage(), settings, reportTo),
             "state-machine",
             dependencies.host().diskThreads());
     // Other copies serve watches once they are filled.

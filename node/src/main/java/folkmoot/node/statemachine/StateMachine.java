@@ -50,6 +50,8 @@ import org.apache.pekko.actor.typed.Behavior;
  * <tr><td>ReadKey → KeyRead</td><td>replica</td><td>StateMachine</td><td>read one key</td></tr>
  * <tr><td>ScanKeys → RangeScanned</td><td>replica</td><td>StateMachine</td>
  *     <td>read several keys of one state, or a page of an export</td></tr>
+ * <tr><td>ReadsPaused → ResumeReads</td><td>StateMachine</td><td>Raft replica</td>
+ *     <td>large reads take turns with entries</td></tr>
  * <tr><td>ReadChanges → ChangesRead</td><td>ChangeFeed</td><td>StateMachine</td>
  *     <td>the next changes, for watches; answered when there are some</td></tr>
  * <tr><td>Summarize → Summary</td><td>replica</td><td>StateMachine</td>
@@ -146,6 +148,9 @@ public final class StateMachine {
 
   /** Flushes, closes the store, answers {@link Closed} and stops. */
   public record Close() implements Command {}
+
+  /** The replica has passed on all answers that came before {@link ReadsPaused}. */
+  public record ResumeReads() implements Command {}
 
   /** The time has come to flush what is not flushed. */
   record FlushDue() implements Command {}
@@ -292,6 +297,11 @@ public final class StateMachine {
     }
   }
 
+  /**
+   * Reads have touched many bytes. Further ones wait for {@link ResumeReads}, and entries do not.
+   */
+  public record ReadsPaused() implements Event {}
+
   /** What was remembered of changes. */
   public record ChangesRead(long token, StateStore.Changes changes) implements Event {}
 
@@ -342,7 +352,7 @@ public final class StateMachine {
    */
   public static Behavior<Command> create(
       Supplier<StateStore> opening, StateMachineSettings settings, ActorRef<Event> replica) {
-    return StateMachineBehavior.create(opening, settings, replica);
+    return StateMachineBehavior.create(opening, settings, false, replica);
   }
 
   /** The same for a state that may have to be created first. No thread waits for that. */
@@ -350,5 +360,17 @@ public final class StateMachine {
       StateStores stores, String storage, StateMachineSettings settings, ActorRef<Event> replica) {
     return StateMachineBehavior.whenReady(
         stores, storage, create(() -> stores.open(storage), settings, replica));
+  }
+
+  /**
+   * Creates the state machine of a Raft replica, whose reads may see entries that were sent after
+   * them.
+   */
+  public static Behavior<Command> createForRaft(
+      StateStores stores, String storage, StateMachineSettings settings, ActorRef<Event> replica) {
+    return StateMachineBehavior.whenReady(
+        stores,
+        storage,
+        StateMachineBehavior.create(() -> stores.open(storage), settings, true, replica));
   }
 }

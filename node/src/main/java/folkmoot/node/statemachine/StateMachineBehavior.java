@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -65,6 +66,8 @@ final class StateMachineBehavior {
   private final ActorRef<Event> replica;
   private final OpenExports exports;
   private final StateReader reader;
+  private final boolean isForRaft;
+  private final ReadQueue reads;
   private final StateReporter reporter;
   private final StateFlusher flusher;
   private final SnapshotReceiver snapshots;
@@ -75,6 +78,7 @@ final class StateMachineBehavior {
       StashBuffer<Command> stash,
       StateStore store,
       StateMachineSettings settings,
+      boolean isForRaft,
       ActorRef<Event> replica) {
     store.startVersionsAt(settings.versionBase());
     this.store = store;
@@ -87,6 +91,8 @@ final class StateMachineBehavior {
             timers,
             differs -> context.getSystem().eventStream().tell(new EventStream.Publish<>(differs)));
     this.reader = new StateReader(store, exports);
+    this.isForRaft = isForRaft;
+    this.reads = new ReadQueue(replica);
     this.reporter = new StateReporter(store, settings.announced(), replica);
     this.flusher = new StateFlusher(store, settings, timers, replica);
     this.snapshots = new SnapshotReceiver(store, context.getLog());
@@ -94,7 +100,10 @@ final class StateMachineBehavior {
 
   /** See {@link StateMachine#create}. */
   static Behavior<Command> create(
-      Supplier<StateStore> opening, StateMachineSettings settings, ActorRef<Event> replica) {
+      Supplier<StateStore> opening,
+      StateMachineSettings settings,
+      boolean isForRaft,
+      ActorRef<Event> replica) {
     return Behaviors.setup(
         context -> {
           context.setLoggerName(StateMachine.class);
@@ -104,7 +113,13 @@ final class StateMachineBehavior {
                       STASH,
                       stash ->
                           new StateMachineBehavior(
-                                  context, timers, stash, opening.get(), settings, replica)
+                                  context,
+                                  timers,
+                                  stash,
+                                  opening.get(),
+                                  settings,
+                                  isForRaft,
+                                  replica)
                               .open()));
         });
   }
@@ -135,8 +150,9 @@ final class StateMachineBehavior {
   private Behavior<Command> serving() {
     return Behaviors.receive(Command.class)
         .onMessage(Apply.class, this::apply)
-        .onMessage(ReadKey.class, then(reader::read))
-        .onMessage(ScanKeys.class, then(reader::scan))
+        .onMessage(ReadKey.class, asked -> read(() -> reader.read(asked)))
+        .onMessage(ScanKeys.class, asked -> read(() -> reader.scan(asked)))
+        .onMessage(StateMachine.ResumeReads.class, then(resume -> reads.resume()))
         .onMessage(ReadChanges.class, then(reader::readChanges))
         .onMessage(Summarize.class, then(reader::summarize))
         .onMessage(FlushDue.class, then(due -> flusher.flush()))
@@ -177,6 +193,13 @@ final class StateMachineBehavior {
       handler.accept(message);
       return Behaviors.same();
     };
+  }
+
+  /** The members of a PBFT group compare their answers, so their reads keep their places. */
+  private Behavior<Command> read(LongSupplier read) {
+    if (isForRaft) reads.add(read);
+    else read.getAsLong();
+    return Behaviors.same();
   }
 
   private Behavior<Command> apply(Apply apply) {

@@ -13,6 +13,7 @@ import folkmoot.node.statemachine.StateMachine.Summary;
 import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StateStore.Versioned;
 import folkmoot.protocol.backup.ExportRequest;
+import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.watch.Position;
 import java.util.List;
 import java.util.Optional;
@@ -33,13 +34,16 @@ final class StateReader {
     this.exports = exports;
   }
 
-  void read(ReadKey read) {
+  /** Answers a read, and returns the size of the value. */
+  long read(ReadKey read) {
     Optional<Versioned> value = store.get(read.key());
     read.replyTo()
         .tell(new KeyRead(read.token(), read.key(), value, store.appliedIndex(), store.behind()));
+    return value.isPresent() ? value.get().value().length : 0;
   }
 
-  void scan(ScanKeys asked) {
+  /** Answers a scan, and returns about how many bytes it has touched. */
+  long scan(ScanKeys asked) {
     StateStore.Page page =
         ExportRequest.of(asked.range())
             .map(export -> new StateStore.Page(List.of(exports.read(export).asItem()), false))
@@ -49,6 +53,13 @@ final class StateReader {
         .tell(
             new RangeScanned(
                 asked.token(), page, store.appliedIndex(), store.behind(), store.versionBase()));
+    boolean hasSkippedMuch =
+        asked.range().content() == ScanRange.Content.KEYS
+            && page.more()
+            && page.items().size() < asked.range().limit();
+    return hasSkippedMuch
+        ? ReadQueue.TURN_BYTES
+        : page.items().stream().mapToLong(item -> item.key().length() + item.value().length).sum();
   }
 
   /** Answers with the changes, or lets the request wait if there are none and it agrees to. */

@@ -12,12 +12,15 @@ import java.util.random.RandomGenerator;
  * <p>A key takes 8 bytes: 63 bits of a SHA-256 with a secret salt. Other bits choose a set of 8
  * slots. So a new key is taken for a known one with a probability of at most 2<sup>-60</sup>, and
  * no client can raise it. An undetected error of a checksum on the disk is far more likely.
+ *
+ * <p>A ninth byte has the rough size of the value, by which the store estimates its garbage.
  */
 final class ExistingKeyCache {
   /** One cache line. */
   private static final int SET_SLOTS = 8;
 
   private static final long FREE = 0;
+  private static final int ROOT_STEP = 12;
 
   /**
    * The fingerprints of a node. They never move, and only their own cache writes them. So a race
@@ -27,9 +30,16 @@ final class ExistingKeyCache {
     private final AtomicLongArray slots;
     private final RandomGenerator salts;
 
+    /**
+     * The square roots of the sizes, in steps of {@link #ROOT_STEP}. A race only spoils an
+     * estimate.
+     */
+    private final byte[] roots;
+
     Table(int keys, RandomGenerator salts) {
       this.salts = salts;
       slots = new AtomicLongArray(keys);
+      roots = new byte[keys];
     }
   }
 
@@ -54,17 +64,32 @@ final class ExistingKeyCache {
     return find(fingerprint) >= 0;
   }
 
-  void add(byte[] key) {
-    if (contains(key)) return;
-    int free = find(FREE);
-    table.slots.setOpaque(
-        free >= 0 ? free : firstSlot + Math.floorMod(evictions++, SET_SLOTS), fingerprint);
+  /** Returns by about how many bytes the value of a known key has shrunk, and 0 for another key. */
+  int add(byte[] key, int valueBytes) {
+    hash(key);
+    int found = find(fingerprint);
+    int slot = found >= 0 ? found : find(FREE);
+    if (slot < 0) slot = firstSlot + Math.floorMod(evictions++, SET_SLOTS);
+    int before = sizeAt(slot);
+    table.roots[slot] =
+        (byte) Math.min(Byte.MAX_VALUE, Math.round(Math.sqrt(valueBytes) / ROOT_STEP));
+    if (found >= 0) return before - sizeAt(slot);
+    table.slots.setOpaque(slot, fingerprint);
+    return 0;
   }
 
-  void remove(byte[] key) {
+  /** Returns about how many bytes the value had, or 0 if the key was not known. */
+  int remove(byte[] key) {
     hash(key);
     int slot = find(fingerprint);
-    if (slot >= 0) table.slots.setOpaque(slot, FREE);
+    if (slot < 0) return 0;
+    table.slots.setOpaque(slot, FREE);
+    return sizeAt(slot);
+  }
+
+  private int sizeAt(int slot) {
+    int root = table.roots[slot] * ROOT_STEP;
+    return root * root;
   }
 
   /** Forgets all keys: with a new salt, they have other fingerprints. */

@@ -24,7 +24,7 @@ final class Expiries {
 
   Expiries(ExpiryRule rule, RecordStateStore store) {
     this.rule = rule;
-    try (RecordCursor records = store.from(RecordLayout.firstExpiry())) {
+    try (RecordCursor records = store.expiriesFrom(RecordLayout.firstExpiry())) {
       boolean any = records.next() && RecordLayout.isExpiry(records.key());
       earliest = any ? RecordLayout.expiresAt(records.key()) : RecordLayout.NEVER;
     }

@@ -212,6 +212,13 @@ final class RecordLayout {
     return ByteBuffer.allocate(prefix.length + bytes).put(prefix);
   }
 
+  /** Returns the least key above all keys with a prefix, whose last byte is less than 255. */
+  static byte[] endOf(byte[] prefix) {
+    byte[] end = prefix.clone();
+    end[end.length - 1]++;
+    return end;
+  }
+
   static boolean startsWith(byte[] stored, byte[] prefix) {
     return stored.length >= prefix.length
         && Arrays.equals(stored, 0, prefix.length, prefix, 0, prefix.length);
@@ -259,6 +266,12 @@ final class RecordLayout {
     int head = until(stored) == NEVER ? VERSION_BYTES : HEAD_BYTES;
     byte[] json = Arrays.copyOfRange(stored, head, stored.length);
     return new StateStore.Versioned(json, version(stored));
+  }
+
+  /** Returns these bytes, followed by the JSON bytes of a user's record. */
+  static byte[] withValueOf(byte[] start, byte[] stored) {
+    int head = until(stored) == NEVER ? VERSION_BYTES : HEAD_BYTES;
+    return behind(start, stored.length - head).put(stored, head, stored.length - head).array();
   }
 
   /** A value that expires. */

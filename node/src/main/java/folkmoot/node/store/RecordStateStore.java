@@ -15,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,6 +25,9 @@ import java.util.function.BiConsumer;
  * records; whatever is in them is in every store and in every snapshot.
  */
 abstract class RecordStateStore implements StateStore, StateBatch.Before {
+  /** A page ends when it has read so many bytes, also if it returns none of them. */
+  private static final int MAX_SCANNED_BYTES = 16 << 20;
+
   private final StateRules rules;
   private Progress progress = Progress.START;
   private Optional<StoreCommand.FormCluster> formation = Optional.empty();
@@ -48,7 +50,7 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
   }
 
   /** Writes a batch, all of it or, if this throws, nothing. */
-  abstract void write(Progress next, Map<ByteBuffer, Optional<byte[]>> changed);
+  abstract void write(Progress next, StateBatch batch);
 
   /** The next batch has many new keys, and more such batches will probably follow. */
   void expectLoad() {}
@@ -61,8 +63,20 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
     return from(lower);
   }
 
-  /** Returns the records up to a key, in descending order. */
-  abstract RecordCursor downFrom(byte[] key);
+  /** Returns the records with a prefix, and perhaps later ones. */
+  final RecordCursor within(byte[] prefix) {
+    return between(prefix, RecordLayout.endOf(prefix));
+  }
+
+  /** Returns the expiry times from this one on, and perhaps later records. */
+  final RecordCursor expiriesFrom(byte[] first) {
+    return between(first, RecordLayout.endOf(RecordLayout.firstExpiry()));
+  }
+
+  /**
+   * Returns the records of a range in descending order, perhaps with {@code upper} and lower ones.
+   */
+  abstract RecordCursor descending(byte[] lower, byte[] upper);
 
   /** Returns the share of this group in the {@link IdempotencyKeys} that the heap may hold. */
   abstract int idempotencyKeysInHeap();
@@ -90,7 +104,7 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
 
   /** Visits the records whose keys begin so and whose values have a version, in their order. */
   final void each(byte[] prefix, BiConsumer<byte[], Versioned> visitor) {
-    try (RecordCursor records = from(prefix)) {
+    try (RecordCursor records = within(prefix)) {
       while (records.next() && RecordLayout.startsWith(records.key(), prefix)) {
         visitor.accept(records.key(), RecordLayout.versioned(records.value()));
       }
@@ -141,7 +155,8 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
     if (changes.isEmpty()) return List.of();
     AppliedPoint end = progress.applied().after(changes);
     StateBatch written =
-        new StateBatch(rules.data(), this, this::from, history, progress.keys(), versionBase());
+        new StateBatch(
+            rules.data(), this, this::expiriesFrom, history, progress.keys(), versionBase());
     List<Outcome> outcomes = new ArrayList<>(changes.size());
     Progress next;
     try {
@@ -161,7 +176,7 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
       history.save(written);
       next = new Progress(end, written.keys());
       if (written.hasLoad()) expectLoad();
-      write(next, written.changed());
+      write(next, written);
     } catch (RuntimeException failed) {
       // Nothing was applied, and whoever tries again must not be told that it was.
       remember();
@@ -216,15 +231,21 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
     List<ScanRange.Item> items = new ArrayList<>();
     byte[] lower = RecordLayout.userKey(range.lower());
     byte[] upper = RecordLayout.userKey(range.upper());
+    if (Arrays.compareUnsigned(lower, upper) >= 0) return new Page(items, false);
     long bytes = 0;
+    long scannedBytes = 0;
     int found = 0;
-    try (RecordCursor records = range.reverse() ? downFrom(upper) : between(lower, upper)) {
+    try (RecordCursor records =
+        range.reverse() ? descending(lower, upper) : between(lower, upper)) {
       while (records.next()) {
         byte[] key = records.key();
         if (range.reverse() && Arrays.equals(key, upper)) continue;
         if (Arrays.compareUnsigned(key, lower) < 0 || Arrays.compareUnsigned(key, upper) >= 0)
           break;
+        if (scannedBytes >= Math.max(MAX_SCANNED_BYTES, range.mostBytes()) && !items.isEmpty())
+          return new Page(items, true);
         byte[] record = records.value();
+        scannedBytes += record.length;
         if (!isAlive(record)) continue;
         if (found++ == range.limit()) return new Page(items, true);
         ScanRange.Item item = item(key, record, range.content());
@@ -287,10 +308,17 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
   @Override
   public final List<String> firstKeys(int limit) {
     checkOpen();
+    if (limit == 0) return List.of();
     List<String> keys = new ArrayList<>();
-    try (RecordCursor records = from(RecordLayout.FIRST_USER_KEY)) {
-      while (keys.size() < limit && records.next() && RecordLayout.isUserKey(records.key())) {
-        if (isAlive(records.value())) keys.add(RecordLayout.userKeyText(records.key()));
+    long scannedBytes = 0;
+    try (RecordCursor records = within(RecordLayout.FIRST_USER_KEY)) {
+      while (keys.size() < limit
+          && scannedBytes < MAX_SCANNED_BYTES
+          && records.next()
+          && RecordLayout.isUserKey(records.key())) {
+        byte[] record = records.value();
+        scannedBytes += record.length;
+        if (isAlive(record)) keys.add(RecordLayout.userKeyText(records.key()));
       }
     }
     return keys;
@@ -306,7 +334,7 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
     long logTime = deduplicator.logTime();
     if (!rules.data().expiry().isOver(expiries.earliest(), logTime)) return 0;
     long count = 0;
-    try (RecordCursor records = from(expiries.gone())) {
+    try (RecordCursor records = expiriesFrom(expiries.gone())) {
       while (records.next() && RecordLayout.isExpiry(records.key())) {
         long until = RecordLayout.expiresAt(records.key());
         if (!rules.data().expiry().isOver(until, logTime)) break;

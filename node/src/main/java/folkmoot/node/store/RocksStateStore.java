@@ -3,12 +3,14 @@ package folkmoot.node.store;
 import folkmoot.node.store.RecordLayout.Progress;
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.store.StateRules;
+import folkmoot.protocol.watch.HistoryBounds;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.ReadOptions;
@@ -53,6 +55,9 @@ final class RocksStateStore extends RecordStateStore {
 
   /** The batches in the buffer have deleted this. */
   private Garbage.Amount unwritten = Garbage.Amount.NONE;
+
+  /** Values have shrunk by so many bytes, beyond what others have grown since. */
+  private long shrunkBytes;
 
   /** The buffer goes to {@link SortedFiles}. */
   private boolean isLoading;
@@ -113,34 +118,44 @@ final class RocksStateStore extends RecordStateStore {
   }
 
   @Override
-  void write(Progress next, Map<ByteBuffer, Optional<byte[]>> changed) {
+  void write(Progress next, StateBatch batch) {
+    Map<ByteBuffer, Optional<byte[]>> changed = batch.changed();
     changed.put(ByteBuffer.wrap(RecordLayout.PROGRESS_KEY), Optional.of(next.encoded()));
     try {
-      Garbage.Amount deleted = deletedBy(changed);
-      if (!buffer.offer(changed, collects)) writeThrough(changed);
-      unwritten = unwritten.plus(deleted);
-      if (buffer.records().isEmpty()) countGarbage();
+      // A file takes one value after the other, while a memtable needs all of them in memory twice.
+      if (!batch.borrowers().isEmpty()) writeToFiles(changed, batch::complete);
+      else if (!buffer.offer(changed, collects)) writeThrough(changed);
     } catch (RocksDBException failed) {
       throw RocksFailure.of("cannot apply through entry " + next.applied().index(), failed);
     }
-    remember(changed);
+    unwritten = unwritten.plus(remember(batch));
+    if (buffer.records().isEmpty()) countGarbage();
   }
 
-  /** Only values of users are measured. The batch has just read their heads, so they are cached. */
-  private Garbage.Amount deletedBy(Map<ByteBuffer, Optional<byte[]>> changed)
-      throws RocksDBException {
+  /**
+   * Notes the keys of a batch with their sizes, and returns the garbage that it leaves. A value
+   * that is replaced by one of its size does not count: such writes cause compactions by
+   * themselves.
+   */
+  private Garbage.Amount remember(StateBatch batch) {
     long bytes = 0;
     long tombstones = 0;
-    for (var record : changed.entrySet()) {
-      if (record.getValue().isPresent()) continue;
+    for (var record : batch.changed().entrySet()) {
       byte[] key = record.getKey().array();
+      Optional<byte[]> value = record.getValue();
       // Ordinary writes delete these, and no request scans over them. If they counted, steady load
       // would rewrite all data again and again.
       if (RecordLayout.startsWith(key, RecordLayout.IDEMPOTENCY_KEYS)
           || RecordLayout.isHistoryPage(key)) continue;
-      tombstones++;
-      if (RecordLayout.isUserKey(key))
-        bytes += Math.max(0, database.get(family, reading, key, firstBytes));
+      if (value.isEmpty()) tombstones++;
+      if (!RecordLayout.isUserKey(key)) continue;
+      if (value.isEmpty() || batch.borrowers().contains(record.getKey()))
+        bytes += known.remove(key);
+      else shrunkBytes = Math.max(0, shrunkBytes + known.add(key, value.get().length));
+    }
+    if (new Garbage.Amount(shrunkBytes, 0).isNotable()) {
+      bytes += shrunkBytes;
+      shrunkBytes = 0;
     }
     return new Garbage.Amount(bytes, tombstones);
   }
@@ -170,14 +185,17 @@ final class RocksStateStore extends RecordStateStore {
 
   /** Writes the buffer and a further batch at once. If that fails, the buffer stays as it was. */
   private void writeThrough(Map<ByteBuffer, Optional<byte[]>> changed) throws RocksDBException {
-    if (isLoading && buffer.fillsFile(changed)) {
-      stores.sortedFiles().ingest(family, buffer.sortedWith(changed));
-      empty.clear();
-    } else {
-      writeToMemtable(changed);
-    }
-    clearBuffer();
+    if (isLoading && buffer.fillsFile(changed)) writeToFiles(changed, (key, record) -> record);
+    else writeToMemtable(changed);
     countGarbage();
+  }
+
+  private void writeToFiles(
+      Map<ByteBuffer, Optional<byte[]>> changed, BinaryOperator<byte[]> complete)
+      throws RocksDBException {
+    stores.sortedFiles().ingest(family, buffer.sortedWith(changed), complete);
+    empty.clear();
+    clearBuffer();
   }
 
   private void writeToMemtable(Map<ByteBuffer, Optional<byte[]>> changed) throws RocksDBException {
@@ -187,6 +205,7 @@ final class RocksStateStore extends RecordStateStore {
       for (var record : changed.entrySet()) add(record, batch);
       database.write(unlogged, batch);
     }
+    clearBuffer();
   }
 
   private void add(Map.Entry<ByteBuffer, Optional<byte[]>> record, WriteBatch batch)
@@ -200,21 +219,16 @@ final class RocksStateStore extends RecordStateStore {
     }
   }
 
-  private void remember(Map<ByteBuffer, Optional<byte[]>> changed) {
-    changed.forEach(
-        (key, value) -> {
-          if (!RecordLayout.isUserKey(key.array())) return;
-          if (value.isEmpty()) known.remove(key.array());
-          else known.add(key.array());
-        });
-  }
-
   @Override
   public byte[] value(byte[] key) {
     Optional<byte[]> buffered = buffer.records().get(ByteBuffer.wrap(key));
     if (buffered != null) return buffered.orElse(null);
     try {
-      return database.get(family, reading, key);
+      byte[] found = database.get(family, reading, key);
+      if (found != null
+          && found.length >= HistoryBounds.LARGE_VALUE_BYTES
+          && RecordLayout.isUserKey(key)) known.add(key, found.length);
+      return found;
     } catch (RocksDBException failed) {
       throw RocksFailure.of("cannot read a key", failed);
     }
@@ -232,7 +246,9 @@ final class RocksStateStore extends RecordStateStore {
     if (buffered != null) return buffered.orElse(null);
     try {
       int found = database.get(family, reading, key, firstBytes);
-      return found == RocksDB.NOT_FOUND ? null : firstBytes;
+      if (found == RocksDB.NOT_FOUND) return null;
+      if (RecordLayout.isUserKey(key)) known.add(key, found);
+      return firstBytes;
     } catch (RocksDBException failed) {
       throw RocksFailure.of("cannot read the head of a key's value", failed);
     }
@@ -263,16 +279,16 @@ final class RocksStateStore extends RecordStateStore {
 
   /**
    * Without a bound, the search for the key after the last one steps over the tombstones of other
-   * ranges.
+   * ranges, and reads a value that may be large or damaged.
    */
   @Override
   RecordCursor between(byte[] lower, byte[] upper) {
-    if (!hasManyTombstones()) return from(lower);
+
     Slice bound = new Slice(upper);
     ReadOptions bounded = new ReadOptions(scanning).setIterateUpperBound(bound);
     RocksIterator records = newIterator(bounded);
     RocksCursor stored = new RocksCursor(records, empty.skip(lower), false).closing(bounded, bound);
-    rememberGap(lower, records, upper);
+    if (hasManyTombstones()) rememberGap(lower, records, upper);
     return buffer.over(stored, lower);
   }
 
@@ -281,10 +297,14 @@ final class RocksStateStore extends RecordStateStore {
   }
 
   @Override
-  RecordCursor downFrom(byte[] key) {
+  RecordCursor descending(byte[] lower, byte[] upper) {
+    Slice least = new Slice(lower);
+    Slice tooHigh = new Slice(upper);
+    ReadOptions bounded =
+        new ReadOptions(scanning).setIterateLowerBound(least).setIterateUpperBound(tooHigh);
     return buffer.over(
-        new RocksCursor(newIterator(scanning), key, true),
-        key,
+        new RocksCursor(newIterator(bounded), upper, true).closing(bounded, least, tooHigh),
+        upper,
         (one, other) -> Arrays.compareUnsigned(other, one));
   }
 

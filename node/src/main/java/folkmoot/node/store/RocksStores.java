@@ -47,7 +47,7 @@ import org.rocksdb.WriteOptions;
  * and snapshot are closed, in whatever order.
  */
 public final class RocksStores implements AutoCloseable {
-  /** So many keys of all groups are known to exist without a lookup. They take 8 MiB. */
+  /** So many keys of all groups are known to exist without a lookup. They take 9 MiB. */
   private static final int KNOWN_KEYS = 1 << 20;
 
   private static final int CACHE_SHARD_BITS = 2;

@@ -77,7 +77,7 @@ final class Session {
     byte[] ownerName = owner.orElse("").getBytes(StandardCharsets.UTF_8);
     int most = 4 * 9 + 5 + 5 + ownerName.length;
     for (Outcome outcome : results.values()) most += 9 + OutcomeCodec.mostBytes(outcome);
-    ByteBuffer into = ByteBuffer.allocate(most);
+    ByteBuffer into = ByteBuffer.allocate(RecordLayout.VERSION_BYTES + most).putLong(latestIndex);
     VarInt.put(into, keepMillis);
     VarInt.put(into, latestMillis);
     VarInt.put(into, lowest);
@@ -94,7 +94,7 @@ final class Session {
       VarInt.put(into, ownerName.length);
       into.put(ownerName);
     }
-    return RecordLayout.value(latestIndex, Arrays.copyOf(into.array(), into.position()));
+    return Arrays.copyOf(into.array(), into.position());
   }
 
   private long leastVersion() {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BinaryOperator;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.EnvOptions;
 import org.rocksdb.IngestExternalFileOptions;
@@ -61,8 +62,13 @@ final class SortedFiles {
    * Adds all records durably, or none. An empty value is a deletion. RocksDB first flushes a
    * memtable that has one of the keys, and each memtable has the applied index. So the disk has
    * whole batches at any time.
+   *
+   * @param complete returns the whole record for a key and its value, one at a time
    */
-  synchronized void ingest(ColumnFamilyHandle family, SortedMap<byte[], Optional<byte[]>> records)
+  synchronized void ingest(
+      ColumnFamilyHandle family,
+      SortedMap<byte[], Optional<byte[]>> records,
+      BinaryOperator<byte[]> complete)
       throws RocksDBException {
     List<SortedMap<byte[], Optional<byte[]>>> parts =
         List.of(
@@ -77,7 +83,7 @@ final class SortedFiles {
         // After a crash it may be a second name of a live file, which must not be overwritten.
         delete(file);
         files.add(file);
-        write(part, file);
+        write(part, complete, file);
       }
       database.ingestExternalFile(family, files.stream().map(Path::toString).toList(), moving);
     } finally {
@@ -85,13 +91,15 @@ final class SortedFiles {
     }
   }
 
-  private void write(SortedMap<byte[], Optional<byte[]>> records, Path file)
+  private void write(
+      SortedMap<byte[], Optional<byte[]>> records, BinaryOperator<byte[]> complete, Path file)
       throws RocksDBException {
     try (EnvOptions plain = new EnvOptions();
         SstFileWriter writer = new SstFileWriter(plain, options)) {
       writer.open(file.toString());
       for (Map.Entry<byte[], Optional<byte[]>> record : records.entrySet()) {
-        if (record.getValue().isPresent()) writer.put(record.getKey(), record.getValue().get());
+        if (record.getValue().isPresent())
+          writer.put(record.getKey(), complete.apply(record.getKey(), record.getValue().get()));
         else writer.delete(record.getKey());
       }
       writer.finish();

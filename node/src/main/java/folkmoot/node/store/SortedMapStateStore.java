@@ -163,14 +163,14 @@ public final class SortedMapStateStore extends RecordStateStore {
   }
 
   @Override
-  void write(Progress next, Map<ByteBuffer, Optional<byte[]>> changed) {
+  void write(Progress next, StateBatch batch) {
     if (medium.applied.size() >= UNFLUSHED_WHEN_FULL) requireRoom("apply");
     PersistentTree records = state.records();
-    for (Map.Entry<ByteBuffer, Optional<byte[]>> change : changed.entrySet()) {
+    for (Map.Entry<ByteBuffer, Optional<byte[]>> change : batch.changed().entrySet()) {
       byte[] key = change.getKey().array();
       records =
           change.getValue().isPresent()
-              ? records.put(key, change.getValue().get())
+              ? records.put(key, batch.complete(key, change.getValue().get()))
               : records.remove(key);
     }
     state = new State(records, next);
@@ -204,8 +204,8 @@ public final class SortedMapStateStore extends RecordStateStore {
   }
 
   @Override
-  RecordCursor downFrom(byte[] key) {
-    return sound(state.records().downFrom(key));
+  RecordCursor descending(byte[] lower, byte[] upper) {
+    return sound(state.records().downFrom(upper));
   }
 
   private RecordCursor sound(RecordCursor records) {

@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
 
@@ -54,6 +55,9 @@ final class StateBatch {
 
   private static final byte[] NOTHING = new byte[0];
 
+  /** A batch copies so many bytes of stored values into the heap, and borrows the others. */
+  private static final int MAX_COPIED_BYTES = 4 << 20;
+
   private final DataRules rules;
   private final Before before;
   // In the order in which records were first touched, which is the same at every replica.
@@ -64,6 +68,12 @@ final class StateBatch {
   /** The heads of stored records that were looked up: a transaction needs each several times. */
   private final Map<ByteBuffer, Optional<byte[]>> heads = new HashMap<>();
 
+  /**
+   * Each of these changed records ends with the stored value of a key, which is read when needed.
+   */
+  private final Map<ByteBuffer, byte[]> borrowed = new HashMap<>();
+
+  private long copiedBytes;
   private long logTime;
   private boolean mayHaveExpired;
   private long earliestPut = RecordLayout.NEVER;
@@ -115,9 +125,39 @@ final class StateBatch {
     return versionBase;
   }
 
-  /** The new values of records by their keys, empty for what is removed; not to be changed. */
+  /**
+   * Returns the new records by their keys, with an empty value for a removed one. A record that
+   * borrows its value is complete only after {@link #complete}.
+   */
   Map<ByteBuffer, Optional<byte[]>> changed() {
     return changed;
+  }
+
+  /**
+   * Returns the keys of the records that borrow their values. Together they may exceed the heap.
+   */
+  Set<ByteBuffer> borrowers() {
+    return borrowed.keySet();
+  }
+
+  /** Adds its borrowed value to a changed record. The store must not have the batch yet. */
+  byte[] complete(byte[] key, byte[] record) {
+    byte[] source = borrowed.isEmpty() ? null : borrowed.get(ByteBuffer.wrap(key));
+    return source == null ? record : RecordLayout.withValueOf(record, before.value(source));
+  }
+
+  /** Sets a record to these bytes, followed by the present value of a user's key. */
+  void setWithValueOf(byte[] key, byte[] start, byte[] source) {
+    ByteBuffer wrapped = ByteBuffer.wrap(source);
+    boolean isStored = !changed.containsKey(wrapped) || borrowed.containsKey(wrapped);
+    if (isStored && copiedBytes >= MAX_COPIED_BYTES) {
+      set(key, start);
+      borrowed.put(ByteBuffer.wrap(key), source);
+      return;
+    }
+    byte[] record = RecordLayout.withValueOf(start, value(source).orElseThrow());
+    if (isStored) copiedBytes += record.length;
+    set(key, record);
   }
 
   /** Returns true if the batch has a {@link StoreCommand.Load}. */
@@ -246,11 +286,13 @@ final class StateBatch {
 
   /** Changes only when a key expires, and returns its version; 0 if there is none. */
   long extend(String key, long ttlMillis) {
-    Optional<StateStore.Versioned> found = user(key);
-    found.ifPresent(
-        old ->
-            setUntil(RecordLayout.userKey(key), old.value(), old.version(), logTime + ttlMillis));
-    return version(key);
+    long version = version(key);
+    if (version == 0) return 0;
+    byte[] stored = RecordLayout.userKey(key);
+    long until = logTime + ttlMillis;
+    moveExpiry(stored, until);
+    setWithValueOf(stored, RecordLayout.value(version - versionBase, until, NOTHING), stored);
+    return version;
   }
 
   /** Returns the number of a marker; 0 if there is none. */
@@ -270,9 +312,13 @@ final class StateBatch {
   }
 
   private void setUntil(byte[] stored, byte[] value, long version, long until) {
+    moveExpiry(stored, until);
+    set(stored, RecordLayout.value(version, until, value));
+  }
+
+  private void moveExpiry(byte[] stored, long until) {
     byte[] head = head(stored);
     if (head != null) forgetExpiry(stored, head);
-    set(stored, RecordLayout.value(version, until, value));
     byte[] expiry = RecordLayout.expiry(until, stored);
     set(expiry, NOTHING);
     expiries.added(expiry);
@@ -344,18 +390,23 @@ final class StateBatch {
 
   /** Sets a record that is no user's. */
   void set(byte[] key, byte[] value) {
-    changed.put(ByteBuffer.wrap(key), Optional.of(value));
+    change(ByteBuffer.wrap(key), Optional.of(value));
   }
 
   /** Removes a record that is no user's. */
   void remove(byte[] key) {
-    changed.put(ByteBuffer.wrap(key), Optional.empty());
+    change(ByteBuffer.wrap(key), Optional.empty());
+  }
+
+  private void change(ByteBuffer key, Optional<byte[]> record) {
+    changed.put(key, record);
+    if (!borrowed.isEmpty()) borrowed.remove(key);
   }
 
   /** The value of a record as the batch has left it. */
   Optional<byte[]> value(byte[] key) {
     Optional<byte[]> known = changed.get(ByteBuffer.wrap(key));
-    if (known != null) return known;
+    if (known != null) return known.map(record -> complete(key, record));
     ByteBuffer wrapped = ByteBuffer.wrap(key);
     if (Optional.empty().equals(heads.get(wrapped))) return Optional.empty();
     Optional<byte[]> value = Optional.ofNullable(before.value(key));

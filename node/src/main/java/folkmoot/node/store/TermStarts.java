@@ -12,7 +12,7 @@ final class TermStarts {
 
   /** Reads what the records say. */
   TermStarts(RecordStateStore store) {
-    try (RecordCursor records = store.from(RecordLayout.TERMS)) {
+    try (RecordCursor records = store.within(RecordLayout.TERMS)) {
       while (records.next() && RecordLayout.startsWith(records.key(), RecordLayout.TERMS)) {
         starts.add(RecordLayout.termStart(records.key(), records.value()));
       }

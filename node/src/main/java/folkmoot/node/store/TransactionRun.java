@@ -88,7 +88,7 @@ final class TransactionRun {
         key -> overlay.containsKey(key) ? overlay.get(key) : value(key);
     long bytes = 0;
     for (Step step : steps) {
-      if (step instanceof Step.Get)
+      if (step instanceof Step.Get && bytes <= mostResultBytes)
         bytes += value.apply(step.key()).map(read -> read.length).orElse(0);
       if (step instanceof Step.Put put) overlay.put(put.key(), Optional.of(put.value()));
       if (step instanceof Step.PutFor put) overlay.put(put.key(), Optional.of(put.value()));

@@ -33,19 +33,13 @@ final class ValueReferences {
     Position page = pages.isEmpty() ? null : pages.remove(ByteBuffer.wrap(storedKey));
     if (page == null) return;
     byte[] pageKey = RecordLayout.historyPage(page);
-    records.set(
-        pageKey,
-        withValue(records.value(pageKey).orElseThrow(), records.value(storedKey).orElseThrow()));
+    records.setWithValueOf(pageKey, records.value(pageKey).orElseThrow(), storedKey);
   }
 
   /** Returns a stored page with all its values. */
   static byte[] resolved(byte[] page, RecordStateStore store) {
     return HistoryPage.reference(page)
-        .map(key -> withValue(page, store.value(RecordLayout.userKey(key))))
+        .map(key -> RecordLayout.withValueOf(page, store.value(RecordLayout.userKey(key))))
         .orElse(page);
-  }
-
-  private static byte[] withValue(byte[] page, byte[] record) {
-    return HistoryPage.withValue(page, RecordLayout.versioned(record).value());
   }
 }

@@ -14,16 +14,16 @@ class ExistingKeyCacheTest {
 
   @Test
   void aKeyThatWasAddedTwiceIsRemovedAtOnce() {
-    cache.add(key(1));
-    cache.add(key(1));
-    cache.add(key(2));
+    cache.add(key(1), 1);
+    cache.add(key(1), 1);
+    cache.add(key(2), 1);
     cache.remove(key(1));
     assertThat(known(0, 10)).containsExactly(2);
   }
 
   @Test
   void anotherGroupOrAnotherStateDoesNotHaveTheKeys() {
-    cache.add(key(1));
+    cache.add(key(1), 1);
     assertThat(new ExistingKeyCache(table).contains(key(1))).isFalse();
     assertThat(cache.contains(key(1))).isTrue();
     cache.clear();
@@ -32,7 +32,7 @@ class ExistingKeyCacheTest {
 
   @Test
   void aFullTableTakesNewKeysAndInventsNone() {
-    for (int number = 0; number < 20_000; number++) cache.add(key(number));
+    for (int number = 0; number < 20_000; number++) cache.add(key(number), 1);
     assertThat(known(0, 20_000)).hasSize(1024).contains(19_999);
     assertThat(known(20_000, 100_000)).isEmpty();
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import folkmoot.node.store.StateStore.Change;
+import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.store.StoreCommand;
@@ -112,6 +113,23 @@ class LargeValuesOfStoresTest extends BothStores {
     }
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void aScanOfKeysEndsAfterSixteenMebibytesOfValues(Ground ground) {
+    open(ground);
+    for (int key = 0; key < 20; key++) apply(new StoreCommand.Put("k" + key, new byte[1 << 20]));
+    for (boolean reverse : List.of(false, true)) {
+      StateStore.Page page =
+          store.scan(
+              new ScanRange("", Optional.empty(), 1000, 1 << 20)
+                  .within(
+                      new ScanRange.Bounds("", Optional.empty(), reverse, ScanRange.Content.KEYS)));
+      assertThat(page.items()).hasSize(16);
+      assertThat(page.more()).isTrue();
+    }
+    assertThat(store.firstKeys(100)).hasSize(16);
+  }
+
   /** The releases have the same RocksDB, without its options for blob files. */
   @Test
   void aReleaseReadsBlobFiles() throws RocksDBException {
@@ -146,7 +164,8 @@ class LargeValuesOfStoresTest extends BothStores {
     assertThat(files.damage(file)).isEmpty();
 
     byte[] intact = Files.readAllBytes(file);
-    for (int at : new int[] {0, 31, 40, 59, intact.length - 1, intact.length / 2}) {
+    for (int at :
+        new int[] {0, 8, 12, 13, 14, 29, 31, 40, 59, intact.length - 1, intact.length / 2}) {
       byte[] damaged = intact.clone();
       damaged[at] ^= 1;
       Files.write(file, damaged);
@@ -159,5 +178,7 @@ class LargeValuesOfStoresTest extends BothStores {
     assertThat(files.damage(file)).isPresent();
     Files.delete(file);
     assertThat(files.damage(file)).isPresent();
+    Files.createDirectory(file);
+    assertThat(files.damage(file)).as("a file that cannot be read").isPresent();
   }
 }

@@ -69,6 +69,21 @@ class ReclaimerTest {
     }
   }
 
+  @Test
+  void valuesThatAreReplacedByAWord() {
+    try (RocksStores stores = RocksStores.open(folder, RocksSettings.DEFAULT, new Random(1));
+        StateStore store = stores.store("group", StateRules.paper())) {
+      apply(store, new StoreCommand.KeepHistory(new HistoryBounds(1, 1)));
+      for (int i = 0; i < VALUES; i++) apply(store, new StoreCommand.Put("key-" + i, value(i)));
+      store.flush();
+      stores.reclaimer().reclaimNow();
+
+      for (int i = 0; i < VALUES; i++) apply(store, new StoreCommand.Put("key-" + i, new byte[4]));
+      stores.reclaimer().reclaimNow();
+      assertThat(dataBytes()).isLessThan(ALL / 5);
+    }
+  }
+
   /** Each file keeps one value, so RocksDB would delete none of them. */
   @Test
   void replacedLargeValues() {

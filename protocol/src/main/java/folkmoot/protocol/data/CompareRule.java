@@ -35,8 +35,8 @@ public interface CompareRule {
   private static Optional<Boolean> ofValue(
       Comparison.Relation relation, Optional<byte[]> there, byte[] given) {
     if (there.isEmpty()) return Optional.of(relation == Comparison.Relation.NE);
-    Optional<JsonValue> one = JsonValue.parse(there.get());
-    Optional<JsonValue> other = JsonValue.parse(given);
+    Optional<JsonValue> one = JsonParser.forComparison(there.get());
+    Optional<JsonValue> other = JsonParser.forComparison(given);
     if (relation.needsOrder()) {
       if (one.isEmpty() || other.isEmpty()) return Optional.empty();
       return JsonValue.order(one.get(), other.get()).map(relation::fits);

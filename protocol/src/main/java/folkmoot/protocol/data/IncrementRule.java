@@ -32,7 +32,7 @@ public interface IncrementRule {
     return (value, by) -> {
       if (value.isEmpty()) return new Sum.Is(by);
       Optional<JsonNumber> number =
-          JsonValue.parse(value.get())
+          JsonParser.forComparison(value.get())
               .filter(JsonValue.Number.class::isInstance)
               .map(json -> ((JsonValue.Number) json).value());
       if (number.isEmpty() || !number.get().whole()) return Sum.None.NOT_AN_INTEGER;

@@ -1,21 +1,34 @@
 package folkmoot.protocol.data;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** Reads one JSON text (RFC 8259); what is none is an answer, too. */
 final class JsonParser {
   /** As deep as the stack of whoever parses and compares is sure to reach. */
   private static final int MOST_DEPTH = 512;
 
+  /** A longer fingerprint is hashed, so that deep nesting does not copy it again and again. */
+  private static final int LONGEST_FINGERPRINT = 256;
+
   private final String text;
   private int at;
 
   JsonParser(String text) {
     this.text = text;
+  }
+
+  private interface Reader<T> {
+    T read(int depth) throws NoJson;
   }
 
   /** What is found where no value is: never leaves this class. */
@@ -28,9 +41,24 @@ final class JsonParser {
   }
 
   Optional<JsonValue> parse() {
+    return parse(false);
+  }
+
+  /**
+   * Reads a value only to compare it. A list or an object becomes a list of its fingerprint, since
+   * its tree may take fifty times the bytes of its text.
+   */
+  static Optional<JsonValue> forComparison(byte[] utf8) {
+    return new JsonParser(new String(utf8, UTF_8)).parse(true);
+  }
+
+  private Optional<JsonValue> parse(boolean asFingerprint) {
     try {
       skipSpace();
-      JsonValue value = value(0);
+      JsonValue value =
+          asFingerprint && (isNext('{') || isNext('['))
+              ? new JsonValue.Items(List.of(new JsonValue.Text(fingerprint(0))))
+              : value(0);
       skipSpace();
       return at == text.length() ? Optional.of(value) : Optional.empty();
     } catch (NoJson none) {
@@ -51,30 +79,61 @@ final class JsonParser {
   }
 
   private JsonValue fields(int depth) throws NoJson {
+    return new JsonValue.Fields(fields(depth, this::value));
+  }
+
+  private <T> SortedMap<String, T> fields(int depth, Reader<T> reader) throws NoJson {
     enter(depth);
-    SortedMap<String, JsonValue> fields = new TreeMap<>();
-    if (skipIf('}')) return new JsonValue.Fields(fields);
+    SortedMap<String, T> fields = new TreeMap<>();
+    if (skipIf('}')) return fields;
     do {
       skipSpace();
       String name = string();
       require(skipIf(':'));
       skipSpace();
-      fields.put(name, value(depth));
+      fields.put(name, reader.read(depth));
     } while (skipIf(','));
     require(skipIf('}'));
-    return new JsonValue.Fields(fields);
+    return fields;
   }
 
   private JsonValue items(int depth) throws NoJson {
-    enter(depth);
     List<JsonValue> items = new ArrayList<>();
-    if (skipIf(']')) return new JsonValue.Items(items);
+    items(depth, this::value, items::add);
+    return new JsonValue.Items(items);
+  }
+
+  private <T> void items(int depth, Reader<T> reader, Consumer<T> items) throws NoJson {
+    enter(depth);
+    if (skipIf(']')) return;
     do {
       skipSpace();
-      items.add(value(depth));
+      items.accept(reader.read(depth));
     } while (skipIf(','));
     require(skipIf(']'));
-    return new JsonValue.Items(items);
+  }
+
+  /** Reads the next value, and returns a text that exactly the equal values have. */
+  private String fingerprint(int depth) throws NoJson {
+    if (!isNext('{') && !isNext('[')) return value(depth).text();
+    StringBuilder parts = new StringBuilder().append(peek());
+    if (isNext('[')) items(depth + 1, this::fingerprint, item -> parts.append(item).append(','));
+    else
+      fields(depth + 1, this::fingerprint)
+          .forEach(
+              (name, value) ->
+                  parts.append(new JsonValue.Text(name).text()).append(value).append(','));
+    String whole = parts.append(')').toString();
+    return whole.length() > LONGEST_FINGERPRINT ? '#' + sha256(whole) : whole;
+  }
+
+  private static String sha256(String text) {
+    try {
+      return HexFormat.of()
+          .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException("every Java platform has SHA-256", impossible);
+    }
   }
 
   private void enter(int depth) throws NoJson {

@@ -118,11 +118,6 @@ public final class HistoryPage {
     return Optional.empty();
   }
 
-  /** Returns a page that has the value to which the stored one refers. */
-  public static byte[] withValue(byte[] stored, byte[] value) {
-    return ByteBuffer.allocate(stored.length + value.length).put(stored).put(value).array();
-  }
-
   /**
    * The changes of a page.
    *

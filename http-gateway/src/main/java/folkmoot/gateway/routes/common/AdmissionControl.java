@@ -29,6 +29,11 @@ public final class AdmissionControl {
           "Requests refused before their body was read, by limit.",
           "limit");
 
+  private static final int LARGE_BODY_BYTES = 16 << 10;
+
+  /** A body is in the heap about five times on its way to the disk. */
+  private final long roomForLargeBodies = Runtime.getRuntime().maxMemory() / 15;
+
   private final GatewaySettings.Limits limits;
   private final SortedMap<String, Counter> refusals = new TreeMap<>();
   private final AtomicInteger requests = new AtomicInteger();
@@ -57,7 +62,9 @@ public final class AdmissionControl {
       requests.decrementAndGet();
       return Optional.of(REQUESTS);
     }
-    if (size > 0 && bytes.addAndGet(size) > limits.maxHeldBytes()) {
+    long held = size > 0 ? bytes.addAndGet(size) : 0;
+    if (held > limits.maxHeldBytes()
+        || (size > LARGE_BODY_BYTES && held - size >= roomForLargeBodies)) {
       leave(size);
       return Optional.of(BYTES);
     }

@@ -284,6 +284,7 @@ public final class DataAnswers {
   }
 
   private static String code(Answer.CannotServe no) {
+    if (no.reason().equals(RangeDeletion.LATE_SCAN)) return "timeout";
     if (EntityRefusals.isNoHost(no.reason())) return "no_entity_host";
     return no.reason().equals(ClientReply.DiskFull.REASON) ? "disk_full" : "unavailable";
   }

@@ -29,7 +29,8 @@ final class MultiRun {
   private static final int MAX_UNSENT_BYTES = 4 << 20;
 
   /** Above this, a node drops large answers to reads. Above twice as much it starts no line. */
-  private static final int MAX_BYTES_OF_NODE = 24 << 20;
+  private static final long MAX_BYTES_OF_NODE =
+      Math.min(24 << 20, Runtime.getRuntime().maxMemory() / 15);
 
   /** The client of a write that has waited for longer may have repeated it elsewhere. */
   private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);

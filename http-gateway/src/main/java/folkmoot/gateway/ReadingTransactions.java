@@ -1,0 +1,62 @@
+package folkmoot.gateway;
+
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.watch.HistoryBounds;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Limits the transactions of one group that may return large values; the others of them wait here.
+ * Every replica keeps a result in its heap until the gateway has it, and does so again after a
+ * restart, so the limit must hold before an entry reaches the log.
+ */
+final class ReadingTransactions {
+  private static final int MAX_RESULT_BYTES = 8 << 20;
+
+  private final Deque<PendingRequest> waiting = new ArrayDeque<>();
+  private long reservedBytes;
+
+  /** Returns how many bytes the result of an operation may have, or 0 if it is small. */
+  static int resultBytes(Operation operation) {
+    if (!(operation instanceof Operation.Transact transact)) return 0;
+    Transaction transaction = transact.transaction();
+    if (transaction.mostResultBytes() < HistoryBounds.LARGE_VALUE_BYTES) return 0;
+    boolean reads =
+        Stream.concat(transaction.steps(true).stream(), transaction.steps(false).stream())
+            .anyMatch(Transaction.Step.Get.class::isInstance);
+    return reads ? transaction.mostResultBytes() : 0;
+  }
+
+  void add(PendingRequest request) {
+    waiting.add(request);
+  }
+
+  /** Returns the next transaction if there is room for its result, which is then reserved. */
+  Optional<PendingRequest> next() {
+    if (waiting.isEmpty() || reservedBytes >= MAX_RESULT_BYTES) return Optional.empty();
+    PendingRequest next = waiting.remove();
+    int bytes = resultBytes(next.journey().operation());
+    reservedBytes += bytes;
+    PendingRequest.Client client = next.client();
+    Consumer<Answer> answer = client.answer().andThen(ended -> reservedBytes -= bytes);
+    return Optional.of(
+        new PendingRequest(
+            next.journey(),
+            new PendingRequest.Client(
+                client.group(), client.key(), client.seen(), client.trace(), answer),
+            Optional.empty()));
+  }
+
+  /** Removes and returns the waiting transactions that match. */
+  List<PendingRequest> remove(Predicate<PendingRequest> which) {
+    List<PendingRequest> removed = waiting.stream().filter(which).toList();
+    waiting.removeIf(which);
+    return removed;
+  }
+}
