@@ -1,6 +1,7 @@
 package folkmoot.gateway;
 
 import folkmoot.protocol.Invariants;
+import folkmoot.protocol.backup.DamagedCopy;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientReply.DiskFull;
 import folkmoot.protocol.client.ClientReply.NotLeader;
@@ -122,6 +123,9 @@ final class RetryPolicy {
     Optional<String> hint = by.leaderId().filter(leader -> !leader.equals(by.nodeId()));
     if (!state.mayForward() && reason == null)
       return new NextAction.Finish(new Answer.NotTheLeader(by));
+    boolean isDamaged = reason != null && DamagedCopy.isCauseOf(reason);
+    if (isDamaged && (hint.isEmpty() || !state.mayForward()))
+      return new NextAction.Finish(gaveUp(state));
     if (hint.isPresent() && state.tries().hops() < waits.maxHops() && now - giveUp < 0) {
       if (hint.get().equals(self)) return askHere(state, now);
       if (state.mayForward()) return askThere(state, hint.get(), now);

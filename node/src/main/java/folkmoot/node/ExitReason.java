@@ -6,7 +6,9 @@ import folkmoot.node.journal.CorruptJournalException;
 import folkmoot.node.journal.VoteLostException;
 import folkmoot.node.store.StoreFailedException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ChildFailed;
 
 /** Why a node has ended, and with it what its process has to do next. */
@@ -24,8 +26,12 @@ public sealed interface ExitReason {
   /** The node must start again with an empty disk, and join the cluster at these addresses. */
   record RestartJoining(SortedSet<String> addresses) implements ExitReason {}
 
-  /** The node must start again without its state, which is damaged. */
-  record StateDamaged(String reason) implements ExitReason {}
+  /**
+   * The node must start again, because its database is damaged.
+   *
+   * @param toRebuild returns the storage names of the states to put aside, once the node has ended
+   */
+  record StateDamaged(String reason, Supplier<Set<String>> toRebuild) implements ExitReason {}
 
   /** The node must start again without its state, which differs from other copies and is kept. */
   record StateDiffers() implements ExitReason {}
@@ -54,7 +60,10 @@ public sealed interface ExitReason {
     if (journal.isPresent()) return new Restart(journal.get().getMessage());
     Optional<StoreFailedException> state =
         find(StoreFailedException.class, failed.cause()).filter(StoreFailedException::isForDamage);
-    if (state.isPresent()) return new StateDamaged(state.get().getMessage());
+    if (state.isPresent())
+      return new StateDamaged(
+          state.get().getMessage(),
+          () -> StoreFailedException.damagedStorage(state.get()).map(Set::of).orElse(Set.of()));
     return new Failed(failed.getRef().path().name(), Optional.of(failed.cause()));
   }
 

@@ -8,6 +8,8 @@ import folkmoot.protocol.raft.RaftRules;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -51,15 +53,21 @@ public final class NodeSupervisor {
    */
   public ExitReason run() throws IOException {
     NodeSettings settings = NodeSettings.read(config);
+    String lastDamage = "";
     while (true) {
       ExitReason how = runOnce();
       if (how instanceof ExitReason.RestartEmpty empty)
         startEmpty(settings.dataDir(), empty.reason());
       else if (how instanceof ExitReason.RestartJoining joining)
         startJoining(settings, joining.addresses());
-      else if (how instanceof ExitReason.StateDamaged)
-        DataDirectory.state(settings.dataDir()).putAside();
-      else if (how instanceof ExitReason.StateDiffers)
+      else if (how instanceof ExitReason.StateDamaged damaged) {
+        Set<String> toRebuild = damaged.toRebuild().get();
+        // A tolerant start has not helped.
+        if (toRebuild.isEmpty() && damaged.reason().equals(lastDamage))
+          return new ExitReason.Failed("store", Optional.of(new IOException(lastDamage)));
+        lastDamage = damaged.reason();
+        DataDirectory.state(settings.dataDir()).putAside(toRebuild);
+      } else if (how instanceof ExitReason.StateDiffers)
         DataDirectory.state(settings.dataDir()).replace();
       else if (!(how instanceof ExitReason.Restart)) return how;
       if (isStopped) return new ExitReason.Stopped();

@@ -18,6 +18,7 @@ import folkmoot.node.raft.RaftReplica;
 import folkmoot.node.scrub.CopyVerifier;
 import folkmoot.node.scrub.Findings;
 import folkmoot.node.scrub.Scrubber;
+import folkmoot.node.scrub.StateRepair;
 import folkmoot.node.settings.NodeSettings;
 import folkmoot.node.statemachine.CopyDiffers;
 import folkmoot.node.transport.ProcessMonitor;
@@ -254,17 +255,29 @@ final class ServerActors implements NodeActors.Guardian {
                 settings.scrub(),
                 node.journal,
                 data.stores().tables(),
+                data.stores().damage(),
                 data::otherDatabases,
                 DataDirectory.state(settings.dataDir()).replaced(),
                 damage -> guardian.tell(new Node.Repair(damage, new ExitReason.Restart(damage))),
-                damage ->
-                    guardian.tell(new Node.Repair(damage, new ExitReason.StateDamaged(damage))),
                 node.client,
                 verifier,
                 findings,
                 environment.clock(),
                 environment.meters())),
         "scrubber",
+        DispatcherSelector.blocking());
+    spawn(
+        StateRepair.create(
+            new StateRepair.Dependencies(
+                data.stores(),
+                node.journal,
+                node.client,
+                (damage, states) ->
+                    guardian.tell(
+                        new Node.Repair(damage, new ExitReason.StateDamaged(damage, states))),
+                findings,
+                environment.random())),
+        "state-repair",
         DispatcherSelector.blocking());
   }
 

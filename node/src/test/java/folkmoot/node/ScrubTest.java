@@ -110,12 +110,17 @@ class ScrubTest {
 
   @Test
   void aVerificationLeavesTheOnlyStateInPlace() throws IOException {
-    try (LocalNodes nodes = new LocalNodes(1, folder, OFTEN)) {
+    Map<String, String> withoutLog =
+        Map.of("folkmoot.scrub.interval", "1s", "folkmoot.raft.log-retained-entries", "0");
+    try (LocalNodes nodes = new LocalNodes(1, folder, withoutLog)) {
       // A start reads the first and the last block into the cache, where no damage reaches them.
       String block = '"' + "x".repeat(15_000) + '"';
       for (String key : List.of("a", "b", "cold", "d", "e"))
         send(nodes, "PUT", "/key/" + key, key.equals("cold") ? VALUE : block);
       nodes.restart(0);
+      Await.until(
+          "the log is compacted",
+          () -> counts(nodes, 0, "folkmoot_raft_compactions_total{group=\"default.1.0\"}", 1));
       damage(0, "state", ".sst");
       Await.until(
           "no hash",

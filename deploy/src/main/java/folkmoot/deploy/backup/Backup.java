@@ -17,13 +17,19 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** Writes the keyspaces of a running cluster to a file, one partition after the other. */
 public final class Backup {
+  /** A manifest names so many gaps, and then only the partitions that have more. */
+  private static final int MAX_GAPS = 1000;
+
+  private final Set<String> gaps = new LinkedHashSet<>();
   private final ClusterAccess cluster;
   private final BackupWriter writer;
   private final Terminal terminal;
@@ -82,13 +88,18 @@ public final class Backup {
         throw Failure.usage("--keyspace " + name + ": its strategy has no export");
       entry.ifPresentOrElse(keyspaces::add, () -> leftOut.add(name));
     }
-    return new Manifest(Manifest.FORMAT, began, keyspaces, leftOut);
+    return new Manifest(
+        gaps.isEmpty() ? Manifest.FORMAT : Manifest.FORMAT_WITH_GAPS,
+        began,
+        keyspaces,
+        leftOut,
+        List.copyOf(gaps));
   }
 
   private Optional<Manifest.Entry> keyspace(String name) throws IOException {
     List<Manifest.Part> parts = new ArrayList<>();
     while (true) {
-      Optional<Manifest.Entry> spooled = ClusterAccess.repeating(() -> spool(name, parts.size()));
+      Optional<Manifest.Entry> spooled = spoolBestCopy(name, parts.size());
       if (spooled.isEmpty()) return spooled;
       Manifest.Entry entry = spooled.get();
       writer.add(name, parts.size(), Channels.newInputStream(spool.position(0)));
@@ -104,10 +115,23 @@ public final class Backup {
     return part.group().replaceFirst("\\.\\d+$", "");
   }
 
-  private Optional<Manifest.Entry> spool(String name, int partition) {
+  /** Asks each node for an intact copy, and then takes what is intact of a damaged one. */
+  private Optional<Manifest.Entry> spoolBestCopy(String name, int partition) {
+    cluster.turnTo(name, partition);
+    for (int tried = 0; tried < cluster.size(); tried++) {
+      try {
+        return ClusterAccess.repeating(() -> spool(name, partition, false));
+      } catch (Export.Damaged damaged) {
+        cluster.turnToNext();
+      }
+    }
+    return ClusterAccess.repeating(() -> spool(name, partition, true));
+  }
+
+  private Optional<Manifest.Entry> spool(String name, int partition, boolean skipsDamage) {
     try {
       OutputStream out = Channels.newOutputStream(spool.truncate(0));
-      Export export = Export.forBackup(cluster, name, partition);
+      Export export = Export.forBackup(cluster, name, partition, skipsDamage);
       if (export.isRefused("not_offered")) return Optional.empty();
       if (name.equals(Keyspace.SERVICES) && export.isRefused("keyspace_not_found"))
         return Optional.of(unusedServices());
@@ -115,6 +139,14 @@ public final class Backup {
       while (export.hasPage()) {
         byte[] lines = export.nextPage();
         out.write(lines);
+        for (String gap : export.gaps())
+          gaps.add(
+              "partition "
+                  + partition
+                  + " of "
+                  + name
+                  + " is damaged, and lacks "
+                  + (gaps.size() < MAX_GAPS ? gap : "further keys"));
         for (int at = 0; at < lines.length; records++)
           at = ByteSearch.lineFeed(lines, at, lines.length) + 1;
         terminal.progress(

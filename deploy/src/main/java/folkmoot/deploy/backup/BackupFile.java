@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
 import folkmoot.protocol.backup.BackupRecord;
@@ -67,14 +68,15 @@ public final class BackupFile implements Closeable {
   private Manifest readManifest(String name) throws IOException {
     JsonNode json = JSON.readTree(stream(Manifest.FILE).readNBytes(LARGEST_MANIFEST));
     int format = json.path("format").asInt();
-    if (format != Manifest.FORMAT)
+    if (format != Manifest.FORMAT && format != Manifest.FORMAT_WITH_GAPS)
       throw Failure.usage(
           name
               + " has format "
               + format
-              + ", and this release reads format "
-              + Manifest.FORMAT
+              + ", and this release reads formats up to "
+              + Manifest.FORMAT_WITH_GAPS
               + ": use the release that made it, or a later one");
+    if (format == Manifest.FORMAT) ((ObjectNode) json).putArray("gaps");
     return JSON.treeToValue(json, Manifest.class);
   }
 

@@ -107,8 +107,19 @@ public final class ClusterAccess implements Closeable {
             ? Math.max(
                 0, nodes.stream().map(ClusterNode::id).toList().indexOf(known.get(partition)))
             : 0;
-    if (leader == first) return;
-    first = leader;
+    if (leader != first) turnTo(leader);
+  }
+
+  int size() {
+    return nodes.size();
+  }
+
+  void turnToNext() {
+    turnTo((first + 1) % nodes.size());
+  }
+
+  private void turnTo(int node) {
+    first = node;
     reads.close();
     reads = newClient();
   }

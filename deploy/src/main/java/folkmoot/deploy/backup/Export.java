@@ -7,6 +7,7 @@ import folkmoot.deploy.client.KeyPath;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.gateway.json.BackupLine;
+import folkmoot.protocol.backup.DamagedCopy;
 import folkmoot.protocol.backup.ExportKind;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ final class Export {
   private final ClusterAccess cluster;
   private final String keyspace;
   private final String path;
+  private final String purpose;
   private HttpAnswer first;
   private JsonNode head;
 
@@ -29,20 +31,28 @@ final class Export {
     this.keyspace = keyspace;
     this.path =
         ClusterAccess.path(keyspace) + "/export?purpose=" + purpose + "&partition=" + partition;
-    cluster.turnTo(keyspace, partition);
+    this.purpose = purpose;
     this.first = cluster.get(keyspace, path);
     if (isRefused("not_found"))
       throw Failure.of(
           ExitCode.PRECONDITION, "this node has a release without backups: update it first");
   }
 
-  static Export forBackup(ClusterAccess cluster, String keyspace, int partition) {
-    return new Export(cluster, keyspace, partition, "backup");
+  /** The copy that was asked cannot read a part of the partition. */
+  static final class Damaged extends RuntimeException {
+    private static final long serialVersionUID = 1;
+  }
+
+  /** Asks the node to which the cluster was turned. */
+  static Export forBackup(
+      ClusterAccess cluster, String keyspace, int partition, boolean skipsDamage) {
+    return new Export(cluster, keyspace, partition, skipsDamage ? "salvage" : "backup");
   }
 
   /** Returns all that a partition has at any copy; nothing if its keyspace does not exist. */
   static Records forComparison(
       ClusterAccess cluster, String keyspace, int partition, ExportKind kind) {
+    cluster.turnTo(keyspace, partition);
     Export export = new Export(cluster, keyspace, partition, "comparison");
     if (export.isRefused("keyspace_not_found")) return () -> null;
     Deque<byte[]> lines = new ArrayDeque<>();
@@ -88,6 +98,8 @@ final class Export {
     first = null;
     if (ClusterAccess.isError(answer, "export_lost"))
       throw new ClusterAccess.Interrupted("the export of " + keyspace + " was lost");
+    if (purpose.equals("backup") && ClusterAccess.isError(answer, DamagedCopy.CODE))
+      throw new Damaged();
     byte[] body = ClusterAccess.requireOk(keyspace, answer).body();
     int end = 0;
     while (end < body.length && body[end] != '\n') end++;
@@ -102,9 +114,18 @@ final class Export {
   }
 
   private List<String> absent() {
-    List<String> nodes = new ArrayList<>();
-    head.path("absent").forEach(node -> nodes.add(node.asText()));
-    return nodes;
+    return texts("absent");
+  }
+
+  /** Returns what the last page has left out because of damage. */
+  List<String> gaps() {
+    return texts("gaps");
+  }
+
+  private List<String> texts(String field) {
+    List<String> texts = new ArrayList<>();
+    head.path(field).forEach(text -> texts.add(text.asText()));
+    return texts;
   }
 
   /** Describes the keyspace with this partition alone, after the last page. */

@@ -1,5 +1,6 @@
 package folkmoot.deploy.backup;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.protocol.backup.ExportKind;
 import java.util.ArrayList;
@@ -12,9 +13,19 @@ import java.util.TreeSet;
  *
  * @param createdAt when the backup began, in ISO 8601
  * @param leftOut the keyspaces whose strategies have no export
+ * @param gaps has a sentence for each part that was damaged
  */
-public record Manifest(int format, String createdAt, List<Entry> keyspaces, List<String> leftOut) {
+public record Manifest(
+    int format,
+    String createdAt,
+    List<Entry> keyspaces,
+    List<String> leftOut,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> gaps) {
   static final int FORMAT = 1;
+
+  /** Earlier releases refuse it, since they would not name the gaps. */
+  static final int FORMAT_WITH_GAPS = 2;
+
   static final String FILE = "manifest.json";
 
   /** Describes one keyspace. */
@@ -38,7 +49,7 @@ public record Manifest(int format, String createdAt, List<Entry> keyspaces, List
 
   /** Returns a sentence for each thing that the backup may lack. */
   public List<String> warnings() {
-    List<String> warnings = new ArrayList<>();
+    List<String> warnings = new ArrayList<>(gaps);
     leftOut.forEach(name -> warnings.add(name + " is left out: its strategy has no export"));
     for (Entry keyspace : keyspaces) {
       Set<String> absent = new TreeSet<>();

@@ -42,13 +42,13 @@ final class BackupCommand extends BackupFileCommand {
   ExitCode run(Terminal terminal) {
     keyspaces.forEach(BackupFileCommand::requireName);
     try {
-      if (file.equals("-"))
-        write(
-            temporaryFolder(),
-            new Terminal(surroundings.err(), surroundings.err(), terminal.live(), json));
-      else write(destination().getParent(), terminal);
-      return ExitCode.OK;
+      return file.equals("-")
+          ? write(
+              temporaryFolder(),
+              new Terminal(surroundings.err(), surroundings.err(), terminal.live(), json))
+          : write(destination().getParent(), terminal);
     } catch (IOException failed) {
+      if (file.equals("-")) throw noTemporaryFile(failed);
       throw Failure.unavailable("cannot write " + file + ": " + FileProblem.reason(failed));
     }
   }
@@ -64,31 +64,42 @@ final class BackupCommand extends BackupFileCommand {
     return path;
   }
 
-  private void write(Path folder, Terminal terminal) throws IOException {
+  private ExitCode write(Path folder, Terminal terminal) throws IOException {
     Path part = temporaryFile(folder);
     try (ClusterAccess cluster = connect()) {
       Manifest manifest = Backup.write(cluster, keyspaces, part, compresses, terminal);
       long bytes = Files.size(part);
-      publish(part);
+      boolean hasGaps = !manifest.gaps().isEmpty();
+      String written = publish(part, hasGaps);
       warn(manifest.warnings(), terminal);
       terminal.result(
-          summary(manifest, byName(manifest), manifest.warnings(), terminal).put("bytes", bytes));
+          summary(manifest, byName(manifest), manifest.warnings(), terminal)
+              .put("bytes", bytes)
+              .put("file", written));
       terminal.say("wrote and checked " + bytes + " bytes");
+      if (!hasGaps) return ExitCode.OK;
+      terminal.complain("the backup has gaps, and was written to " + Terminal.plain(written));
+      return ExitCode.VIOLATION;
     } finally {
       Files.deleteIfExists(part);
     }
   }
 
-  private void publish(Path part) throws IOException {
+  /** Returns the name of the file. A backup with gaps never replaces another file. */
+  private String publish(Path part, boolean hasGaps) throws IOException {
     if (file.equals("-")) {
       Files.copy(part, surroundings.out());
       if (surroundings.out().checkError())
-        throw new IOException("standard output is closed or full");
-      return;
+        throw Failure.unavailable("cannot write -: standard output is closed or full");
+      return file;
     }
-    Files.move(part, destination(), StandardCopyOption.ATOMIC_MOVE);
+    Path target = destination();
+    for (int number = 1; hasGaps && Files.exists(target); number++)
+      target = Path.of(destination() + ".gaps-" + number);
+    Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
     try (FileChannel folder = FileChannel.open(part.getParent())) {
       folder.force(true);
     }
+    return target.toString();
   }
 }

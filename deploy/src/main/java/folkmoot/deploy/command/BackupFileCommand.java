@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.deploy.backup.ClusterAccess;
 import folkmoot.deploy.backup.Manifest;
 import folkmoot.deploy.terminal.Failure;
+import folkmoot.deploy.terminal.FileProblem;
 import folkmoot.deploy.terminal.Terminal;
 import folkmoot.protocol.catalog.InvalidSetting;
 import folkmoot.protocol.catalog.Keyspace;
@@ -58,6 +59,15 @@ abstract class BackupFileCommand extends MootCommand {
         surroundings.environment().getOrDefault("TMPDIR", System.getProperty("java.io.tmpdir")));
   }
 
+  final Failure noTemporaryFile(IOException failed) {
+    return Failure.unavailable(
+        "cannot write a temporary file in "
+            + temporaryFolder()
+            + ": "
+            + FileProblem.reason(failed)
+            + "; name another folder in TMPDIR");
+  }
+
   static SortedMap<String, Manifest.Entry> byName(Manifest manifest) {
     SortedMap<String, Manifest.Entry> all = new TreeMap<>();
     manifest.keyspaces().forEach(entry -> all.put(entry.name(), entry));
@@ -86,6 +96,7 @@ abstract class BackupFileCommand extends MootCommand {
                   + (entry.records() == 1 ? " record" : " records"));
         });
     manifest.leftOut().forEach(result.putArray("leftOut")::add);
+    manifest.gaps().forEach(result.putArray("gaps")::add);
     warnings.forEach(result.putArray("warnings")::add);
     return result;
   }

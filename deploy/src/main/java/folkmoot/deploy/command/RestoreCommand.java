@@ -77,11 +77,19 @@ final class RestoreCommand extends BackupFileCommand {
       throw Failure.usage(
           "'" + file + "' cannot be read: a plain file is allowed, or - for standard input");
     }
-    Path copy = temporaryFile(temporaryFolder());
-    try (OutputStream out = Files.newOutputStream(copy)) {
-      surroundings.in().transferTo(out);
+    return BackupFile.open(copyOfInput(), "standard input");
+  }
+
+  private Path copyOfInput() {
+    try {
+      Path copy = temporaryFile(temporaryFolder());
+      try (OutputStream out = Files.newOutputStream(copy)) {
+        surroundings.in().transferTo(out);
+      }
+      return copy;
+    } catch (IOException failed) {
+      throw noTemporaryFile(failed);
     }
-    return BackupFile.open(copy, "standard input");
   }
 
   private void restore(BackupFile backup, Terminal terminal) {
@@ -103,11 +111,11 @@ final class RestoreCommand extends BackupFileCommand {
     }
     terminal.result(
         summary(manifest, chosen, warnings, terminal).put("restored", !checksOnly && !isDryRun));
-    terminal.say("the backup of " + Terminal.plain(manifest.createdAt()) + " " + outcome());
+    terminal.say("the backup of " + Terminal.plain(manifest.createdAt()) + " " + outcome(manifest));
   }
 
-  private String outcome() {
-    if (checksOnly) return "is whole";
+  private String outcome(Manifest manifest) {
+    if (checksOnly) return manifest.gaps().isEmpty() ? "is whole" : "can be read, and has gaps";
     return isDryRun ? "can be restored; nothing was changed" : "is restored and compared";
   }
 

@@ -40,7 +40,7 @@ class BackupFileTest {
             List.of(new Manifest.Part("shop.2.0", 9, listed, List.of())));
     try (BackupWriter writer = new BackupWriter(folder.resolve("whole"), true)) {
       writer.add("shop", 0, new ByteArrayInputStream(lines.toByteArray()));
-      writer.finish(new Manifest(format, "today", List.of(entry), List.of()));
+      writer.finish(new Manifest(format, "today", List.of(entry), List.of(), List.of()));
     }
     return Files.readAllBytes(folder.resolve("whole"));
   }
@@ -81,7 +81,7 @@ class BackupFileTest {
 
   @Test
   void aRightChecksumIsNotEnough() throws IOException {
-    assertRefused(backup(Manifest.FORMAT + 1, VALUES.size()), "has format 2");
+    assertRefused(backup(Manifest.FORMAT_WITH_GAPS + 1, VALUES.size()), "has format 3");
     assertRefused(backup(Manifest.FORMAT, 8), "7 records instead of 8");
   }
 }

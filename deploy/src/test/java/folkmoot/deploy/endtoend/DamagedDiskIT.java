@@ -193,7 +193,7 @@ class DamagedDiskIT {
           if (Http.status(damaged.port()).isPresent()) {
             for (int key = 0; key < KEYS; key++) tryToRead(damaged, key);
           }
-          return damaged.log().contains("the node starts again to rebuild");
+          return damaged.log().contains("the state is damaged");
         });
     haveTheSame(List.of(second, damaged));
     assertThat(damaged.log()).contains("the state here is lost", "the state is rebuilt");

@@ -61,6 +61,9 @@ final class HttpConnection implements Attributes.Attribute {
   /** A request is taken to have ended if none of its bytes come for this time. */
   private static final Duration DISCARD_PAUSE = Duration.ofSeconds(1);
 
+  private static final CompletableFuture<HttpResponse> NO_RESPONSE =
+      CompletableFuture.completedFuture(null);
+
   private static final Duration LONGEST_INTERVAL = Duration.ofSeconds(1);
 
   /** The HTTP layer reads the session of a piece only if the piece before had another one. */
@@ -97,7 +100,7 @@ final class HttpConnection implements Attributes.Attribute {
   private final UnsentResponses unsent;
   private final AtomicLong unsentBytes = new AtomicLong();
   private final CompletableFuture<Done> closed = new CompletableFuture<>();
-  private volatile CompletableFuture<HttpResponse> response = new CompletableFuture<>();
+  private volatile CompletableFuture<HttpResponse> response = NO_RESPONSE;
   private volatile AsyncCallback<Runnable> inStream;
   private volatile Logic logic;
   private volatile boolean hasClientLeft;
@@ -193,6 +196,8 @@ final class HttpConnection implements Attributes.Attribute {
 
   HttpResponse served(HttpResponse answer) {
     isServing = false;
+    // An idle connection must not keep its last response in the heap.
+    response = NO_RESPONSE;
     hasLongResponse = !answer.entity().isStrict();
     if (isFinishing) finish();
     return answer;

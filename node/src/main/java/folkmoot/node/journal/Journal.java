@@ -14,10 +14,12 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -127,6 +129,9 @@ public final class Journal {
   record Scrub(JournalScrub.Cursor from, ActorRef<JournalScrub.Result> replyTo)
       implements Command {}
 
+  /** Asks for {@link #completeLogs}. */
+  record ListComplete(Consumer<Set<String>> replyTo) implements Command {}
+
   /** Write what has been collected. */
   private record Flush() implements Command {}
 
@@ -186,6 +191,9 @@ public final class Journal {
 
   /** How often room is looked for. */
   static final Duration LOOK = Duration.ofMillis(500);
+
+  /** The groups whose logs still have their first entry. Other threads read it. */
+  private final Set<String> completeLogs = Collections.synchronizedSet(new TreeSet<>());
 
   private final ActorContext<Command> context;
   private final SortedMap<String, GroupLog> groups;
@@ -280,6 +288,7 @@ public final class Journal {
     return Behaviors.receive(Command.class)
         .onMessage(Open.class, open -> attempt(() -> onOpen(open)))
         .onMessage(Read.class, read -> attempt(() -> onRead(read)))
+        .onMessage(ListComplete.class, this::onListComplete)
         .onMessage(Scrub.class, scrub -> attempt(() -> onScrub(scrub)))
         .onMessage(Write.class, write -> attempt(() -> onWriteWhileCollecting(write)))
         .onMessage(Flush.class, flush -> attempt(this::onFlush))
@@ -301,6 +310,7 @@ public final class Journal {
     return Behaviors.receive(Command.class)
         .onMessage(Open.class, open -> attempt(() -> onOpen(open)))
         .onMessage(Read.class, read -> attempt(() -> onRead(read)))
+        .onMessage(ListComplete.class, this::onListComplete)
         .onMessage(Scrub.class, scrub -> attempt(() -> onScrub(scrub)))
         .onMessage(Write.class, write -> attempt(() -> onWriteWhileSyncing(write)))
         .onMessage(Flush.class, flush -> onFlushWhileSyncing())
@@ -323,6 +333,7 @@ public final class Journal {
     return Behaviors.receive(Command.class)
         .onMessage(Open.class, open -> attempt(() -> onOpen(open)))
         .onMessage(Read.class, read -> attempt(() -> onRead(read)))
+        .onMessage(ListComplete.class, this::onListComplete)
         .onMessage(Scrub.class, scrub -> attempt(() -> onScrub(scrub)))
         .onMessage(Write.class, write -> attempt(() -> onWriteWhileSyncing(write)))
         .onMessage(Flush.class, flush -> onFlushWhileSyncing())
@@ -341,6 +352,7 @@ public final class Journal {
     GroupLog log = log(open.group());
     owners.put(open.group(), open.replyTo());
     Optional<Damage> damage = lost.of(open.group(), log.shape().equals(GroupLogMetadata.EMPTY));
+    if (damage.isEmpty() && log.log().base().index() == 0) completeLogs.add(open.group());
     open.replyTo()
         .tell(new Opened(open.group(), log.hardState(), log.log(), damage, log.configurations()));
     room.tell(open.replyTo());
@@ -349,6 +361,11 @@ public final class Journal {
 
   private Behavior<Command> onScrub(Scrub scrub) throws IOException {
     scrub.replyTo().tell(segments.scrub(scrub.from()));
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onListComplete(ListComplete list) {
+    list.replyTo().accept(Collections.unmodifiableSet(completeLogs));
     return Behaviors.same();
   }
 
@@ -402,6 +419,7 @@ public final class Journal {
   }
 
   private void collect(Write write) {
+    if (write.base().isPresent() || write.forgets()) completeLogs.remove(write.group());
     log(write.group()).receive(write);
     batches.add(write);
   }

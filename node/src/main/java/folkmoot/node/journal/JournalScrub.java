@@ -2,6 +2,8 @@ package folkmoot.node.journal;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** Checks the batches of the journal a few at a time, as the next start would. */
@@ -31,6 +33,11 @@ public final class JournalScrub {
   /** Asks the journal for one step. Unlike its other messages, this is no published API. */
   public static Journal.Command request(Cursor from, ActorRef<Result> replyTo) {
     return new Journal.Scrub(from, replyTo);
+  }
+
+  /** Asks for a live view of the groups whose states can be rebuilt from their logs alone. */
+  public static Journal.Command completeLogs(Consumer<Set<String>> replyTo) {
+    return new Journal.ListComplete(replyTo);
   }
 
   /** Checks the next batches. Segments before {@code first} are gone. */

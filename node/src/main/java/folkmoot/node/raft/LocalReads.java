@@ -3,6 +3,7 @@ package folkmoot.node.raft;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.statemachine.StateMachineRef;
 import folkmoot.node.time.Clock;
+import folkmoot.protocol.backup.DamagedCopy;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
@@ -160,6 +161,13 @@ final class LocalReads {
                 answer.shownIndex(),
                 given(read, answer.appliedIndex(), answer.behind()),
                 served.get()));
+  }
+
+  /** A follower names its leader, whose copy the gateway asks next. */
+  void damaged(long readToken) {
+    PendingRead read = asked.remove(readToken);
+    read.replyTo()
+        .tell(new ClientReply.Unavailable(read.requestId(), DamagedCopy.OF_A_READ, served.get()));
   }
 
   private ClientReply.Given given(PendingRead read, long appliedIndex, SessionToken behind) {

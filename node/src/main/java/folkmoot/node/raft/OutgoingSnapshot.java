@@ -1,6 +1,7 @@
 package folkmoot.node.raft;
 
 import folkmoot.node.store.StateSnapshot;
+import folkmoot.node.store.StoreFailedException;
 import folkmoot.protocol.raft.SnapshotMessage.FetchSnapshot;
 import folkmoot.protocol.raft.SnapshotMessage.SnapshotChunk;
 import folkmoot.protocol.raft.Voter;
@@ -37,7 +38,12 @@ final class OutgoingSnapshot {
     this.chunkBytes = settings.snapshots().chunkBytes();
     this.window = settings.snapshots().window();
     this.snapshot = snapshot;
-    this.ahead = snapshot.read(chunkBytes);
+    this.ahead = read();
+  }
+
+  /** Damage ends only this transfer: the store has noted it, and the copy serves on. */
+  private Optional<byte[]> read() {
+    return StoreFailedException.unlessDamaged(() -> snapshot.read(chunkBytes), Optional::empty);
   }
 
   long lastIndex() {
@@ -63,7 +69,7 @@ final class OutgoingSnapshot {
     long limit = (long) request.next() + Math.min(window, request.window());
     while (made < limit && ahead.isPresent() && !isAllMade()) {
       byte[] bytes = ahead.get();
-      ahead = snapshot.read(chunkBytes);
+      ahead = read();
       if (ahead.isEmpty()) break;
       SnapshotChunk chunk = chunk(bytes, isAllMade());
       unconfirmed.add(chunk);

@@ -15,6 +15,7 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.client.ClientRequest;
+import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.raft.BackOffRule;
 import folkmoot.protocol.raft.FailoverRule;
@@ -136,6 +137,23 @@ public final class RaftEngine implements Engine, KeepsStates {
       @Override
       public void lost(ClientRequest request, String reason) {
         new UnavailableEngine(context.self(), reason).answer(request);
+      }
+
+      @Override
+      public void stopped(ClientRequest request, String reason, ActorContext<?> parent) {
+        Keyspace.Group group = context.directory().group(request.group()).orElse(null);
+        if (group == null || request.operation() instanceof Operation.Describe)
+          lost(request, reason);
+        else if (StoppedCopy.salvageOf(request).isPresent())
+          parent.spawnAnonymous(
+              StoppedCopy.export(
+                  dependencies.host().states(),
+                  group.storageOn(context.self()),
+                  context.self().nodeId(),
+                  request),
+              dependencies.host().diskThreads());
+        else if (group.settled().size() > 1 && !StoppedCopy.isExport(request)) elsewhere(request);
+        else lost(request, reason);
       }
     };
   }

@@ -3,9 +3,11 @@ package folkmoot.node.raft;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineContext;
+import folkmoot.node.store.StoreFailedException;
 import folkmoot.node.transport.Transport;
 import folkmoot.node.watch.Watches;
 import folkmoot.protocol.Invariants;
+import folkmoot.protocol.backup.DamagedCopy;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Role;
@@ -37,8 +39,8 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * group, and passes on the requests for that group.
  *
  * <p>If a replica fails, this actor fails, and so does the node: nothing is restarted from memory.
- * The only exception is a group whose state no replica has any more. The node then goes on without
- * that group.
+ * The exceptions are a replica whose state is damaged, and one whose state no replica has any more.
+ * The node then goes on without that copy.
  */
 public final class RaftGroups {
 
@@ -79,6 +81,11 @@ public final class RaftGroups {
 
     /** This node keeps the group and cannot serve it. */
     void lost(ClientRequest request, String reason);
+
+    /** Damage has stopped the copy of this node. */
+    default void stopped(ClientRequest request, String reason, ActorContext<?> parent) {
+      lost(request, reason);
+    }
   }
 
   /** Makes the behaviour of a replica. */
@@ -159,7 +166,8 @@ public final class RaftGroups {
     String group = request.group();
     if (groups.containsKey(group)) {
       groups.get(group).replica().tell(new RaftReplica.Client(request));
-    } else if (lost.containsKey(group)) dependencies.absent().lost(request, lost.get(group));
+    } else if (lost.containsKey(group))
+      dependencies.absent().stopped(request, lost.get(group), context);
     else if (starts.isWaiting(group))
       dependencies.absent().lost(request, "This copy waits for its turn to start");
     else dependencies.absent().elsewhere(request);
@@ -381,15 +389,17 @@ public final class RaftGroups {
   private Behavior<Engine.Command> onFailed(ChildFailed failed) {
     String name = failed.getRef().path().name();
     boolean isGroup = name.startsWith(REPLICA) && !name.equals(REPLICA + Keyspace.SYSTEM);
-    Optional<StateLostException> reason = isGroup ? stateLost(failed.cause()) : Optional.empty();
+    Optional<String> reason = isGroup ? whyStopped(failed.cause()) : Optional.empty();
     if (reason.isPresent()) {
       String group = name.substring(REPLICA.length());
-      context.getLog().error("{} is not served: {}", group, reason.get().getMessage());
+      if (closing.contains(group)) return onStopped(failed);
+      context.getLog().error("{} is not served: {}", group, reason.get());
+      dependencies.balancer().ifPresent(balancer -> balancer.leads(group, false));
       groups.remove(group);
       starts.remove(group);
       dependencies.upToDate().add(group);
       unregister(group);
-      lost.put(group, reason.get().getMessage());
+      lost.put(group, DamagedCopy.reason(reason.get()));
       return Behaviors.same();
     }
     // An actor that fails lets go of whom it watches in an order of its own, that no seed repeats.
@@ -397,11 +407,12 @@ public final class RaftGroups {
     throw new ReplicaFailed(failed.getRef().path().name(), failed.cause());
   }
 
-  private static Optional<StateLostException> stateLost(Throwable failure) {
+  private static Optional<String> whyStopped(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof StateLostException lost) return Optional.of(lost);
+      if (cause instanceof StateLostException lost) return Optional.of(lost.getMessage());
     }
-    return Optional.empty();
+    return StoreFailedException.damagedStorage(failure)
+        .map(storage -> "it has stopped at data that cannot be read; moot backup saves the rest");
   }
 
   /** A replica failed: the node is to stop. */

@@ -55,6 +55,8 @@ final class StorageEventHandler {
     } else if (event instanceof StateMachine.RangeScanned scanned) {
       replica.observer().read(replica.self(), scanned.appliedIndex());
       replica.reads().answered(scanned);
+    } else if (event instanceof StateMachine.ReadDamaged damaged) {
+      replica.reads().damaged(damaged.token());
     } else if (event instanceof StateMachine.ReadsPaused) {
       stateMachine.actor().tell(new StateMachine.ResumeReads());
     } else if (event instanceof StateMachine.ExpiryKnown known) {

@@ -4,11 +4,13 @@ import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.verify.OtherCopies;
 import folkmoot.node.journal.Journal;
 import folkmoot.node.journal.JournalScrub;
+import folkmoot.node.store.DamagedStates;
 import folkmoot.node.store.TableFiles;
 import folkmoot.node.time.Clock;
 import folkmoot.protocol.metrics.Counter;
 import folkmoot.protocol.metrics.MeterFamily;
 import folkmoot.protocol.metrics.Meters;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,8 +30,9 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * Reads the log and the stores of this node at a limited rate, and checks their checksums. Then it
  * has the copies compared. It blocks on the disk.
  *
- * <p>The node still serves the rest of damaged data. So it repairs them only while other nodes
- * serve all of them, and otherwise leaves the decision to an operator.
+ * <p>The node still serves the rest of damaged data. So it repairs the log only while other nodes
+ * serve all of it, and otherwise leaves the decision to an operator. {@link StateRepair} decides
+ * about damaged states.
  */
 public final class Scrubber {
   public sealed interface Command {}
@@ -45,10 +48,10 @@ public final class Scrubber {
       ScrubSettings settings,
       ActorRef<Journal.Command> journal,
       TableFiles state,
+      DamagedStates damagedStates,
       Supplier<List<TableFiles>> others,
       Path replacedState,
       Consumer<String> repairLog,
-      Consumer<String> repairState,
       StoreClient store,
       ActorRef<CopyVerifier.Command> verifier,
       Findings findings,
@@ -61,8 +64,7 @@ public final class Scrubber {
 
   private record LogRead(JournalScrub.Result result) implements Command {}
 
-  private record Checked(String damage, Consumer<String> repair, boolean othersServe)
-      implements Command {}
+  private record Checked(String damage, boolean othersServe) implements Command {}
 
   private enum Timer implements Command {
     ROUND,
@@ -100,7 +102,8 @@ public final class Scrubber {
 
   private Behavior<Command> start() {
     timers.startTimerWithFixedDelay(Timer.LOOK, Timer.LOOK, Duration.ZERO, LOOK);
-    node.settings().pause().ifPresent(this::planRound);
+    if (node.damagedStates().isTolerant()) timers.startSingleTimer(Timer.ROUND, Duration.ZERO);
+    else node.settings().pause().ifPresent(this::planRound);
     return Behaviors.receive(Command.class)
         .onMessageEquals(Timer.ROUND, this::onRound)
         .onMessage(ReadLog.class, read -> readLog(read.from()))
@@ -128,7 +131,7 @@ public final class Scrubber {
   }
 
   private Behavior<Command> onLogRead(JournalScrub.Result read) {
-    read.damage().ifPresent(damage -> repair(damage, node.repairLog()));
+    read.damage().ifPresent(this::repairLog);
     if (read.next().isPresent()) return rest(read.bytes(), new ReadLog(read.next().get()));
     node.state().live().forEach(file -> tables.add(new Table(node.state(), file, true)));
     for (TableFiles other : node.others().get())
@@ -136,16 +139,13 @@ public final class Scrubber {
     return rest(read.bytes(), Timer.READ_TABLE);
   }
 
-  private Behavior<Command> readTable() {
+  private Behavior<Command> readTable() throws IOException {
     Table table = tables.poll();
     if (table == null) return endRound();
     long size = table.file().toFile().length();
     Optional<String> damage = table.database().damage(table.file());
-    if (damage.isPresent()) {
-      tables.removeIf(other -> other.database() == table.database());
-      if (table.isState()) repair(damage.get(), node.repairState());
-      else report(damage.get(), "Only an operator can repair these data.");
-    }
+    if (damage.isPresent() && (!table.isState() || node.damagedStates().all().isEmpty()))
+      report(damage.get(), "Only an operator can repair these data.");
     return rest(size, Timer.READ_TABLE);
   }
 
@@ -156,26 +156,28 @@ public final class Scrubber {
     return Behaviors.same();
   }
 
-  private Behavior<Command> endRound() {
+  private Behavior<Command> endRound() throws IOException {
+    node.damagedStates().allFilesChecked();
     rounds.add(1);
     if (!hasFoundDamage) node.findings().set(DISK, Optional.empty());
+    if (node.settings().pause().isEmpty()) return Behaviors.same();
     node.verifier().tell(new CopyVerifier.Round());
     planRound(node.settings().pause().orElseThrow());
     return Behaviors.same();
   }
 
-  private void repair(String damage, Consumer<String> repair) {
+  private void repairLog(String damage) {
     hasFoundDamage = true;
     ActorRef<Command> self = context.getSelf();
     OtherCopies.serve(
         node.store(),
         node.store().self(),
         CopyVerifier.TIMEOUT,
-        serve -> self.tell(new Checked(damage, repair, serve)));
+        serve -> self.tell(new Checked(damage, serve)));
   }
 
   private Behavior<Command> onChecked(Checked checked) {
-    if (checked.othersServe()) checked.repair().accept(checked.damage());
+    if (checked.othersServe()) node.repairLog().accept(checked.damage());
     else report(checked.damage(), "Nothing was changed, since its partitions need this node.");
     return Behaviors.same();
   }

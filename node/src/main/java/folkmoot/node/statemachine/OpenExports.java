@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.slf4j.LoggerFactory;
 
@@ -39,9 +40,15 @@ final class OpenExports {
   ExportPage read(ExportRequest request) {
     if (request.isLast()) {
       close(request.id());
-      return ExportPage.empty(ExportPage.Status.READ, request.index());
+      // Another node asks so before it gives up its own copy.
+      boolean isUnfit = request.purpose() == ExportRequest.Purpose.HASH && store.isDamaged();
+      return ExportPage.empty(
+          isUnfit ? ExportPage.Status.LOST : ExportPage.Status.READ, request.index());
     }
-    if (request.isFirst() && !open(request.id()))
+    if (request.isFirst()
+        && !open(
+            request.id(),
+            request.purpose() == ExportRequest.Purpose.SALVAGE ? store::salvage : store::snapshot))
       return ExportPage.empty(ExportPage.Status.BUSY, 0);
     Open found = open.get(request.id());
     // A late repetition of the first request may have opened another state under this id.
@@ -49,7 +56,7 @@ final class OpenExports {
       return ExportPage.empty(ExportPage.Status.LOST, 0);
     timers.startSingleTimer(new StateMachine.ExportIdle(request.id()), PATIENCE);
     return switch (request.purpose()) {
-      case EXPORT -> found.snapshot().export(request.from(), store.logTime());
+      case EXPORT, SALVAGE -> export(found, request);
       case HASH -> hash(found, request);
       case DISCARD -> {
         differences.accept(new CopyDiffers(request.index()));
@@ -57,6 +64,15 @@ final class OpenExports {
         yield ExportPage.empty(ExportPage.Status.READ, request.index());
       }
     };
+  }
+
+  private ExportPage export(Open found, ExportRequest request) {
+    try {
+      return found.snapshot().export(request.from(), store.logTime());
+    } catch (StoreFailedException failed) {
+      close(request.id());
+      throw failed;
+    }
   }
 
   /** Nobody has asked for these data, so their damage must not end a node that others need. */
@@ -76,9 +92,13 @@ final class OpenExports {
    * open.
    */
   boolean open(long id) {
+    return open(id, store::snapshot);
+  }
+
+  private boolean open(long id, Supplier<StateSnapshot> snapshot) {
     if (open.containsKey(id)) return true;
     if (open.size() == MOST) return false;
-    open.put(id, new Open(store.snapshot(), store.logTime()));
+    open.put(id, new Open(snapshot.get(), store.logTime()));
     timers.startSingleTimer(new StateMachine.ExportIdle(id), PATIENCE);
     return true;
   }

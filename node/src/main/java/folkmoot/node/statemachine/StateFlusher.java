@@ -84,4 +84,12 @@ final class StateFlusher {
   private void startTimer() {
     timers.startSingleTimer(Timer.FLUSH, new FlushDue(), settings.flushInterval());
   }
+
+  void flushBeforeStop() {
+    try {
+      store.flush();
+    } catch (StoreFailedException failed) {
+      if (!failed.isForWantOfRoom()) throw failed;
+    }
+  }
 }

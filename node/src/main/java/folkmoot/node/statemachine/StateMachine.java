@@ -52,6 +52,8 @@ import org.apache.pekko.actor.typed.Behavior;
  *     <td>read several keys of one state, or a page of an export</td></tr>
  * <tr><td>ReadsPaused → ResumeReads</td><td>StateMachine</td><td>Raft replica</td>
  *     <td>large reads take turns with entries</td></tr>
+ * <tr><td>ReadDamaged</td><td>StateMachine</td><td>Raft replica</td>
+ *     <td>a read needs a damaged record</td></tr>
  * <tr><td>ReadChanges → ChangesRead</td><td>ChangeFeed</td><td>StateMachine</td>
  *     <td>the next changes, for watches; answered when there are some</td></tr>
  * <tr><td>Summarize → Summary</td><td>replica</td><td>StateMachine</td>
@@ -301,6 +303,9 @@ public final class StateMachine {
    * Reads have touched many bytes. Further ones wait for {@link ResumeReads}, and entries do not.
    */
   public record ReadsPaused() implements Event {}
+
+  /** A read of a Raft replica has met damage. The rest of the state is still served. */
+  public record ReadDamaged(long token) implements Event {}
 
   /** What was remembered of changes. */
   public record ChangesRead(long token, StateStore.Changes changes) implements Event {}

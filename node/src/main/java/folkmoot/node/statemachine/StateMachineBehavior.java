@@ -150,8 +150,8 @@ final class StateMachineBehavior {
   private Behavior<Command> serving() {
     return Behaviors.receive(Command.class)
         .onMessage(Apply.class, this::apply)
-        .onMessage(ReadKey.class, asked -> read(() -> reader.read(asked)))
-        .onMessage(ScanKeys.class, asked -> read(() -> reader.scan(asked)))
+        .onMessage(ReadKey.class, asked -> read(asked.token(), () -> reader.read(asked)))
+        .onMessage(ScanKeys.class, asked -> read(asked.token(), () -> reader.scan(asked)))
         .onMessage(StateMachine.ResumeReads.class, then(resume -> reads.resume()))
         .onMessage(ReadChanges.class, then(reader::readChanges))
         .onMessage(Summarize.class, then(reader::summarize))
@@ -196,10 +196,16 @@ final class StateMachineBehavior {
   }
 
   /** The members of a PBFT group compare their answers, so their reads keep their places. */
-  private Behavior<Command> read(LongSupplier read) {
-    if (isForRaft) reads.add(read);
+  private Behavior<Command> read(long token, LongSupplier read) {
+    if (isForRaft)
+      reads.add(() -> StoreFailedException.unlessDamaged(read::getAsLong, () -> refuse(token)));
     else read.getAsLong();
     return Behaviors.same();
+  }
+
+  private long refuse(long token) {
+    replica.tell(new StateMachine.ReadDamaged(token));
+    return 0;
   }
 
   private Behavior<Command> apply(Apply apply) {
@@ -211,6 +217,8 @@ final class StateMachineBehavior {
     try {
       outcomes = store.apply(changes);
     } catch (StoreFailedException failed) {
+      // This copy stops here. A backup finds in the files all that it has applied.
+      if (StoreFailedException.damagedStorage(failed).isPresent()) flusher.flushBeforeStop();
       if (!failed.isForWantOfRoom()) throw failed;
       return withoutRoom(apply);
     }
@@ -264,11 +272,7 @@ final class StateMachineBehavior {
   }
 
   private Behavior<Command> close() {
-    try {
-      store.flush();
-    } catch (StoreFailedException failed) {
-      if (!failed.isForWantOfRoom()) throw failed;
-    }
+    flusher.flushBeforeStop();
     long flushed = store.flushedIndex();
     store.close();
     replica.tell(new Closed(flushed));

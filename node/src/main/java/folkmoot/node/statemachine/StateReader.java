@@ -12,6 +12,7 @@ import folkmoot.node.statemachine.StateMachine.Summarize;
 import folkmoot.node.statemachine.StateMachine.Summary;
 import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StateStore.Versioned;
+import folkmoot.node.store.StoreFailedException;
 import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.watch.Position;
@@ -68,9 +69,17 @@ final class StateReader {
         asked.seen().isBefore(Position.behind(store.versionBase() + store.appliedIndex()));
     if (asked.waits()) waiting = isNew ? Optional.empty() : Optional.of(asked);
     if (isNew || !asked.waits()) {
-      StateStore.Changes changes = store.changes(asked.seen(), asked.mostBytes());
+      StateStore.Changes changes =
+          StoreFailedException.unlessDamaged(
+              () -> store.changes(asked.seen(), asked.mostBytes()), this::lostHistory);
       asked.replyTo().tell(new ChangesRead(asked.token(), changes));
     }
+  }
+
+  /** Tells a watcher that its changes are gone, so that it does not miss them unnoticed. */
+  private StateStore.Changes lostHistory() {
+    long index = store.versionBase() + store.appliedIndex();
+    return new StateStore.Changes(Position.behind(index), index, List.of(), false);
   }
 
   /** Answers the request that waits, if the state is further than it has seen. */
@@ -87,7 +96,7 @@ final class StateReader {
             new Summary(
                 asked.token(),
                 store.size(),
-                store.firstKeys(asked.keys()),
+                StoreFailedException.unlessDamaged(() -> store.firstKeys(asked.keys()), List::of),
                 store.appliedIndex(),
                 hash));
   }

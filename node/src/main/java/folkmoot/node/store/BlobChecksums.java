@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.zip.CRC32C;
+import org.rocksdb.CompressionType;
 
 /**
  * Checks a blob file of RocksDB, which has no call for that. The layout is that of its {@code
@@ -26,21 +27,21 @@ final class BlobChecksums {
 
   private BlobChecksums() {}
 
-  static Optional<String> damage(Path file) {
+  static Optional<String> damage(Path file, int familyId) {
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
-      return isIntact(in, Files.size(file))
+      return isIntact(in, Files.size(file), familyId)
           ? Optional.empty()
           : Optional.of("a checksum is wrong in " + file);
     } catch (IOException failed) {
-      return Files.exists(file) ? Optional.empty() : Optional.of(file + " is missing");
+      return Optional.of(
+          file + (Files.exists(file) ? " cannot be read: " + failed.getMessage() : " is missing"));
     }
   }
 
-  private static boolean isIntact(InputStream in, long size) throws IOException {
+  private static boolean isIntact(InputStream in, long size, int familyId) throws IOException {
     long left = size - HEADER_BYTES - FOOTER_BYTES;
     if (left < 0) return false;
-    ByteBuffer header = read(in, HEADER_BYTES);
-    if (header.getInt() != MAGIC || header.getInt() != VERSION) return false;
+    if (!read(in, HEADER_BYTES).equals(header(familyId))) return false;
     while (left > 0) {
       ByteBuffer fields = read(in, RECORD_HEADER_BYTES);
       long length = fields.getLong(0) + fields.getLong(Long.BYTES);
@@ -53,6 +54,18 @@ final class BlobChecksums {
     ByteBuffer footer = read(in, FOOTER_BYTES);
     return checksum(footer, FOOTER_BYTES - Integer.BYTES)
         == footer.getInt(FOOTER_BYTES - Integer.BYTES);
+  }
+
+  /** The header has no checksum, but all of it is known: no flags, LZ4, and no expiry times. */
+  private static ByteBuffer header(int familyId) {
+    return ByteBuffer.allocate(HEADER_BYTES)
+        .order(ByteOrder.LITTLE_ENDIAN)
+        .putInt(MAGIC)
+        .putInt(VERSION)
+        .putInt(familyId)
+        .put((byte) 0)
+        .put(CompressionType.LZ4_COMPRESSION.getValue())
+        .clear();
   }
 
   private static ByteBuffer read(InputStream in, int length) throws IOException {

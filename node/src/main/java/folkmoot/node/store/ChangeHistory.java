@@ -54,11 +54,35 @@ final class ChangeHistory {
       oldest = new Position(head.getLong(), head.getInt());
       bounds = new HistoryBounds(head.getLong(), head.getLong(), head.hasRemaining());
     }
-    readPages(store);
+    try {
+      readPages(store);
+    } catch (StoreFailedException failed) {
+      if (StoreFailedException.damagedStorage(failed).isEmpty()) throw failed;
+      abandonPages(appliedIndex);
+    }
+  }
+
+  /**
+   * No outcome depends on the history, so a damaged one begins anew. Its pages are never read
+   * again.
+   */
+  private void abandonPages(long appliedIndex) {
+    while (fullPages.size() > 0) references.removeOldest(fullPages.removeOldest().first());
+    growing = null;
+    events = 0;
+    bytes = 0;
+    oldest = Position.behind(appliedIndex);
+    headIsUnsaved = true;
+  }
+
+  private RecordCursor pagesFrom(Position first, RecordStateStore store) {
+    return store.between(
+        RecordLayout.historyPage(first.isBefore(oldest) ? oldest : first),
+        RecordLayout.endOf(RecordLayout.HISTORY_PAGES));
   }
 
   private void readPages(RecordStateStore store) {
-    try (RecordCursor records = store.from(RecordLayout.HISTORY_PAGES)) {
+    try (RecordCursor records = pagesFrom(oldest, store)) {
       while (records.next() && RecordLayout.isHistoryPage(records.key())) {
         if (growing != null) closeGrowing();
         Position first = RecordLayout.firstOfPage(records.key());
@@ -188,7 +212,7 @@ final class ChangeHistory {
     List<StateStore.ChangePage> found = new ArrayList<>();
     if (mostBytes == 0) return new StateStore.Changes(oldest(), appliedIndex, found, false);
     long read = 0;
-    try (RecordCursor records = store.from(RecordLayout.historyPage(pageWithNext(seen)))) {
+    try (RecordCursor records = pagesFrom(pageWithNext(seen), store)) {
       while (records.next() && RecordLayout.isHistoryPage(records.key())) {
         byte[] page = ValueReferences.resolved(records.value(), store);
         read += page.length;

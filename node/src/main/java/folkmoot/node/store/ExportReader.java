@@ -17,6 +17,9 @@ import java.util.function.BiConsumer;
 final class ExportReader {
   private static final byte[] MARKERS = RecordLayout.marker("");
 
+  /** Each gap takes a search, so a page has only a few. */
+  private static final int GAP_BYTES = ExportRequest.PAGE_BYTES / 8;
+
   private ExportReader() {}
 
   /** See {@link StateSnapshot#export}. */
@@ -46,7 +49,7 @@ final class ExportReader {
         byte[] key = records.key();
         if (!RecordLayout.startsWith(key, prefix)) break;
         byte[] stored = records.value();
-        bytes += key.length + stored.length;
+        bytes += RecordLayout.isGap(stored) ? GAP_BYTES : key.length + stored.length;
         if (visited == ExportRequest.PAGE_RECORDS
             || visited > 0 && bytes > ExportRequest.PAGE_BYTES)
           return HexFormat.of().formatHex(key);
@@ -57,7 +60,25 @@ final class ExportReader {
     return ExportRequest.END;
   }
 
+  private static String gap(byte[] first, byte[] end) {
+    if (!RecordLayout.isUserKey(first)) return "markers of saga steps";
+    if (Arrays.equals(end, Arrays.copyOf(first, first.length + 1)))
+      return "the key " + quoted(first);
+    return "any keys "
+        + (first[first.length - 1] == 0 ? "after " : "from ")
+        + quoted(first)
+        + (RecordLayout.isUserKey(end) ? " up to " + quoted(end) : " up to the last");
+  }
+
+  /** A bound of a gap may end with bytes that are no text. */
+  private static String quoted(byte[] bound) {
+    return "'" + RecordLayout.userKeyText(bound).replaceFirst("[\\x00\\uFFFD]+$", "") + "'";
+  }
+
   private static BackupRecord record(byte[] key, byte[] stored) {
+    if (RecordLayout.isGap(stored))
+      return new BackupRecord(
+          gap(key, RecordLayout.versioned(stored).value()), BackupRecord.GAP, new byte[0], 0);
     long until = RecordLayout.until(stored);
     long expiresAt = until == RecordLayout.NEVER ? 0 : until;
     if (RecordLayout.isUserKey(key))

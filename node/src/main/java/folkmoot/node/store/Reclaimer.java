@@ -69,7 +69,7 @@ final class Reclaimer implements AutoCloseable {
 
   private void look() {
     for (RocksFamily family : families.get()) {
-      if (closed || !family.tryUse()) continue;
+      if (closed || family.isDamaged() || !family.tryUse()) continue;
       try {
         reclaim(family);
         collectBlobs(family);

@@ -274,6 +274,17 @@ final class RecordLayout {
     return behind(start, stored.length - head).put(stored, head, stored.length - head).array();
   }
 
+  /**
+   * Stands for the unreadable records from its key up to, but without, another. It is never stored.
+   */
+  static byte[] gap(byte[] end) {
+    return value(Long.MAX_VALUE, end);
+  }
+
+  static boolean isGap(byte[] record) {
+    return ByteBuffer.wrap(record).getLong() == Long.MAX_VALUE;
+  }
+
   /** A value that expires. */
   static byte[] value(long version, long untilMillis, byte[] json) {
     return ByteBuffer.allocate(HEAD_BYTES + json.length)

@@ -120,11 +120,15 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
   @Override
   public final StateSnapshot snapshot() {
     checkOpen();
+    return snapshotOf(from(new byte[0]));
+  }
+
+  final StateSnapshot snapshotOf(RecordCursor records) {
     Runnable released = whenReleased();
     RecordSnapshot snapshot =
         new RecordSnapshot(
             progress,
-            from(new byte[0]),
+            records,
             closed -> {
               open.remove(closed);
               released.run();

@@ -1,6 +1,7 @@
 package folkmoot.node.store;
 
 import java.util.List;
+import java.util.function.BiFunction;
 import org.rocksdb.AbstractNativeReference;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
@@ -9,11 +10,17 @@ import org.rocksdb.RocksIterator;
 final class RocksCursor implements RecordCursor {
   private final RocksIterator records;
   private final boolean descends;
+  private final BiFunction<String, RocksDBException, StoreFailedException> failure;
   private List<AbstractNativeReference> alsoClosed = List.of();
   private boolean begun;
 
   /** Takes the iterator over, and closes it. */
-  RocksCursor(RocksIterator records, byte[] from, boolean descends) {
+  RocksCursor(
+      RocksIterator records,
+      byte[] from,
+      boolean descends,
+      BiFunction<String, RocksDBException, StoreFailedException> failure) {
+    this.failure = failure;
     this.records = records;
     this.descends = descends;
     seek(from);
@@ -43,7 +50,7 @@ final class RocksCursor implements RecordCursor {
       records.status();
       return false;
     } catch (RocksDBException failed) {
-      throw RocksFailure.of("cannot scan", failed);
+      throw failure.apply("cannot scan", failed);
     }
   }
 

@@ -8,7 +8,7 @@ import org.rocksdb.Status;
  * each record of its manifest, and at the opening the size of each file; a checksum that is wrong
  * is a {@code Corruption}, a file that is gone mostly an {@code IOError}.
  *
- * <p>Only codes are looked at: the texts are those of the operating system, in its language.
+ * <p>The texts of the operating system are not looked at, since they are in its language.
  */
 final class RocksFailure {
   private RocksFailure() {}
@@ -28,7 +28,15 @@ final class RocksFailure {
   private static boolean isDamage(RocksDBException cause) {
     Status status = cause.getStatus();
     if (status == null) return false;
-    return status.getCode() == Status.Code.Corruption || isMissingFile(status);
+    return status.getCode() == Status.Code.Corruption
+        || isMissingFile(status)
+        || isUnreadable(status);
+  }
+
+  /** RocksDB begins with these words when an open file cannot be read, as on a bad sector. */
+  private static boolean isUnreadable(Status status) {
+    return status.getCode() == Status.Code.IOError
+        && String.valueOf(status.getState()).startsWith("While pread");
   }
 
   /**

@@ -12,6 +12,7 @@ import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteOptions;
 
 /**
@@ -53,6 +54,15 @@ final class RocksFamilies {
             .orElseThrow();
   }
 
+  /** Fails if it is no longer known which family has the state of a group. */
+  void requireIntactNames() throws RocksDBException {
+    try (RocksIterator records = database.newIterator(names.handle())) {
+      records.seekToFirst();
+      while (records.isValid()) records.next();
+      records.status();
+    }
+  }
+
   /** Begins to create a family for each of these groups that has none. */
   void prepare(Collection<String> groups) {
     families.create(
@@ -67,6 +77,11 @@ final class RocksFamilies {
   /** Where the state of a group is; made if there is none. */
   RocksFamily current(String group) throws RocksDBException {
     return families.await(currentName(group));
+  }
+
+  /** Returns the family with the state of a group, without creating it. */
+  Optional<RocksFamily> find(String group) throws RocksDBException {
+    return families.find(currentName(group));
   }
 
   /** The family into which a snapshot was taken in, whole or not; none if there was none. */
@@ -111,11 +126,17 @@ final class RocksFamilies {
   /** The groups of which there is a family. */
   SortedSet<String> groups() {
     SortedSet<String> groups = new TreeSet<>();
-    for (String name : families.names(GROUP_PREFIX)) {
-      int number = name.indexOf(NUMBER);
-      groups.add(name.substring(GROUP_PREFIX.length(), number < 0 ? name.length() : number));
-    }
+    for (String name : families.names(GROUP_PREFIX)) groups.add(groupOf(name));
     return groups;
+  }
+
+  static String groupOf(String family) {
+    int number = family.indexOf(NUMBER);
+    return family.substring(GROUP_PREFIX.length(), number < 0 ? family.length() : number);
+  }
+
+  static boolean isOfGroup(RocksFamily family) {
+    return family.name().startsWith(GROUP_PREFIX);
   }
 
   /**

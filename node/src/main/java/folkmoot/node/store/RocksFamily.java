@@ -13,6 +13,7 @@ final class RocksFamily {
   private int uses;
   private boolean retired;
   private boolean closed;
+  private volatile boolean isDamaged;
 
   RocksFamily(String name, ColumnFamilyHandle handle) {
     this(name, handle, new Garbage());
@@ -34,6 +35,14 @@ final class RocksFamily {
 
   Garbage garbage() {
     return garbage;
+  }
+
+  void markDamaged() {
+    isDamaged = true;
+  }
+
+  boolean isDamaged() {
+    return isDamaged;
   }
 
   /** Like {@link #use}, but returns false if the family is dropped. */

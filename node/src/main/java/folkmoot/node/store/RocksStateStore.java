@@ -65,7 +65,7 @@ final class RocksStateStore extends RecordStateStore {
   /** The buffer may be large. */
   private boolean collects;
 
-  private RocksFamily own;
+  private volatile RocksFamily own;
   private ColumnFamilyHandle family;
   private Optional<RocksStaging> staging = Optional.empty();
   private Optional<AppliedPoint> staged;
@@ -86,7 +86,11 @@ final class RocksStateStore extends RecordStateStore {
       Optional<RocksFamily> left = families.staged(group);
       staged = left.isPresent() ? whole(left.get()) : Optional.empty();
       if (staged.isEmpty()) families.dropOthers(group);
-    } catch (RocksDBException | RuntimeException failed) {
+    } catch (RocksDBException failed) {
+      StoreFailedException why = readFailure("cannot open the store of " + group, failed);
+      letGo();
+      throw why;
+    } catch (RuntimeException failed) {
       letGo();
       throw failed;
     }
@@ -96,6 +100,31 @@ final class RocksStateStore extends RecordStateStore {
   private Optional<AppliedPoint> whole(RocksFamily left) throws RocksDBException {
     Progress found = progress(left.handle(), persisted);
     return found.equals(Progress.START) ? Optional.empty() : Optional.of(found.applied());
+  }
+
+  /** A read has met damage of this very state. */
+  private StoreFailedException readFailure(String what, RocksDBException cause) {
+    StoreFailedException failure = RocksFailure.of(what, cause);
+    if (!failure.isForDamage()) return failure;
+    stores.damage().add(own, cause.getMessage());
+    return failure.in(group);
+  }
+
+  /** An ingestion reads files. A tolerant database fails for no damage of another state. */
+  private StoreFailedException writeFailure(String what, RocksDBException cause) {
+    return stores.damage().isTolerant() ? readFailure(what, cause) : RocksFailure.of(what, cause);
+  }
+
+  @Override
+  public boolean isDamaged() {
+    return own.isDamaged();
+  }
+
+  @Override
+  public StateSnapshot salvage() {
+    checkOpen();
+    tryToWriteBuffer();
+    return buffer.records().isEmpty() ? snapshotOf(new Salvage(database, own)) : snapshot();
   }
 
   private void use(RocksFamily next) {
@@ -126,7 +155,7 @@ final class RocksStateStore extends RecordStateStore {
       if (!batch.borrowers().isEmpty()) writeToFiles(changed, batch::complete);
       else if (!buffer.offer(changed, collects)) writeThrough(changed);
     } catch (RocksDBException failed) {
-      throw RocksFailure.of("cannot apply through entry " + next.applied().index(), failed);
+      throw writeFailure("cannot apply through entry " + next.applied().index(), failed);
     }
     unwritten = unwritten.plus(remember(batch));
     if (buffer.records().isEmpty()) countGarbage();
@@ -178,7 +207,7 @@ final class RocksStateStore extends RecordStateStore {
       writeThrough(new LinkedHashMap<>());
     } catch (RocksDBException failed) {
       StoreFailedException why =
-          RocksFailure.of("cannot write through entry " + appliedIndex(), failed);
+          writeFailure("cannot write through entry " + appliedIndex(), failed);
       if (!why.isForWantOfRoom()) throw why;
     }
   }
@@ -230,7 +259,7 @@ final class RocksStateStore extends RecordStateStore {
           && RecordLayout.isUserKey(key)) known.add(key, found.length);
       return found;
     } catch (RocksDBException failed) {
-      throw RocksFailure.of("cannot read a key", failed);
+      throw readFailure("cannot read a key", failed);
     }
   }
 
@@ -250,7 +279,7 @@ final class RocksStateStore extends RecordStateStore {
       if (RecordLayout.isUserKey(key)) known.add(key, found);
       return firstBytes;
     } catch (RocksDBException failed) {
-      throw RocksFailure.of("cannot read the head of a key's value", failed);
+      throw readFailure("cannot read the head of a key's value", failed);
     }
   }
 
@@ -258,7 +287,7 @@ final class RocksStateStore extends RecordStateStore {
   public boolean mayHaveAny(byte[] first, byte[] last) {
     if (buffer.hasUserKeyFrom(first)) return true;
     try (RecordCursor stored =
-        new RocksCursor(database.newIterator(family, scanning), first, false)) {
+        new RocksCursor(database.newIterator(family, scanning), first, false, this::readFailure)) {
       return stored.next() && Arrays.compareUnsigned(stored.key(), last) <= 0;
     }
   }
@@ -272,7 +301,7 @@ final class RocksStateStore extends RecordStateStore {
   @Override
   RecordCursor from(byte[] key) {
     RocksIterator records = newIterator(scanning);
-    RocksCursor stored = new RocksCursor(records, empty.skip(key), false);
+    RocksCursor stored = new RocksCursor(records, empty.skip(key), false, this::readFailure);
     if (hasManyTombstones()) rememberGap(key, records, AFTER_ALL);
     return buffer.over(stored, key);
   }
@@ -287,7 +316,9 @@ final class RocksStateStore extends RecordStateStore {
     Slice bound = new Slice(upper);
     ReadOptions bounded = new ReadOptions(scanning).setIterateUpperBound(bound);
     RocksIterator records = newIterator(bounded);
-    RocksCursor stored = new RocksCursor(records, empty.skip(lower), false).closing(bounded, bound);
+    RocksCursor stored =
+        new RocksCursor(records, empty.skip(lower), false, this::readFailure)
+            .closing(bounded, bound);
     if (hasManyTombstones()) rememberGap(lower, records, upper);
     return buffer.over(stored, lower);
   }
@@ -303,7 +334,8 @@ final class RocksStateStore extends RecordStateStore {
     ReadOptions bounded =
         new ReadOptions(scanning).setIterateLowerBound(least).setIterateUpperBound(tooHigh);
     return buffer.over(
-        new RocksCursor(newIterator(bounded), upper, true).closing(bounded, least, tooHigh),
+        new RocksCursor(newIterator(bounded), upper, true, this::readFailure)
+            .closing(bounded, least, tooHigh),
         upper,
         (one, other) -> Arrays.compareUnsigned(other, one));
   }
@@ -314,7 +346,7 @@ final class RocksStateStore extends RecordStateStore {
       empty.add(from, sought.isValid() ? sought.key() : end);
     } catch (RocksDBException failed) {
       sought.close();
-      throw RocksFailure.of("cannot scan", failed);
+      throw readFailure("cannot scan", failed);
     }
   }
 
@@ -324,7 +356,7 @@ final class RocksStateStore extends RecordStateStore {
     try {
       return progress(family, persisted).applied().index();
     } catch (RocksDBException failed) {
-      throw RocksFailure.of("cannot read how far the store is flushed", failed);
+      throw readFailure("cannot read how far the store is flushed", failed);
     }
   }
 
@@ -428,6 +460,7 @@ final class RocksStateStore extends RecordStateStore {
       use(next);
       former.leave();
       known.clear();
+      stores.damage().remove(group);
       clearBuffer();
       empty.clear();
       unwritten = Garbage.Amount.NONE;

@@ -1,6 +1,7 @@
 package folkmoot.node.store;
 
 import folkmoot.protocol.Invariants;
+import folkmoot.protocol.backup.ExportPage;
 import folkmoot.protocol.store.StateRules;
 import folkmoot.protocol.watch.HistoryBounds;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.rocksdb.BlockBasedTableConfig;
@@ -72,6 +74,7 @@ public final class RocksStores implements AutoCloseable {
   private final SortedFiles sortedFiles;
   private final Deque<AutoCloseable> owned;
   private final StateDirectory folder;
+  private final DamagedStates damage;
   private final ExistingKeyCache.Table existingKeys;
   private final TreeSet<String> handedOut = new TreeSet<>();
   private final TreeSet<String> rebuilt = new TreeSet<>();
@@ -89,7 +92,7 @@ public final class RocksStores implements AutoCloseable {
       Reclaimer reclaimer,
       SortedFiles sortedFiles,
       Deque<AutoCloseable> owned,
-      StateDirectory folder,
+      Path folder,
       RandomGenerator secrets) {
     this.existingKeys = new ExistingKeyCache.Table(KNOWN_KEYS, secrets);
     this.database = database;
@@ -97,7 +100,8 @@ public final class RocksStores implements AutoCloseable {
     this.reclaimer = reclaimer;
     this.sortedFiles = sortedFiles;
     this.owned = owned;
-    this.folder = folder;
+    this.folder = new StateDirectory(folder);
+    this.damage = new DamagedStates(folder, database);
   }
 
   /**
@@ -112,7 +116,12 @@ public final class RocksStores implements AutoCloseable {
       Files.createDirectories(folder);
       boolean isNew = isNew(folder);
       ColumnFamilyOptions familyOptions = familyOptions(settings, owned);
-      DBOptions options = own(owned, databaseOptions(settings).setCreateIfMissing(isNew));
+      DBOptions options =
+          own(
+              owned,
+              databaseOptions(settings)
+                  .setCreateIfMissing(isNew)
+                  .setParanoidChecks(!DamagedStates.isMarked(folder)));
       List<ColumnFamilyHandle> handles = new ArrayList<>();
       RocksDB database =
           RocksDB.open(options, folder.toString(), families(folder, familyOptions), handles);
@@ -124,11 +133,11 @@ public final class RocksStores implements AutoCloseable {
       RocksFamilies families =
           new RocksFamilies(database, familyOptions, writing, waiting, handles);
       owned.push(families::close);
+      families.requireIntactNames();
       Reclaimer reclaimer = own(owned, Reclaimer.start(database, folder, families::all));
       SortedFiles sortedFiles =
           new SortedFiles(database, own(owned, new Options(options, familyOptions)), folder);
-      return new RocksStores(
-          database, families, reclaimer, sortedFiles, owned, new StateDirectory(folder), secrets);
+      return new RocksStores(database, families, reclaimer, sortedFiles, owned, folder, secrets);
     } catch (RocksDBException failed) {
       release(owned);
       throw RocksFailure.of("cannot open the stores in " + folder, failed);
@@ -188,6 +197,11 @@ public final class RocksStores implements AutoCloseable {
       }
 
       @Override
+      public ExportPage salvage(String storage, String from) {
+        return RocksStores.this.salvage(storage, from);
+      }
+
+      @Override
       public void prepare(Collection<String> storages) {
         families.prepare(storages);
       }
@@ -225,12 +239,42 @@ public final class RocksStores implements AutoCloseable {
     releaseIfUnused();
   }
 
+  /**
+   * Returns the files of all states. Damage that is found through it is noted in {@link #damage}.
+   */
   public TableFiles tables() {
-    return this::liveTables;
+    return new StateFiles(this, database, families);
   }
 
-  private synchronized List<Path> liveTables() {
-    return closed ? List.of() : TableFiles.of(database);
+  public DamagedStates damage() {
+    return damage;
+  }
+
+  /** Runs something while the database stays open. Returns nothing if the stores are closed. */
+  <T> Optional<T> whileOpen(Supplier<T> work) {
+    synchronized (this) {
+      if (closed) return Optional.empty();
+      use();
+    }
+    try {
+      return Optional.of(work.get());
+    } finally {
+      leave();
+    }
+  }
+
+  /**
+   * Returns how far the log is applied to what the database has of a state; 0 if that is damaged.
+   */
+  public long storedIndex(String group) {
+    return whileOpen(() -> Salvage.of(database, families, group, Salvage::storedIndex).orElse(0L))
+        .orElse(0L);
+  }
+
+  private ExportPage salvage(String group, String from) {
+    return whileOpen(() -> Salvage.of(database, families, group, state -> state.page(from)))
+        .flatMap(page -> page)
+        .orElse(ExportPage.empty(ExportPage.Status.LOST, 0));
   }
 
   SortedFiles sortedFiles() {
@@ -280,6 +324,7 @@ public final class RocksStores implements AutoCloseable {
     for (String group : groups)
       Invariants.check(!handedOut.contains(group), "%s is closed when it is forgotten", group);
     families.forget(groups);
+    groups.forEach(damage::remove);
     endRebuilding();
   }
 
@@ -332,8 +377,6 @@ public final class RocksStores implements AutoCloseable {
 
   private static DBOptions databaseOptions(RocksSettings settings) {
     return new DBOptions()
-        // RocksDB's default, as are the checks of families and reads: what tells damage from data.
-        .setParanoidChecks(true)
         .setAtomicFlush(true)
         // Who wants to keep what is applied flushes; a close that flushed would hide that nobody
         // did.

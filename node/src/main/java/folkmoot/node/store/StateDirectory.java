@@ -2,23 +2,28 @@ package folkmoot.node.store;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * Where the state of a node is on its disk, and what becomes of one that is damaged: it is put
- * aside, whole, and an empty one begins in its place. As long as there is one aside, the state is
- * being rebuilt; that is the only mark of it, and goes when all is there again.
+ * Knows where the state of a node is on its disk, and puts damaged states aside. As long as a
+ * folder is aside, states are being rebuilt; that is the only mark of it, and goes when all are
+ * whole again.
  */
 public final class StateDirectory {
   private static final String ASIDE = ".damaged";
+
+  /** Lists the storage names of the states that the next opening drops. */
+  private static final String TO_REBUILD = "to-rebuild";
 
   private final Path folder;
   private final Path aside;
@@ -55,7 +60,7 @@ public final class StateDirectory {
       putAside();
     }
     try {
-      return RocksStores.open(folder, settings, secrets);
+      return dropListed(openTolerantly(settings, secrets), damage);
     } catch (StoreFailedException failed) {
       if (!failed.isForDamage()) throw failed;
       damage.accept(failed.getMessage());
@@ -64,15 +69,76 @@ public final class StateDirectory {
     }
   }
 
+  private RocksStores openTolerantly(RocksSettings settings, RandomGenerator secrets)
+      throws IOException {
+    try {
+      return RocksStores.open(folder, settings, secrets);
+    } catch (StoreFailedException failed) {
+      if (!failed.isForDamage()) throw failed;
+      DamagedStates.mark(folder);
+      return RocksStores.open(folder, settings, secrets);
+    }
+  }
+
+  private RocksStores dropListed(RocksStores stores, Consumer<String> damage) throws IOException {
+    Path list = folder.resolve(TO_REBUILD);
+    if (!Files.exists(list)) return stores;
+    try {
+      List<String> storages = Files.readAllLines(list);
+      Files.delete(list);
+      sync(folder);
+      stores.forget(storages::contains);
+      damage.accept("the copy of " + String.join(", ", storages) + " was put aside");
+      return stores;
+    } catch (IOException | RuntimeException failed) {
+      stores.close();
+      throw failed;
+    }
+  }
+
   /**
-   * Puts the state aside, durably; to be called when nobody has it open. Of two that were damaged
-   * one after the other the first is kept: it had all.
+   * Has the next opening tolerate damage, and drop these states. Until they are rebuilt, a copy of
+   * the folder is aside, which shares its files. Nobody may have the folder open.
    */
+  public void putAside(Set<String> storages) throws IOException {
+    DamagedStates.mark(folder);
+    if (storages.isEmpty()) return;
+    Path copy = Files.createDirectory(freePlaceAside());
+    try (Stream<Path> files = Files.list(folder)) {
+      for (Path file : files.toList()) keep(file, copy.resolve(file.getFileName()));
+    }
+    sync(copy);
+    syncParent();
+    Path list = Files.write(folder.resolve(TO_REBUILD + ".new"), storages);
+    sync(list);
+    Files.move(list, folder.resolve(TO_REBUILD), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /** Puts all states aside, durably. Nobody may have the folder open. */
   public void putAside() throws IOException {
     if (!Files.exists(folder)) Files.createDirectories(aside);
-    else if (isRebuilding()) remove(folder);
-    else Files.move(folder, aside, StandardCopyOption.ATOMIC_MOVE);
+    else Files.move(folder, freePlaceAside(), StandardCopyOption.ATOMIC_MOVE);
     syncParent();
+  }
+
+  /**
+   * An earlier folder that is still aside may have the only copy of a state, and so may this one.
+   */
+  private Path freePlaceAside() {
+    Path place = aside;
+    for (int number = 2; Files.exists(place); number++) place = aside.resolve("state-" + number);
+    return place;
+  }
+
+  /** RocksDB never changes a table file or a blob file, so a link to it will do. */
+  private static void keep(Path file, Path copy) throws IOException {
+    try {
+      if (file.toString().endsWith(".sst") || file.toString().endsWith(".blob"))
+        Files.createLink(copy, file);
+      else sync(Files.copy(file, copy));
+    } catch (FileSystemException | UnsupportedOperationException noLinks) {
+      sync(Files.copy(file, copy));
+    }
   }
 
   /** Returns where the latest state is kept that has differed from its copies. */
@@ -105,8 +171,12 @@ public final class StateDirectory {
   }
 
   private void syncParent() throws IOException {
-    try (FileChannel parent = FileChannel.open(folder.getParent(), StandardOpenOption.READ)) {
-      parent.force(true);
+    sync(folder.getParent());
+  }
+
+  private static void sync(Path path) throws IOException {
+    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+      channel.force(true);
     }
   }
 }

@@ -219,4 +219,16 @@ public interface StateStore extends AutoCloseable {
   /** Lets go of the store without flushing; flush first to keep what is applied. */
   @Override
   void close();
+
+  /** Returns true if damage was found in this state. Its intact records can still be read. */
+  @Internal
+  default boolean isDamaged() {
+    return false;
+  }
+
+  /** Returns a snapshot whose export names damaged records and goes on behind them. */
+  @Internal
+  default StateSnapshot salvage() {
+    return snapshot();
+  }
 }

@@ -1,5 +1,7 @@
 package folkmoot.node.store;
 
+import folkmoot.protocol.Internal;
+import folkmoot.protocol.backup.ExportPage;
 import java.util.Collection;
 
 /** Opens the states of groups, by their storage names. Any thread may call it. */
@@ -18,5 +20,11 @@ public interface StateStores {
    */
   default boolean isReady(String storage, Runnable otherwise) {
     return true;
+  }
+
+  /** Exports a page of a state that is not open, as {@link StateStore#salvage} does. It blocks. */
+  @Internal
+  default ExportPage salvage(String storage, String from) {
+    return ExportPage.empty(ExportPage.Status.LOST, 0);
   }
 }

@@ -1,5 +1,9 @@
 package folkmoot.node.store;
 
+import folkmoot.protocol.Internal;
+import java.util.Optional;
+import java.util.function.Supplier;
+
 /**
  * The disk under a store, or what is on it, failed. Nobody can say what was kept, so whoever uses
  * the store stops, and it is opened anew from the disk.
@@ -14,6 +18,9 @@ public final class StoreFailedException extends RuntimeException {
   }
 
   private final Kind kind;
+
+  /** Null unless the damage is known to be in the state of one group. */
+  private String storage;
 
   public StoreFailedException(String message, Throwable cause) {
     this(message, cause, Kind.FAILURE);
@@ -39,8 +46,32 @@ public final class StoreFailedException extends RuntimeException {
     return kind == Kind.NO_ROOM;
   }
 
-  /** True if what is on the disk is to be thrown away, see {@link StateDirectory}. */
+  StoreFailedException in(String damagedStorage) {
+    storage = damagedStorage;
+    return this;
+  }
+
+  /** Returns the storage name of the state whose damage has caused a failure, if that is known. */
+  @Internal
+  public static Optional<String> damagedStorage(Throwable failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause())
+      if (cause instanceof StoreFailedException failed) return Optional.ofNullable(failed.storage);
+    return Optional.empty();
+  }
+
+  /** Returns true if the disk does not have what was written. */
   public boolean isForDamage() {
     return kind == Kind.DAMAGE;
+  }
+
+  /** Returns another result if a read meets damage, which its store has then noted for repair. */
+  @Internal
+  public static <T> T unlessDamaged(Supplier<T> read, Supplier<T> otherwise) {
+    try {
+      return read.get();
+    } catch (StoreFailedException failed) {
+      if (failed.storage == null) throw failed;
+      return otherwise.get();
+    }
   }
 }

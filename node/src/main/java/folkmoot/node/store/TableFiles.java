@@ -17,10 +17,12 @@ public interface TableFiles {
   /** Returns the files that the database uses now; none if it is closed. */
   List<Path> live();
 
-  /** Checks all blocks of a file. A file that a compaction has removed meanwhile has no damage. */
+  /**
+   * Checks all blocks of a table file. A file that a compaction has removed meanwhile has no
+   * damage.
+   */
   default Optional<String> damage(Path file) {
-    if (file.toString().endsWith(".blob"))
-      return BlobChecksums.damage(file).filter(found -> live().contains(file));
+
     try (Options options = new Options();
         SstFileReader reader = new SstFileReader(options)) {
       reader.open(file.toString());

@@ -152,7 +152,8 @@ class StateFolderTest {
     if (cut) Files.write(file, new byte[] {1});
     else Files.delete(file);
     assertThat(isNoticed()).isTrue();
-    assertThat(damages).hasSize(1);
+    // A table file belongs to one state, so the others stay in place.
+    assertThat(damages).hasSize(pattern.endsWith("sst") ? 0 : 1);
   }
 
   @Test
@@ -199,16 +200,17 @@ class StateFolderTest {
   }
 
   @Test
-  void ofTwoDamagedStatesTheFirstIsKept() throws IOException {
+  void twoDamagedStatesAreBothKept() throws IOException {
     fill();
     List<String> first = names(data.resolve("state"));
     folder().putAside();
     open(true).close();
     folder().putAside();
     assertThat(data.resolve("state")).doesNotExist();
-    assertThat(names(folder().aside())).isEqualTo(first);
+    List<String> both = Stream.concat(first.stream(), Stream.of("state-2")).toList();
+    assertThat(names(folder().aside())).isEqualTo(both);
     folder().putAside();
-    assertThat(names(folder().aside())).isEqualTo(first);
+    assertThat(names(folder().aside())).isEqualTo(both);
   }
 
   @Test

@@ -1,5 +1,7 @@
 package folkmoot.protocol.backup;
 
+import folkmoot.protocol.Internal;
+
 /**
  * Holds one value of one key.
  *
@@ -9,6 +11,9 @@ package folkmoot.protocol.backup;
 public record BackupRecord(String key, String type, byte[] value, long expiresAt) {
   /** The type of the hidden marker of a saga step. Markers follow all keys of their partition. */
   public static final String MARKER = "saga_marker";
+
+  /** The type of a record that stands for damaged data. Its key names them in words. */
+  @Internal public static final String GAP = "gap";
 
   public BackupRecord(String key, byte[] value) {
     this(key, "", value, 0);

@@ -21,12 +21,17 @@ import java.util.regex.Pattern;
  * @param from where the page begins, in hexadecimal; empty in the first request
  */
 public record ExportRequest(long id, long index, String from, Purpose purpose) {
-  /** Says what a replica does with its snapshot. The last two need {@link #VERIFY_LEVEL}. */
+  /**
+   * Says what a replica does with its snapshot. {@code HASH} and {@code DISCARD} need {@link
+   * #VERIFY_LEVEL}.
+   */
   public enum Purpose {
     EXPORT,
     HASH,
     /** The snapshot differs from that of all other copies, so the node must rebuild its state. */
-    DISCARD;
+    DISCARD,
+    /** Exports what is intact, and names the gaps. Earlier releases answer with no keys. */
+    SALVAGE;
 
     private String prefix() {
       return name().toLowerCase(Locale.ROOT);
@@ -55,8 +60,12 @@ public record ExportRequest(long id, long index, String from, Purpose purpose) {
     return new ExportRequest(id, 0, "");
   }
 
+  public ExportRequest with(Purpose other) {
+    return new ExportRequest(id, index, from, other);
+  }
+
   public boolean isFirst() {
-    return from.isEmpty() && purpose == Purpose.EXPORT;
+    return from.isEmpty() && (purpose == Purpose.EXPORT || purpose == Purpose.SALVAGE);
   }
 
   public boolean isLast() {
@@ -86,10 +95,7 @@ public record ExportRequest(long id, long index, String from, Purpose purpose) {
     if (range.mostBytes() < PAGE_BYTES) return Optional.empty();
     for (Purpose purpose : Purpose.values())
       if (range.prefix().equals(purpose.prefix()))
-        return range
-            .after()
-            .flatMap(ExportRequest::parse)
-            .map(asked -> new ExportRequest(asked.id, asked.index, asked.from, purpose));
+        return range.after().flatMap(ExportRequest::parse).map(asked -> asked.with(purpose));
     return Optional.empty();
   }
 }

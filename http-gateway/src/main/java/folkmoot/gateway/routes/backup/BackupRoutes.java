@@ -47,9 +47,9 @@ public final class BackupRoutes {
     ServiceQuery query = new ServiceQuery(request.target().parameters());
     query.allow("partition", "cursor", "purpose");
     String purpose = query.text("purpose").orElse("backup");
-    if (!List.of("backup", "comparison").contains(purpose))
+    if (!List.of("backup", "comparison", "salvage").contains(purpose))
       throw BadRequest.bad(
-          "The parameter purpose must be backup or comparison", "invalid_parameter");
+          "The parameter purpose must be backup, comparison or salvage", "invalid_parameter");
     Optional<ExportMeters> counted =
         purpose.equals("backup") ? Optional.of(meters) : Optional.empty();
     return withKeyspace(

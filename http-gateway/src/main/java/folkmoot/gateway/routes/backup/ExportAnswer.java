@@ -76,10 +76,13 @@ record ExportAnswer(PartitionRequest request, Optional<ExportMeters> meters) {
             .raw("settings", settings())
             .field("index", index)
             .list("absent", absent)
+            .list(
+                "gaps",
+                records.stream().filter(ExportAnswer::isGap).map(BackupRecord::key).toList())
             .field("cursor", next.isEmpty() ? null : encoded(next))
             .toBytes());
     body.write('\n');
-    records.forEach(record -> BackupLine.write(record, body));
+    for (BackupRecord record : records) if (!isGap(record)) BackupLine.write(record, body);
     if (next.isEmpty()) meters.ifPresent(counted -> counted.finished(request.group().id()));
     Responses responses = request.shared().responses();
     return CompletableFuture.completedFuture(
@@ -89,6 +92,10 @@ record ExportAnswer(PartitionRequest request, Optional<ExportMeters> meters) {
             LINES,
             body.toByteArray(),
             List.of(Responses.header("X-Served-By", responses.self()))));
+  }
+
+  private static boolean isGap(BackupRecord record) {
+    return record.type().equals(BackupRecord.GAP);
   }
 
   /**

@@ -3,12 +3,14 @@ package folkmoot.gateway.routes.backup;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Cursors;
+import folkmoot.protocol.backup.DamagedCopy;
 import folkmoot.protocol.backup.ExportPage;
 import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.data.ScanRange;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -31,6 +33,19 @@ record SnapshotExport(PartitionRequest request, ExportAnswer answer) {
     return membersMayLie() ? askGroup(next) : askNode(cursor.get(1), next);
   }
 
+  private ScanRange scanOf(ExportRequest asked) {
+    boolean skipsDamage = request.query().text("purpose").orElse("").equals("salvage");
+    return (skipsDamage ? asked.with(ExportRequest.Purpose.SALVAGE) : asked).asScan();
+  }
+
+  /** Another attempt at this copy would fail as well, so the answer is no 503. */
+  private static Answer requireIntact(Answer told) throws BadRequest {
+    if (told instanceof Answer.CannotServe no && DamagedCopy.isCauseOf(no.reason()))
+      throw new BadRequest(
+          409, no.reason() + ". Ask another node, or use purpose=salvage", DamagedCopy.CODE);
+    return told;
+  }
+
   private boolean membersMayLie() {
     Keyspace keyspace = request.keyspace();
     return request.type().maxFaultyNodes(keyspace.settings()) > 0;
@@ -39,13 +54,13 @@ record SnapshotExport(PartitionRequest request, ExportAnswer answer) {
   private CompletionStage<HttpResponse> askGroup(ExportRequest asked) {
     return request.after(
         request.submit(
-            new Operation.Scan(asked.asScan(), ReadLevel.STRONG),
+            new Operation.Scan(scanOf(asked), ReadLevel.STRONG),
             Optional.empty(),
             request.timeout()),
         told ->
             PartitionRequest.reply(told) instanceof ClientReply.Page page
                 ? show(asked, page)
-                : request.failure(told));
+                : request.failure(requireIntact(told)));
   }
 
   private CompletionStage<HttpResponse> askNode(String nodeId, ExportRequest asked)
@@ -53,9 +68,9 @@ record SnapshotExport(PartitionRequest request, ExportAnswer answer) {
     if (!request.group().isAt(nodeId)) throw ExportAnswer.lost();
     return request.after(
         request.readAt(
-            nodeId, new Operation.Scan(asked.asScan(), ReadLevel.EVENTUAL), request.timeout()),
+            nodeId, new Operation.Scan(scanOf(asked), ReadLevel.EVENTUAL), request.timeout()),
         told -> {
-          ClientReply reply = PartitionRequest.reply(told);
+          ClientReply reply = PartitionRequest.reply(requireIntact(told));
           if (reply instanceof ClientReply.Page page) return show(asked, page);
           if (told instanceof Answer.TooMany || reply instanceof ClientReply.Overloaded)
             return request.failure(told);

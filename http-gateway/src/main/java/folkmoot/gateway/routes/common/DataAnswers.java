@@ -5,6 +5,7 @@ import static folkmoot.gateway.routes.common.Responses.header;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RangeDeletion;
 import folkmoot.gateway.json.JsonWriter;
+import folkmoot.protocol.backup.DamagedCopy;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientReply.Served;
 import folkmoot.protocol.client.ReadLevel;
@@ -285,6 +286,7 @@ public final class DataAnswers {
 
   private static String code(Answer.CannotServe no) {
     if (no.reason().equals(RangeDeletion.LATE_SCAN)) return "timeout";
+    if (DamagedCopy.isCauseOf(no.reason())) return DamagedCopy.CODE;
     if (EntityRefusals.isNoHost(no.reason())) return "no_entity_host";
     return no.reason().equals(ClientReply.DiskFull.REASON) ? "disk_full" : "unavailable";
   }

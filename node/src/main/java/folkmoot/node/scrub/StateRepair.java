@@ -1,0 +1,174 @@
+package folkmoot.node.scrub;
+
+import folkmoot.gateway.KeyspaceCache;
+import folkmoot.gateway.client.StoreClient;
+import folkmoot.gateway.verify.IntactCopies;
+import folkmoot.node.journal.Journal;
+import folkmoot.node.journal.JournalScrub;
+import folkmoot.node.store.RocksStores;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.engine.raft.RaftStrategy;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+
+/**
+ * Has damaged states rebuilt, each only if its own log or another node has all of it. Until then
+ * the state stays in place, and raises an alert. It blocks on the disk.
+ */
+public final class StateRepair {
+  public sealed interface Command {}
+
+  /**
+   * Holds the parts of the node that it uses.
+   *
+   * @param restart takes the damage, and what returns the states to rebuild once the node has ended
+   */
+  public record Dependencies(
+      RocksStores stores,
+      ActorRef<Journal.Command> journal,
+      StoreClient store,
+      BiConsumer<String, Supplier<Set<String>>> restart,
+      Findings findings,
+      RandomGenerator random) {}
+
+  private record Look() implements Command {}
+
+  private record LogsListed(Set<String> complete) implements Command {}
+
+  private record Checked(String storage, boolean othersHaveIt) implements Command {}
+
+  private static final Duration LOOK = Duration.ofSeconds(1);
+  private static final String FINDING = "damaged state";
+
+  private final ActorContext<Command> context;
+  private final TimerScheduler<Command> timers;
+  private final Dependencies node;
+  private final Set<String> atOthers = new TreeSet<>();
+  private SortedMap<String, String> damaged = new TreeMap<>();
+  private Iterator<String> unchecked = Collections.emptyIterator();
+  private Set<String> completeLogs = Set.of();
+
+  private StateRepair(
+      ActorContext<Command> context, TimerScheduler<Command> timers, Dependencies node) {
+    this.context = context;
+    this.timers = timers;
+    this.node = node;
+  }
+
+  public static Behavior<Command> create(Dependencies node) {
+    return Behaviors.setup(
+        context -> Behaviors.withTimers(timers -> new StateRepair(context, timers, node).start()));
+  }
+
+  private Behavior<Command> start() {
+    ActorRef<Command> self = context.getSelf();
+    node.journal().tell(JournalScrub.completeLogs(complete -> self.tell(new LogsListed(complete))));
+    return Behaviors.receive(Command.class)
+        .onMessage(LogsListed.class, this::onLogsListed)
+        .onMessage(Look.class, look -> onLook())
+        .onMessage(Checked.class, this::onChecked)
+        .build();
+  }
+
+  private Behavior<Command> onLogsListed(LogsListed listed) {
+    completeLogs = listed.complete();
+    return lookLater();
+  }
+
+  private Behavior<Command> lookLater() {
+    timers.startSingleTimer(new Look(), LOOK);
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onLook() {
+    damaged = new TreeMap<>(node.stores().damage().all());
+    unchecked = damaged.keySet().iterator();
+    return checkNext();
+  }
+
+  private Behavior<Command> checkNext() {
+    if (!unchecked.hasNext()) return decide();
+    String storage = unchecked.next();
+    ActorRef<Command> self = context.getSelf();
+    Optional<Keyspace.Group> group = groupOf(storage);
+    if (group.isEmpty()) self.tell(new Checked(storage, false));
+    else
+      new IntactCopies(
+              node.store(),
+              group.get(),
+              node.stores().storedIndex(storage),
+              node.random().nextLong(),
+              CopyVerifier.TIMEOUT)
+          .suffice(suffice -> self.tell(new Checked(storage, suffice)));
+    return Behaviors.same();
+  }
+
+  /** The catalog does not list its own group, which is on every node, as {@code default} is. */
+  private Optional<Keyspace.Group> groupOf(String storage) {
+    String id = Keyspace.groupOfStorage(storage);
+    KeyspaceCache keyspaces = node.store().keyspaces();
+    return id.equals(Keyspace.SYSTEM)
+        ? keyspaces
+            .find(Keyspace.DEFAULT)
+            .map(all -> new Keyspace.Group(id, all.groups().get(0).settled()))
+        : keyspaces.group(id);
+  }
+
+  private Behavior<Command> onChecked(Checked checked) {
+    if (checked.othersHaveIt()) atOthers.add(checked.storage());
+    return checkNext();
+  }
+
+  private Behavior<Command> decide() {
+    Optional<String> first = rebuildable().stream().findFirst();
+    if (first.isPresent()) {
+      // A log may be compacted while the node stops, so the choice is made again afterwards.
+      node.restart().accept(damaged.get(first.get()), this::rebuildable);
+      return Behaviors.ignore();
+    }
+    node.findings().set(FINDING, damaged.isEmpty() ? Optional.empty() : Optional.of(finding()));
+    return lookLater();
+  }
+
+  private Set<String> rebuildable() {
+    Set<String> storages = new TreeSet<>(damaged.keySet());
+    storages.removeIf(storage -> !atOthers.contains(storage) && !isInLog(storage));
+    return storages;
+  }
+
+  /** Only Raft is known to rebuild a state from its log. */
+  private boolean isInLog(String storage) {
+    String id = Keyspace.groupOfStorage(storage);
+    KeyspaceCache keyspaces = node.store().keyspaces();
+    boolean isRaft =
+        id.equals(Keyspace.SYSTEM)
+            || keyspaces
+                .strategy(id)
+                .flatMap(keyspaces.types()::find)
+                .filter(RaftStrategy.class::isInstance)
+                .isPresent();
+    return isRaft && completeLogs.contains(storage);
+  }
+
+  private String finding() {
+    return "The disk has damage in "
+        + damaged.firstKey()
+        + ": "
+        + damaged.get(damaged.firstKey())
+        + ". Nothing was changed, since no other intact copy was found. Save the rest with moot backup.";
+  }
+}
