@@ -2871,6 +2871,7 @@ components:
         code: { type: string }
         detail: { type: string }
         offered: { type: array, items: { type: string } }
+        header: { type: string, description: "Idempotency-Key, if the request must be sent without it." }
         outcome: { const: not_applied }
         nodes: { type: array, items: { type: string } }
         owner: { $ref: "#/components/schemas/Name" }
@@ -3080,6 +3081,7 @@ components:
         code: { type: string, description: In snake_case. }
         detail: { type: string }
         offered: { type: array, items: { type: string } }
+        header: { type: string, description: "Idempotency-Key, if the request must be sent without it." }
         outcome: { enum: [not_applied, unknown], description: On failed writes. }
     Status:
       type: object

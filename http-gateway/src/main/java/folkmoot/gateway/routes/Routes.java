@@ -12,6 +12,7 @@ import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.CatalogAsker;
 import folkmoot.gateway.routes.common.Idempotency;
+import folkmoot.gateway.routes.common.Parameters;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.Route;
@@ -44,6 +45,7 @@ final class Routes {
   private final Responses responses;
   private final StepGate gate;
   private final Duration defaultTimeout;
+  private final Duration maxTimeout;
   private final MultiRoute multi;
   private final DataRoutes data;
   private final BackupRoutes backups;
@@ -80,6 +82,7 @@ final class Routes {
     this.gate = new StepGate(backends.keyspaces(), catalog, responses);
     this.multi = new MultiRoute(shared, pipeline);
     this.defaultTimeout = settings.waits().defaultTimeout();
+    this.maxTimeout = settings.waits().maxTimeout();
 
     this.backups = new BackupRoutes(shared, keyspaces, gate);
     this.services = new ServiceRoutes(shared, gate, leaving);
@@ -119,7 +122,15 @@ final class Routes {
             || !request.writes()
             || !request.route().fitsInLine()
         ? dispatch(request, body)
-        : gate.require(Keyed.AGE_LEVEL, request, defaultTimeout, passed -> dispatch(passed, body));
+        : gate.require(
+            Keyed.AGE_LEVEL, request, timeoutOfGate(request), passed -> dispatch(passed, body));
+  }
+
+  /** A repetition waits for the format no longer than its client waits for the attempt. */
+  private Duration timeoutOfGate(RequestInfo request) throws BadRequest {
+    String asked = request.target().parameters().get("timeout");
+    Duration timeout = asked == null ? defaultTimeout : Parameters.timeout(asked, maxTimeout);
+    return timeout.compareTo(defaultTimeout) < 0 ? timeout : defaultTimeout;
   }
 
   private CompletionStage<HttpResponse> dispatch(RequestInfo request, Body body) throws BadRequest {

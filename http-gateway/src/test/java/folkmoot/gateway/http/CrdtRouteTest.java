@@ -418,6 +418,8 @@ class CrdtRouteTest {
     for (String[] header : headers) {
       HttpResponse<String> refused = ops("k", "{'type':'flag','op':'enable'}", header);
       assertThat(refused.statusCode()).as(header[0]).isEqualTo(400);
+      assertThat(json(refused).path("header").asText())
+          .isEqualTo(header[0].equals("Idempotency-Key") ? header[0] : "");
     }
     HttpResponse<String> here =
         ops("forwarded", "{'type':'flag','op':'enable'}", "X-Forward", "never");

@@ -19,6 +19,7 @@ public final class BadRequest extends Exception {
   private final transient Optional<HttpHeader> header;
   private final transient Optional<String> detail;
   private final transient List<String> offered;
+  private boolean refusesIdempotencyKey;
 
   private BadRequest(
       int status,
@@ -112,6 +113,16 @@ public final class BadRequest extends Exception {
         413,
         String.format(Locale.ROOT, "%s too large: at most %d bytes", what, limit),
         "too_large");
+  }
+
+  /** Adds that the request may be sent again without its idempotency key. */
+  public BadRequest ofIdempotencyKey() {
+    refusesIdempotencyKey = true;
+    return this;
+  }
+
+  boolean refusesIdempotencyKey() {
+    return refusesIdempotencyKey;
   }
 
   public int status() {

@@ -42,7 +42,7 @@ public final class CatalogAsker {
   public Duration timeout(RequestInfo exchange, String about) throws BadRequest {
     exchange.conditions().requireNone();
     if (exchange.idempotencyKey().isPresent())
-      throw BadRequest.notOffered("Idempotency-Key of " + about, List.of());
+      throw BadRequest.notOffered("Idempotency-Key of " + about, List.of()).ofIdempotencyKey();
     if (!exchange.mayForward()) throw BadRequest.notOffered("X-Forward of " + about, List.of());
     return Parameters.of(exchange.target(), Parameters.CATALOG, waits).timeout();
   }

@@ -96,6 +96,7 @@ public final class Responses {
   public HttpResponse refusal(RequestInfo request, BadRequest refusal) {
     JsonWriter body = error(refusal.getMessage(), refusal.code());
     if (!refusal.offered().isEmpty()) body.list("offered", refusal.offered());
+    if (refusal.refusesIdempotencyKey()) body.field("header", "Idempotency-Key");
     boolean aboutData = refusal.status() != 404 && refusal.status() != 405;
     Optional<String> hint = aboutData ? Optional.empty() : Keys.slashHint(request.target().path());
     refusal.detail().or(() -> hint).ifPresent(detail -> body.field("detail", detail));

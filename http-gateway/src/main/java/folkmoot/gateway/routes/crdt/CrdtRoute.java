@@ -182,7 +182,8 @@ public final class CrdtRoute {
     request.conditions().requireNone();
     if (request.idempotencyKey().isPresent())
       throw BadRequest.notOfferedBy(
-          "Header Idempotency-Key", CrdtStrategy.CRDT.strategy(), List.of());
+              "Header Idempotency-Key", CrdtStrategy.CRDT.strategy(), List.of())
+          .ofIdempotencyKey();
   }
 
   private HttpResponse answer(RequestInfo request, String key, Breadth breadth, Answer answer) {

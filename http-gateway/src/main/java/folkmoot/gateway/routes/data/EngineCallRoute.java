@@ -78,7 +78,8 @@ public final class EngineCallRoute {
         && !request.conditions().areNone())
       throw BadRequest.notOfferedBy("Header If-Match or If-None-Match", type.strategy(), List.of());
     if (!known.contains("idempotency-key") && request.idempotencyKey().isPresent())
-      throw BadRequest.notOfferedBy("Header Idempotency-Key", type.strategy(), List.of());
+      throw BadRequest.notOfferedBy("Header Idempotency-Key", type.strategy(), List.of())
+          .ofIdempotencyKey();
     SortedMap<String, String> parameters = new TreeMap<>();
     SortedSet<String> allowed = new TreeSet<>(List.of(TIMEOUT));
     for (String name : known) {

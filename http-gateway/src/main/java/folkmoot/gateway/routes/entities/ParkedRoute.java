@@ -133,8 +133,9 @@ record ParkedRoute(RouteDependencies shared) {
     query.allow();
     if (request.idempotencyKey().isPresent())
       throw BadRequest.bad(
-          "Idempotency-Key is not offered here: a parked command is removed only once",
-          "not_offered");
+              "Idempotency-Key is not offered here: a parked command is removed only once",
+              "not_offered")
+          .ofIdempotencyKey();
     RequestOptions options =
         shared.submitter().options(request, query.timeout(shared.settings().waits()));
     Place place = Place.parse(request, id).orElseThrow(ParkedRoute::notFound);
