@@ -96,14 +96,19 @@ final class LocalTransport implements Transport {
           response.entity() instanceof HttpEntity.Strict strict
               ? CompletableFuture.completedFuture(strict)
               : response.entity().toStrict(30_000, MAX_BODY_BYTES, node.system());
-      Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-      response.getHeaders().forEach(header -> headers.put(header.name(), header.value()));
+      Map<String, String> headers = headersOf(response);
       return content.thenApply(
           body ->
               new Response(
                   response.status().intValue(),
                   headers,
                   body.getData().decodeString(StandardCharsets.UTF_8)));
+    }
+
+    static Map<String, String> headersOf(HttpResponse response) {
+      Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+      response.getHeaders().forEach(header -> headers.put(header.name(), header.value()));
+      return headers;
     }
 
     Feed feed(HttpResponse response) {
@@ -113,6 +118,11 @@ final class LocalTransport implements Transport {
         @Override
         public int status() {
           return response.status().intValue();
+        }
+
+        @Override
+        public Map<String, String> headers() {
+          return headersOf(response);
         }
 
         @Override
@@ -146,7 +156,7 @@ final class LocalTransport implements Transport {
   @Override
   public CompletableFuture<Response> send(int node, Request request) {
     Start now = start;
-    return now.ask(() -> now.answer(request).thenCompose(now::whole));
+    return now.ask(() -> now.answer(request.withoutEcho()).thenCompose(now::whole));
   }
 
   @Override

@@ -149,4 +149,18 @@ class HeldFormatTest {
       within(late.client().createKeyspace("journal", Map.of("content", "streams")));
     }
   }
+
+  /** Only a put that asks for no echo raises the format. */
+  @Test
+  void withoutAHoldALargePutOfTheEmbeddedClientRaisesTheFormat(@TempDir Path folder) {
+    try (EmbeddedNode free = Nodes.ready(folder, "")) {
+      assertThat(format(free).get("inUse").asInt()).isLessThan(12);
+      Await.until(
+          "format 12 is in use",
+          () -> {
+            within(free.client().keyspace("default").put("large", "x".repeat(20_000)));
+            return format(free).get("inUse").asInt() >= 12;
+          });
+    }
+  }
 }

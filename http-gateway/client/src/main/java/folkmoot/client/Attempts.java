@@ -1,13 +1,16 @@
 package folkmoot.client;
 
+import folkmoot.client.transport.AnswerCheck;
 import folkmoot.client.transport.Request;
 import folkmoot.client.transport.Response;
 import folkmoot.client.transport.Transport;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -38,6 +41,7 @@ final class Attempts implements Cluster.Open {
   private final Duration limit;
   private final Consumer<Response> onAnswer;
   private final Partitions.Keyspace keyspace;
+  private final BooleanSupplier isCancelled;
   private final CompletableFuture<Response> result = new CompletableFuture<>();
   private final long beganNanos = System.nanoTime();
   private final Backoff backoff = new Backoff();
@@ -51,7 +55,13 @@ final class Attempts implements Cluster.Open {
   private volatile boolean isSending;
   private boolean isClosed;
 
-  Attempts(Cluster cluster, Call call, Duration limit, Consumer<Response> onAnswer) {
+  Attempts(
+      Cluster cluster,
+      Call call,
+      Duration limit,
+      Consumer<Response> onAnswer,
+      BooleanSupplier isCancelled) {
+    this.isCancelled = isCancelled;
     this.cluster = cluster;
     this.call = call;
     this.limit = limit;
@@ -75,6 +85,10 @@ final class Attempts implements Cluster.Open {
   }
 
   private void attempt() {
+    if (result.isCancelled() || isCancelled.getAsBoolean()) {
+      fail(FolkmootException.refused("cancelled", "The call is cancelled", null));
+      return;
+    }
     synchronized (this) {
       if (isClosed) return;
       isSending = true;
@@ -121,7 +135,25 @@ final class Attempts implements Cluster.Open {
     again(FolkmootException.noAnswer(failure), backoff.next());
   }
 
+  private void onInvalid(int status, AnswerCheck.Problem problem) {
+    isUncertain = true;
+    isSending = false;
+    FolkmootException invalid = FolkmootException.invalidAnswer(status, problem.message());
+    if (problem.isFinal()) {
+      fail(invalid);
+      return;
+    }
+    cluster.nodes().failed(node);
+    again(invalid, backoff.next());
+  }
+
   private void onResponse(Response response) {
+    Optional<AnswerCheck.Problem> problem =
+        AnswerCheck.problem(call.method(), call.path(), response);
+    if (problem.isPresent()) {
+      onInvalid(response.status(), problem.get());
+      return;
+    }
     onAnswer.accept(response);
     keyspace.learn(call.place(), response.header("X-Leader-Id"));
     FolkmootException refusal = response.isOk() ? null : FolkmootException.of(response);
@@ -132,14 +164,14 @@ final class Attempts implements Cluster.Open {
       result.complete(response);
       return;
     }
-    String outcome = Fields.orNone(response.body()).text("outcome");
+    cluster.nodes().refused(node, response);
+    Fields body = Fields.orNone(response.body());
+    String outcome = body.text("outcome");
     // A proxy says nothing of the outcome.
     isUncertain |= outcome.isEmpty() ? response.status() >= 500 : outcome.equals("unknown");
     if (repeat == Call.Repeat.WITH_KEY && REMEMBERED.contains(refusal.code())) isUncertain = false;
     isSending = false;
-    if (!key.isEmpty()
-        && refusal.code().equals("not_offered")
-        && refusal.getMessage().contains(Call.KEY_HEADER)) {
+    if (!key.isEmpty() && refusesKeys(body)) {
       // No attempt with the key can have been applied.
       keyspace.noteThatItRefusesKeys();
       repeat = Call.Repeat.NEVER;
@@ -154,9 +186,16 @@ final class Attempts implements Cluster.Open {
     }
   }
 
+  /** Older nodes name the header only in their sentence. */
+  private static boolean refusesKeys(Fields refusal) {
+    return refusal.text("code").equals("not_offered")
+        && refusal.text(refusal.has("header") ? "header" : "error").contains(Call.KEY_HEADER);
+  }
+
   private void again(FolkmootException last, Duration pause) {
-    if ((isUncertain && repeat == Call.Repeat.NEVER)
-        || pause.multipliedBy(2).compareTo(left()) > 0) {
+    // The next attempt needs some time, too.
+    Duration needed = pause.plusMillis(Math.min(1000, pause.toMillis()));
+    if ((isUncertain && repeat == Call.Repeat.NEVER) || needed.compareTo(left()) > 0) {
       fail(last);
       return;
     }

@@ -1,11 +1,15 @@
 package folkmoot.client;
 
 import folkmoot.client.transport.Response;
+import folkmoot.client.transport.RetryAfter;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Gives the pauses between attempts: from 20 to 640 ms, less up to half by chance. */
 final class Backoff {
+  /** No timeout is longer. */
+  private static final Duration LONGEST = Duration.ofDays(1);
+
   private long millis = 20;
 
   Duration next() {
@@ -15,8 +19,8 @@ final class Backoff {
   }
 
   Duration next(Response refusal) {
-    String seconds = refusal.header("Retry-After");
-    return next().plusSeconds(seconds.matches("[0-9]{1,4}") ? Long.parseLong(seconds) : 0);
+    Duration asked = RetryAfter.of(refusal.header("Retry-After"));
+    return next().plus(asked.compareTo(LONGEST) < 0 ? asked : LONGEST);
   }
 
   /** Tells whether another node, or the same one later, may give another answer. */

@@ -7,9 +7,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -27,8 +25,6 @@ final class Batcher {
   private static final int MAX_CHARS = 170_000;
 
   private static final int LARGE_CHARS = 32 << 10;
-
-  private static final int ECHO_CHARS = 16 << 10;
 
   /** Slower requests do not hold up the calls behind them. */
   private static final Duration SLOW = Duration.ofMillis(20);
@@ -122,7 +118,7 @@ final class Batcher {
   }
 
   private void sendAlone(MultiRequest.Line line) {
-    CompletableFuture<Response> sent = plain.send(node, withoutEcho(line.requestNow()));
+    CompletableFuture<Response> sent = plain.send(node, line.requestNow().withoutEcho());
     sent.whenComplete(
         (response, failure) -> {
           if (failure == null) line.answer().complete(response);
@@ -134,16 +130,6 @@ final class Batcher {
             (response, failure) -> {
               if (failure != null) sent.completeExceptionally(failure);
             });
-  }
-
-  /**
-   * The answer to a put need not repeat a large value. A line of a multi request cannot say that.
-   */
-  private static Request withoutEcho(Request request) {
-    if (!request.method().equals("PUT") || request.body().length() < ECHO_CHARS) return request;
-    Map<String, String> headers = new HashMap<>(request.headers());
-    headers.put("Prefer", "return=minimal");
-    return new Request(request.method(), request.path(), headers, request.body(), false);
   }
 
   private void onEnd() {

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Flow;
+import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -52,7 +53,16 @@ record Calls(Cluster cluster, Function<Call, CompletableFuture<Response>> runner
   }
 
   <R, T> CompletableFuture<T> toUser(CompletableFuture<R> inner, Function<R, T> parse) {
-    CompletableFuture<T> result = new CompletableFuture<>();
+    // This costs each call less than a further callback would.
+    CompletableFuture<T> result =
+        new CompletableFuture<>() {
+          @Override
+          public boolean cancel(boolean mayInterrupt) {
+            boolean isCancelled = super.cancel(mayInterrupt);
+            if (isCancelled) inner.cancel(false);
+            return isCancelled;
+          }
+        };
     inner.whenComplete(
         (value, failure) ->
             cluster
@@ -69,6 +79,15 @@ record Calls(Cluster cluster, Function<Call, CompletableFuture<Response>> runner
     return result;
   }
 
+  /** Returns a future that depends on another one, and makes its cancellation reach that one. */
+  static <T> CompletableFuture<T> cancelling(Future<?> source, CompletableFuture<T> dependent) {
+    dependent.whenComplete(
+        (value, failure) -> {
+          if (dependent.isCancelled()) source.cancel(false);
+        });
+    return dependent;
+  }
+
   /** Publishes the items of pages. Each subscriber reads pages of its own. */
   <R, T> Flow.Publisher<T> publish(Supplier<Pages<R>> pages, Function<R, T> parse) {
     return subscriber ->
@@ -83,6 +102,12 @@ record Calls(Cluster cluster, Function<Call, CompletableFuture<Response>> runner
   Pages<Fields> pages(Supplier<Call> first, String field, Function<Fields, Optional<Call>> next) {
     return new Pages<>() {
       private volatile Optional<Supplier<Call>> call = Optional.of(first);
+      private volatile CompletableFuture<Response> running = new CompletableFuture<>();
+
+      @Override
+      public void close() {
+        running.cancel(false);
+      }
 
       @Override
       public boolean isAtEnd() {
@@ -92,13 +117,13 @@ record Calls(Cluster cluster, Function<Call, CompletableFuture<Response>> runner
       @Override
       public CompletableFuture<Optional<List<Fields>>> next() {
         if (call.isEmpty()) return CompletableFuture.completedFuture(Optional.empty());
-        return run(call.get())
-            .thenApply(
-                response -> {
-                  Fields page = Fields.of(response.body());
-                  call = next.apply(page).map(following -> () -> following);
-                  return Optional.of(page.objects(field));
-                });
+        running = run(call.get());
+        return running.thenApply(
+            response -> {
+              Fields page = Fields.of(response.body());
+              call = next.apply(page).map(following -> () -> following);
+              return Optional.of(page.objects(field));
+            });
       }
     };
   }
@@ -113,7 +138,10 @@ record Calls(Cluster cluster, Function<Call, CompletableFuture<Response>> runner
   }
 
   private void deleteMore(Supplier<Call> call, long before, CompletableFuture<Long> total) {
-    run(call)
+    if (total.isCancelled()) return;
+    CompletableFuture<Response> running = run(call);
+    cancelling(running, total);
+    running
         .thenApply(response -> Fields.of(response.body()))
         .whenComplete(
             (answer, failure) -> {

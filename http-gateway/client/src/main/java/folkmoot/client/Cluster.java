@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -79,18 +80,24 @@ final class Cluster {
   }
 
   CompletableFuture<Response> run(Call call) {
-    return run(call, response -> {});
+    return run(call, response -> {}, () -> false);
   }
 
-  /** Runs a call with all its attempts; {@code onAnswer} sees the answer of each. */
-  CompletableFuture<Response> run(Call call, Consumer<Response> onAnswer) {
+  /**
+   * Runs a call with all its attempts; {@code onAnswer} sees the answer of each. No attempt begins
+   * after its future is cancelled.
+   *
+   * @param isCancelled stops the attempts, too, but the future still tells how the last one ends
+   */
+  CompletableFuture<Response> run(
+      Call call, Consumer<Response> onAnswer, BooleanSupplier isCancelled) {
     if (open.size() >= MAX_CALLS) return CompletableFuture.failedFuture(tooManyCalls());
-    return run(call, timeout, onAnswer);
+    return new Attempts(this, call, timeout, onAnswer, isCancelled).start();
   }
 
   /** Runs a call that keeps or frees a lock, however many others are open. */
   CompletableFuture<Response> run(Call call, Duration limit, Consumer<Response> onAnswer) {
-    return new Attempts(this, call, limit, onAnswer).start();
+    return new Attempts(this, call, limit, onAnswer, () -> false).start();
   }
 
   CompletableFuture<Response> send(int node, Request request, Duration limit) {

@@ -1,6 +1,8 @@
 package folkmoot.client;
 
+import folkmoot.client.transport.AnswerCheck;
 import folkmoot.client.transport.Request;
+import folkmoot.client.transport.Response;
 import folkmoot.client.transport.Transport;
 import java.io.IOException;
 import java.time.Duration;
@@ -102,7 +104,7 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
               type = "";
               data = "";
               if (failure != null) opened.close();
-              else if (opened.status() == 200) read();
+              else if (opened.status() == 200 && AnswerCheck.isOfNode(opened.headers())) read();
               else readRefusal(opened);
             });
   }
@@ -113,9 +115,21 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
         .whenComplete(
             (response, failed) -> {
               if (failed != null) onSilence(failed);
-              else if (Backoff.mayPass(response.status())) resume(FolkmootException.of(response));
-              else fail(FolkmootException.of(response));
+              else onRefusal(response);
             });
+  }
+
+  private void onRefusal(Response response) {
+    Optional<AnswerCheck.Problem> problem = AnswerCheck.problem("GET", path, response);
+    if (problem.isPresent()) {
+      cluster.nodes().failed(node);
+      resume(FolkmootException.invalidAnswer(response.status(), problem.get().message()));
+    } else if (Backoff.mayPass(response.status())) {
+      cluster.nodes().refused(node, response);
+      resume(FolkmootException.of(response), backoff.next(response));
+    } else {
+      fail(FolkmootException.of(response));
+    }
   }
 
   private void read() {
@@ -144,7 +158,9 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
 
   private void dispatch(List<Event> events) {
     // A subscription that waits beyond the last event could not resume with the id of its progress.
-    if (wanted.contains(type)) lastId = id;
+    boolean isProgress = type.equals("progress");
+    if (isProgress && Fields.orNone(data).flag("ahead")) id = lastId;
+    if (isProgress || wanted.contains(type)) lastId = id;
     if (!type.equals("end")) {
       hasBegun = true;
       backoff = new Backoff();
@@ -171,8 +187,11 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
   }
 
   private void resume(FolkmootException last) {
+    resume(last, backoff.next());
+  }
+
+  private void resume(FolkmootException last, Duration pause) {
     disconnect();
-    Duration pause = backoff.next();
     if (!hasBegun
         && pause.plusNanos(System.nanoTime() - beganNanos).compareTo(cluster.timeout()) > 0) {
       fail(last);

@@ -51,17 +51,19 @@ public final class EventStream {
    */
   public CompletableFuture<Long> appendUnique(long expectedVersion, List<NewEvent> events) {
     if (expectedVersion == ANY_VERSION) return append(expectedVersion, events);
-    return calls
-        .ask(
+    CompletableFuture<Long> appended =
+        calls.ask(
             () -> appending(expectedVersion, events).repeated(Call.Repeat.FREELY),
-            EventStream::versionIn)
-        .exceptionallyCompose(
+            EventStream::versionIn);
+    return Calls.cancelling(
+        appended,
+        appended.exceptionallyCompose(
             failure ->
                 Calls.cause(failure) instanceof FolkmootException refusal
                         && refusal.code().equals("version_mismatch")
                         && refusal.outcome() == FolkmootException.Outcome.UNKNOWN
                     ? find(expectedVersion, events, refusal)
-                    : CompletableFuture.failedFuture(failure));
+                    : CompletableFuture.failedFuture(failure)));
   }
 
   /** Returns the version of the last event, if the stream has these events after a version. */
@@ -111,7 +113,7 @@ public final class EventStream {
   }
 
   private static long versionIn(Response response) {
-    return Fields.of(response.body()).number("version");
+    return Fields.of(response.body()).requiredNumber("version");
   }
 
   /** Returns the number of events that the stream has ever had. */
@@ -150,9 +152,9 @@ public final class EventStream {
 
   /** Deletes the events before a version. The stream keeps its version. */
   public CompletableFuture<Void> trim(long before) {
-    return calls
-        .deleteAll(() -> events("DELETE", "").withParameter("before", before))
-        .thenApply(deleted -> null);
+    CompletableFuture<Long> deletion =
+        calls.deleteAll(() -> events("DELETE", "").withParameter("before", before));
+    return Calls.cancelling(deletion, deletion.thenApply(deleted -> null));
   }
 
   private Call ofKey(String method, String key, String body) {

@@ -91,6 +91,15 @@ final class Fields {
     return json(name).equals("null") ? 0 : Long.parseLong(json(name));
   }
 
+  /** Returns a number that each such answer of a node has. */
+  long requiredNumber(String name) {
+    try {
+      return Long.parseLong(json(name));
+    } catch (NumberFormatException missing) {
+      throw invalid(new IOException("it lacks the number " + name, missing));
+    }
+  }
+
   boolean flag(String name) {
     return json(name).equals("true");
   }

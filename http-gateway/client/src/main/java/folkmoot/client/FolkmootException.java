@@ -1,5 +1,6 @@
 package folkmoot.client;
 
+import folkmoot.client.transport.AnswerCheck;
 import folkmoot.client.transport.Response;
 
 /** Says why a call has failed, and whether a write may have been applied all the same. */
@@ -18,18 +19,29 @@ public final class FolkmootException extends RuntimeException {
   private final String code;
   private final Outcome outcome;
   private final String reason;
+  private final String key;
+  private final String changeId;
 
   FolkmootException(int status, String code, String message, Outcome outcome, Throwable cause) {
-    this(status, code, message, outcome, cause, "");
+    this(status, code, message, outcome, cause, "", "", "");
   }
 
   private FolkmootException(
-      int status, String code, String message, Outcome outcome, Throwable cause, String reason) {
+      int status,
+      String code,
+      String message,
+      Outcome outcome,
+      Throwable cause,
+      String reason,
+      String key,
+      String changeId) {
     super(message, cause);
     this.status = status;
     this.code = code;
     this.outcome = outcome;
     this.reason = reason;
+    this.key = key;
+    this.changeId = changeId;
   }
 
   /** The client itself refuses a call. */
@@ -45,6 +57,10 @@ public final class FolkmootException extends RuntimeException {
     return refused("no_answer", "No node has answered: " + cause, cause);
   }
 
+  static FolkmootException invalidAnswer(int status, String message) {
+    return new FolkmootException(status, AnswerCheck.CODE, message, Outcome.NOT_APPLIED, null);
+  }
+
   static FolkmootException of(Response response) {
     Fields body = Fields.orNone(response.body());
     String error = body.text("error");
@@ -56,12 +72,34 @@ public final class FolkmootException extends RuntimeException {
             + (detail.isEmpty() ? "" : ": " + detail),
         Outcome.NOT_APPLIED,
         null,
-        body.text("reason"));
+        body.text("reason"),
+        "",
+        "");
   }
 
   FolkmootException withUnknownOutcome() {
     return new FolkmootException(
-        status, code, super.getMessage(), Outcome.UNKNOWN, getCause(), reason);
+        status, code, super.getMessage(), Outcome.UNKNOWN, getCause(), reason, key, changeId);
+  }
+
+  /** Names the value that could not be read. The id is empty unless a watch has met it. */
+  FolkmootException at(String itsKey, String itsId) {
+    String place = "Key \"" + itsKey + (itsId.isEmpty() ? "\": " : "\", change " + itsId + ": ");
+    return new FolkmootException(
+        status, code, place + super.getMessage(), outcome, getCause(), reason, itsKey, itsId);
+  }
+
+  /** Returns the key whose value a get, a scan or a watch could not read; else an empty text. */
+  public String key() {
+    return key;
+  }
+
+  /**
+   * Returns the {@link Change#id} of the value that a watch could not read; else an empty text. A
+   * watch that begins after it goes on with the next change.
+   */
+  public String changeId() {
+    return changeId;
   }
 
   /** Returns the HTTP status of the last answer; 0 if there was none. */

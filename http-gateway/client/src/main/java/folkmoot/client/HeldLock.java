@@ -53,10 +53,11 @@ public final class HeldLock {
   /** Frees the lock. It also succeeds if the lock is lost already. */
   public CompletableFuture<Void> release() {
     end();
+    CompletableFuture<?> freeing = free();
     CompletableFuture<Object> released =
-        free().handle((response, failure) -> failure == null ? response : Calls.cause(failure));
+        freeing.handle((response, failure) -> failure == null ? response : Calls.cause(failure));
     return calls.toUser(
-        released,
+        Calls.cancelling(freeing, released),
         answer -> {
           if (answer instanceof FolkmootException refusal && !refusal.code().equals("lock_lost"))
             throw refusal;
@@ -126,7 +127,13 @@ public final class HeldLock {
             Call.of("POST", path + "/renew", body, Call.SERVICES).repeated(Call.Repeat.FREELY),
             limit,
             response -> {})
-        .thenAccept(response -> sentNanos = now);
+        .thenAccept(
+            response -> {
+              if (Fields.of(response.body()).requiredNumber("fencingToken") != token)
+                throw FolkmootException.invalidAnswer(
+                    response.status(), "The answer renews another grant");
+              sentNanos = now;
+            });
   }
 
   private synchronized boolean end() {

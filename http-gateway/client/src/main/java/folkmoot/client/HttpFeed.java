@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -13,19 +14,26 @@ import java.util.concurrent.Flow;
 /** Reads the body of a response only as far as it is asked to. */
 final class HttpFeed implements Transport.Feed, HttpResponse.BodySubscriber<Void> {
   private final int status;
+  private final Map<String, String> headers;
   private final CompletableFuture<Transport.Feed> opened;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private volatile Flow.Subscription subscription;
   private volatile CompletableFuture<Optional<byte[]>> part = new CompletableFuture<>();
 
-  HttpFeed(int status, CompletableFuture<Transport.Feed> opened) {
+  HttpFeed(int status, Map<String, String> headers, CompletableFuture<Transport.Feed> opened) {
     this.status = status;
+    this.headers = headers;
     this.opened = opened;
   }
 
   @Override
   public int status() {
     return status;
+  }
+
+  @Override
+  public Map<String, String> headers() {
+    return headers;
   }
 
   @Override

@@ -3,10 +3,12 @@ package folkmoot.client;
 import folkmoot.client.transport.Request;
 import folkmoot.client.transport.Response;
 import folkmoot.client.transport.Transport;
+import folkmoot.client.transport.Urls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
@@ -60,17 +62,27 @@ final class HttpNodes implements Transport {
     this.http = builder.build();
   }
 
+  /** Drops the user and the password, which no request has and no message may show. */
   static URI parseUrl(String url) {
-    URI parsed = URI.create(url.strip().replaceFirst("/+$", ""));
+    URI parsed;
+    try {
+      parsed = new URI(url.strip().replaceFirst("/+$", ""));
+    } catch (URISyntaxException quotesTheUrl) {
+      throw notAllowed(url);
+    }
     boolean isHttp = "http".equals(parsed.getScheme()) || "https".equals(parsed.getScheme());
     if (!isHttp
         || parsed.getHost() == null
         || parsed.getPort() > 65_535
         || parsed.getRawQuery() != null
-        || parsed.getRawFragment() != null)
-      throw new IllegalArgumentException(
-          url + " is not allowed: a node is http://HOST:PORT or https://HOST:PORT");
-    return parsed;
+        || parsed.getRawFragment() != null) throw notAllowed(url);
+    return URI.create(parsed.toASCIIString().replaceFirst("^(https?://)[^/]*@", "$1"));
+  }
+
+  private static IllegalArgumentException notAllowed(String url) {
+    return new IllegalArgumentException(
+        Urls.withoutSecret(url)
+            + " is not allowed: a node is http://HOST:PORT or https://HOST:PORT");
   }
 
   static SSLContext trusting(Path pemFile) {
@@ -107,11 +119,7 @@ final class HttpNodes implements Transport {
         head ->
             HttpResponse.BodySubscribers.mapping(
                 HttpResponse.BodySubscribers.ofString(StandardCharsets.UTF_8),
-                body -> {
-                  Map<String, String> headers = new HashMap<>();
-                  head.headers().map().forEach((name, values) -> headers.put(name, values.get(0)));
-                  return answer.complete(new Response(head.statusCode(), headers, body));
-                }),
+                body -> answer.complete(new Response(head.statusCode(), headers(head), body))),
         answer);
     return answer;
   }
@@ -119,8 +127,14 @@ final class HttpNodes implements Transport {
   @Override
   public CompletableFuture<Feed> open(int node, Request request) {
     CompletableFuture<Feed> opened = new CompletableFuture<>();
-    exchange(node, request, head -> new HttpFeed(head.statusCode(), opened), opened);
+    exchange(node, request, head -> new HttpFeed(head.statusCode(), headers(head), opened), opened);
     return opened;
+  }
+
+  private static Map<String, String> headers(HttpResponse.ResponseInfo head) {
+    Map<String, String> headers = new HashMap<>();
+    head.headers().map().forEach((name, values) -> headers.put(name, values.get(0)));
+    return headers;
   }
 
   /** Starts an exchange. If it fails, so does {@code result}, and the other way round. */

@@ -118,7 +118,7 @@ public final class KeyspaceClient {
   public CompletableFuture<Long> increment(String key, long by) {
     return calls.ask(
         () -> ofKey("POST", key, "/increment", "{\"by\":" + by + "}"),
-        response -> Fields.of(response.body()).number("value"));
+        response -> Fields.of(response.body()).requiredNumber("value"));
   }
 
   /** Runs a transaction. All its keys must be in one partition. */
@@ -214,7 +214,7 @@ public final class KeyspaceClient {
           default -> Change.Kind.PROGRESS;
         };
     Fields data = Fields.orNone(event.data());
-    T value = kind == Change.Kind.PUT ? calls.values().read(data.json("value"), type) : null;
+    T value = kind == Change.Kind.PUT ? calls.values().valueOf(data, event.id(), type) : null;
     return new Change<>(kind, data.text("key"), value, data.number("version"), event.id());
   }
 

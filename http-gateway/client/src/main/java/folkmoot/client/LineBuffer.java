@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -33,7 +32,8 @@ final class LineBuffer {
               if (part.isPresent() && body.size() < 1 << 16) return whole(feed, body);
               feed.close();
               return CompletableFuture.completedFuture(
-                  new Response(feed.status(), Map.of(), body.toString(StandardCharsets.UTF_8)));
+                  new Response(
+                      feed.status(), feed.headers(), body.toString(StandardCharsets.UTF_8)));
             });
   }
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /**
  * Takes a lock. It waits in short rounds with one idempotency key, which keeps its place in the
@@ -62,12 +63,18 @@ final class LockAttempt {
     return "/v1/locks/" + Text.escaped(name);
   }
 
-  private CompletableFuture<HeldLock> acquire(long waitMillis) {
+  private CompletableFuture<HeldLock> acquire(long waitMillis, BooleanSupplier isCancelled) {
     long sentNanos = System.nanoTime();
     String body =
         Values.plain(Map.of("owner", owner, "ttlMs", ttl.toMillis(), "waitMs", waitMillis));
+    // An attempt that has left may get the lock, so its answer is awaited after a cancellation.
+    Calls untilCancelled =
+        new Calls(
+            calls.cluster(),
+            call -> calls.cluster().run(call, response -> {}, isCancelled),
+            calls.values());
     // The lock itself remembers the key, for as long as it is held.
-    return calls
+    return untilCancelled
         .run(
             () ->
                 Call.of("PUT", path(), body, Call.SERVICES)
@@ -81,7 +88,11 @@ final class LockAttempt {
                       ? sentNanos
                       : sentNanos - ttl.toNanos();
               return new HeldLock(
-                  calls, path(), Fields.of(grant.body()).number("fencingToken"), ttl, sinceNanos);
+                  calls,
+                  path(),
+                  Fields.of(grant.body()).requiredNumber("fencingToken"),
+                  ttl,
+                  sinceNanos);
             });
   }
 
@@ -92,7 +103,7 @@ final class LockAttempt {
             ? 0
             : Math.min(
                 MAX_ROUND_MILLIS, (left().compareTo(longest) < 0 ? left() : longest).toMillis());
-    acquire(waitMillis)
+    acquire(waitMillis, result::isCancelled)
         .thenCompose(
             lock ->
                 lock.begin().whenComplete((renewed, failure) -> mayBeGranted |= failure != null))
@@ -114,7 +125,7 @@ final class LockAttempt {
       return;
     }
     // A grant whose answer is lost would keep all others out for its TTL.
-    if (mayBeGranted) acquire(0).thenAccept(HeldLock::release);
+    if (mayBeGranted) acquire(0, () -> false).thenAccept(HeldLock::release);
     if (isHeld) result.complete(Optional.empty());
     else
       result.completeExceptionally(

@@ -46,6 +46,9 @@ final class MultiRequest {
 
   private static final Duration LAST_BYTES = Duration.ofSeconds(10);
 
+  /** Stands for a success that has other text than lines. Each call finds it invalid. */
+  private static final Response NO_LINE = new Response(200, Map.of(), "");
+
   private final CompletableFuture<Void> isRead = new CompletableFuture<>();
   private final List<Line> lines;
   private final Runnable onEnd;
@@ -108,12 +111,15 @@ final class MultiRequest {
             (answers, failure) -> {
               try {
                 if (failure != null || answers.isEmpty()) {
+                  if (failure == null && unanswered.get() == lines.size())
+                    lines.forEach(line -> line.answer().complete(NO_LINE));
                   end(failure);
                   return;
                 }
                 for (String answer : answers) onAnswer(answer);
                 read(feed, buffer);
               } catch (IOException | RuntimeException malformed) {
+                lines.forEach(line -> line.answer().complete(NO_LINE));
                 feed.close();
                 end(malformed);
               }

@@ -1,5 +1,6 @@
 package folkmoot.client;
 
+import folkmoot.client.transport.AnswerCheck;
 import folkmoot.client.transport.Request;
 import folkmoot.client.transport.Response;
 import java.util.Map;
@@ -67,6 +68,13 @@ final class NodeChoice {
     isDown.set(node, 1);
   }
 
+  /** Counts a server error that no node has named as a failure: a proxy has lost its node. */
+  void refused(int node, Response refusal) {
+    boolean isOfNode =
+        AnswerCheck.isOfNode(refusal.headers()) && Fields.orNone(refusal.body()).has("code");
+    if (refusal.status() >= 500 && !isOfNode) failed(node);
+  }
+
   private boolean isUp(int node) {
     if (isDown.get(node) == 0) return true;
     probe(node, PROBE_NANOS);
@@ -81,7 +89,8 @@ final class NodeChoice {
     send.apply(node, PROBE)
         .thenAccept(
             response -> {
-              if (!response.isOk()) return;
+              if (!response.isOk()
+                  || AnswerCheck.problem("GET", PROBE.path(), response).isPresent()) return;
               String id = response.header("X-Served-By");
               byId.entrySet()
                   .removeIf(known -> known.getValue() == node && !known.getKey().equals(id));

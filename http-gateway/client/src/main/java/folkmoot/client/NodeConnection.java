@@ -1,22 +1,15 @@
 package folkmoot.client;
 
 import folkmoot.client.transport.Request;
-import java.io.BufferedInputStream;
-import java.io.EOFException;
+import folkmoot.client.transport.ResponseReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetSocketAddress;
-import java.net.ProtocolException;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -27,24 +20,12 @@ import javax.net.ssl.SSLSocket;
  * close it.
  */
 final class NodeConnection {
-  /** The names of the headers are in lower case. */
-  record Head(int status, Map<String, String> headers) {}
-
-  private static final int MAX_LINE_BYTES = 16 << 10;
-  private static final int MAX_HEADERS = 200;
-  private static final int PART_BYTES = 64 << 10;
-  private static final long UNTIL_CLOSED = Long.MAX_VALUE;
 
   private final URI url;
   private final SocketChannel channel;
   private Socket socket;
-  private InputStream in;
-
-  /** The bytes of the body, or of its current chunk, that have not been read. */
-  private long unread;
-
-  private boolean hasMoreChunks;
-  private boolean isKeptAlive;
+  private ResponseReader reader;
+  private boolean isBroken;
 
   NodeConnection(URI url) throws IOException {
     this.url = url;
@@ -70,7 +51,7 @@ final class NodeConnection {
       secure.setSoTimeout(0);
       socket = secure;
     }
-    in = new BufferedInputStream(socket.getInputStream(), 16 << 10);
+    reader = new ResponseReader(socket.getInputStream());
   }
 
   /**
@@ -90,19 +71,17 @@ final class NodeConnection {
 
   /** Returns true if the answer has been read whole, and another request may follow. */
   boolean isReusable() {
-    return isKeptAlive && unread == 0 && !hasMoreChunks;
+    return !isBroken && reader.isReusable();
   }
 
-  Head exchange(Request request, String token) throws IOException {
+  ResponseReader.Head exchange(Request request, String token) throws IOException {
     try {
       socket.getOutputStream().write(bytes(request, token));
     } catch (IOException broken) {
       // A node may refuse a large request before its end, and close the connection.
-      Head refusal = readHead();
-      isKeptAlive = false;
-      return refusal;
+      isBroken = true;
     }
-    return readHead();
+    return reader.readHead(request.method());
   }
 
   private byte[] bytes(Request request, String token) {
@@ -120,81 +99,13 @@ final class NodeConnection {
     return ByteBuffer.allocate(head.length + body.length).put(head).put(body).array();
   }
 
-  private Head readHead() throws IOException {
-    String first = readLine();
-    if (!first.startsWith("HTTP/1.") || first.length() < 12)
-      throw new ProtocolException(url + " does not answer in HTTP/1.1");
-    int status = (int) number(first.substring(9, 12), 10);
-    Map<String, String> headers = readHeaders();
-    if (status < 200) throw new ProtocolException(url + " has answered with the status " + status);
-    boolean hasBody = status != 204 && status != 304;
-    hasMoreChunks = hasBody && "chunked".equalsIgnoreCase(headers.get("transfer-encoding"));
-    String length = headers.get("content-length");
-    unread = !hasBody || hasMoreChunks ? 0 : length == null ? UNTIL_CLOSED : number(length, 10);
-    isKeptAlive =
-        first.startsWith("HTTP/1.1")
-            && unread != UNTIL_CLOSED
-            && !"close".equalsIgnoreCase(headers.get("connection"));
-    return new Head(status, headers);
-  }
-
-  private Map<String, String> readHeaders() throws IOException {
-    Map<String, String> headers = new HashMap<>();
-    int count = 0;
-    for (String line = readLine(); !line.isEmpty(); line = readLine()) {
-      int colon = line.indexOf(':');
-      if (colon < 0 || ++count > MAX_HEADERS)
-        throw new ProtocolException(url + " has sent malformed headers");
-      headers.putIfAbsent(
-          line.substring(0, colon).toLowerCase(Locale.ROOT), line.substring(colon + 1).strip());
-    }
-    return headers;
-  }
-
   /** Returns the next part of the body, or nothing at its end. */
   Optional<byte[]> readPart() throws IOException {
-    if (unread == 0 && hasMoreChunks) beginChunk();
-    if (unread == 0) return Optional.empty();
-    byte[] part = new byte[(int) Math.min(unread, PART_BYTES)];
-    int size = in.read(part);
-    if (size < 0 && unread == UNTIL_CLOSED) return Optional.empty();
-    if (size < 0) throw ended();
-    if (unread != UNTIL_CLOSED) unread -= size;
-    return Optional.of(size == part.length ? part : Arrays.copyOf(part, size));
+    return reader.readPart();
   }
 
-  private void beginChunk() throws IOException {
-    String line = readLine();
-    // The chunk before this one ends with an empty line.
-    if (line.isEmpty()) line = readLine();
-    int extension = line.indexOf(';');
-    unread = number((extension < 0 ? line : line.substring(0, extension)).strip(), 16);
-    if (unread > 0) return;
-    readHeaders();
-    hasMoreChunks = false;
-  }
-
-  private String readLine() throws IOException {
-    StringBuilder line = new StringBuilder(64);
-    for (int next = in.read(); next != '\n'; next = in.read()) {
-      if (next < 0) throw ended();
-      if (line.length() == MAX_LINE_BYTES)
-        throw new ProtocolException(url + " has sent a line without an end");
-      if (next != '\r') line.append((char) next);
-    }
-    return line.toString();
-  }
-
-  private long number(String digits, int radix) throws ProtocolException {
-    if (digits.isEmpty()
-        || digits.length() > 15
-        || digits.chars().anyMatch(digit -> Character.digit(digit, radix) < 0))
-      throw new ProtocolException(url + " has sent a malformed number");
-    return Long.parseLong(digits, radix);
-  }
-
-  private EOFException ended() {
-    return new EOFException(url + " has closed the connection");
+  byte[] readBody() throws IOException {
+    return reader.readBody();
   }
 
   /** Closes the channel below TLS, which never waits for the other side. */

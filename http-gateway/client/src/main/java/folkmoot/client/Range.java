@@ -17,7 +17,15 @@ public final class Range {
     return new Range(Map.of("prefix", prefix), false);
   }
 
-  /** Returns the keys from the first one up to, but without, the second. */
+  /** Returns this key and all later ones. */
+  public static Range from(String first) {
+    return new Range(Map.of("from", first), false);
+  }
+
+  /**
+   * Returns the keys from the first one up to, but without, the second. For a range without an end,
+   * use {@link #from}: nodes refuse to delete up to an empty key.
+   */
   public static Range between(String from, String to) {
     return new Range(Map.of("from", from, "to", to), false);
   }

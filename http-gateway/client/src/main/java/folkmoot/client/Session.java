@@ -40,7 +40,7 @@ final class Session {
       Call call = token.isEmpty() ? waiting.call() : waiting.call().withHeader(HEADER, token);
       CompletableFuture<?> ended =
           cluster
-              .run(call, this::onAnswer)
+              .run(call, this::onAnswer, waiting.result()::isCancelled)
               .handle(
                   (response, failure) ->
                       failure == null

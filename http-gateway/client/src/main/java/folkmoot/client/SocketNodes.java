@@ -2,8 +2,8 @@ package folkmoot.client;
 
 import folkmoot.client.transport.Request;
 import folkmoot.client.transport.Response;
+import folkmoot.client.transport.ResponseReader;
 import folkmoot.client.transport.Transport;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.Proxy;
 import java.net.ProxySelector;
@@ -13,6 +13,7 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -33,13 +34,11 @@ final class SocketNodes implements Transport {
   /** A firewall may forget a connection without a word. */
   private static final Duration MAX_IDLE = Duration.ofSeconds(30);
 
-  private static final int MAX_BODY_BYTES = 64 << 20;
-
   private record Idle(NodeConnection connection, long sinceNanos) {}
 
   private interface BodyReader {
     /** Reads the body, and runs {@code atEnd} before it tells anybody of the end. */
-    void read(NodeConnection connection, NodeConnection.Head head, Runnable atEnd)
+    void read(NodeConnection connection, ResponseReader.Head head, Runnable atEnd)
         throws IOException, InterruptedException;
   }
 
@@ -86,17 +85,11 @@ final class SocketNodes implements Transport {
     new Exchange(node, request, answer)
         .start(
             (connection, head, atEnd) -> {
-              ByteArrayOutputStream body = new ByteArrayOutputStream();
-              for (var part = connection.readPart();
-                  part.isPresent();
-                  part = connection.readPart()) {
-                body.writeBytes(part.get());
-                if (body.size() > MAX_BODY_BYTES) throw new IOException("the answer has no end");
-              }
+              byte[] body = connection.readBody();
               atEnd.run();
               answer.complete(
                   new Response(
-                      head.status(), head.headers(), body.toString(StandardCharsets.UTF_8)));
+                      head.status(), head.headers(), new String(body, StandardCharsets.UTF_8)));
             });
     return answer;
   }
@@ -107,8 +100,7 @@ final class SocketNodes implements Transport {
     Exchange exchange = new Exchange(node, request, opened);
     exchange.start(
         (connection, head, atEnd) -> {
-          if (opened.complete(exchange.new Parts(head.status())))
-            exchange.serveParts(connection, atEnd);
+          if (opened.complete(exchange.new Parts(head))) exchange.serveParts(connection, atEnd);
         });
     return opened;
   }
@@ -245,15 +237,20 @@ final class SocketNodes implements Transport {
     }
 
     private final class Parts implements Feed {
-      private final int status;
+      private final ResponseReader.Head head;
 
-      Parts(int status) {
-        this.status = status;
+      Parts(ResponseReader.Head head) {
+        this.head = head;
       }
 
       @Override
       public int status() {
-        return status;
+        return head.status();
+      }
+
+      @Override
+      public Map<String, String> headers() {
+        return head.headers();
       }
 
       @Override

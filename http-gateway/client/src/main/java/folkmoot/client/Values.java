@@ -1,13 +1,21 @@
 package folkmoot.client;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.util.RawValue;
 import java.nio.charset.StandardCharsets;
 
 /** Maps the values of users with their mapper. The bodies around them are none of its business. */
-record Values(ObjectMapper mapper) {
+record Values(ObjectMapper mapper, ObjectReader exact) {
   private static final Values PLAIN = new Values(new ObjectMapper());
+
+  Values(ObjectMapper mapper) {
+    this(mapper, mapper.reader().without(DeserializationFeature.ACCEPT_FLOAT_AS_INT));
+  }
 
   /** Writes a body of maps, lists and the results of {@link #raw}. */
   static String plain(Object body) {
@@ -36,7 +44,7 @@ record Values(ObjectMapper mapper) {
 
   <T> T read(String json, ValueType<T> as) {
     try {
-      return mapper.readValue(json, mapper.constructType(as.type()));
+      return readExactly(json, as);
     } catch (JsonProcessingException unmapped) {
       throw FolkmootException.refused(
           "invalid_value",
@@ -45,9 +53,29 @@ record Values(ObjectMapper mapper) {
     }
   }
 
+  /** Jackson either cuts 1.9 to an integer or refuses 2.0, too. This refuses only the first. */
+  private <T> T readExactly(String json, ValueType<T> as) throws JsonProcessingException {
+    JavaType type = mapper.constructType(as.type());
+    ObjectReader reader = exact.forType(type);
+    try {
+      return reader.readValue(json);
+    } catch (MismatchedInputException unfit) {
+      reader.readValue(WholeNumbers.asIntegers(json).orElseThrow(() -> unfit));
+      return mapper.readValue(json, type);
+    }
+  }
+
+  /** Reads the {@code value} of an object. A failure names its {@code key}, and the change. */
+  <T> T valueOf(Fields item, String changeId, ValueType<T> type) {
+    try {
+      return read(item.json("value"), type);
+    } catch (FolkmootException unfit) {
+      throw unfit.at(item.text("key"), changeId);
+    }
+  }
+
   /** Reads an object with {@code key}, {@code value} and {@code version}. */
   <T> Versioned<T> versioned(Fields item, ValueType<T> type) {
-    return new Versioned<>(
-        item.text("key"), read(item.json("value"), type), item.number("version"));
+    return new Versioned<>(item.text("key"), valueOf(item, "", type), item.number("version"));
   }
 }

@@ -25,7 +25,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Gives the client the answers of a script. */
 @Timeout(600)
 class AttemptsTest {
-  private static final Response OK = new Response(200, Map.of(), "{\"value\":1}");
+  private static final Response OK =
+      new Response(200, Map.of("X-Served-By", "n1"), "{\"value\":1}");
 
   private final List<Request> sent = new CopyOnWriteArrayList<>();
 
@@ -51,6 +52,11 @@ class AttemptsTest {
               @Override
               public int status() {
                 return 404;
+              }
+
+              @Override
+              public Map<String, String> headers() {
+                return Map.of();
               }
 
               @Override

@@ -74,6 +74,8 @@ class SocketNodesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "HTTP/1.1 100 Continue~~HTTP/1.1 103 Early Hints~Link: </a>~~HTTP/1.1 200 OK~Content-Length: 3~~aж",
+        "HTTP/1.1 200 OK~Via: a,~ b~Content-Length: 3, 3~~aж",
         "HTTP/1.1 200 OK~content-length: 3~~aж",
         "HTTP/1.1 200~Transfer-Encoding: chunked~~1;name=value~a~2~ж~0~Trailer: t~~"
       })
@@ -114,6 +116,11 @@ class SocketNodesTest {
       strings = {
         "",
         "SSH-2.0-other~",
+        "HTTP/1.1 200 OK~Content-Length: 1~Content-Length: 2~~ok",
+        "HTTP/1.1 200 OK~Content-Length: +2~~ok",
+        "HTTP/1.1 2000 OK~Content-Length: 2~~ok",
+        "HTTP/1.1 200 OK~Transfer-Encoding: gzip, chunked~~2~ok~0~~",
+        "HTTP/1.1 200 OK~Transfer-Encoding: chunked~~1~o0~~0~~",
         "HTTP/1.1 200 OK~Content-Length: -1~~",
         "HTTP/1.1 200 OK~Content-Length: 9~~short",
         "HTTP/1.1 200 OK~Transfer-Encoding: chunked~~2~ok~",

@@ -1,6 +1,7 @@
 package folkmoot.client.transport;
 
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -21,6 +22,9 @@ public interface Transport {
   /** A response whose body is read a part at a time. */
   interface Feed {
     int status();
+
+    /** Their names may have any case. */
+    Map<String, String> headers();
 
     /** Returns the next part, or nothing at the end. Only one call may be open. */
     CompletableFuture<Optional<byte[]>> next();
