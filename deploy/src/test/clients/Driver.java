@@ -28,7 +28,7 @@ final class Driver {
       } catch (Folkmoot.Failure failure) {
         OUT.println(failure.answer.status() + " " + failure.code + " " + failure.outcome);
       } catch (IllegalArgumentException refused) {
-        OUT.println("invalid");
+        OUT.println(refused.toString().contains("secret") ? refused : "invalid");
       }
     }
   }

@@ -43,6 +43,7 @@ for await (const line of createInterface({ input: process.stdin })) {
   try {
     console.log(String(await commands[command](...words)));
   } catch (error) {
-    console.log(error instanceof FolkmootError ? `${error.answer.status} ${error.code} ${error.outcome}` : 'invalid');
+    if (error instanceof FolkmootError) console.log(`${error.answer.status} ${error.code} ${error.outcome}`);
+    else console.log(error.message.includes('secret') ? error.message : 'invalid');
   }
 }

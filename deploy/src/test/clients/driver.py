@@ -70,5 +70,5 @@ for line in sys.stdin:
             print("ended")
     except FolkmootError as error:
         print(error.answer.status, error.code, error.outcome)
-    except (TypeError, ValueError):
-        print("invalid")
+    except (TypeError, ValueError) as error:
+        print(error if "secret" in str(error) else "invalid")

@@ -7,6 +7,7 @@ import java.io.InputStreamReader;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
@@ -18,7 +19,10 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
+import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -63,6 +67,11 @@ public final class Folkmoot {
   private static final int SILENCE_MILLIS = 30_000;
 
   private static final Pattern NOT_IN_URLS = Pattern.compile("[^\\w.~!$&'()*+,;=:@/?%-]+");
+
+  private static final Pattern JSON_ROUTE =
+      Pattern.compile("/(key|health|v1)/(?!multi|keyspaces/[^/?]+/export)");
+  private static final Pattern KEY_ROUTE =
+      Pattern.compile("(?:/key|/v1/keyspaces/[^/?]+(?:/streams/[^/?]+)?/keys)/([^/?]+)");
 
   private final List<Node> nodes;
   private String keyspace = "/v1/keyspaces/default";
@@ -170,7 +179,8 @@ public final class Folkmoot {
       String body,
       Map<String, String> query,
       Map<String, String> headers) {
-    long deadline = now() + timeoutMillis;
+    long began = now();
+    long deadline = began + timeoutMillis;
     boolean writes = !method.equalsIgnoreCase("GET") && !method.equalsIgnoreCase("HEAD");
     String target = target(path, query);
     Map<String, String> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -183,15 +193,30 @@ public final class Folkmoot {
             .method(method.toUpperCase(Locale.ROOT), BodyPublishers.ofString(whole(body)));
     all.forEach(request::header);
     boolean uncertain = false;
+    boolean takesAge = true;
     for (int failures = 0; ; failures++) {
       Node node = current;
-      Answer answer = attempt(node, request, target, Math.min(deadline, now() + attemptMillis()));
+      boolean hasAge = uncertain && takesAge;
+      Optional<Long> first =
+          hasAge
+              ? Optional.of(began - number(all.getOrDefault("X-Attempt-Age", "")))
+              : Optional.empty();
+      long end = Math.min(deadline, now() + attemptMillis());
+      Answer answer = node.checked(method, target, attempt(node, request, target, end, first));
+      if (answer.isAboutAnotherKey(method, target))
+        throw new Failure(
+            node.invalid("is about another key: a proxy must pass the path on unchanged"), writes);
       answer.header("X-Session-Token").ifPresent(this::session);
       if (answer.status() / 100 == 2 || answer.status() == 304) {
         if (writes) answer.header("X-Leader-Id").ifPresent(this::follow);
         return answer;
       }
       String code = answer.json().string("code");
+      if (hasAge && code.equals("not_all_updated")) {
+        takesAge = false; // Below format 9, the key alone must do.
+        continue;
+      }
+      if (code.equals("idempotency_key_forgotten")) throw new Failure(answer, true);
       if (code.equals("invalid_session_token")) session = "";
       // The log judges a condition for all attempts. Other refusals are about this one only.
       if (!answer.isTemporary())
@@ -228,7 +253,9 @@ public final class Folkmoot {
         // A silent node would keep the stream waiting for much longer.
         identify(node, Math.min(deadline, now() + attemptMillis()));
         connection = openStream(node.uri(target(keyspace + "/watch", query)));
-        if (connection.getResponseCode() == 200) {
+        var head =
+            new Answer(connection.getResponseCode(), connection.getHeaderFields(), new Json(""));
+        if (head.status() == 200 && head.isOfNode()) {
           var lines = new BufferedReader(new InputStreamReader(connection.getInputStream(), UTF_8));
           for (Event event; (event = nextEvent(lines)) != null; ) {
             failures = 0;
@@ -241,7 +268,7 @@ public final class Folkmoot {
         } else {
           InputStream error = connection.getErrorStream();
           Json json = new Json(error == null ? "" : new String(error.readAllBytes(), UTF_8));
-          answer = new Answer(connection.getResponseCode(), connection.getHeaderFields(), json);
+          answer = node.checked("GET", keyspace, new Answer(head.status(), head.headers(), json));
         }
       } catch (IOException cause) {
         answer = node.noAnswer(cause, "not_applied");
@@ -253,7 +280,9 @@ public final class Folkmoot {
     }
   }
 
-  private Answer attempt(Node node, HttpRequest.Builder request, String target, long end) {
+  /** Adds the age of a repetition, if it is given the time of the first attempt. */
+  private Answer attempt(
+      Node node, HttpRequest.Builder request, String target, long end, Optional<Long> first) {
     boolean mayBeSent = false;
     try {
       if (node.id.isEmpty()) identify(node, end);
@@ -262,7 +291,9 @@ public final class Folkmoot {
       boolean hasTimeout = target.matches(".*\\?(.*&)?timeout([=&].*)?");
       request.uri(node.uri(hasTimeout ? target : target(target, Map.of("timeout", "" + timeout))));
       mayBeSent = true;
-      return exchange(request, end);
+      if (first.isEmpty()) return exchange(request, end);
+      return exchange(
+          request.copy().setHeader("X-Attempt-Age", "" + (1 + now() - first.get())), end);
     } catch (ConnectException | HttpConnectTimeoutException | SSLHandshakeException notConnected) {
       return node.noAnswer(notConnected, "not_applied");
     } catch (IOException cause) {
@@ -348,10 +379,9 @@ public final class Folkmoot {
 
   /** Waits for the next attempt. Returns false at once if there is no time for one. */
   private static boolean pause(Answer answer, int failures, long deadline) {
-    String asked =
-        answer.header("Retry-After").filter(text -> text.matches("\\d{1,9}")).orElse("0");
     long millis =
-        1000 * Long.parseLong(asked) + (long) ((10 << Math.min(failures, 5)) * (1 + Math.random()));
+        answer.header("Retry-After").map(Folkmoot::retryAfterMillis).orElse(0L)
+            + (long) ((10 << Math.min(failures, 5)) * (1 + Math.random()));
     if (now() + millis + SHORTEST_ATTEMPT_MILLIS > deadline) return false;
     try {
       Thread.sleep(millis);
@@ -360,6 +390,20 @@ public final class Folkmoot {
       Thread.currentThread().interrupt();
       return false;
     }
+  }
+
+  /** The header has a date or seconds. */
+  private static long retryAfterMillis(String header) {
+    try {
+      Instant date = DateTimeFormatter.RFC_1123_DATE_TIME.parse(header, Instant::from);
+      return Math.max(0, date.toEpochMilli() - System.currentTimeMillis());
+    } catch (DateTimeException noDate) {
+      return 1000 * number(header);
+    }
+  }
+
+  private static long number(String header) {
+    return header.matches("\\d{1,12}") ? Long.parseLong(header) : 0;
   }
 
   private int attemptMillis() {
@@ -413,6 +457,30 @@ public final class Folkmoot {
           .filter(name::equalsIgnoreCase)
           .findAny()
           .map(found -> headers.get(found).get(0));
+    }
+
+    private boolean isOfNode() {
+      return header("X-Served-By").isPresent()
+          || header("Access-Control-Expose-Headers").orElse("").contains("X-Served-By");
+    }
+
+    private boolean hasBody(String method) {
+      return status / 100 == 2
+          && !method.equalsIgnoreCase("HEAD")
+          && !method.equalsIgnoreCase("OPTIONS");
+    }
+
+    /**
+     * A plug-in need not name the key, but a proxy that resolves ".." may reach any other route.
+     */
+    private boolean isAboutAnotherKey(String method, String target) {
+      var route = KEY_ROUTE.matcher(target);
+      if (!route.lookingAt()) return false;
+      String key = URLDecoder.decode(route.group(1).replace("+", "%2B"), UTF_8);
+      String named = json.text().startsWith("{") ? json.string("key") : "";
+      return named.isEmpty()
+          ? hasBody(method) && ("/" + key + "/").contains("/../")
+          : !named.equals(key);
     }
 
     private boolean isTemporary() {
@@ -489,12 +557,33 @@ public final class Folkmoot {
     Node(String url) {
       if (!url.matches("https?://[^/?#@\\s]+/?"))
         throw new IllegalArgumentException(
-            "A URL must be http://host:port or https://host:port, not " + url);
+            "A URL must be http://host:port or https://host:port, not "
+                + url.replaceFirst("(?s)^(https?://)?.*@", "$1***@"));
       this.url = URI.create(url.replaceFirst("/$", ""));
     }
 
     URI uri(String target) {
       return URI.create(url + target);
+    }
+
+    /** Replaces a page of a proxy that looks like a result. */
+    Answer checked(String method, String target, Answer answer) {
+      int status = answer.status();
+      String text = answer.json().text().strip();
+      boolean isResult = (status > 0 && status < 400) || status == 404;
+      boolean lacksObject =
+          !(text.startsWith("{") && text.endsWith("}"))
+              && answer.hasBody(method)
+              && JSON_ROUTE.matcher(target).lookingAt();
+      return lacksObject || (isResult && !answer.isOfNode())
+          ? invalid(
+              "with the status " + status + " is not from a node: check the URL and its proxy")
+          : answer;
+    }
+
+    Answer invalid(String problem) {
+      String json = "{\"error\":\"The answer of %s %s\",\"code\":\"invalid_answer\"}";
+      return new Answer(0, Map.of(), new Json(json.formatted(url, problem)));
     }
 
     Answer noAnswer(Object cause, String outcome) {

@@ -18,6 +18,8 @@ const SHORTEST_ATTEMPT_MS = 100;
 const AVOID_MS = 10_000; // The client does not follow a leader that has failed it within this time.
 const SILENCE_MS = 30_000; // A node sends each watch an event every 10 s.
 const HALF_PAIR = /\p{Surrogate}/u; // UTF-8 has no bytes for it.
+const JSON_ROUTE = /^\/(key|health|v1)\/(?!multi|keyspaces\/[^/?]+\/export)/;
+const KEY_ROUTE = /^(?:\/key|\/v1\/keyspaces\/[^/?]+(?:\/streams\/[^/?]+)?\/keys)\/([^/?]+)/;
 
 /** A call has failed. If `outcome` is 'unknown', its write may be applied, now or later. */
 export class FolkmootError extends Error {
@@ -69,7 +71,8 @@ export class Folkmoot {
 
   /** Sends any request about data. The body is JSON text. A parameter that is undefined or null is left out. */
   async call(method, path, body, query, moreHeaders) {
-    const deadline = performance.now() + this.#timeoutMs;
+    const began = performance.now();
+    const deadline = began + this.#timeoutMs;
     const writes = !['GET', 'HEAD'].includes(method.toUpperCase());
     const target = toTarget(path, query);
     const headers = { ...this.#authorization, ...Object.fromEntries(entries(moreHeaders).map(toHeader)) };
@@ -78,11 +81,22 @@ export class Folkmoot {
     if (writes && this.#idempotencyKeys) headers['idempotency-key'] ??= randomUUID();
     if (this.session) headers['x-session-token'] ??= this.session;
     let uncertain = false;
+    let takesAge = true;
     let answer;
     for (let failures = 0; ; failures++) {
       const node = this.#node;
       const end = Math.min(deadline, performance.now() + this.#timeoutMs * ATTEMPT_SHARE);
-      answer = await node.attempt(method, target, body, headers, end);
+      const hasAge = uncertain && takesAge;
+      answer = await node.attempt(method, target, body, headers, end, hasAge ? began : undefined);
+      if (hasAge && answer.json.code === 'not_all_updated') {
+        takesAge = false; // Below format 9, the key alone must do.
+        continue;
+      }
+      if (answer.json.code === 'idempotency_key_forgotten') throw new FolkmootError(answer, 'unknown');
+      if (isAboutAnotherKey(method, target, answer)) {
+        const problem = node.invalid('is about another key: a proxy must pass the path on unchanged');
+        throw new FolkmootError(problem, writes ? 'unknown' : 'not_applied');
+      }
       this.session = answer.headers['x-session-token'] ?? this.session;
       if (answer.json.code === 'invalid_session_token') this.session = undefined;
       if ((answer.status >= 200 && answer.status < 300) || answer.status === 304) {
@@ -115,14 +129,14 @@ export class Folkmoot {
       let answer = node.noAnswer('the stream has ended');
       try {
         const response = await node.send({ path, headers: this.#authorization, timeout, signal });
-        if (response.statusCode === 200) {
+        if (response.statusCode === 200 && isOfNode(response)) {
           for await (const event of events(response.setTimeout(SILENCE_MS))) {
             [after, failures, deadline] = [event.id || after, 0, Infinity];
             if (event.type === 'compacted') throw new FolkmootError({ ...event, status: 410, headers: {} });
             if (event.type !== 'end') yield event;
           }
         } else {
-          answer = await read(response);
+          answer = node.checked('GET', path, await read(response));
         }
       } catch (cause) {
         if (cause instanceof FolkmootError) throw cause;
@@ -155,14 +169,16 @@ class Node {
   avoidUntil = 0;
 
   constructor(url, ca) {
+    const shown = String(url).replace(/^(https?:\/\/)?.*@/s, '$1***@');
     if (!/^https?:\/\/[^/?#@\s]+\/?$/.test(url))
-      throw new TypeError(`A URL must be http://host:port or https://host:port, not '${url}'`);
+      throw new TypeError(`A URL must be http://host:port or https://host:port, not '${shown}'`);
     this.url = new URL(url);
     this.protocol = this.url.protocol === 'https:' ? https : http;
     this.agent = new this.protocol.Agent({ keepAlive: true, autoSelectFamily: true, ca });
   }
 
-  async attempt(method, target, body, headers, end) {
+  /** `first` is the time of the first attempt, if this one is to say its age. */
+  async attempt(method, target, body, given, end, first) {
     let outcome = 'not_applied';
     try {
       // A program that was busy has not yet noticed which idle connections are closed. That takes a whole turn.
@@ -172,11 +188,29 @@ class Node {
       // The node gives up a little earlier, so that its reason arrives.
       const timeout = Math.min(30_000, Math.max(1, Math.floor(0.9 * (end - performance.now()))));
       const path = /\?(.*&)?timeout(=|&|$)/.test(target) ? target : toTarget(target, { timeout });
-      return await this.#exchange({ method, path, headers }, body, end, () => (outcome = 'unknown'));
+      const headers = { ...given };
+      if (first !== undefined)
+        headers['x-attempt-age'] = Math.ceil((Number(given['x-attempt-age']) || 0) + performance.now() - first);
+      const answer = await this.#exchange({ method, path, headers }, body, end, () => (outcome = 'unknown'));
+      return this.checked(method, target, answer);
     } catch (cause) {
       if (cause instanceof TypeError) throw cause;
       return this.noAnswer(cause.message || cause.code, outcome);
     }
+  }
+
+  /** Replaces a page of a proxy that looks like a result. */
+  checked(method, target, answer) {
+    const isResult = answer.status < 400 || answer.status === 404;
+    const hasObject = answer.text.trimStart().startsWith('{') && Object.keys(answer.json).length > 0;
+    if ((isResult && !isOfNode(answer)) || (hasBody(method, answer) && JSON_ROUTE.test(target) && !hasObject))
+      return this.invalid(`with the status ${answer.status} is not from a node: check the URL and its proxy`);
+    return answer;
+  }
+
+  invalid(problem) {
+    const json = { error: `The answer of ${this.url.origin} ${problem}`, code: 'invalid_answer' };
+    return { status: 0, headers: {}, text: '', json };
   }
 
   noAnswer(cause, outcome = 'not_applied') {
@@ -277,13 +311,30 @@ function nullIfMissing(error) {
   throw error;
 }
 
+function isOfNode({ headers }) {
+  return 'x-served-by' in headers || (headers['access-control-expose-headers'] ?? '').includes('X-Served-By');
+}
+
+function hasBody(method, { status }) {
+  return status >= 200 && status < 300 && !['HEAD', 'OPTIONS'].includes(method.toUpperCase());
+}
+
+/** A plug-in need not name the key, but a proxy that resolves '..' may reach any other route. */
+function isAboutAnotherKey(method, target, answer) {
+  const [route, named] = [KEY_ROUTE.exec(target), answer.json.key];
+  if (!route || (named === undefined && !hasBody(method, answer))) return false;
+  const key = decodeURIComponent(route[1]);
+  return named === undefined ? key.split('/').includes('..') : named !== key;
+}
+
 function isTemporary({ status }) {
   return [0, 408, 429].includes(status) || status >= 500;
 }
 
 /** Waits for the next attempt. Returns false at once if there is no time for one. */
 async function pause(answer, failures, deadline) {
-  const asked = 1000 * (Number(answer.headers['retry-after']) || 0);
+  const header = answer.headers['retry-after'] ?? '0'; // It has seconds or a date.
+  const asked = Math.max(0, header.endsWith('GMT') ? Date.parse(header) - Date.now() : 1000 * Number(header)) || 0;
   const millis = asked + 10 * 2 ** Math.min(failures, 5) * (1 + Math.random());
   if (performance.now() + millis + SHORTEST_ATTEMPT_MS > deadline) return false;
   await sleep(millis);

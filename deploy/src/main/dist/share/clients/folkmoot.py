@@ -9,6 +9,7 @@ of two calls that overlap.
 """
 
 import contextlib
+import email.utils
 import http.client
 import itertools
 import json
@@ -22,13 +23,15 @@ import threading
 import time
 import uuid
 from collections import namedtuple
-from urllib.parse import parse_qs, quote, urlsplit
+from urllib.parse import parse_qs, quote, unquote, urlsplit
 
 _ATTEMPT_SHARE = 0.4  # of the timeout, so that a silent node leaves time for the others
 _SHORTEST_ATTEMPT = 0.1
 _AVOID_SECONDS = 10  # The client does not follow a leader that has failed it within this time.
 _SILENCE_SECONDS = 30  # A node sends each watch an event every 10 s.
 _NETWORK_ERRORS = (OSError, http.client.HTTPException)
+_JSON_ROUTE = re.compile(r"/(key|health|v1)/(?!multi|keyspaces/[^/?]+/export)")
+_KEY_ROUTE = re.compile(r"(?:/key|/v1/keyspaces/[^/?]+(?:/streams/[^/?]+)?/keys)/([^/?]+)")
 
 Answer = namedtuple("Answer", "status headers json")
 Event = namedtuple("Event", "type id json")
@@ -80,7 +83,8 @@ class Folkmoot:
 
     def call(self, method, path, body=None, query=None, headers=None):
         """Sends any request about data. The body is JSON text. A parameter that is None is left out."""
-        deadline = time.monotonic() + self._timeout
+        began = time.monotonic()
+        deadline = began + self._timeout
         method, target, body = method.upper(), _target(path, query), body.encode() if isinstance(body, str) else body
         if not isinstance(body, (bytes, type(None))):
             raise TypeError("A body must be JSON text")
@@ -90,12 +94,21 @@ class Folkmoot:
             headers.setdefault("Idempotency-Key", str(uuid.uuid4()))
         if self.session:
             headers.setdefault("X-Session-Token", self.session)
-        uncertain = False
+        uncertain, takes_age = False, True
         for failures in itertools.count():
             node = self._node
             end = min(deadline, time.monotonic() + self._timeout * _ATTEMPT_SHARE)
-            answer = node.attempt(method, target, body, headers, end)
+            has_age = uncertain and takes_age
+            answer = node.attempt(method, target, body, headers, end, began if has_age else None)
             code = answer.json.get("code")
+            if has_age and code == "not_all_updated":  # Below format 9, the key alone must do.
+                takes_age = False
+                continue
+            if code == "idempotency_key_forgotten":
+                raise FolkmootError(answer, "unknown")
+            if _is_about_another_key(method, target, answer):
+                problem = node.invalid("is about another key: a proxy must pass the path on unchanged")
+                raise FolkmootError(problem, "unknown" if writes else "not_applied")
             if "X-Session-Token" in answer.headers:
                 self.session = answer.headers["X-Session-Token"]
             if code == "invalid_session_token":
@@ -128,7 +141,7 @@ class Folkmoot:
                     sock = connection.sock
                     connection.request("GET", target, None, self._authorization)
                     with connection.getresponse() as response:
-                        if response.status == 200:
+                        if response.status == 200 and _is_of_node(response):
                             sock.settimeout(_SILENCE_SECONDS)
                             for event in _events(response):
                                 after, failures, deadline = event.id or after, 0, float("inf")
@@ -140,7 +153,7 @@ class Folkmoot:
                                     break
                             answer = node.no_answer("the stream has ended")
                         else:
-                            answer = _read(response)
+                            answer = node.checked("GET", target, _read(response))
             except _NETWORK_ERRORS as cause:
                 answer = node.no_answer(cause)
             if not _is_temporary(answer) or not _pause(answer, failures, deadline):
@@ -183,11 +196,13 @@ class _Node:
 
     def __init__(self, url, tls):
         if not re.fullmatch(r"https?://[^/?#@\s]+/?", url):
-            raise ValueError(f"A URL must be http://host:port or https://host:port, not {url!r}")
+            shown = re.sub(r"(?s)^(https?://)?.*@", r"\1***@", url)
+            raise ValueError(f"A URL must be http://host:port or https://host:port, not {shown!r}")
         self._url, self._tls, self._idle = urlsplit(url), tls, []
         self.id, self.avoid_until = None, time.monotonic()
 
-    def attempt(self, method, target, body, headers, end):
+    def attempt(self, method, target, body, headers, end, first):
+        """`first` is the time of the first attempt, if this one is to say its age."""
         outcome = "not_applied"
         try:
             if self.id is None:
@@ -197,10 +212,25 @@ class _Node:
             if "timeout" not in parse_qs(target.partition("?")[2], keep_blank_values=True):
                 # The node gives up a little earlier, so that its reason arrives.
                 target = _target(target, {"timeout": min(30_000, max(1, int(900 * (end - time.monotonic()))))})
+            if first is not None:
+                given = headers.get("X-Attempt-Age", "")
+                age = (int(given) if given.isdecimal() else 0) + 1 + int(1000 * (time.monotonic() - first))
+                headers = {**headers, "X-Attempt-Age": str(age)}
             outcome = "unknown"
-            return self._exchange(connection, (method, target, body, headers), end)
+            return self.checked(method, target, self._exchange(connection, (method, target, body, headers), end))
         except _NETWORK_ERRORS as cause:
             return self.no_answer(cause, outcome)
+
+    def checked(self, method, target, answer):
+        """Replaces a page of a proxy that looks like a result."""
+        is_result = answer.status < 400 or answer.status == 404
+        lacks_object = _has_body(method, answer) and _JSON_ROUTE.match(target) and not answer.json
+        if lacks_object or (is_result and not _is_of_node(answer)):
+            return self.invalid(f"with the status {answer.status} is not from a node: check the URL and its proxy")
+        return answer
+
+    def invalid(self, problem):
+        return Answer(0, {}, {"error": f"The answer of {self._url.geturl()} {problem}", "code": "invalid_answer"})
 
     def no_answer(self, cause, outcome="not_applied"):
         error = f"{self._url.geturl()} does not answer: {cause}"
@@ -319,14 +349,39 @@ def _events(response):
             fields = {}
 
 
+def _is_of_node(answer):
+    return "X-Served-By" in answer.headers or "X-Served-By" in answer.headers.get("Access-Control-Expose-Headers", "")
+
+
+def _has_body(method, answer):
+    return 200 <= answer.status < 300 and method not in ("HEAD", "OPTIONS")
+
+
+def _is_about_another_key(method, target, answer):
+    """A plug-in need not name the key, but a proxy that resolves ".." may reach any other route."""
+    route = _KEY_ROUTE.match(target)
+    if not route:
+        return False
+    key = unquote(route[1])
+    return answer.json["key"] != key if "key" in answer.json else _has_body(method, answer) and ".." in key.split("/")
+
+
+def _retry_after(answer):
+    """The header has seconds or a date."""
+    asked = answer.headers.get("Retry-After", "")
+    try:
+        return int(asked) if asked.isdecimal() else email.utils.parsedate_to_datetime(asked).timestamp() - time.time()
+    except (TypeError, ValueError):
+        return 0
+
+
 def _is_temporary(answer):
     return answer.status in (0, 408, 429) or answer.status >= 500
 
 
 def _pause(answer, failures, deadline):
     """Waits for the next attempt. Returns False at once if there is no time for one."""
-    asked = answer.headers.get("Retry-After", "")
-    seconds = (int(asked) if asked.isdecimal() else 0) + 0.02 * 2 ** min(failures, 5) * random.uniform(0.5, 1)
+    seconds = max(0, _retry_after(answer)) + 0.02 * 2 ** min(failures, 5) * random.uniform(0.5, 1)
     if time.monotonic() + seconds + _SHORTEST_ATTEMPT > deadline:
         return False
     time.sleep(seconds)

@@ -30,6 +30,7 @@ public final class FakeNode {
     int port = Integer.parseInt(System.getenv("PORT"));
     HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
     boolean ready = !Files.exists(data.resolve("unready"));
+    serve(server, "/", 404, "{}");
     serve(server, "/health/live", 200, "{}");
     serve(server, "/health/ready", ready ? 200 : 503, "{\"reason\":\"a reason\"}");
     serve(
@@ -49,6 +50,7 @@ public final class FakeNode {
   private static void answer(HttpExchange exchange, int status, String body) throws IOException {
     try (exchange) {
       byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+      exchange.getResponseHeaders().add("X-Served-By", "fake");
       exchange.sendResponseHeaders(status, bytes.length);
       exchange.getResponseBody().write(bytes);
     }

@@ -92,7 +92,7 @@ public final class ClusterClient {
   private Reply first(String method, String path, byte[] body, boolean write, Duration timeout) {
     List<String> tried = new ArrayList<>();
     Reply refused = null;
-    for (ClusterNode node : nodes) {
+    for (ClusterNode node : write ? fromFirstLive() : nodes) {
       Optional<HttpConnection> connection = connect(node, tried);
       if (connection.isEmpty()) continue;
       try (HttpConnection open = connection.get()) {
@@ -106,6 +106,22 @@ public final class ClusterClient {
     }
     if (refused != null) return refused;
     throw Failure.unavailable("no node answers").because(tried);
+  }
+
+  /** A write is sent only once, so it does not begin at a proxy that has lost its node. */
+  private List<ClusterNode> fromFirstLive() {
+    if (nodes.size() == 1 || !nodes.get(0).isRemote()) return nodes;
+    for (int first = 0; first < nodes.size(); first++)
+      if (isLive(nodes.get(first))) return rotated(first).nodes;
+    return nodes;
+  }
+
+  private static boolean isLive(ClusterNode node) {
+    try {
+      return ask(node, "/health/live", CONNECT).ok();
+    } catch (IOException silent) {
+      return false;
+    }
   }
 
   private Optional<HttpConnection> connect(ClusterNode node, List<String> tried) {

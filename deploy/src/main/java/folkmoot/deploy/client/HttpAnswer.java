@@ -10,8 +10,12 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
+import folkmoot.client.transport.AnswerCheck;
+import folkmoot.client.transport.Response;
+import folkmoot.deploy.terminal.Terminal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -29,6 +33,33 @@ public record HttpAnswer(int status, SortedMap<String, String> headers, byte[] b
 
   public boolean ok() {
     return status >= 200 && status < 300;
+  }
+
+  boolean isOfNode() {
+    return AnswerCheck.isOfNode(headers);
+  }
+
+  String code() {
+    return json().path("code").asText();
+  }
+
+  /**
+   * Returns this answer, or a 502 {@code invalid_answer} if it is none to the request. That keeps
+   * the headers only if a node has served a changed request.
+   */
+  HttpAnswer checked(String method, String target) {
+    String text = AnswerCheck.isExport(target) ? "" : new String(body, UTF_8);
+    Optional<AnswerCheck.Problem> problem =
+        AnswerCheck.problem(method, target, new Response(status, headers, text));
+    if (problem.isEmpty()) return this;
+    ObjectNode error =
+        JSON.createObjectNode()
+            .put("error", Terminal.plain(problem.get().message()))
+            .put("code", AnswerCheck.CODE);
+    return new HttpAnswer(
+        502,
+        problem.get().isFinal() ? headers : Collections.emptySortedMap(),
+        error.toString().getBytes(UTF_8));
   }
 
   /**

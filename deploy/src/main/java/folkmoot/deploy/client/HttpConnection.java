@@ -1,10 +1,10 @@
 package folkmoot.deploy.client;
 
+import folkmoot.client.transport.AnswerCheck;
+import folkmoot.client.transport.ResponseReader;
 import folkmoot.deploy.cluster.Endpoint;
-import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -33,23 +33,23 @@ import java.util.function.Predicate;
 public final class HttpConnection implements Closeable {
 
   private static final int MOMENT_MILLIS = 1;
-  private static final int MOST_HEADERS = 100;
-  private static final int LONGEST_LINE = 16 * 1024;
-  private static final int LARGEST_BODY = 64 * 1024 * 1024;
 
   private final Socket socket;
   private final InputStream in;
+  private final ResponseReader reader;
   private final OutputStream out;
   private final String host;
   private final String authorization;
   private boolean reusable = true;
+  private boolean isBroken;
 
   private HttpConnection(Socket socket, Endpoint endpoint, Duration handshake) throws IOException {
     this.socket = socket;
     this.host = endpoint.host() + ":" + endpoint.port();
     this.authorization = CredentialFiles.authorization(endpoint.credentials());
     Socket stream = endpoint.tls() ? TlsHandshake.over(socket, endpoint, handshake) : socket;
-    this.in = new BufferedInputStream(stream.getInputStream(), 16 * 1024);
+    this.in = stream.getInputStream();
+    this.reader = new ResponseReader(in);
     this.out = stream.getOutputStream();
   }
 
@@ -121,12 +121,13 @@ public final class HttpConnection implements Closeable {
   public HttpAnswer exchange(
       String method, String target, byte[] body, Duration patience, Map<String, String> own)
       throws IOException {
-    String[] status = begin(method, target, body, patience, own);
-    SortedMap<String, String> headers = headers();
-    byte[] answer = body(headers);
-    String connection = headers.getOrDefault("Connection", "");
-    reusable = status[0].equals("HTTP/1.1") && !connection.equalsIgnoreCase("close");
-    return new HttpAnswer(Integer.parseInt(status[1]), headers, answer);
+    ResponseReader.Head head = begin(method, target, body, patience, own);
+    // The lines of an export do not show whether some are missing.
+    if (head.status() == 200 && reader.endsWithConnection() && AnswerCheck.isExport(target))
+      throw new ProtocolException("an answer without length");
+    HttpAnswer answer = whole(head).checked(method, target);
+    reusable = !isBroken && reader.isReusable();
+    return answer;
   }
 
   /**
@@ -136,33 +137,35 @@ public final class HttpConnection implements Closeable {
    */
   public Optional<HttpAnswer> follow(String target, Duration patience, Predicate<String> lines)
       throws IOException {
-    int status = Integer.parseInt(begin("GET", target, new byte[0], patience, Map.of())[1]);
-    SortedMap<String, String> headers = headers();
-    if (status != 200) return Optional.of(new HttpAnswer(status, headers, body(headers)));
+    ResponseReader.Head head = begin("GET", target, new byte[0], patience, Map.of());
+    if (head.status() != 200 || !AnswerCheck.isOfNode(head.headers()))
+      return Optional.of(whole(head).checked("GET", target));
     ByteArrayOutputStream text = new ByteArrayOutputStream();
-    for (int size = chunkSize(); size > 0; size = chunkSize()) {
-      for (byte each : bytes(size)) {
+    for (var part = reader.readPart(); part.isPresent(); part = reader.readPart()) {
+      for (byte each : part.get()) {
         if (each != '\n') text.write(each);
         else if (lines.test(text.toString(StandardCharsets.UTF_8))) text.reset();
         else return Optional.empty();
       }
-      if (text.size() > LARGEST_BODY) throw new ProtocolException("too long a line");
-      line();
+      if (text.size() > ResponseReader.MAX_BODY_BYTES)
+        throw new ProtocolException("too long a line");
     }
     return Optional.empty();
   }
 
-  /** Sends a request, and returns the parts of the status line. */
-  private String[] begin(
+  /** Sends a request, and returns the head of its answer. */
+  private ResponseReader.Head begin(
       String method, String target, byte[] body, Duration patience, Map<String, String> own)
       throws IOException {
     reusable = false;
     socket.setSoTimeout((int) patience.toMillis());
-    send(method, target, body, own);
-    String[] status = line().split(" ", 3);
-    if (status.length < 2 || !status[1].matches("\\d{3}"))
-      throw new ProtocolException("not an HTTP status line");
-    return status;
+    try {
+      send(method, target, body, own);
+    } catch (IOException broken) {
+      // A node or a proxy may refuse a large request before its end (RFC 9112 §9.5).
+      isBroken = true;
+    }
+    return reader.readHead(method);
   }
 
   @Override
@@ -192,61 +195,10 @@ public final class HttpConnection implements Closeable {
     out.flush();
   }
 
-  private SortedMap<String, String> headers() throws IOException {
+  private HttpAnswer whole(ResponseReader.Head head) throws IOException {
     SortedMap<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    for (String line = line(); !line.isEmpty(); line = line()) {
-      int colon = line.indexOf(':');
-      if (colon < 1 || headers.size() > MOST_HEADERS) throw new ProtocolException("bad headers");
-      headers.put(line.substring(0, colon), line.substring(colon + 1).strip());
-    }
-    return Collections.unmodifiableSortedMap(headers);
-  }
-
-  private byte[] body(SortedMap<String, String> headers) throws IOException {
-    if (headers.getOrDefault("Transfer-Encoding", "").equalsIgnoreCase("chunked")) return chunks();
-    String length = headers.get("Content-Length");
-    if (length == null) throw new ProtocolException("an answer without length");
-    return bytes(size(length, 10));
-  }
-
-  private byte[] chunks() throws IOException {
-    ByteArrayOutputStream body = new ByteArrayOutputStream();
-    for (int size = chunkSize(); size > 0; size = chunkSize()) {
-      if (body.size() + size > LARGEST_BODY) throw new ProtocolException("too large an answer");
-      body.writeBytes(bytes(size));
-      line();
-    }
-    while (!line().isEmpty()) continue; // trailers
-    return body.toByteArray();
-  }
-
-  private int chunkSize() throws IOException {
-    return size(line().split(";", 2)[0].strip(), 16);
-  }
-
-  private static int size(String digits, int radix) throws ProtocolException {
-    try {
-      int size = Integer.parseInt(digits, radix);
-      if (size >= 0 && size <= LARGEST_BODY) return size;
-      throw new ProtocolException("too large an answer");
-    } catch (NumberFormatException e) {
-      throw new ProtocolException("bad length '" + digits + "'");
-    }
-  }
-
-  private byte[] bytes(int count) throws IOException {
-    byte[] bytes = in.readNBytes(count);
-    if (bytes.length < count) throw new EOFException("the answer was cut off");
-    return bytes;
-  }
-
-  private String line() throws IOException {
-    StringBuilder line = new StringBuilder();
-    for (int c = in.read(); c != '\n'; c = in.read()) {
-      if (c < 0) throw new EOFException("no answer");
-      if (line.length() > LONGEST_LINE) throw new ProtocolException("too long a line");
-      if (c != '\r') line.append((char) c);
-    }
-    return line.toString();
+    headers.putAll(head.headers());
+    return new HttpAnswer(
+        head.status(), Collections.unmodifiableSortedMap(headers), reader.readBody());
   }
 }

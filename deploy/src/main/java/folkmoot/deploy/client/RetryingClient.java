@@ -1,10 +1,13 @@
 package folkmoot.deploy.client;
 
+import folkmoot.client.transport.AnswerCheck;
+import folkmoot.client.transport.RetryAfter;
 import folkmoot.deploy.client.ClusterClient.Reply;
 import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.cluster.NodeProcess;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
+import folkmoot.protocol.once.Keyed;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.UUID;
 
@@ -23,6 +27,7 @@ import java.util.UUID;
  */
 public final class RetryingClient implements Closeable {
   private static final String KEY_HEADER = "Idempotency-Key";
+  private static final String AGE_HEADER = "X-Attempt-Age";
   private static final Duration CONNECT = Duration.ofSeconds(1);
 
   /** A node answers within 5 s (API.md); what takes longer has got lost. */
@@ -87,9 +92,24 @@ public final class RetryingClient implements Closeable {
     /** Tokens and keyspaces may have changed since an earlier attempt got through. */
     boolean speaksForAll() {
       HttpAnswer told = answer.orElseThrow().answer();
-      return told.status() != 401
+      return told.isOfNode()
+          && told.status() != 401
           && told.status() != 403
-          && !told.json().path("code").asText().equals("keyspace_not_found");
+          && !hasCode("keyspace_not_found")
+          && !hasCode("not_all_updated");
+    }
+
+    boolean hasCode(String wanted) {
+      return code != ExitCode.OK
+          && answer
+              .map(Reply::answer)
+              .filter(told -> told.isOfNode() && told.code().equals(wanted))
+              .isPresent();
+    }
+
+    Duration retryAfter() {
+      return RetryAfter.of(
+          answer.map(reply -> reply.answer().headers().get("Retry-After")).orElse(""));
     }
   }
 
@@ -100,37 +120,66 @@ public final class RetryingClient implements Closeable {
 
   /** The same with more headers. */
   public Delivery deliver(String method, String path, byte[] body, Map<String, String> more) {
-    long deadline = System.nanoTime() + patience.toNanos();
+    return deliver(method, path, body, more, OptionalLong.empty());
+  }
+
+  private Delivery deliver(
+      String method, String path, byte[] body, Map<String, String> more, OptionalLong lostNanos) {
+    long began = System.nanoTime();
     String key = keys + ++shipments;
     boolean isRead = method.equals("GET");
-    boolean perhapsApplied = false;
+    boolean perhapsApplied = lostNanos.isPresent();
+    boolean takesAge = true;
     for (Duration rest = FIRST_REST; ; rest = longer(rest)) {
-      Attempt attempt = attempt(method, path, body, isRead ? more : headers(key, more));
+      Map<String, String> headers = isRead ? more : headers(key, more);
+      boolean hasAge = perhapsApplied && takesAge && headers.containsKey(KEY_HEADER);
+      Attempt attempt =
+          attempt(
+              method,
+              path,
+              body,
+              headers,
+              hasAge ? OptionalLong.of(lostNanos.orElse(began)) : OptionalLong.empty());
+      // Below format 9, the key alone must do.
+      boolean refusesAge = hasAge && attempt.hasCode("not_all_updated");
+      if (refusesAge) {
+        takesAge = false;
+        attempt = attempt(method, path, body, headers, OptionalLong.empty());
+      }
       if (takesKeys && isAboutKeys(attempt)) {
         takesKeys = false;
-        attempt = attempt(method, path, body, headers(key, more));
+        attempt = attempt(method, path, body, headers(key, more), OptionalLong.empty());
       }
-      boolean isRisky = !isRead && !takesKeys && attempt.code() == ExitCode.UNKNOWN_OUTCOME;
+      if (attempt.hasCode(Keyed.FORGOTTEN) || attempt.hasCode(AnswerCheck.CODE))
+        return undelivered(attempt, !isRead);
       if (perhapsApplied && !isRead && attempt.isFinal() && !attempt.speaksForAll())
-        return new Delivery(
-            attempt.answer(), ExitCode.UNKNOWN_OUTCOME, Optional.of(attempt.reason()));
-      if (attempt.isFinal() || isRisky && attempt.answer().isPresent())
+        return undelivered(attempt, true);
+      if (attempt.isFinal())
         return new Delivery(attempt.answer(), attempt.code(), Optional.empty());
-      boolean unknown = attempt.code() == ExitCode.UNKNOWN_OUTCOME;
-      perhapsApplied |= unknown;
-      if (isRisky || System.nanoTime() - deadline >= 0) return undelivered(attempt, perhapsApplied);
-      retries.again(unknown);
       moveOn();
-      NodeProcess.rest(rest);
+      boolean unknown = attempt.code() == ExitCode.UNKNOWN_OUTCOME;
+      boolean isRisky = !isRead && !takesKeys && unknown;
+      if (isRisky && attempt.answer().isPresent())
+        return new Delivery(attempt.answer(), attempt.code(), Optional.empty());
+      perhapsApplied |= unknown;
+      Duration asked = attempt.retryAfter();
+      if (isRisky || asked.plusNanos(System.nanoTime() - began).compareTo(patience) >= 0)
+        return undelivered(attempt, perhapsApplied);
+      retries.again(unknown);
+      NodeProcess.rest(rest.plus(asked));
     }
   }
 
   /**
-   * Makes one attempt without an idempotency key. Without an answer, the next goes to another node.
+   * Makes one attempt without an idempotency key. Without the answer of a node, the next goes to
+   * another one. It returns after the pause that the answer asks for.
    */
   public Delivery once(String method, String path, byte[] body) {
-    Attempt attempt = attempt(method, path, body, Map.of());
-    if (attempt.answer().isEmpty()) moveOn();
+    Attempt attempt = attempt(method, path, body, Map.of(), OptionalLong.empty());
+    if (attempt.answer().map(reply -> Verdict.isFailureOfProxy(reply.answer())).orElse(true))
+      moveOn();
+    Duration asked = attempt.retryAfter();
+    if (!asked.isZero()) NodeProcess.rest(asked.compareTo(patience) < 0 ? asked : patience);
     return new Delivery(attempt.answer(), attempt.code(), Optional.of(attempt.reason()));
   }
 
@@ -140,18 +189,32 @@ public final class RetryingClient implements Closeable {
     return headers;
   }
 
+  /** Older nodes name the header only in their sentence. */
   private static boolean isAboutKeys(Attempt attempt) {
     return attempt
         .answer()
         .map(Reply::answer)
-        .filter(told -> told.status() == 400 && told.error().contains(KEY_HEADER))
+        .filter(
+            told ->
+                told.status() == 400
+                    && told.json().path("header").asText(told.error()).contains(KEY_HEADER))
         .isPresent();
   }
 
-  private Attempt attempt(String method, String path, byte[] body, Map<String, String> headers) {
+  /** Adds the age of a repetition, if it is given the time of the first attempt. */
+  private Attempt attempt(
+      String method,
+      String path,
+      byte[] body,
+      Map<String, String> headers,
+      OptionalLong firstNanos) {
     ClusterNode node = nodes.get(current);
     try {
-      HttpAnswer answer = connected().exchange(method, path, body, ANSWER, headers);
+      HttpConnection open = connected();
+      Map<String, String> all = new TreeMap<>(headers);
+      firstNanos.ifPresent(
+          first -> all.put(AGE_HEADER, Long.toString(1 + (System.nanoTime() - first) / 1_000_000)));
+      HttpAnswer answer = open.exchange(method, path, body, ANSWER, all);
       if (!connection.reusable()) close();
       return new Attempt(
           Optional.of(new Reply(node, answer)), Verdict.of(answer, true), answer.error());
@@ -179,8 +242,21 @@ public final class RetryingClient implements Closeable {
 
   /** The same with more headers. */
   public HttpAnswer insist(String method, String path, byte[] body, Map<String, String> more) {
-    Delivery delivery = deliver(method, path, body, more);
+    return insist(method, path, body, more, OptionalLong.empty());
+  }
+
+  /**
+   * Does the same for a write that may have been sent before, with the key in its headers.
+   *
+   * @param lostNanos when an attempt left whose outcome is unknown
+   */
+  public HttpAnswer insist(
+      String method, String path, byte[] body, Map<String, String> more, OptionalLong lostNanos) {
+    long began = System.nanoTime();
+    Delivery delivery = deliver(method, path, body, more, lostNanos);
     if (delivery.settled()) return delivery.last().orElseThrow().answer();
+    if (System.nanoTime() - began < patience.toNanos())
+      throw Failure.of(delivery.code(), delivery.reason().orElseThrow());
     throw Failure.of(
         delivery.code(),
         String.format(

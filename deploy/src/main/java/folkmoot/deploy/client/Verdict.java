@@ -11,6 +11,7 @@ public final class Verdict {
     if (answer.ok()) return ExitCode.OK;
     String outcome = answer.json().path("outcome").asText("");
     if (outcome.equals("unknown")) return ExitCode.UNKNOWN_OUTCOME;
+    if (write && isFailureOfProxy(answer)) return ExitCode.UNKNOWN_OUTCOME;
     return switch (answer.status()) {
       case 404 -> ExitCode.NOT_FOUND;
       case 401, 403, 409, 412 -> ExitCode.PRECONDITION;
@@ -25,7 +26,13 @@ public final class Verdict {
 
   /** True if the same request may be sent to another node without being carried out twice. */
   public static boolean mayTryElsewhere(HttpAnswer answer, boolean write) {
+    if (isFailureOfProxy(answer)) return !write;
     if (answer.status() != 503) return false;
     return !write || answer.json().path("outcome").asText("").equals("not_applied");
+  }
+
+  /** A proxy does not say whether its node has got the request. */
+  static boolean isFailureOfProxy(HttpAnswer answer) {
+    return answer.status() >= 500 && !answer.isOfNode();
   }
 }

@@ -23,6 +23,11 @@ public record ClusterNode(
     return new ClusterNode(id, endpoint, 0, Path.of(""), "", "");
   }
 
+  /** Tells whether it is known only by its URL, where a proxy may answer. */
+  public boolean isRemote() {
+    return remotePort == 0;
+  }
+
   public ClusterNode at(Endpoint other) {
     return new ClusterNode(id, other, remotePort, data, region, datacenter);
   }

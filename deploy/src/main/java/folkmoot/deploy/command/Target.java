@@ -1,5 +1,6 @@
 package folkmoot.deploy.command;
 
+import folkmoot.client.transport.Urls;
 import folkmoot.deploy.client.ClusterSnapshot;
 import folkmoot.deploy.client.CredentialFiles;
 import folkmoot.deploy.cluster.Cluster;
@@ -77,7 +78,7 @@ final class Target {
                       Failure.usage(
                           source()
                               + " "
-                              + Terminal.plain(urls)
+                              + Terminal.plain(Urls.withoutSecret(urls))
                               + ": http://HOST:PORT or https://HOST:PORT is allowed, or several with commas"));
       CredentialFiles.check(endpoint);
       nodes.add(ClusterNode.remote(each.strip(), endpoint));

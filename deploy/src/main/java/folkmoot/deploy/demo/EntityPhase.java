@@ -1,6 +1,7 @@
 package folkmoot.deploy.demo;
 
 import folkmoot.deploy.cluster.ClusterNode;
+import folkmoot.protocol.entity.EntityRefusals;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -63,15 +64,15 @@ final class EntityPhase implements Phase {
     scene.command("keyspace", "drop", Scene.BANK);
   }
 
-  /** A node that has the type refuses an unknown command in other words. */
+  /** A node that has the type refuses an unknown command with another code. */
   private static boolean lacksExample(Scene scene) {
     return scene
         .moot()
         .run("entity", "ask", Scene.BANK, TYPE, "ann", "None", "{}")
         .result()
-        .path("error")
+        .path("code")
         .asText()
-        .startsWith("No node has the entity type");
+        .equals(EntityRefusals.UNKNOWN_TYPE);
   }
 
   private static void ask(Scene scene, String command, String fields) {

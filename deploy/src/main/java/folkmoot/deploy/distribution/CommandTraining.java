@@ -95,6 +95,7 @@ final class CommandTraining {
         path,
         exchange -> {
           exchange.getRequestBody().readAllBytes();
+          exchange.getResponseHeaders().add("X-Served-By", "node-1");
           exchange.sendResponseHeaders(200, bytes.length);
           exchange.getResponseBody().write(bytes);
           exchange.close();

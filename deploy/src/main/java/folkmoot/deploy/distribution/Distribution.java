@@ -29,6 +29,7 @@ public final class Distribution {
           "folkmoot-protocol",
           "folkmoot-checker",
           "folkmoot-http-gateway",
+          "folkmoot-client",
           "picocli",
           "jna",
           "jackson-databind",

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.UUID;
 
 /**
@@ -38,14 +39,18 @@ final class Shipper {
   List<List<Line>> refusedOf(List<List<Line>> parts) {
     List<Shipment> shipments = parts.stream().map(part -> Shipment.of(part, destination)).toList();
     BitSet acknowledged = new BitSet();
+    BitSet uncertain = new BitSet();
+    long began = System.nanoTime();
     for (int first = 0; first + 1 < shipments.size(); first += MAX_LINES)
-      sendTogether(shipments, first, Math.min(first + MAX_LINES, shipments.size()), acknowledged);
+      sendTogether(
+          shipments, first, Math.min(first + MAX_LINES, shipments.size()), acknowledged, uncertain);
     List<List<Line>> refused = new ArrayList<>();
     for (int id = acknowledged.nextClearBit(0);
         id < parts.size();
         id = acknowledged.nextClearBit(id + 1)) {
       Shipment alone = shipments.get(id);
-      if (!client.insist(alone.method(), alone.path(), alone.body(), headers(id)).ok())
+      OptionalLong lost = uncertain.get(id) ? OptionalLong.of(began) : OptionalLong.empty();
+      if (!client.insist(alone.method(), alone.path(), alone.body(), headers(id), lost).ok())
         refused.add(parts.get(id));
     }
     return refused;
@@ -56,7 +61,8 @@ final class Shipper {
     return destination.takesBatches() ? Map.of(KEY_HEADER, keys + id) : Map.of();
   }
 
-  private void sendTogether(List<Shipment> shipments, int first, int end, BitSet acknowledged) {
+  private void sendTogether(
+      List<Shipment> shipments, int first, int end, BitSet acknowledged, BitSet uncertain) {
     StringBuilder lines = new StringBuilder();
     for (int id = first; id < end; id++) {
       Shipment shipment = shipments.get(id);
@@ -74,6 +80,8 @@ final class Shipper {
     if (delivery.code() == ExitCode.UNKNOWN_OUTCOME && !destination.takesBatches())
       throw Failure.of(
           delivery.code(), "some lines may be written later: " + delivery.reason().orElseThrow());
+    if (delivery.code() == ExitCode.UNKNOWN_OUTCOME || delivery.code() == ExitCode.OK)
+      uncertain.set(first, end);
     String answers =
         delivery
             .last()
@@ -84,7 +92,9 @@ final class Shipper {
     try {
       for (String line : answers.lines().toList()) {
         JsonNode answer = JSON.readTree(line);
-        if (answer.path("status").asInt() == 200) acknowledged.set(answer.path("id").asInt());
+        int status = answer.path("status").asInt();
+        if (status == 200) acknowledged.set(answer.path("id").asInt());
+        if (status / 100 == 4 || status == 503) uncertain.clear(answer.path("id").asInt());
       }
     } catch (JsonProcessingException malformed) {
       acknowledged.clear(first, end);

@@ -38,6 +38,7 @@ class CrdtCommandTest extends TwoStubs {
         "text delete 3 1 | 'op':'delete','position':3,'length':1",
       })
   void anOperationIsSentAsItIsSaid(String line, String fields) {
+    first.play(asked -> new Answer(200, MERGED.body().replace("\"k\"", "\"a/b\"")));
     String[] words = ("crdt stock a/b " + line + " --w majority").split(" ");
     for (int i = 0; i < words.length; i++) words[i] = words[i].replace("a_b", "a b");
     assertThat(shell.run(words)).as(shell.err()).isZero();

@@ -51,7 +51,7 @@ class KeyCommandsTest {
     first.play(
         asked ->
             new Answer(
-                200, "{\"key\":\"a\",\"value\":{\"n\":1.10,\n \"big\":1e400},\"version\":3}"));
+                200, "{\"key\":\"a b/ü\",\"value\":{\"n\":1.10,\n \"big\":1e400},\"version\":3}"));
     assertThat(shell.run("get", "a b/ü", "--consistency", "strong")).isZero();
     assertThat(shell.out()).isEqualTo("{\"n\":1.10,  \"big\":1e400}\n");
     assertThat(first.asked())
@@ -257,7 +257,14 @@ class KeyCommandsTest {
   void aKeyNoNodeWouldTakeIsNotSent() {
     assertThat(shell.run("get", "")).isEqualTo(2);
     assertThat(shell.run("get", "ü".repeat(257))).isEqualTo(2);
+    first.play(asked -> new Answer(200, "{\"key\":\"..\"}"));
     assertThat(shell.run("put", "..", "1")).isZero();
     assertThat(first.asked()).containsExactly(new Asked("PUT", "/key/%2E%2E", "1"));
+  }
+
+  @Test
+  void anErrorHidesThePasswordOfAUrl() {
+    assertThat(shell.run("get", "a", "--url", "http://ann:secret,@x@127.0.0.1:1")).isEqualTo(2);
+    assertThat(shell.err()).contains("127.0.0.1:1").doesNotContain("secret");
   }
 }

@@ -103,11 +103,14 @@ final class ClientProcess implements AutoCloseable {
 
   /** Waits for the next lines, which must be these. */
   void expect(String... expected) {
+    for (String line : expected)
+      assertThat(next()).as(() -> language + ", followed by " + lines).isEqualTo(line);
+  }
+
+  /** Waits for the next line, and returns null if none comes. */
+  String next() {
     try {
-      for (String line : expected)
-        assertThat(lines.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS))
-            .as(() -> language + ", followed by " + lines)
-            .isEqualTo(line);
+      return lines.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(interrupted);

@@ -3,45 +3,220 @@ package folkmoot.deploy.endtoend;
 import static folkmoot.deploy.endtoend.ScriptedNodes.HANG_UP;
 import static folkmoot.deploy.endtoend.ScriptedNodes.STALL;
 import static folkmoot.deploy.endtoend.ScriptedNodes.answer;
+import static folkmoot.deploy.endtoend.ScriptedNodes.page;
 import static folkmoot.deploy.endtoend.ScriptedNodes.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpHandler;
+import folkmoot.deploy.client.RetryingClient;
+import folkmoot.deploy.cluster.ClusterNode;
+import folkmoot.deploy.cluster.Endpoint;
 import folkmoot.deploy.endtoend.ClientProcess.Language;
+import folkmoot.deploy.endtoend.FiveClients.Kind;
 import folkmoot.deploy.endtoend.ScriptedNodes.Request;
 import java.io.IOException;
-import java.util.EnumMap;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** The three clients react alike to answers that real nodes give only by chance. */
+/** The clients react alike to answers that real nodes give only by chance. */
 @Tag("long")
 class ClientRulesIT {
   private static final String ONE = "{\"value\":1}";
   private static final HttpHandler DONE = answer(200, ONE);
-  private static final Map<Language, ClientProcess> CLIENTS = new EnumMap<>(Language.class);
+  private static final FiveClients CLIENTS = new FiveClients();
 
+  /**
+   * A row has a call, the answers to its attempts, its result, and the headers of each attempt: k
+   * for an idempotency key, a for a key with an age, and - for neither.
+   */
+  private static final String CASES =
+      """
+      increment | no_leader done        | ok                                | kk
+      increment | lost no_leader done   | ok                                | kaa
+      increment | 502 done              | ok                                | ka
+      increment | lost forgotten        | idempotency_key_forgotten unknown | ka
+      increment | lost forbidden        | forbidden unknown                 | ka
+      increment | lost 413              | - unknown                         | ka
+      increment | html done             | ok                                | ka
+      delete    | json done             | ok                                | ka
+      put       | empty done            | ok                                | ka
+      get       | html 502 done         | ok                                | ---
+      get       | 404 done              | ok                                | --
+      put       | other_key             | invalid_answer unknown            | k
+      delete    | other_key_missing     | invalid_answer unknown            | k
+      get       | other_key             | invalid_answer not_applied        | -
+      put       | wait_a_day            | client_rate not_applied           | k
+      put       | wait_until_a_date     | client_rate not_applied           | k
+      crdt      | no_leader done        | ok                                | --
+      crdt      | lost                  | - unknown                         | -
+      crdt      | 502                   | - unknown                         | -
+      crdt      | 503                   | - unknown                         | -
+      crdt      | html                  | invalid_answer unknown            | -
+      crdt      | html_of_a_cache       | invalid_answer unknown            | -
+      crdt      | json                  | invalid_answer unknown            | -
+      crdt      | 302                   | invalid_answer unknown            | -
+      """;
+
+  @TempDir static Path folder;
+  private static ScriptedNodes proxied;
+  private static Nginx nginx;
+
+  private ScriptedNodes direct;
   private ScriptedNodes nodes;
+
+  @BeforeAll
+  static void startProxiedNodes() throws IOException {
+    proxied = new ScriptedNodes();
+  }
 
   @BeforeEach
   void startNodes() throws IOException {
-    nodes = new ScriptedNodes();
+    direct = new ScriptedNodes();
+    nodes = direct;
   }
 
   @AfterEach
   void stopNodes() {
-    nodes.close();
+    direct.close();
   }
 
   @AfterAll
   static void stopClients() {
-    CLIENTS.values().forEach(ClientProcess::close);
+    CLIENTS.close();
+    if (nginx != null) nginx.close();
+    proxied.close();
+  }
+
+  private static HttpHandler step(String name) {
+    return switch (name) {
+      case "done" -> answer(200, "{\"key\":\"a\",\"value\":1,\"version\":1}");
+      case "lost" -> HANG_UP;
+      case "no_leader" -> refusal(503, name);
+      case "forbidden" -> refusal(403, name);
+      case "forgotten" ->
+          answer(504, "{\"code\":\"idempotency_key_forgotten\",\"outcome\":\"unknown\"}");
+      case "html" -> page(200, "<h1>Back soon</h1>");
+      case "html_of_a_cache" -> page(200, "<h1>Back soon</h1>", "X-Served-By", "cache-1");
+      case "json" -> page(200, "{\"status\":\"maintenance\"}");
+      case "empty" -> page(200, "");
+      case "other_key" -> answer(200, "{\"key\":\"b\",\"value\":1,\"version\":1}");
+      case "other_key_missing" -> answer(404, "{\"code\":\"key_not_found\",\"key\":\"b\"}");
+      case "wait_a_day" -> refusal(429, "client_rate", "Retry-After", "86400");
+      case "wait_until_a_date" ->
+          refusal(429, "client_rate", "Retry-After", "Fri, 01 Jan 2100 00:00:00 GMT");
+      default -> page(Integer.parseInt(name), "<h1>Error</h1>");
+    };
+  }
+
+  static Stream<Arguments> clientsAndWays() {
+    return Stream.of(Kind.values())
+        .flatMap(kind -> Stream.of(Arguments.of(kind, "direct"), Arguments.of(kind, "nginx")));
+  }
+
+  private FiveClients.Caller caller(Kind kind, String way, boolean idempotencyKeys)
+      throws IOException {
+    boolean isDirect = way.equals("direct");
+    nodes = isDirect ? direct : proxied;
+    nodes.reset();
+    return CLIENTS.connect(kind, isDirect ? direct.urls() : urlsOfNginx(), idempotencyKeys);
+  }
+
+  private static String urlsOfNginx() throws IOException {
+    if (nginx == null) nginx = new Nginx(folder, proxied.ports(), server -> server);
+    return nginx.urls();
+  }
+
+  private String attempts() {
+    return nodes.requests.stream()
+        .map(Request::headers)
+        .map(
+            sent ->
+                sent.containsKey("X-Attempt-Age")
+                    ? "a"
+                    : sent.containsKey("Idempotency-Key") ? "k" : "-")
+        .collect(Collectors.joining());
+  }
+
+  @ParameterizedTest
+  @MethodSource("clientsAndWays")
+  void allClientsFollowOneTable(Kind kind, String way) throws IOException {
+    List<String> wrong = new ArrayList<>();
+    boolean sendsKeys = true;
+    FiveClients.Caller client = caller(kind, way, true);
+    for (String row : CASES.lines().toList()) {
+      String[] cells = row.split(" +\\| ", -1);
+      if (sendsKeys == cells[0].equals("crdt")) {
+        sendsKeys = !sendsKeys;
+        client = caller(kind, way, sendsKeys);
+      }
+      nodes.reset();
+      for (String name : cells[1].split(" ", -1)) nodes.play(step(name));
+      String result = client.call(cells[0], "a");
+      if (!result.equals(cells[2]) || !attempts().equals(cells[3]))
+        wrong.add(cells[0] + " after " + cells[1] + ": " + result + " " + attempts());
+    }
+    assertThat(wrong).isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource("clientsAndWays")
+  void aUrlWithoutANodeCostsAtMostOneWrite(Kind kind, String way) throws IOException {
+    for (String proxy : List.of("502", "html")) {
+      FiveClients.Caller client = caller(kind, way, false);
+      nodes.replaceFirst(step(proxy));
+      nodes.play(DONE, DONE, DONE, DONE);
+      assertThat(client.call("crdt", "a")).matches("ok|.* unknown");
+      for (int call = 0; call < 3; call++) assertThat(client.call("crdt", "a")).isEqualTo("ok");
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void belowFormat9OnlyTheTypedClientGivesUp(Kind kind) throws IOException {
+    FiveClients.Caller client = caller(kind, "direct", true);
+    nodes.play(HANG_UP, refusal(409, "not_all_updated"), step("no_leader"), DONE);
+    assertThat(client.call("increment", "a") + " " + attempts())
+        .isEqualTo(kind == Kind.TYPED ? "not_all_updated unknown ka" : "ok kakk");
+    assertThat(nodes.headers("Idempotency-Key").stream().distinct()).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theAgeCountsFromTheFirstAttempt(Kind kind) throws IOException {
+    FiveClients.Caller client = caller(kind, "direct", true);
+    nodes.play(page(503, "", "Retry-After", "1"), DONE);
+    assertThat(client.call("increment", "a")).isEqualTo("ok");
+    assertThat(Long.parseLong(nodes.headers("X-Attempt-Age").get(1))).isGreaterThan(1000);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"TYPED", "MOOT"})
+  void aRefusedIdempotencyKeyIsKnownByAFieldOrByTheSentenceOfOlderNodes(Kind kind)
+      throws IOException {
+    for (String field :
+        List.of(
+            "\"header\":\"Idempotency-Key\"",
+            "\"error\":\"Header Idempotency-Key is not offered\"")) {
+      FiveClients.Caller client = caller(kind, "direct", true);
+      nodes.play(answer(400, "{\"code\":\"not_offered\"," + field + "}"), step("done"));
+      assertThat(client.call("put", "a") + " " + attempts()).isEqualTo("ok k-");
+    }
   }
 
   private ClientProcess client(Language language) {
@@ -49,7 +224,7 @@ class ClientRulesIT {
   }
 
   private ClientProcess client(Language language, int timeoutMillis, boolean idempotencyKeys) {
-    ClientProcess client = CLIENTS.computeIfAbsent(language, ClientProcess::new);
+    ClientProcess client = CLIENTS.process(language);
     client.connect(nodes.urls(), "default", timeoutMillis, idempotencyKeys, "", "");
     return client;
   }
@@ -170,5 +345,22 @@ class ClientRulesIT {
         .send("connect", nodes.urls().replace("http://", ""), "default", "1", "true", "", "")
         .expect("invalid");
     client.send("connect", nodes.urls(), "default", "1", "true", "two words", "").expect("invalid");
+    // A driver prints an error that has the word "secret".
+    client
+        .send("connect", "http://ann:secret@127.0.0.1:1", "default", "1", "true", "", "")
+        .expect("invalid");
+  }
+
+  @Test
+  void aLineThatMootSendsAgainAloneKeepsThePauseAndItsAge() {
+    nodes.play(page(503, "", "Retry-After", "1"), DONE);
+    ClusterNode node = ClusterNode.remote("first", Endpoint.local(nodes.ports().get(0)));
+    try (RetryingClient client =
+        new RetryingClient(List.of(node), 0, Poll.PATIENCE, "test", perhapsApplied -> {})) {
+      OptionalLong began = OptionalLong.of(System.nanoTime());
+      client.once("POST", "/v1/multi", new byte[0]);
+      client.insist("POST", "/v1/keyspaces/default/batch", new byte[0], Map.of(), began);
+    }
+    assertThat(Long.parseLong(nodes.headers("X-Attempt-Age").get(1))).isGreaterThan(1000);
   }
 }

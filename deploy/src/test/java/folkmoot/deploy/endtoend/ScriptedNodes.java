@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -32,21 +33,35 @@ final class ScriptedNodes implements AutoCloseable {
   private final Queue<HttpHandler> script = new ConcurrentLinkedQueue<>();
   private final List<HttpServer> servers = new ArrayList<>();
 
+  private volatile Optional<HttpHandler> insteadOfFirst = Optional.empty();
+
   ScriptedNodes() throws IOException {
     for (int node : List.of(1, 2, 3)) {
       HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-      server.createContext("/health/live", answer(200, "{}", "X-Served-By", "node-" + node));
+      HttpHandler live = page(200, "{}", "X-Served-By", "node-" + node);
+      server.createContext(
+          "/health/live",
+          exchange -> (node == 1 ? insteadOfFirst.orElse(live) : live).handle(exchange));
       server.createContext(
           "/v1",
           exchange -> {
             exchange.getRequestBody().readAllBytes();
+            // The typed client asks for the partitions beside its first call.
+            if (exchange.getRequestURI().getPath().equals("/v1/keyspaces/default")) {
+              refusal(403, "forbidden").handle(exchange);
+              return;
+            }
+            if (node == 1 && insteadOfFirst.isPresent()) {
+              insteadOfFirst.get().handle(exchange);
+              return;
+            }
             requests.add(
                 new Request(
                     node,
                     exchange.getRequestURI().getQuery(),
                     exchange.getRequestHeaders(),
                     System.nanoTime()));
-            script.remove().handle(exchange);
+            (script.isEmpty() ? refusal(400, "end_of_script") : script.remove()).handle(exchange);
           });
       server.start();
       servers.add(server);
@@ -54,6 +69,14 @@ final class ScriptedNodes implements AutoCloseable {
   }
 
   static HttpHandler answer(int status, String body, String... headers) {
+    return exchange -> {
+      exchange.getResponseHeaders().add("X-Served-By", "node");
+      page(status, body, headers).handle(exchange);
+    };
+  }
+
+  /** Answers as a proxy does, without the headers of a node. */
+  static HttpHandler page(int status, String body, String... headers) {
     return exchange -> {
       for (int i = 0; i < headers.length; i += 2)
         exchange.getResponseHeaders().add(headers[i], headers[i + 1]);
@@ -69,6 +92,21 @@ final class ScriptedNodes implements AutoCloseable {
 
   void play(HttpHandler... answers) {
     script.addAll(List.of(answers));
+  }
+
+  /** Lets a proxy answer all requests to the first URL. */
+  void replaceFirst(HttpHandler proxy) {
+    insteadOfFirst = Optional.of(proxy);
+  }
+
+  void reset() {
+    script.clear();
+    requests.clear();
+    insteadOfFirst = Optional.empty();
+  }
+
+  List<Integer> ports() {
+    return servers.stream().map(server -> server.getAddress().getPort()).toList();
   }
 
   String urls() {
