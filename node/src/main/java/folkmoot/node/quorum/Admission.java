@@ -75,8 +75,8 @@ final class Admission {
     if (isDiskPaused(nowNanos))
       return Optional.of(new ClientReply.DiskFull(asked.id(), answers.served()));
     if (!rules.skew().mayTime(ahead.values())) return Optional.of(answers.skewed(asked));
-    return partition.told(asked.key()).at(answers.wallMicros()) instanceof Siblings siblings
-            && asked.context().isPresent()
+    return asked.context().isPresent()
+            && partition.told(asked.key()).at(answers.wallMicros()) instanceof Siblings siblings
             && isTooMuch(siblings, asked)
         ? Optional.of(
             new ClientReply.Conflict(

@@ -6,8 +6,11 @@ import folkmoot.protocol.client.NodeStatus;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.engine.EngineType;
+import folkmoot.protocol.quorum.Change;
 import folkmoot.protocol.quorum.ConflictPolicy;
+import folkmoot.protocol.quorum.KeyState;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -130,7 +133,7 @@ final class ClientCalls {
       Optional<ClientReply> refusal =
           asked.isListing() ? Optional.empty() : admission.refusal(asked, call.changes(), now);
       if (refusal.isPresent()) request.replyTo().tell(refusal.get());
-      else if (call.changes()) write(asked);
+      else if (call.changes()) beginWrite(asked, now);
       else read(asked, now);
     } catch (KeyRequest.Refused refused) {
       refuse(request, refused.code(), refused.getMessage());
@@ -143,14 +146,50 @@ final class ClientCalls {
     return nowNanos + left - Math.min(left / 5, Duration.ofMillis(200).toNanos());
   }
 
+  private boolean readsFirst(KeyRequest write) {
+    return write.context().isEmpty()
+        && dependencies
+            .rules()
+            .readFirst()
+            .readsFirst(dependencies.policy(), write.value().isEmpty());
+  }
+
   private void read(KeyRequest asked, long nowNanos) {
-    if (coordinates() && partition.counts(asked.level().least(members.count())))
-      reads.begin(asked, asked.isListing(), nowNanos);
-    else dependencies.redirect().accept(asked.request());
+    if (!coordinates() || !partition.counts(asked.level().least(members.count())))
+      dependencies.redirect().accept(asked.request());
+    else if (asked.request().operation().changes())
+      reads.beginForWrite(asked, state -> writeAfterRead(asked, state), nowNanos);
+    else reads.begin(asked, nowNanos);
+  }
+
+  private void beginWrite(KeyRequest asked, long nowNanos) throws KeyRequest.Refused {
+    if (dependencies.policy() == ConflictPolicy.MERGE) Admission.requireObject(asked);
+    if (readsFirst(asked) && !members.areEnough(asked.level(), List.of(answers.served().nodeId())))
+      read(asked, nowNanos);
+    else write(asked);
+  }
+
+  /** The roster, the disk or the clock may have changed during the read. */
+  private void writeAfterRead(KeyRequest asked, KeyState read) {
+    if (!coordinates()) {
+      dependencies.redirect().accept(asked.request());
+      return;
+    }
+    Optional<ClientReply> refusal = admission.refusal(asked, true, dependencies.clock().nanos());
+    if (refusal.isPresent()) {
+      asked.request().replyTo().tell(refusal.get());
+      return;
+    }
+    Change change = new Change(asked.key(), List.of(), read);
+    dependencies.conflicts().merged(change, partition.merge(change));
+    try {
+      write(asked);
+    } catch (KeyRequest.Refused refused) {
+      refuse(asked.request(), refused.code(), refused.getMessage());
+    }
   }
 
   private void write(KeyRequest asked) throws KeyRequest.Refused {
-    if (dependencies.policy() == ConflictPolicy.MERGE) Admission.requireObject(asked);
     Partition.Coordinated write = partition.prepare(asked, dependencies.clock().wallMicros());
     Admission.requireRoom(asked, write.changed());
     partition.write(asked.key(), write);

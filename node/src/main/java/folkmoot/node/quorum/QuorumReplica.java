@@ -414,6 +414,7 @@ final class QuorumReplica {
     long now = dependencies.clock().nanos();
     writes.look(now);
     reads.look(now);
+    flush();
     wakeLater();
     return Behaviors.same();
   }

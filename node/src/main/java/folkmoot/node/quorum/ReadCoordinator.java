@@ -22,6 +22,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -43,6 +44,10 @@ final class ReadCoordinator {
     private final boolean isListing;
     private final KeyState own;
     private final long sinceNanos;
+
+    /** The write that takes the result in place of a client. */
+    private final Optional<Consumer<KeyState>> write;
+
     private final SortedSet<String> asked = new TreeSet<>();
     private final SortedMap<Writer, KeyState> states = new TreeMap<>();
 
@@ -53,9 +58,10 @@ final class ReadCoordinator {
     private boolean isToldToAll;
     private boolean isAnswered;
 
-    Pending(KeyRequest request, boolean isListing, KeyState own, long nowNanos) {
+    Pending(KeyRequest request, Optional<Consumer<KeyState>> write, KeyState own, long nowNanos) {
       this.request = request;
-      this.isListing = isListing;
+      this.isListing = request.isListing();
+      this.write = write;
       this.own = own;
       this.sinceNanos = nowNanos;
     }
@@ -104,12 +110,18 @@ final class ReadCoordinator {
     return reads.size();
   }
 
-  /**
-   * @param isListing whether the client wants to see each copy
-   */
-  void begin(KeyRequest request, boolean isListing, long nowNanos) {
+  /** Reads for a write. It repairs no copy, since the write will send the whole state to all. */
+  void beginForWrite(KeyRequest request, Consumer<KeyState> write, long nowNanos) {
+    begin(request, Optional.of(write), nowNanos);
+  }
+
+  void begin(KeyRequest request, long nowNanos) {
+    begin(request, Optional.empty(), nowNanos);
+  }
+
+  private void begin(KeyRequest request, Optional<Consumer<KeyState>> write, long nowNanos) {
     KeyState own = partition.told(request.key());
-    Pending read = new Pending(request, isListing, own, nowNanos);
+    Pending read = new Pending(request, write, own, nowNanos);
     read.states.put(self, own);
     long number = numbers.getAsLong();
     reads.put(number, read);
@@ -117,7 +129,7 @@ final class ReadCoordinator {
       reads.remove(number);
       return;
     }
-    ask(number, read, isListing ? peers.others() : needed(request));
+    ask(number, read, read.isListing ? peers.others() : needed(request));
   }
 
   /** As many members as it takes, another one each time. */
@@ -165,6 +177,11 @@ final class ReadCoordinator {
     // It may have changed since, and what was seen since and is not there counts as replaced.
     read.states.put(self, partition.told(read.request.key()));
     KeyState merged = merged(read);
+    if (read.write.isPresent()) {
+      read.isAnswered = true;
+      read.write.get().accept(merged);
+      return true;
+    }
     List<Writer> lacking = new ArrayList<>();
     read.states.forEach(
         (member, state) -> (isSame(state, merged) ? read.repaired : lacking).add(member));
@@ -257,10 +274,15 @@ final class ReadCoordinator {
   private void look(long number, Pending read, long nowNanos) {
     boolean isLate = read.request.deadlineNanos() - nowNanos <= 0;
     if (read.isListing && (isLate || nowNanos - read.sinceNanos > LISTING_NANOS)) list(read);
-    else if (isLate)
-      answer(
-          read, answers.readLate(read.request, members.names(List.copyOf(read.states.keySet()))));
+    else if (isLate) answer(read, late(read));
     else if (nowNanos - read.sinceNanos > PATIENCE_NANOS) hurry(number, read);
+  }
+
+  private ClientReply late(Pending read) {
+    List<String> replies = members.names(read.states.keySet());
+    return read.write.isPresent()
+        ? answers.tooFew(read.request, read.request.level().least(members.count()), replies)
+        : answers.readLate(read.request, replies);
   }
 
   /** Some member does not answer: all others are asked, and told the result. */

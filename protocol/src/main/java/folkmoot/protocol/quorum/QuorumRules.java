@@ -20,7 +20,8 @@ public record QuorumRules(
     HandoverRule handover,
     FillRule fill,
     FieldRule fields,
-    LifetimeRule lifetime) {
+    LifetimeRule lifetime,
+    ReadFirstRule readFirst) {
 
   public static QuorumRules standard() {
     return new QuorumRules(
@@ -40,7 +41,8 @@ public record QuorumRules(
         HandoverRule.toMajority(),
         FillRule.fromSettledMembers(),
         FieldRule.STANDARD,
-        LifetimeRule.bySlowestClock());
+        LifetimeRule.bySlowestClock(),
+        ReadFirstRule.ifWriteMayBeLost());
   }
 
   /**

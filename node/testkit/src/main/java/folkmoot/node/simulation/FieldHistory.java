@@ -17,7 +17,7 @@ final class FieldHistory {
   /** The clocks of two nodes differ by less, with their steps and their drift. */
   private static final long CLOCKS_NANOS = Duration.ofSeconds(16).toNanos();
 
-  /** Sets or removes a field after a read of a majority. */
+  /** Sets or removes a field after its client or its coordinator has read a majority. */
   static final class Write {
     private final int value;
     private final long readNanos;

@@ -72,7 +72,7 @@ final class ObjectUser extends ClientLoop {
         });
   }
 
-  private static List<JsonValue> values(ClientReply.EngineAnswer answer) {
+  static List<JsonValue> values(ClientReply.EngineAnswer answer) {
     SortedMap<String, JsonValue> body =
         ((JsonValue.Fields) JsonValue.parse(answer.json()).orElseThrow()).values();
     if (body.get("siblings") instanceof JsonValue.Items siblings) return siblings.values();

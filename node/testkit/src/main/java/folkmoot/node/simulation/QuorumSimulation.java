@@ -201,6 +201,7 @@ public final class QuorumSimulation extends SimulationDriver {
           plan.hasObjects()
               ? new ObjectUser(cluster, user, users, fields, merges)
               : new QuorumUser(cluster, user, users));
+    if (merges) start(new ContextFreeUser(cluster, fields));
     faults.begin();
     operator.ifPresent(QuorumOperator::begin);
     go(plan.faulty());

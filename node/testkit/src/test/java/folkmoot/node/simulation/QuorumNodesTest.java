@@ -1,34 +1,22 @@
 package folkmoot.node.simulation;
 
+import static folkmoot.node.simulation.QuorumNodes.PART_BYTES;
+import static folkmoot.node.simulation.QuorumNodes.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import folkmoot.node.engine.Engine;
 import folkmoot.node.quorum.QuorumObserver;
 import folkmoot.protocol.client.ClientReply;
-import folkmoot.protocol.client.ClientRequest;
-import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.quorum.ConflictPolicy;
 import folkmoot.protocol.quorum.QuorumMessage;
 import folkmoot.protocol.quorum.QuorumRules;
 import folkmoot.protocol.quorum.SkewRule;
 import folkmoot.protocol.quorum.Writer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Map;
 import java.util.Random;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
 /** Short stories about nodes with a quorum keyspace. */
 class QuorumNodesTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
-  private static final int PART_BYTES = 1000;
   private static final int MOST_SEEDS = 100;
 
   /** Counts what a member fetches from others, and what they have answered. */
@@ -45,160 +33,9 @@ class QuorumNodesTest {
     }
   }
 
-  /** Three nodes on virtual time, and a client that keeps its answers. */
-  private static final class Nodes implements AutoCloseable {
-    private final VirtualTime time;
-    private final ViolationLog log;
-    private final SimulatedNetwork network;
-    private final QuorumCluster cluster;
-    private final SimulatedSystem system;
-    private final ActorRef<ClientReply> client;
-    private final List<ClientReply> replies = new ArrayList<>();
-
-    Nodes(long seed, int skewMillis, QuorumRules rules, QuorumObserver observer) {
-      this(
-          seed,
-          skewMillis,
-          3,
-          new QuorumCluster.Parts(ConflictPolicy.SIBLINGS, rules, 1, PART_BYTES, observer, false));
-    }
-
-    /** Adds a fourth node without a copy, and writes 30 keys. */
-    static Nodes withSpare() {
-      Nodes nodes =
-          new Nodes(
-              1,
-              0,
-              4,
-              new QuorumCluster.Parts(
-                  ConflictPolicy.SIBLINGS,
-                  QuorumRules.standard(),
-                  1,
-                  PART_BYTES,
-                  QuorumObserver.NONE,
-                  false));
-      for (int key = 0; key < 30; key++) nodes.put(0, "k" + key, "all");
-      nodes.go(PATIENCE);
-      nodes.replies.clear();
-      return nodes;
-    }
-
-    Nodes(long seed, int skewMillis, int machines, QuorumCluster.Parts parts) {
-      SeededRandom lots = new SeededRandom(seed);
-      time = new VirtualTime(lots);
-      log = new ViolationLog(time::nowNanos);
-      network = new SimulatedNetwork(time, lots);
-      cluster =
-          new QuorumCluster(
-              new Machines.World(time, network, log, lots),
-              new Machines.Settings(machines, 0, skewMillis, SimulatedConnections.Kind.SILENT),
-              3,
-              parts);
-      cluster.startAll();
-      system = cluster.system();
-      client =
-          system.spawn(
-              Behaviors.receive(ClientReply.class)
-                  .onAnyMessage(
-                      reply -> {
-                        replies.add(reply);
-                        return Behaviors.same();
-                      })
-                  .build(),
-              "client");
-      go(Duration.ofSeconds(3));
-    }
-
-    void go(Duration span) {
-      time.runUntil(time.nowNanos() + span.toNanos(), log::none);
-      assertThat(log.none()).isTrue();
-    }
-
-    SimulatedMachine machine(int node) {
-      return cluster.machines().members().get(node);
-    }
-
-    List<String> ids(int... some) {
-      return Arrays.stream(some).mapToObj(node -> machine(node).voter.nodeId()).toList();
-    }
-
-    void crash(int node) {
-      cluster.machines().crash(machine(node));
-    }
-
-    /** Gives a move enough time, and tells whether it has ended. */
-    boolean moveEnds() {
-      go(PATIENCE.multipliedBy(3));
-      return cluster.group().move().isEmpty();
-    }
-
-    String address(int node) {
-      return cluster.machines().members().get(node).address();
-    }
-
-    /** By how many milliseconds the clock of a node is ahead of the next one behind it. */
-    long ahead(int node) {
-      long own = cluster.machines().members().get(node).wallMillis();
-      return cluster.machines().members().stream()
-          .filter(machine -> machine != cluster.machines().members().get(node))
-          .mapToLong(machine -> own - machine.wallMillis())
-          .min()
-          .orElseThrow();
-    }
-
-    void put(int node, String key, String level) {
-      call(node, "put", key, level);
-    }
-
-    /** Returns the answer to one call. */
-    ClientReply ask(int node, String verb, String key, String level) {
-      replies.clear();
-      call(node, verb, key, level);
-      go(Duration.ofSeconds(1));
-      assertThat(replies).hasSize(1);
-      return replies.get(0);
-    }
-
-    int status(int node, String verb, String key, String level) {
-      ask(node, verb, key, level);
-      return status();
-    }
-
-    private void call(int node, String verb, String key, String level) {
-      boolean writes = !verb.equals("read");
-      SortedMap<String, String> parameters = new TreeMap<>(Map.of(writes ? "w" : "r", level));
-      byte[] value = ("\"" + "x".repeat(100) + "\"").getBytes(StandardCharsets.UTF_8);
-      cluster
-          .node(node)
-          .map(running -> running.actors.engines.all().get(0).actor())
-          .orElseThrow()
-          .tell(
-              new Engine.Execute(
-                  new ClientRequest(
-                      "client",
-                      replies.size() + 1,
-                      QuorumCluster.GROUP,
-                      new Operation.EngineCall(verb, key, parameters, value, writes),
-                      PATIENCE,
-                      client)));
-    }
-
-    /** The status of the only answer. */
-    int status() {
-      assertThat(replies).hasSize(1);
-      assertThat(replies.get(0)).isInstanceOf(ClientReply.EngineAnswer.class);
-      return ((ClientReply.EngineAnswer) replies.get(0)).status();
-    }
-
-    @Override
-    public void close() {
-      system.close();
-    }
-  }
-
   @Test
   void aWriteIsAnsweredThoughItsMessageWasLost() {
-    try (Nodes nodes = new Nodes(1, 0, QuorumRules.standard(), QuorumObserver.NONE)) {
+    try (QuorumNodes nodes = new QuorumNodes(1, 0, QuorumRules.standard(), QuorumObserver.NONE)) {
       nodes.network.cutOff(nodes.address(2));
       nodes.put(0, "k", "all");
       nodes.go(Duration.ofMillis(500));
@@ -218,8 +55,8 @@ class QuorumNodesTest {
 
   private static boolean catchesUpInParts(int partBytes) {
     Fetches fetches = new Fetches();
-    try (Nodes nodes =
-        new Nodes(
+    try (QuorumNodes nodes =
+        new QuorumNodes(
             1,
             0,
             3,
@@ -245,7 +82,7 @@ class QuorumNodesTest {
 
   @Test
   void lateReportsAreNotTakenForAClockThatIsAhead() {
-    try (Nodes nodes = new Nodes(1, 0, QuorumRules.standard(), QuorumObserver.NONE)) {
+    try (QuorumNodes nodes = new QuorumNodes(1, 0, QuorumRules.standard(), QuorumObserver.NONE)) {
       nodes.network.strand(nodes.address(0));
       nodes.go(Duration.ofSeconds(15));
       nodes.network.cut(nodes.address(1), nodes.address(0));
@@ -259,7 +96,7 @@ class QuorumNodesTest {
 
   private static int statusFarAhead(QuorumRules rules) {
     for (long seed = 1; seed <= MOST_SEEDS; seed++) {
-      try (Nodes nodes = new Nodes(seed, 60_000, rules, QuorumObserver.NONE)) {
+      try (QuorumNodes nodes = new QuorumNodes(seed, 60_000, rules, QuorumObserver.NONE)) {
         for (int node = 0; node < 3; node++) {
           if (nodes.ahead(node) * 1000 <= 2 * SkewRule.MOST_MICROS) continue;
           nodes.put(node, "k", "one");
@@ -273,7 +110,7 @@ class QuorumNodesTest {
 
   @Test
   void aDeadBystanderDoesNotBlockAMove() {
-    try (Nodes nodes = Nodes.withSpare()) {
+    try (QuorumNodes nodes = QuorumNodes.withSpare()) {
       nodes.crash(0);
       nodes.cluster.moveTo(nodes.ids(0, 1, 3));
       assertThat(nodes.moveEnds()).isTrue();
@@ -286,7 +123,7 @@ class QuorumNodesTest {
 
   @Test
   void aMoveWaitsForAWriteThatOnlyTheLeavingCopyHas() {
-    try (Nodes nodes = Nodes.withSpare()) {
+    try (QuorumNodes nodes = QuorumNodes.withSpare()) {
       nodes.network.cutOff(nodes.address(2));
       nodes.cluster.moveTo(nodes.ids(0, 1, 3));
       assertThat(nodes.moveEnds()).isFalse();
@@ -299,7 +136,7 @@ class QuorumNodesTest {
 
   @Test
   void aCopyThatIsBeingFilledPassesReadsOn() {
-    try (Nodes nodes = Nodes.withSpare()) {
+    try (QuorumNodes nodes = QuorumNodes.withSpare()) {
       nodes.network.cutOff(nodes.address(3));
       nodes.cluster.moveTo(nodes.ids(0, 1, 3));
       assertThat(nodes.moveEnds()).isFalse();
@@ -313,7 +150,7 @@ class QuorumNodesTest {
 
   @Test
   void aDeadJoiningNodeStopsNoWriteAndCanBeGivenUp() {
-    try (Nodes nodes = Nodes.withSpare()) {
+    try (QuorumNodes nodes = QuorumNodes.withSpare()) {
       nodes.crash(3);
       nodes.cluster.moveTo(nodes.ids(0, 1, 3));
       assertThat(nodes.moveEnds()).isFalse();
@@ -326,7 +163,7 @@ class QuorumNodesTest {
 
   @Test
   void aMoveEndsWithWhatTheOnlySurvivorHas() {
-    try (Nodes nodes = Nodes.withSpare()) {
+    try (QuorumNodes nodes = QuorumNodes.withSpare()) {
       nodes.crash(1);
       nodes.crash(2);
       nodes.cluster.moveTo(nodes.ids(0, 1, 3));
@@ -343,7 +180,7 @@ class QuorumNodesTest {
 
   @Test
   void catchUpLeavesAMemberThatDoesNotAnswer() {
-    try (Nodes nodes = Nodes.withSpare()) {
+    try (QuorumNodes nodes = QuorumNodes.withSpare()) {
       // The third node hears what the first has, but cannot fetch it.
       nodes.network.cutOff(nodes.address(2));
       nodes.put(0, "k", "quorum");

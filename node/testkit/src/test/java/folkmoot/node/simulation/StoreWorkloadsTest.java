@@ -12,6 +12,7 @@ import folkmoot.protocol.quorum.KeyState;
 import folkmoot.protocol.quorum.KeyState.Fields;
 import folkmoot.protocol.quorum.KeyState.Siblings;
 import folkmoot.protocol.quorum.MergeRule;
+import folkmoot.protocol.quorum.ReadFirstRule;
 import folkmoot.protocol.quorum.SeenWrites;
 import folkmoot.protocol.quorum.Version;
 import folkmoot.protocol.quorum.VersionVector;
@@ -113,6 +114,9 @@ class StoreWorkloadsTest {
                 return own.with(read);
               }
             }),
+        objects.hunt(
+            "fields: a write without a context trusts the copy of its coordinator",
+            (ReadFirstRule) (policy, deletes) -> false),
         objects.hunt(
             "fields: the join depends on the order",
             (MergeRule) StoreWorkloadsTest::keepsOwnVersions),
