@@ -220,7 +220,7 @@ paths:
         description: With which all keys begin; at most 512 bytes.
         schema: { type: string, default: "" }
       - { name: from, in: query, schema: { type: string }, description: "The least key." }
-      - { name: to, in: query, schema: { type: string }, description: "The least key that is left out." }
+      - { name: to, in: query, schema: { type: string }, description: "The least key that is left out. A deletion refuses an empty one." }
       - { name: reverse, in: query, schema: { type: boolean, default: false }, description: "Of a scan: descending order." }
       - { name: values, in: query, schema: { type: boolean, default: true }, description: "Of a scan: false leaves the values out." }
       - name: limit

@@ -83,7 +83,11 @@ class KeyspaceRoutesTest {
     http.refused(400, "invalid_parameter", "GET " + path + "/keys?reverse=1", "");
     http.refused(
         400, hasLog ? "invalid_range" : "not_offered", "DELETE " + path + "/keys?prefix=", "");
+    assertThat(keys(path, "prefix=b&from=&to=")).isEqualTo("b b1 b2 bé");
     if (!hasLog) return;
+    http.refused(400, "invalid_range", "DELETE " + path + "/keys?from=b&to=", "");
+    http.refused(400, "invalid_range", "DELETE " + path + "/keys?prefix=b&to", "");
+    http.send(200, "DELETE " + path + "/keys?prefix=&from=&to=a", "");
     String delete = "DELETE " + path + "/keys?prefix=b";
     assertThat(http.send(200, delete, "", "Idempotency-Key", "once"))
         .isEqualTo(json("{'deleted':4,'more':false}"));

@@ -136,11 +136,27 @@ public final class Commands {
     line.setOut(new PrintWriter(dependencies.out(), true, StandardCharsets.UTF_8));
     line.setErr(new PrintWriter(dependencies.err(), true, StandardCharsets.UTF_8));
     line.setExpandAtFiles(false); // a value may begin with @
+    line.setExecutionStrategy(
+        parsed -> {
+          requireNamesInLists(parsed);
+          return new CommandLine.RunLast().execute(parsed);
+        });
     line.setParameterExceptionHandler(
         (wrong, words) -> MootCommand.report(Failure.usage(sentence(wrong)), terminal).number());
     line.setExecutionExceptionHandler(
         (failure, command, result) -> report(failure, dependencies.err(), terminal));
     return line;
+  }
+
+  /** Two unset variables make a list without names, which several options would take for all. */
+  private static void requireNamesInLists(CommandLine.ParseResult parsed) {
+    for (OptionSpec option : parsed.matchedOptions())
+      if (!option.splitRegex().isEmpty()
+          && option.originalStringValues().stream().anyMatch(list -> list.matches(",+")))
+        throw new ParameterException(
+            parsed.commandSpec().commandLine(),
+            option.longestName() + " has only commas: give it at least one name");
+    parsed.subcommands().forEach(Commands::requireNamesInLists);
   }
 
   private static boolean isNameOf(String command, String word) {

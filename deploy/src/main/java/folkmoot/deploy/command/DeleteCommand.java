@@ -6,12 +6,14 @@ import folkmoot.deploy.client.RetryingClient.Delivery;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 @Command(
     name = "delete",
@@ -20,6 +22,8 @@ import picocli.CommandLine.Option;
     modelTransformer = DeleteCommand.OptionalKey.class)
 final class DeleteCommand extends WriteCommand {
   @Mixin KeyRange range = new KeyRange();
+
+  @Spec CommandSpec spec;
 
   @Option(
       names = "--w",
@@ -57,7 +61,16 @@ final class DeleteCommand extends WriteCommand {
     return copies == null ? "" : separator + "w=" + KeyPath.segmentOf(copies);
   }
 
+  /** An unset variable in a script must not widen the range. */
+  private void requireNoEmptyBound() {
+    for (String name : List.of("--prefix", "--from", "--to"))
+      if (spec.findOption(name).originalStringValues().contains(""))
+        throw Failure.usage(
+            name + " is empty: give it a text, or leave it out to delete without this bound");
+  }
+
   private ExitCode deleteRange(Terminal terminal) {
+    requireNoEmptyBound();
     String path = range.path(keyspace == null ? "default" : keyspace) + concern("&");
     long deleted = 0;
     while (true) {

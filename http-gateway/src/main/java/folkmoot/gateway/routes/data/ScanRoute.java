@@ -76,6 +76,9 @@ public record ScanRoute(
       throw BadRequest.bad(
           "A deletion of keys needs prefix, from or to; to delete all, drop the keyspace",
           "invalid_range");
+    if (bounds.to().isEmpty() && request.target().parameters().containsKey("to"))
+      throw BadRequest.bad(
+          "to is empty: name a key, or leave it out to delete up to the last key", "invalid_range");
     byte[] range = new ByteWriter().text(bounds.from()).text(bounds.to().orElse("")).toBytes();
     Optional<IdempotencyKey> key = Idempotency.of(request, "range", prefix, range);
     WriteConcern concern = asked.concern(request.keyspace(), settings.quorums());
