@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,7 +33,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Lines of one key keep their order. A load that was interrupted goes on, when called again, "
           + "after the last line up to which all were acknowledged; if the lines before that have "
-          + "changed, or the data was wiped, it begins anew."
+          + "changed, the data was wiped or the keyspace was dropped, it begins anew."
     })
 final class LoadCommand extends MootCommand {
   @Parameters(paramLabel = "FILE", description = "JSON lines; - for standard input.")
@@ -81,9 +82,10 @@ final class LoadCommand extends MootCommand {
       throw Failure.usage(file + " cannot be read");
     }
 
+    Optional<JsonNode> described = describeKeyspace();
     FileLoad load =
         new FileLoad(
-            clusterId() + (keyspace.equals("default") ? "" : "/" + keyspace),
+            clusterId() + described.map(found -> "/" + identity(found)).orElse(""),
             surroundings.home().loads(),
             new FileLoad.Settings(
                 targets(),
@@ -92,7 +94,7 @@ final class LoadCommand extends MootCommand {
                 batchLines,
                 Duration.ofSeconds(patienceSeconds),
                 skipBad,
-                destination()));
+                described.map(this::destination).orElse(Destination.DEFAULT)));
     FileLoad.Result result =
         file.equals("-")
             ? load.from(surroundings.in(), terminal)
@@ -119,12 +121,21 @@ final class LoadCommand extends MootCommand {
     return code;
   }
 
-  private Destination destination() {
-    if (keyspace.equals("default")) return Destination.DEFAULT;
+  /** Returns nothing for {@code default}, which cannot be dropped. */
+  private Optional<JsonNode> describeKeyspace() {
+    if (keyspace.equals("default")) return Optional.empty();
     HttpAnswer answer = new ClusterClient(targets()).read(KeyspaceCommand.path(keyspace)).answer();
     if (!answer.ok())
       throw Failure.of(Verdict.of(answer, false), Terminal.plain(answer.error() + ": " + keyspace));
-    JsonNode found = answer.json();
+    return Optional.of(answer.json());
+  }
+
+  /** The name of a keyspace can be used again after a drop, but the ids of its groups cannot. */
+  private static String identity(JsonNode found) {
+    return found.at("/groups/0/id").asText();
+  }
+
+  private Destination destination(JsonNode found) {
     List<String> features = found.path("features").valueStream().map(JsonNode::asText).toList();
     if (!features.contains("put"))
       throw Failure.usage("--keyspace " + keyspace + ": its strategy takes no puts");
