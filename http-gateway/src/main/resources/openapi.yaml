@@ -723,6 +723,7 @@ paths:
       description: >-
         Each line of the body is an object with `id` (a whole number), `method`, `path` with its query, and optionally
         `headers` (an object) and `body` (a string). The lines are not atomic, and have no order.
+        An outer X-Session-Token or X-Forward counts for the lines.
       operationId: runMany
       requestBody:
         required: true

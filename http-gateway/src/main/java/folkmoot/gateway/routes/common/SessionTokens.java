@@ -7,8 +7,8 @@ import java.util.Optional;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 
 /** The header {@code X-Session-Token}: what a client has seen, as this cluster told it. */
-final class SessionTokens {
-  static final String HEADER = "X-Session-Token";
+public final class SessionTokens {
+  public static final String HEADER = "X-Session-Token";
 
   private final KeyspaceCache keyspaces;
 
@@ -36,5 +36,18 @@ final class SessionTokens {
     return seen.isEmpty()
         ? Optional.empty()
         : keyspaces.seal().map(seal -> Responses.header(HEADER, seal.seal(seen)));
+  }
+
+  /**
+   * Returns a token with all that two say. If one is not valid, it returns that one to be refused.
+   */
+  public String join(String one, String other) {
+    Optional<SessionTokenSigner> seal = keyspaces.seal();
+    Optional<SessionToken> first = seal.flatMap(signer -> signer.open(one));
+    if (first.isEmpty()) return one;
+    return seal.get()
+        .open(other)
+        .map(second -> seal.get().seal(first.get().and(second)))
+        .orElse(other);
   }
 }

@@ -8,6 +8,7 @@ import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.Route;
 import folkmoot.gateway.routes.common.RouteDependencies;
+import folkmoot.gateway.routes.common.SessionTokens;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
@@ -61,16 +63,19 @@ public final class MultiRoute {
     if (!request.method().equals("POST")) throw BadRequest.method(Route.MULTI.methods());
     if (!request.target().query().isEmpty())
       throw BadRequest.bad("Parameters belong into the path of each line", "unknown_parameter");
-    if (request.idempotencyKey().isPresent() || !request.conditions().areNone())
+    if (request.idempotencyKey().isPresent()
+        || !request.conditions().areNone()
+        || request.notOffered().isPresent())
       throw BadRequest.bad(
-          "Idempotency-Key and conditions belong into the headers of each line", "invalid_header");
+          "Idempotency-Key, X-Causal-Context and conditions belong into the headers of each line",
+          "invalid_header");
     List<MultiBody.Line> lines = MultiBody.parse(body.bytes(MultiBody.MAX_BYTES, "Request"));
     HttpRequest sender = sender(request);
     long beganNanos = System.nanoTime();
     MultiRun run =
         new MultiRun(
             lines,
-            line -> pipeline.apply(inner(sender, line, beganNanos)),
+            line -> pipeline.apply(inner(request, sender, line, beganNanos)),
             line -> shared.answers().busy(request, "held_bytes", 1),
             unsentBytes);
     CompletableFuture<Void> due = new CompletableFuture<>();
@@ -104,10 +109,27 @@ public final class MultiRoute {
             AttributeKeys.remoteAddress, RemoteAddress.create(outer.address().get()));
   }
 
-  private static HttpRequest inner(HttpRequest sender, MultiBody.Line line, long beganNanos) {
+  private HttpRequest inner(
+      RequestInfo outer, HttpRequest sender, MultiBody.Line line, long beganNanos) {
     List<HttpHeader> headers = new ArrayList<>(line.headers());
     headers.replaceAll(header -> older(header, beganNanos));
+    outer
+        .sessionToken()
+        .ifPresent(
+            token ->
+                inherit(headers, SessionTokens.HEADER, token, shared.submitter().tokens()::join));
+    outer.forward().ifPresent(value -> inherit(headers, "X-Forward", value, (all, own) -> own));
     return InnerRequests.of(sender, line.method(), line.path(), headers, line.body());
+  }
+
+  /** Gives a line an outer header. If it has one of that name, {@code join} gets both values. */
+  private static void inherit(
+      List<HttpHeader> headers, String name, String outer, BinaryOperator<String> join) {
+    Optional<HttpHeader> own =
+        headers.stream().filter(header -> header.name().equals(name)).findFirst();
+    own.ifPresent(headers::remove);
+    headers.add(
+        new PlainHeader(name, own.map(header -> join.apply(outer, header.value())).orElse(outer)));
   }
 
   /** A repetition has grown older while its line has waited. */
