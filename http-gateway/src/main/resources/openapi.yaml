@@ -3135,6 +3135,7 @@ components:
             With none, anybody who reaches it over the
             network can read and change all data.
         release: { type: string, description: The release that the node runs. }
+        commit: { type: string, description: "The commit of its build, or `unknown`. Older releases leave it out." }
         level:
           type: integer
           format: int32

@@ -56,6 +56,7 @@ final class StatusCommand extends MootCommand {
         isLocal
             ? ClusterSnapshot.of(Target.local(surroundings))
             : ClusterSnapshot.ofRemote(target.nodes(surroundings));
+    OlderCommits.addTo(clusterSnapshot);
     Warnings warnings = Warnings.of(clusterSnapshot);
     StatusReport.stateTable(clusterSnapshot).lines().forEach(terminal::say);
     StatusReport.format(clusterSnapshot)

@@ -27,6 +27,7 @@ final class StatusReport {
           "region",
           "datacenter",
           "release",
+          "commit",
           "level",
           "format");
 
@@ -70,7 +71,7 @@ final class StatusReport {
           text(each, "totalKeys"),
           text(each, "canLoseMoreNodes"),
           pid(each),
-          text(each, "release"),
+          release(each),
           text(each, "level"),
           state(each));
     }
@@ -208,6 +209,13 @@ final class StatusReport {
       JsonNode value = finding.status().get(field);
       if (value != null) node.set(field, value);
     }
+  }
+
+  /** Joins the version and the commit into one word, so that scripts find the same columns. */
+  private static String release(Finding finding) {
+    String commit = text(finding, "commit");
+    return text(finding, "release")
+        + (commit.matches("[0-9a-f]{8,}") ? "+" + commit.substring(0, 8) : "");
   }
 
   private static String state(Finding finding) {

@@ -62,6 +62,7 @@ class NodeTest {
               "disk",
               "security",
               "release",
+              "commit",
               "level",
               "format",
               "metrics",

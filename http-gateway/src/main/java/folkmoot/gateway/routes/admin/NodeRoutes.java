@@ -24,6 +24,9 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** The node about itself: /status and /health. */
 public final class NodeRoutes {
+  /** The launcher names the commit of this build. */
+  public static final String COMMIT = System.getProperty("moot.commit", "unknown");
+
   private static final int KEYS_SHOWN = 100;
 
   private final GatewaySettings settings;
@@ -154,6 +157,7 @@ public final class NodeRoutes {
             .field("disk", status.disk().map(DiskRoom::label).orElse(null))
             .field("security", settings.self().exposure().security())
             .field("release", Release.CURRENT.name())
+            .field("commit", COMMIT)
             .field("level", Release.CURRENT.level());
     format(body);
     metrics(body, status);

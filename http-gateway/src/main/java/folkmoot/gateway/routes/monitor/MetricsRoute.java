@@ -56,8 +56,9 @@ public final class MetricsRoute {
     this.node = node;
     this.meters = meters;
     this.responses = responses;
-    String commit = System.getProperty("moot.commit", "unknown");
-    meters.gauge(BUILD, Release.CURRENT.name(), commit, Integer.toString(Release.LEVEL)).set(1);
+    meters
+        .gauge(BUILD, Release.CURRENT.name(), NodeRoutes.COMMIT, Integer.toString(Release.LEVEL))
+        .set(1);
   }
 
   /** Asks for the readiness last, so that the gauges do not count this question as waiting. */
