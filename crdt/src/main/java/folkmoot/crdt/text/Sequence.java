@@ -5,6 +5,7 @@ import folkmoot.crdt.text.Edit.Delete;
 import folkmoot.crdt.text.Edit.Insert;
 import folkmoot.crdt.text.Edit.Side;
 import folkmoot.crdt.text.Layout.Spot;
+import java.lang.ref.WeakReference;
 
 /**
  * The tree of Fugue (Weidner & Kleppmann, The Art of the Fugue, 2023), laid out in the order of the
@@ -17,6 +18,9 @@ final class Sequence {
 
   /** The children of the start, in their order. */
   private final long[] roots;
+
+  /** All answers that are under way share one string. It is null before the first. */
+  private volatile WeakReference<String> shown;
 
   private Sequence(FugueRules rules, Layout layout, long[] roots) {
     this.rules = rules;
@@ -38,7 +42,12 @@ final class Sequence {
   }
 
   String text() {
-    return layout.text();
+    String text = shown == null ? null : shown.get();
+    if (text == null) {
+      text = layout.text();
+      shown = new WeakReference<>(text);
+    }
+    return text;
   }
 
   boolean has(CharacterId id) {

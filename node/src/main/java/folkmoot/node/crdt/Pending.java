@@ -72,6 +72,11 @@ final class Pending {
     return left.compareTo(LEAST) < 0 ? LEAST : left;
   }
 
+  /** Tells whether no time is left to ask others. */
+  boolean isLate() {
+    return timeLeft().equals(LEAST);
+  }
+
   /** Once; whoever comes after that is not heard. */
   void answer(ClientReply reply) {
     if (!all.remove(this)) return;

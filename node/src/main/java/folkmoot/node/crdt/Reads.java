@@ -6,6 +6,12 @@ import folkmoot.protocol.data.ScanRange;
 
 /** What clients look at. */
 final class Reads {
+  /** A text with more chunks is large. A chunk has up to 32 KiB. */
+  private static final int FEW_CHUNKS = 4;
+
+  /** A read of several nodes fetches all chunks of a text from each of them. */
+  private final Turns largeTexts = new Turns(4);
+
   private final ReplicatorClient replicator;
   private final Buckets buckets;
   private final Documents documents;
@@ -48,6 +54,20 @@ final class Reads {
   }
 
   private void readTextWidely(Pending asked, String key) {
+    if (documents.chunks(asked.group(), key).size() <= FEW_CHUNKS) {
+      fetchText(asked, key, () -> {});
+      return;
+    }
+    largeTexts.take(
+        ended -> {
+          if (asked.isLate())
+            asked.answer(new ClientReply.Overloaded(asked.id(), "crdt_requests", 1000));
+          if (asked.isAnswered()) ended.run();
+          else fetchText(asked, key, ended);
+        });
+  }
+
+  private void fetchText(Pending asked, String key, Runnable ended) {
     documents.whenOpen(
         asked.group(),
         key,
@@ -59,6 +79,7 @@ final class Reads {
                 trouble -> {
                   if (trouble.isPresent()) asked.unavailable(trouble.get());
                   else show(asked, key);
+                  ended.run();
                 }));
   }
 

@@ -11,9 +11,11 @@ import folkmoot.protocol.client.ClientReply.MergedPage;
 import folkmoot.protocol.client.MergedKey;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.merge.Breadth;
 import folkmoot.protocol.merge.Shown;
 import folkmoot.protocol.merge.Update;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -90,5 +92,21 @@ class CrdtScanTest extends TwoPeers {
       Shown text = new Shown.Text("t" + key.key().substring("mixed/".length()));
       assertThat(key.value()).isEqualTo(key.type().equals("text") ? text : number(1));
     }
+  }
+
+  @Test
+  void concurrent_reads_of_a_large_text_share_one_string() {
+    for (int i = 0; i < 4; i++)
+      a.update("shared", "text", new Update.Insert(0, "x".repeat(50_000)));
+    List<CompletionStage<ClientReply>> reads = new ArrayList<>();
+    for (int i = 0; i < 20; i++)
+      reads.add(
+          a.ask(Peers.GROUP, new Operation.ReadMerged("shared", new Breadth.Nodes(2)), PATIENCE));
+    IdentityHashMap<String, Integer> lengths = new IdentityHashMap<>();
+    for (CompletionStage<ClientReply> read : reads) {
+      String text = ((Shown.Text) ((ClientReply.Merged) Peers.wait(read)).value()).text();
+      lengths.put(text, text.length());
+    }
+    assertThat(lengths.values()).containsExactly(200_000);
   }
 }
