@@ -183,9 +183,15 @@ paths:
         "504": { $ref: "#/components/responses/Unknown" }
     patch:
       summary: Change the named fields of an object, in a quorum keyspace whose conflicts are `merge`.
-      description: The body is a JSON Merge Patch (RFC 7396) of the top level only. A null removes a field.
+      description: >-
+        As application/merge-patch+json, the body is a JSON Merge Patch (RFC 7396). With any other media type, each of its
+        top-level fields replaces the whole field. A null removes a field.
       operationId: patchKeyOfKeyspace
-      requestBody: { required: true, content: { application/json: { schema: { type: object } } } }
+      requestBody:
+        required: true
+        content:
+          application/json: { schema: { type: object } }
+          application/merge-patch+json: { schema: { type: object } }
       responses:
         "200":
           description: The change is on the disks of as many copies as were asked for.
@@ -194,6 +200,7 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoKeyspace" }
+        "409": { $ref: "#/components/responses/NotRun" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "429": { $ref: "#/components/responses/Busy" }
         "503": { $ref: "#/components/responses/Unserved" }

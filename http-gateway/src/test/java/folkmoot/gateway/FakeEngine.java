@@ -33,6 +33,7 @@ import folkmoot.protocol.data.IncrementRule;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.StepResult;
 import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.quorum.FieldRule;
 import folkmoot.protocol.stream.StreamEvent;
 import folkmoot.protocol.stream.StreamKeys;
 import folkmoot.protocol.token.Point;
@@ -139,6 +140,14 @@ public final class FakeEngine {
       return merging.inspect(id, inspect.key());
     if (request.operation() instanceof Operation.ScanMerged scan)
       return merging.scan(id, scan.range());
+    if (request.operation() instanceof Operation.EngineCall call
+        && call.key().equals("!older")
+        && FieldRule.parse(call.body()).isEmpty())
+      return Optional.of(
+          new ClientReply.Refused(
+              id,
+              "invalid_value",
+              "A value of this keyspace must be a JSON object with at most 128 fields"));
     if (request.operation() instanceof Operation.EngineCall call)
       return trouble(id, call.key())
           .orElseGet(

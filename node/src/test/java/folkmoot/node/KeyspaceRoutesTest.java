@@ -169,6 +169,19 @@ class KeyspaceRoutesTest {
             "application/merge-patch+json");
     assertThat(http.get(key).get("value"))
         .isEqualTo(json("{'email':'b','phone':2,'city':{'name':'Oslo'}}"));
+    for (int node = 1; node <= 5; node++)
+      http.at(node - 1)
+          .send(
+              200,
+              "PATCH " + key,
+              "{'city':{'%d':null,'%d':true}}".formatted(node - 1, node),
+              "Content-Type",
+              node % 2 == 0
+                  ? "application/merge-patch+json"
+                  : "Application/Merge-Patch+JSON; charset=utf-8");
+    assertThat(http.get(key).at("/value/city")).isEqualTo(json("{'name':'Oslo','5':true}"));
+    http.send(200, "PATCH " + key, "{'city':{'zip':null}}");
+    assertThat(http.get(key).at("/value/city")).isEqualTo(json("{'zip':null}"));
     http.refused(400, "invalid_value", "PUT " + key, "[1]");
     http.refused(
         400,

@@ -294,6 +294,12 @@ class ContractTest {
       probe(door, "PATCH", V1_KEY, at.replace("{key}", key) + "?timeout=200", "{}");
     probe(door, "PATCH", V1_KEY, at.replace("{key}", "k"), "{}" + " ".repeat(2000));
     probe(door, "PATCH", V1_KEY, V1_KEY.replace("{key}", "k"), "{}");
+    String older = at.replace("{key}", "!older");
+    String[] mergePatch = {"Content-Type", "application/merge-patch+json"};
+    probe(door, "PATCH", V1_KEY, older, "{\"a\":{}}", mergePatch);
+    assertThat(seen).contains("PATCH " + V1_KEY + " 409");
+    assertThat(door.send("PATCH", older, "{\"a\":null}", mergePatch).statusCode()).isEqualTo(200);
+    assertThat(door.send("PATCH", older, "[{}]", mergePatch).statusCode()).isEqualTo(400);
     probe(door, "PATCH", V1_KEY, elsewhere(V1_KEY), "{}");
     for (String name :
         new String[] {"fields", "fields?w=1", "nowhere", "moving", "unavailable", "unknown"})

@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -22,6 +23,8 @@ final class Admission {
 
   /** Most bytes of siblings: a state must fit a message. */
   private static final int MOST_SIBLING_BYTES = 4 << 20;
+
+  private static final int MOST_FIELD_BYTES = 1 << 20;
 
   /** For so long writes are refused at once after the disk has refused one. */
   private static final long DISK_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
@@ -115,6 +118,16 @@ final class Admission {
       throw new KeyRequest.Refused(
           "invalid_value",
           "The object would have more than " + most + " fields or 4 MiB: remove some fields first");
+  }
+
+  /** Refuses a field that no put could carry: a backup splits an object only between fields. */
+  static void requireRestorable(SortedMap<String, byte[]> fields) throws KeyRequest.Refused {
+    for (Map.Entry<String, byte[]> field : fields.entrySet())
+      if (Rows.bytes("{" + field.getKey() + ":}").length + field.getValue().length
+          > MOST_FIELD_BYTES)
+        throw new KeyRequest.Refused(
+            "invalid_value",
+            "A top-level field would have more than 1 MiB: split it into several fields");
   }
 
   private static long bytes(SortedMap<String, byte[]> fields) {

@@ -8,10 +8,15 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.quorum.Change;
 import folkmoot.protocol.quorum.ConflictPolicy;
+import folkmoot.protocol.quorum.FieldRule;
 import folkmoot.protocol.quorum.KeyState;
+import folkmoot.protocol.quorum.MergePatch;
+import folkmoot.protocol.quorum.ReadContext;
+import folkmoot.protocol.quorum.VersionVector;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * Takes the requests of clients at a replica. It answers, redirects or begins to coordinate each.
@@ -147,6 +152,7 @@ final class ClientCalls {
   }
 
   private boolean readsFirst(KeyRequest write) {
+    if (write.isNestedPatch()) return true;
     return write.context().isEmpty()
         && dependencies
             .rules()
@@ -190,7 +196,31 @@ final class ClientCalls {
   }
 
   private void write(KeyRequest asked) throws KeyRequest.Refused {
-    Partition.Coordinated write = partition.prepare(asked, dependencies.clock().wallMicros());
+    long wallMicros = dependencies.clock().wallMicros();
+    if (asked.isNestedPatch()) patchNested(asked, wallMicros);
+    else apply(asked, wallMicros);
+  }
+
+  /** The patch replaces whole fields, so it must build on all that its client has read of them. */
+  private void patchNested(KeyRequest asked, long wallMicros) throws KeyRequest.Refused {
+    KeyState.Fields object = partition.object(asked.key());
+    VersionVector known = object.known().with(partition.now().seen().prefix());
+    if (!known.covers(asked.context().orElse(ReadContext.NONE).past())) {
+      String reason = "This copy does not have all writes of X-Causal-Context yet";
+      asked
+          .request()
+          .replyTo()
+          .tell(new ClientReply.Unavailable(asked.id(), reason, answers.served()));
+      return;
+    }
+    SortedMap<String, byte[]> fields =
+        MergePatch.changedFields(object.at(wallMicros).shown(), asked.value().orElseThrow());
+    Admission.requireRestorable(fields);
+    apply(asked.withValue(FieldRule.object(fields)), wallMicros);
+  }
+
+  private void apply(KeyRequest asked, long wallMicros) throws KeyRequest.Refused {
+    Partition.Coordinated write = partition.prepare(asked, wallMicros);
     Admission.requireRoom(asked, write.changed());
     partition.write(asked.key(), write);
     dependencies.observer().coordinated(write.dot(), asked.key(), write.timeMicros());

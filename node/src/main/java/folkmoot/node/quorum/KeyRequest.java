@@ -9,6 +9,7 @@ import folkmoot.protocol.engine.Feature;
 import folkmoot.protocol.engine.quorum.QuorumStrategy;
 import folkmoot.protocol.quorum.Dot;
 import folkmoot.protocol.quorum.Level;
+import folkmoot.protocol.quorum.MergePatch;
 import folkmoot.protocol.quorum.ReadContext;
 import folkmoot.protocol.quorum.Version;
 import folkmoot.protocol.quorum.Write;
@@ -84,7 +85,8 @@ record KeyRequest(
           level(given, List.of("consistency", "r"), "unknown_level", members).orElse(levels.read());
     }
     boolean isPut = List.of(Feature.PUT.label(), EngineType.PATCH).contains(call.verb());
-    Optional<byte[]> value = isPut ? Optional.of(call.body()) : Optional.empty();
+    Optional<byte[]> value =
+        isPut ? Optional.of(MergePatch.withoutMark(call.body())) : Optional.empty();
     return new KeyRequest(
         request, call.key(), level, value, context, ttl(given.get("ttl")), deadlineNanos);
   }
@@ -100,6 +102,16 @@ record KeyRequest(
 
   boolean isPatch() {
     return ((Operation.EngineCall) request.operation()).verb().equals(EngineType.PATCH);
+  }
+
+  /** Tells whether the value patches nested objects, too. */
+  boolean isNestedPatch() {
+    return isPatch() && MergePatch.isMarked(((Operation.EngineCall) request.operation()).body());
+  }
+
+  KeyRequest withValue(byte[] other) {
+    return new KeyRequest(
+        request, key, level, Optional.of(other), context, ttlMillis, deadlineNanos);
   }
 
   Write toWrite(Dot dot, long timeMicros, long wallMicros) {

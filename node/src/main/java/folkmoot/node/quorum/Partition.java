@@ -127,6 +127,13 @@ final class Partition {
     return reader.state(key).orElseGet(() -> new Nothing(durable.seen().prefix()));
   }
 
+  /** Returns the object of a key, with the changes that are not durable yet. */
+  KeyState.Fields object(String key) {
+    return state(key)
+        .map(KeyState.Fields.class::cast)
+        .orElseGet(() -> KeyState.Fields.empty(now.seen().prefix()));
+  }
+
   private Optional<KeyState> state(String key) {
     Optional<KeyState> state = next.states.get(key);
     if (state == null) state = underWay.states.get(key);

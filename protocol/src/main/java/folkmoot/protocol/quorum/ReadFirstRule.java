@@ -1,6 +1,5 @@
 package folkmoot.protocol.quorum;
 
-
 /**
  * Decides whether the coordinator of a write without a context first reads as many copies as the
  * write awaits. Its own copy may lack a write that was acknowledged before.

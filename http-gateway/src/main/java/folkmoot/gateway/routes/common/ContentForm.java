@@ -11,19 +11,26 @@ import org.apache.pekko.http.javadsl.model.HttpCharset;
  *
  * @param compression the value of {@code Content-Encoding}, if it stands for any
  * @param charset of {@code Content-Type}, if it names one
+ * @param isMergePatch whether the media type is {@code application/merge-patch+json}
  */
-public record ContentForm(Optional<String> compression, Optional<String> charset) {
-  private static final ContentForm PLAIN = new ContentForm(Optional.empty(), Optional.empty());
+public record ContentForm(
+    Optional<String> compression, Optional<String> charset, boolean isMergePatch) {
+  private static final ContentForm PLAIN =
+      new ContentForm(Optional.empty(), Optional.empty(), false);
 
   /**
    * @param compression null if there is none
    */
   static ContentForm of(String compression, ContentType type) {
     boolean hasCharset = type instanceof ContentType.WithCharset;
-    if (compression == null && !hasCharset) return PLAIN;
+    boolean isMergePatch =
+        type.mediaType().isApplication()
+            && type.mediaType().subType().equalsIgnoreCase("merge-patch+json");
+    if (compression == null && !hasCharset && !isMergePatch) return PLAIN;
     return new ContentForm(
         Optional.ofNullable(compression),
-        hasCharset ? type.getCharsetOption().map(HttpCharset::value) : Optional.empty());
+        hasCharset ? type.getCharsetOption().map(HttpCharset::value) : Optional.empty(),
+        isMergePatch);
   }
 
   /**

@@ -21,6 +21,8 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.engine.Feature;
+import folkmoot.protocol.engine.quorum.QuorumStrategy;
+import folkmoot.protocol.quorum.MergePatch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,17 +98,20 @@ public final class EngineCallRoute {
       }
     }
     boolean writes = request.writes();
+    boolean isPatch = request.method().equals("PATCH");
+    String key = Keys.require(PercentDecoding.decode(rawKey));
+    byte[] value = writes ? value(body, feature) : new byte[0];
+    if (isPatch && request.form().isMergePatch() && type instanceof QuorumStrategy)
+      value = MergePatch.markIfNested(value);
     Operation.EngineCall call =
         new Operation.EngineCall(
-            request.method().equals("PATCH") ? EngineType.PATCH : feature.label(),
-            Keys.require(PercentDecoding.decode(rawKey)),
-            parameters,
-            writes ? value(body, feature) : new byte[0],
-            writes);
+            isPatch ? EngineType.PATCH : feature.label(), key, parameters, value, writes);
     Duration limit = timeout;
     Continuation<RequestInfo> send =
         ready ->
-            gateway.toEngine(request, call, limit).thenApply(answer -> answer(request, answer));
+            gateway
+                .toEngine(request, call, limit)
+                .thenApply(answer -> answer(request, call, answer));
     return type.level(call) > type.level()
         ? gate.require(type.level(call), request, limit, send)
         : send.apply(request);
@@ -127,7 +132,21 @@ public final class EngineCallRoute {
     }
   }
 
-  private HttpResponse answer(RequestInfo request, Answer answer) {
+  private static boolean hasMetOlderCoordinator(Operation.EngineCall call, Answer answer) {
+    return MergePatch.isMarked(call.body())
+        && answer instanceof Answer.Replied replied
+        && replied.reply() instanceof ClientReply.Refused refused
+        && refused.reason().equals(MergePatch.OLDER_REFUSAL);
+  }
+
+  private HttpResponse answer(RequestInfo request, Operation.EngineCall call, Answer answer) {
+    if (hasMetOlderCoordinator(call, answer))
+      return responses.refusal(
+          request,
+          new BadRequest(
+              409,
+              "A node with this key runs a release that cannot patch nested objects: upgrade all nodes first",
+              "not_all_updated"));
     if (!(answer instanceof Answer.Replied replied
         && replied.reply() instanceof ClientReply.EngineAnswer told))
       return answers.failure(request, answer);

@@ -1,0 +1,77 @@
+package folkmoot.node.simulation;
+
+import static folkmoot.node.simulation.QuorumNodes.operation;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import folkmoot.node.quorum.QuorumObserver;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.quorum.ConflictPolicy;
+import folkmoot.protocol.quorum.QuorumMessage;
+import folkmoot.protocol.quorum.QuorumMessageCodec;
+import folkmoot.protocol.quorum.Writer;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Hundreds of small requests about large values take little heap. */
+@Tag("slow")
+@Tag("long")
+class QuorumMemoryTest {
+  private static final String LARGE = "{'a':'" + "x".repeat(1_000_000) + "'}";
+  private static final int MANY = 200;
+  private static final long LITTLE = 48 << 20;
+
+  private static long liveBytes() {
+    System.gc();
+    return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"read", "replicas", "patch"})
+  void requestsThatWaitForACopyHoldLittle(String verb) {
+    try (QuorumNodes nodes = new QuorumNodes(ConflictPolicy.MERGE, QuorumObserver.NONE)) {
+      nodes.answer(0, operation("put", "k", "all", LARGE));
+      nodes.replies.clear();
+      Operation.EngineCall call = operation(verb, "k", "all", "{'b':1}");
+      SortedMap<String, String> parameters = new TreeMap<>(call.parameters());
+      parameters.put("x-causal-context", "");
+      // The first node still hears the third, and so waits for it.
+      nodes.network.cut(nodes.address(0), nodes.address(2));
+      long before = liveBytes();
+      for (int i = 0; i < MANY; i++) {
+        nodes.send(0, new Operation.EngineCall(verb, "k", parameters, call.body(), call.changes()));
+        nodes.go(Duration.ofMillis(call.changes() ? 30 : 3));
+      }
+      assertThat(liveBytes() - before).isLessThan(LITTLE);
+      nodes.go(QuorumNodes.PATIENCE);
+      assertThat(nodes.replies).hasSize(MANY);
+      nodes.answer(0, operation("patch", "k", "quorum", "{'b':2}"));
+      assertThat(nodes.status()).as("the room is free again").isEqualTo(200);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  void readsOfCopiesThatDifferDoNotFloodTheNetwork(int coordinator) {
+    long[] sent = {0};
+    QuorumObserver counter =
+        new QuorumObserver() {
+          @Override
+          public void sent(Writer self, QuorumMessage message) {
+            sent[0] += QuorumMessageCodec.encode(message).length;
+          }
+        };
+    try (QuorumNodes nodes = new QuorumNodes(ConflictPolicy.LWW, counter)) {
+      nodes.writeWithoutThird(operation("put", "k", "quorum", LARGE));
+      for (int i = 0; i < MANY; i++) nodes.send(coordinator, operation("read", "k", "all", ""));
+      nodes.go(QuorumNodes.PATIENCE);
+      assertThat(sent[0]).isLessThan(LITTLE);
+      assertThat(nodes.replies).hasSize(1 + MANY);
+      assertThat(nodes.status(coordinator, "read", "k", "all")).isEqualTo(200);
+    }
+  }
+}
