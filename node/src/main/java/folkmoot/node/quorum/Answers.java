@@ -169,6 +169,10 @@ final class Answers {
     return new ClientReply.Unknown(asked.id(), reason, List.copyOf(copies), served);
   }
 
+  ClientReply noRoom(KeyRequest asked) {
+    return new ClientReply.Overloaded(asked.id(), "held_bytes", 100);
+  }
+
   ClientReply readLate(KeyRequest asked, Collection<String> replies) {
     JsonWriter body =
         new JsonWriter(160)

@@ -222,10 +222,17 @@ final class ClientCalls {
   private void apply(KeyRequest asked, long wallMicros) throws KeyRequest.Refused {
     Partition.Coordinated write = partition.prepare(asked, wallMicros);
     Admission.requireRoom(asked, write.changed());
+    // The gateway has counted the body, but not the fields and siblings that stay beside it.
+    int bodyBytes = ((Operation.EngineCall) asked.request().operation()).body().length;
+    ValueBudget.Share share = dependencies.budget().newShare();
+    if (!share.add(StateValues.bytes(write.changed().after().orElseThrow()) - bodyBytes)) {
+      asked.request().replyTo().tell(answers.noRoom(asked));
+      return;
+    }
     partition.write(asked.key(), write);
     dependencies.observer().coordinated(write.dot(), asked.key(), write.timeMicros());
     dependencies.conflicts().written(asked, write.changed());
-    writes.begin(asked, write);
+    writes.begin(asked, write, share);
   }
 
   private NodeStatus status(long requestId, int keys) {

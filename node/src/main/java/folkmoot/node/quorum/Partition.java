@@ -27,6 +27,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 
 /**
  * Changes the data of a partition at this node. Changes are written in batches, and later ones
@@ -36,6 +37,12 @@ import java.util.TreeSet;
 final class Partition {
   /** Most rows that one look at old ones deletes. */
   private static final int MOST_OLD = 2000;
+
+  /** One look at expired keys ends when it has read so many bytes of values. */
+  private static final int MOST_EXPIRED_BYTES = 64 << 20;
+
+  /** It also ends when so many bytes of their living siblings wait for the disk. */
+  private static final int MOST_KEPT_BYTES = 8 << 20;
 
   /**
    * Changes that are written at once.
@@ -180,12 +187,18 @@ final class Partition {
 
   /** Takes over what another member has told. */
   Changed merge(Change change) {
-    return merge(List.of(change)).get(0);
+    List<Dot> news = new ArrayList<>();
+    Changed changed = merge(change, news);
+    see(news);
+    return changed;
   }
 
-  /** The same for many keys: what was seen grows once, and that costs as much as all of it. */
-  List<Changed> merge(List<Change> changes) {
-    List<Changed> all = new ArrayList<>();
+  /**
+   * Takes over many keys. The seen writes grow only once, since that costs as much as all the rest.
+   *
+   * @param each gets the results one by one: a small message may replace many large values
+   */
+  void merge(List<Change> changes, BiConsumer<Change, Changed> each) {
     List<Dot> news = new ArrayList<>();
     SortedSet<String> keys = new TreeSet<>();
     for (Change change : changes) {
@@ -195,10 +208,9 @@ final class Partition {
         news = new ArrayList<>();
         keys = new TreeSet<>(List.of(change.key()));
       }
-      all.add(merge(change, news));
+      each.accept(change, merge(change, news));
     }
     see(news);
-    return all;
   }
 
   private Changed merge(Change change, List<Dot> news) {
@@ -247,8 +259,8 @@ final class Partition {
         if (isBetween(after, key, page.through())) others.add(key);
     page.changes().forEach(change -> others.remove(change.key()));
     Nothing nothing = new Nothing(theirs.prefix());
-    merge(others.stream().map(key -> new Change(key, List.of(), nothing)).toList());
-    merge(page.changes());
+    others.forEach(key -> merge(new Change(key, List.of(), nothing)));
+    merge(page.changes(), (change, changed) -> {});
   }
 
   private static boolean isBetween(Optional<String> after, String key, Optional<String> through) {
@@ -368,10 +380,14 @@ final class Partition {
    */
   void removeExpired(long passedMicros, Optional<QuorumObserver> observer) {
     if (policy == ConflictPolicy.MERGE && observer.isEmpty()) return;
+    long readBytes = 0;
+    long keptBytes = 0;
     for (String key : reader.expired(passedMicros, MOST_OLD)) {
+      if (readBytes >= MOST_EXPIRED_BYTES || keptBytes >= MOST_KEPT_BYTES) return;
       Optional<KeyState> state =
           state(key).filter(present -> present.expiresMicros() <= passedMicros);
       if (state.isEmpty()) continue;
+      readBytes += StateValues.bytes(state.get());
       if (policy == ConflictPolicy.MERGE) {
         Coordinated deletion =
             prepare(
@@ -380,7 +396,9 @@ final class Partition {
         write(key, deletion);
         observer.orElseThrow().coordinated(deletion.dot(), key, deletion.timeMicros());
       } else {
-        set(key, state, Optional.of(state.get().at(passedMicros)));
+        KeyState kept = state.get().at(passedMicros);
+        keptBytes += StateValues.bytes(kept);
+        set(key, state, Optional.of(kept));
       }
     }
   }

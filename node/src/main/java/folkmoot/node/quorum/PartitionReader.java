@@ -24,6 +24,15 @@ import java.util.function.Predicate;
 
 /** Reads what the disk has of a partition. */
 final class PartitionReader {
+  /** A scan reads so many times the bytes that its page may have, within the next two limits. */
+  private static final long SCAN_FACTOR = 16;
+
+  private static final long LEAST_SCAN_BYTES = 1 << 20;
+  private static final long MOST_SCAN_BYTES = 16 << 20;
+
+  /** A row counts at least so much, so that many deletions end a page, too. */
+  private static final int LEAST_ROW_BYTES = 1 << 10;
+
   private final RowStore store;
   private final Rows rows;
 
@@ -45,13 +54,22 @@ final class PartitionReader {
   /** Keys that have a value, in their order. */
   record Found(List<ScanRange.Item> items, boolean hasMore) {}
 
-  /** Reads keys that have a value; of siblings the latest one. */
+  /**
+   * Reads keys that have a value; of siblings the latest one. A page that has read too much ends
+   * early, but not before its first key, since the next page begins after its last one.
+   */
   Found scan(ScanRange range, long wallMicros) {
     List<ScanRange.Item> items = new ArrayList<>();
     boolean[] hasMore = {false};
     int[] room = {range.mostBytes()};
+    long[] readable = {
+      Math.max(LEAST_SCAN_BYTES, Math.min(MOST_SCAN_BYTES, SCAN_FACTOR * range.mostBytes()))
+    };
     Predicate<Row> each =
         row -> {
+          hasMore[0] = readable[0] <= 0 && !items.isEmpty();
+          if (hasMore[0]) return false;
+          readable[0] -= Math.max(LEAST_ROW_BYTES, row.value().orElseThrow().length);
           Optional<Version> version =
               KeyStateCodec.decode(row.value().orElseThrow())
                   .at(wallMicros)

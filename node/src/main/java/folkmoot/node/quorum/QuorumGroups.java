@@ -45,6 +45,7 @@ final class QuorumGroups {
   private final EngineContext engine;
   private final QuorumEngine.Dependencies dependencies;
   private final GroupRedirector redirector;
+  private final ValueBudget budget;
 
   private final SortedMap<String, ActorRef<QuorumReplica.Command>> replicas = new TreeMap<>();
   private final ActorRef<ConflictMonitor.Command> monitor;
@@ -63,6 +64,7 @@ final class QuorumGroups {
     this.context = context;
     this.engine = engine;
     this.dependencies = dependencies;
+    this.budget = new ValueBudget(engine.clock()::nanos);
     this.redirector = new GroupRedirector(engine.self(), engine.directory(), dependencies.heard());
 
     this.monitor = context.spawn(ConflictMonitor.create(), "conflicts");
@@ -201,6 +203,7 @@ final class QuorumGroups {
             () -> Rosters.nodes(dependencies.heard().get()),
             request -> context.getSelf().tell(new Redirect(request)),
             dependencies.partBytes(),
+            budget,
             new ConflictCounter(Keyspace.nameOf(group.id()), engine.meters(), monitor),
             dependencies.observer()));
   }

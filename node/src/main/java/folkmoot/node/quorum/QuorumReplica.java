@@ -168,6 +168,7 @@ final class QuorumReplica {
             peers,
             members,
             answers,
+            dependencies.budget(),
             () -> ++numbers,
             (change, then) -> {
               partition.merge(change);
@@ -327,9 +328,7 @@ final class QuorumReplica {
   }
 
   private void merge(List<Change> changes) {
-    List<Partition.Changed> changed = partition.merge(changes);
-    for (int i = 0; i < changed.size(); i++)
-      dependencies.conflicts().merged(changes.get(i), changed.get(i));
+    partition.merge(changes, dependencies.conflicts()::merged);
   }
 
   private void onStored(Writer sender, Stored stored) {
@@ -341,6 +340,8 @@ final class QuorumReplica {
   private void onFetch(Writer sender, Fetch fetch) {
     KeyState state = partition.told(fetch.key());
     boolean isSame = Arrays.equals(KeyStateCodec.outline(state), fetch.outline());
+    // The coordinator treats this as a lost message, and asks the other members.
+    if (!isSame && !dependencies.budget().trySend(StateValues.bytes(state))) return;
     peers.send(
         sender.nodeId(),
         new Fetched(

@@ -42,7 +42,14 @@ final class ReadCoordinator {
   private static final class Pending {
     private final KeyRequest request;
     private final boolean isListing;
+    private final ValueBudget.Share share;
+
+    /** The state of this copy at the start. It also stands for the members that have the same. */
     private final KeyState own;
+
+    /** A large value is left out of {@link #own}, since it is read again at the end. */
+    private final boolean isOwnEmptied;
+
     private final long sinceNanos;
 
     /** The write that takes the result in place of a client. */
@@ -58,12 +65,24 @@ final class ReadCoordinator {
     private boolean isToldToAll;
     private boolean isAnswered;
 
-    Pending(KeyRequest request, Optional<Consumer<KeyState>> write, KeyState own, long nowNanos) {
+    Pending(
+        KeyRequest request,
+        Optional<Consumer<KeyState>> write,
+        KeyState own,
+        ValueBudget.Share share,
+        long nowNanos) {
       this.request = request;
       this.isListing = request.isListing();
       this.write = write;
-      this.own = own;
+      this.share = share;
+      this.isOwnEmptied = !isListing && ValueBudget.isLarge(StateValues.bytes(own));
+      this.own = isOwnEmptied ? StateValues.emptied(own) : own;
       this.sinceNanos = nowNanos;
+    }
+
+    void end() {
+      isAnswered = true;
+      share.release();
     }
   }
 
@@ -73,6 +92,7 @@ final class ReadCoordinator {
   private final Peers peers;
   private final Members members;
   private final Answers answers;
+  private final ValueBudget budget;
   private final LongSupplier numbers;
   private final BiConsumer<Change, Runnable> mergeHere;
   private final SortedMap<Long, Pending> reads = new TreeMap<>();
@@ -94,6 +114,7 @@ final class ReadCoordinator {
       Peers peers,
       Members members,
       Answers answers,
+      ValueBudget budget,
       LongSupplier numbers,
       BiConsumer<Change, Runnable> mergeHere) {
     this.self = self;
@@ -102,6 +123,7 @@ final class ReadCoordinator {
     this.peers = peers;
     this.members = members;
     this.answers = answers;
+    this.budget = budget;
     this.numbers = numbers;
     this.mergeHere = mergeHere;
   }
@@ -121,8 +143,9 @@ final class ReadCoordinator {
 
   private void begin(KeyRequest request, Optional<Consumer<KeyState>> write, long nowNanos) {
     KeyState own = partition.told(request.key());
-    Pending read = new Pending(request, write, own, nowNanos);
-    read.states.put(self, own);
+    Pending read = new Pending(request, write, own, budget.newShare(), nowNanos);
+    if (!holdOrRefuse(read, read.own)) return;
+    read.states.put(self, read.own);
     long number = numbers.getAsLong();
     reads.put(number, read);
     if (decide(read)) {
@@ -130,6 +153,13 @@ final class ReadCoordinator {
       return;
     }
     ask(number, read, read.isListing ? peers.others() : needed(request));
+  }
+
+  /** Counts a state that a read keeps. Returns false if the read was refused instead. */
+  private boolean holdOrRefuse(Pending read, KeyState state) {
+    if (read.share.add(StateValues.bytes(state))) return true;
+    answer(read, answers.noRoom(read.request));
+    return false;
   }
 
   /** As many members as it takes, another one each time. */
@@ -158,6 +188,10 @@ final class ReadCoordinator {
   void fetched(Writer member, Fetched fetched, long nowNanos) {
     Pending read = reads.get(fetched.number());
     if (read == null || read.merged.isPresent()) return;
+    if (fetched.state().isPresent() && !holdOrRefuse(read, fetched.state().get())) {
+      reads.remove(fetched.number());
+      return;
+    }
     if (members.counts(member, fetched.counts()) || read.isListing)
       read.states.put(member, fetched.state().orElse(read.own));
     else ask(fetched.number(), read, peers.others());
@@ -178,7 +212,7 @@ final class ReadCoordinator {
     read.states.put(self, partition.told(read.request.key()));
     KeyState merged = merged(read);
     if (read.write.isPresent()) {
-      read.isAnswered = true;
+      read.end();
       read.write.get().accept(merged);
       return true;
     }
@@ -188,6 +222,7 @@ final class ReadCoordinator {
     read.merged = Optional.of(merged);
     if (lacking.isEmpty() || !rules.repair().waits(read.request.level(), members.count()))
       answer(read);
+    else if (!holdOrRefuse(read, merged)) return true;
     lacking.forEach(member -> repair(read, member));
     return read.isAnswered;
   }
@@ -195,6 +230,7 @@ final class ReadCoordinator {
   private KeyState merged(Pending read) {
     KeyState merged = read.states.get(self);
     for (KeyState state : read.states.values()) {
+      if (read.isOwnEmptied && state == read.own) continue;
       Optional<KeyState> known = Optional.of(merged).filter(own -> !(own instanceof Nothing));
       merged =
           rules
@@ -227,6 +263,11 @@ final class ReadCoordinator {
   }
 
   private void tell(Pending read, SortedSet<String> some) {
+    if (!budget.trySend(StateValues.bytes(read.merged.orElseThrow()))) {
+      // A read that only repeats its repair goes on waiting for the first one.
+      if (!read.isAnswered && !read.isToldToAll) answer(read, answers.noRoom(read.request));
+      return;
+    }
     long number = numbers.getAsLong();
     if (!read.isAnswered) repairs.put(number, read);
     Change change = new Change(read.request.key(), List.of(), read.merged.orElseThrow());
@@ -257,7 +298,7 @@ final class ReadCoordinator {
   }
 
   private static void answer(Pending read, ClientReply reply) {
-    read.isAnswered = true;
+    read.end();
     read.request.request().replyTo().tell(reply);
   }
 
@@ -310,7 +351,7 @@ final class ReadCoordinator {
     List<KeyRequest> open = new ArrayList<>();
     for (Pending read : reads.values()) {
       if (!read.isAnswered) open.add(read.request);
-      read.isAnswered = true;
+      read.end();
     }
     reads.clear();
     repairs.clear();

@@ -45,5 +45,6 @@ record ReplicaDependencies(
     Supplier<SortedSet<String>> heard,
     Consumer<ClientRequest> redirect,
     int partBytes,
+    ValueBudget budget,
     ConflictCounter conflicts,
     QuorumObserver observer) {}

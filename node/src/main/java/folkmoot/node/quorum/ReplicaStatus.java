@@ -29,7 +29,10 @@ final class ReplicaStatus {
     if (keys > 0)
       partition
           .reader()
-          .scan(new ScanRange("", Optional.empty(), keys, Integer.MAX_VALUE), wallMicros)
+          .scan(
+              new ScanRange("", Optional.empty(), keys, Integer.MAX_VALUE)
+                  .within(ScanRange.Bounds.NONE.with(ScanRange.Content.KEYS)),
+              wallMicros)
           .items()
           .forEach(item -> firstKeys.add(item.key()));
     return new NodeStatus(

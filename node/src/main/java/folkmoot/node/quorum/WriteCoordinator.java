@@ -23,13 +23,15 @@ final class WriteCoordinator {
   /** A write that its client waits for. */
   private static final class Pending {
     private final KeyRequest request;
+    private final ValueBudget.Share share;
     private final Dot dot;
     private final KeyState after;
     private final long timeMicros;
     private final List<Writer> copies = new ArrayList<>();
     private boolean isAnswered;
 
-    Pending(KeyRequest request, Partition.Coordinated write) {
+    Pending(KeyRequest request, Partition.Coordinated write, ValueBudget.Share share) {
+      this.share = share;
       this.request = request;
       this.dot = write.dot();
       this.after = write.changed().after().orElseThrow();
@@ -65,8 +67,8 @@ final class WriteCoordinator {
     return next.size() + underWay.size() + told.values().stream().mapToInt(List::size).sum();
   }
 
-  void begin(KeyRequest request, Partition.Coordinated write) {
-    next.add(new Pending(request, write));
+  void begin(KeyRequest request, Partition.Coordinated write, ValueBudget.Share share) {
+    next.add(new Pending(request, write, share));
   }
 
   /** All that has begun is on its way to the disk. */
@@ -80,7 +82,7 @@ final class WriteCoordinator {
     List<Change> some = new ArrayList<>();
     int bytes = 0;
     for (Change change : changes) {
-      int size = size(change.state());
+      int size = StateValues.bytes(change.state());
       if (bytes > 0 && bytes + size > MESSAGE_BYTES) {
         send(some);
         some = new ArrayList<>();
@@ -90,18 +92,6 @@ final class WriteCoordinator {
       bytes += size;
     }
     if (!some.isEmpty()) send(some);
-  }
-
-  private static int size(KeyState state) {
-    if (state instanceof KeyState.Fields fields)
-      return fields.fields().entrySet().stream()
-          .mapToInt(field -> field.getKey().length() + size(field.getValue()))
-          .sum();
-    if (state instanceof KeyState.Siblings siblings)
-      return siblings.versions().values().stream().mapToInt(each -> each.value().length).sum();
-    return state instanceof KeyState.Latest latest
-        ? latest.version().map(version -> version.value().length).orElse(0)
-        : 0;
   }
 
   private void send(List<Change> changes) {
@@ -160,6 +150,7 @@ final class WriteCoordinator {
 
   private static void answer(Pending write, folkmoot.protocol.client.ClientReply reply) {
     write.isAnswered = true;
+    write.share.release();
     write.request.request().replyTo().tell(reply);
   }
 

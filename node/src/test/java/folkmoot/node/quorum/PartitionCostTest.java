@@ -67,7 +67,11 @@ class PartitionCostTest {
   private final Roster roster = new Roster(1, new TreeMap<>(Map.of("n1", SELF)));
   private final Partition partition =
       new Partition(
-          "g", store, ConflictPolicy.LWW, rules, Progress.begin(SELF, roster, true, rules.fill()));
+          "g",
+          store,
+          ConflictPolicy.LWW,
+          rules,
+          Progress.begin(SELF, roster, true, rules.fill()).withKeys(KEYS, 0));
 
   private void fill(String prefix, int keys, Optional<Version> version) {
     byte[] state =

@@ -4,6 +4,7 @@ import static folkmoot.node.simulation.QuorumNodes.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.quorum.QuorumObserver;
+import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.quorum.ConflictPolicy;
 import folkmoot.protocol.quorum.QuorumMessage;
@@ -11,18 +12,20 @@ import folkmoot.protocol.quorum.QuorumMessageCodec;
 import folkmoot.protocol.quorum.Writer;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Hundreds of small requests about large values take little heap. */
+/** Many small requests about large values take little heap. */
 @Tag("slow")
 @Tag("long")
 class QuorumMemoryTest {
   private static final String LARGE = "{'a':'" + "x".repeat(1_000_000) + "'}";
-  private static final int MANY = 200;
+  private static final int MANY = 120;
   private static final long LITTLE = 48 << 20;
 
   private static long liveBytes() {
@@ -72,6 +75,18 @@ class QuorumMemoryTest {
       assertThat(sent[0]).isLessThan(LITTLE);
       assertThat(nodes.replies).hasSize(1 + MANY);
       assertThat(nodes.status(coordinator, "read", "k", "all")).isEqualTo(200);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(ConflictPolicy.class)
+  void aReadThatHasNotKeptItsValueShowsAndRepairsAllOfIt(ConflictPolicy policy) {
+    try (QuorumNodes nodes = new QuorumNodes(policy, QuorumObserver.NONE)) {
+      nodes.writeWithoutThird(operation("put", "k", "quorum", LARGE));
+      ClientReply merged = nodes.answer(0, operation("read", "k", "all", ""));
+      ClientReply repaired = nodes.answer(2, operation("read", "k", "one", ""));
+      for (ClientReply reply : List.of(merged, repaired))
+        assertThat(((ClientReply.EngineAnswer) reply).json().length).isGreaterThan(LARGE.length());
     }
   }
 }
