@@ -20,14 +20,13 @@ import java.util.TreeMap;
  */
 final class ContextFreeUser extends ClientLoop {
   private static final Duration PATIENCE = Duration.ofSeconds(1);
-  private static final int PAUSE_MILLIS = 200;
   private static final String FIELD = "flag";
 
   private final FieldHistory history;
   private int keyNumber;
 
-  ContextFreeUser(QuorumCluster cluster, FieldHistory history) {
-    super(cluster, "context-free", PAUSE_MILLIS);
+  ContextFreeUser(QuorumCluster cluster, FieldHistory history, int pauseMillis) {
+    super(cluster, "context-free", pauseMillis);
     this.history = history;
   }
 

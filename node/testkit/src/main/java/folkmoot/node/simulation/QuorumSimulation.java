@@ -108,6 +108,7 @@ public final class QuorumSimulation extends SimulationDriver {
   private final QuorumUser.World users;
   private final FieldHistory fields = new FieldHistory(log);
   private final boolean merges;
+  private final int contextFreePause;
 
   private QuorumSimulation(long seed, Plan plan, Optional<Consumer<String>> trace) {
     super(seed, trace);
@@ -118,6 +119,7 @@ public final class QuorumSimulation extends SimulationDriver {
         List.of(ConflictPolicy.SIBLINGS, ConflictPolicy.LWW).get(random.nextInt(2));
     if (plan.hasObjects() && seed % 4 != 0) policy = ConflictPolicy.MERGE;
     merges = policy == ConflictPolicy.MERGE;
+    contextFreePause = hasQuickWrites(seed) ? 10 : 200;
     boolean losesDisks = random.nextInt(3) == 0;
     int keys = new int[] {1, 2, 6, 20}[random.nextInt(4)];
     int userPause = new int[] {20, 200, 1000}[random.nextInt(3)];
@@ -179,6 +181,11 @@ public final class QuorumSimulation extends SimulationDriver {
             hasRealCatalog);
   }
 
+  /** Tells whether writes without a context follow each other faster than they may spread. */
+  static boolean hasQuickWrites(long seed) {
+    return seed % 4 == 2;
+  }
+
   /** Runs one seed to its end, or to the first violation. */
   public static Simulation.Report run(long seed, Plan plan) {
     return new QuorumSimulation(seed, plan, Optional.empty()).runSeed();
@@ -201,7 +208,7 @@ public final class QuorumSimulation extends SimulationDriver {
           plan.hasObjects()
               ? new ObjectUser(cluster, user, users, fields, merges)
               : new QuorumUser(cluster, user, users));
-    if (merges) start(new ContextFreeUser(cluster, fields));
+    if (merges) start(new ContextFreeUser(cluster, fields, contextFreePause));
     faults.begin();
     operator.ifPresent(QuorumOperator::begin);
     go(plan.faulty());

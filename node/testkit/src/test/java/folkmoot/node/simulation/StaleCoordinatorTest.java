@@ -89,9 +89,18 @@ class StaleCoordinatorTest {
   void aMergePatchBuildsOnWhatWasAcknowledged(String before, String patch, String after) {
     try (QuorumNodes nodes = new QuorumNodes(ConflictPolicy.MERGE, QuorumObserver.NONE)) {
       nodes.writeWithoutThird(operation("put", "k", "quorum", before));
-      nodes.answer(2, mergePatch(patch, Map.of("x-causal-context", "")));
+      nodes.answer(2, mergePatch(patch, Map.of()));
       assertThat(nodes.status()).isEqualTo(200);
       assertThat(value(nodes)).isEqualTo(after);
+    }
+  }
+
+  @Test
+  void aMergePatchReadsFirstAlsoWithAContext() {
+    try (QuorumNodes nodes = new QuorumNodes(ConflictPolicy.MERGE, QuorumObserver.NONE)) {
+      nodes.writeWithoutThird(operation("put", "k", "quorum", "{'a':{'b':1}}"));
+      nodes.answer(2, mergePatch("{'a':{'c':2}}", Map.of("x-causal-context", "")));
+      assertThat(value(nodes)).isEqualTo("{'a':{'b':1,'c':2}}");
     }
   }
 

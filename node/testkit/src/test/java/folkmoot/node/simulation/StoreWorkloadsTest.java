@@ -89,6 +89,10 @@ class StoreWorkloadsTest {
             OBJECTS, (seed, plan) -> QuorumSimulation.run(seed, plan).violations());
     var queue =
         new MutationTarget<>(QUEUE, (seed, plan) -> GroupsSimulation.run(seed, plan).violations());
+    MutantHunt stale =
+        objects.hunt(
+            "fields: a write without a context trusts the copy of its coordinator",
+            (ReadFirstRule) (policy, deletes) -> false);
     return Stream.of(
         objects.hunt(
             "fields: an unchanged field overwrites a concurrent change",
@@ -114,9 +118,8 @@ class StoreWorkloadsTest {
                 return own.with(read);
               }
             }),
-        objects.hunt(
-            "fields: a write without a context trusts the copy of its coordinator",
-            (ReadFirstRule) (policy, deletes) -> false),
+        new MutantHunt(
+            stale.mutant(), QuorumSimulation::hasQuickWrites, stale.broken(), stale.sound()),
         objects.hunt(
             "fields: the join depends on the order",
             (MergeRule) StoreWorkloadsTest::keepsOwnVersions),
