@@ -183,9 +183,15 @@ paths:
         "504": { $ref: "#/components/responses/Unknown" }
     patch:
       summary: Change the named fields of an object, in a quorum keyspace whose conflicts are `merge`.
-      description: The body is a JSON Merge Patch (RFC 7396) of the top level only. A null removes a field.
+      description: >-
+        As application/merge-patch+json, the body is a JSON Merge Patch (RFC 7396). With any other media type, each of its
+        top-level fields replaces the whole field. A null removes a field.
       operationId: patchKeyOfKeyspace
-      requestBody: { required: true, content: { application/json: { schema: { type: object } } } }
+      requestBody:
+        required: true
+        content:
+          application/json: { schema: { type: object } }
+          application/merge-patch+json: { schema: { type: object } }
       responses:
         "200":
           description: The change is on the disks of as many copies as were asked for.
@@ -194,6 +200,7 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoKeyspace" }
+        "409": { $ref: "#/components/responses/NotRun" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "429": { $ref: "#/components/responses/Busy" }
         "503": { $ref: "#/components/responses/Unserved" }
@@ -220,7 +227,7 @@ paths:
         description: With which all keys begin; at most 512 bytes.
         schema: { type: string, default: "" }
       - { name: from, in: query, schema: { type: string }, description: "The least key." }
-      - { name: to, in: query, schema: { type: string }, description: "The least key that is left out." }
+      - { name: to, in: query, schema: { type: string }, description: "The least key that is left out. A deletion refuses an empty one." }
       - { name: reverse, in: query, schema: { type: boolean, default: false }, description: "Of a scan: descending order." }
       - { name: values, in: query, schema: { type: boolean, default: true }, description: "Of a scan: false leaves the values out." }
       - name: limit
@@ -723,6 +730,7 @@ paths:
       description: >-
         Each line of the body is an object with `id` (a whole number), `method`, `path` with its query, and optionally
         `headers` (an object) and `body` (a string). The lines are not atomic, and have no order.
+        An outer X-Session-Token or X-Forward counts for the lines.
       operationId: runMany
       requestBody:
         required: true
@@ -3136,6 +3144,7 @@ components:
             With none, anybody who reaches it over the
             network can read and change all data.
         release: { type: string, description: The release that the node runs. }
+        commit: { type: string, description: "The commit of its build, or `unknown`. Older releases leave it out." }
         level:
           type: integer
           format: int32

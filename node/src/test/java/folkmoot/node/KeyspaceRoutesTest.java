@@ -83,7 +83,11 @@ class KeyspaceRoutesTest {
     http.refused(400, "invalid_parameter", "GET " + path + "/keys?reverse=1", "");
     http.refused(
         400, hasLog ? "invalid_range" : "not_offered", "DELETE " + path + "/keys?prefix=", "");
+    assertThat(keys(path, "prefix=b&from=&to=")).isEqualTo("b b1 b2 bé");
     if (!hasLog) return;
+    http.refused(400, "invalid_range", "DELETE " + path + "/keys?from=b&to=", "");
+    http.refused(400, "invalid_range", "DELETE " + path + "/keys?prefix=b&to", "");
+    http.send(200, "DELETE " + path + "/keys?prefix=&from=&to=a", "");
     String delete = "DELETE " + path + "/keys?prefix=b";
     assertThat(http.send(200, delete, "", "Idempotency-Key", "once"))
         .isEqualTo(json("{'deleted':4,'more':false}"));
@@ -165,6 +169,19 @@ class KeyspaceRoutesTest {
             "application/merge-patch+json");
     assertThat(http.get(key).get("value"))
         .isEqualTo(json("{'email':'b','phone':2,'city':{'name':'Oslo'}}"));
+    for (int node = 1; node <= 5; node++)
+      http.at(node - 1)
+          .send(
+              200,
+              "PATCH " + key,
+              "{'city':{'%d':null,'%d':true}}".formatted(node - 1, node),
+              "Content-Type",
+              node % 2 == 0
+                  ? "application/merge-patch+json"
+                  : "Application/Merge-Patch+JSON; charset=utf-8");
+    assertThat(http.get(key).at("/value/city")).isEqualTo(json("{'name':'Oslo','5':true}"));
+    http.send(200, "PATCH " + key, "{'city':{'zip':null}}");
+    assertThat(http.get(key).at("/value/city")).isEqualTo(json("{'zip':null}"));
     http.refused(400, "invalid_value", "PUT " + key, "[1]");
     http.refused(
         400,

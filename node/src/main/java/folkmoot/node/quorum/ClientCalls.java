@@ -6,9 +6,17 @@ import folkmoot.protocol.client.NodeStatus;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.engine.EngineType;
+import folkmoot.protocol.quorum.Change;
 import folkmoot.protocol.quorum.ConflictPolicy;
+import folkmoot.protocol.quorum.FieldRule;
+import folkmoot.protocol.quorum.KeyState;
+import folkmoot.protocol.quorum.MergePatch;
+import folkmoot.protocol.quorum.ReadContext;
+import folkmoot.protocol.quorum.VersionVector;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * Takes the requests of clients at a replica. It answers, redirects or begins to coordinate each.
@@ -130,7 +138,7 @@ final class ClientCalls {
       Optional<ClientReply> refusal =
           asked.isListing() ? Optional.empty() : admission.refusal(asked, call.changes(), now);
       if (refusal.isPresent()) request.replyTo().tell(refusal.get());
-      else if (call.changes()) write(asked);
+      else if (call.changes()) beginWrite(asked, now);
       else read(asked, now);
     } catch (KeyRequest.Refused refused) {
       refuse(request, refused.code(), refused.getMessage());
@@ -143,20 +151,88 @@ final class ClientCalls {
     return nowNanos + left - Math.min(left / 5, Duration.ofMillis(200).toNanos());
   }
 
+  private boolean readsFirst(KeyRequest write) {
+    if (write.isNestedPatch()) return true;
+    return write.context().isEmpty()
+        && dependencies
+            .rules()
+            .readFirst()
+            .readsFirst(dependencies.policy(), write.value().isEmpty());
+  }
+
   private void read(KeyRequest asked, long nowNanos) {
-    if (coordinates() && partition.counts(asked.level().least(members.count())))
-      reads.begin(asked, asked.isListing(), nowNanos);
-    else dependencies.redirect().accept(asked.request());
+    if (!coordinates() || !partition.counts(asked.level().least(members.count())))
+      dependencies.redirect().accept(asked.request());
+    else if (asked.request().operation().changes())
+      reads.beginForWrite(asked, state -> writeAfterRead(asked, state), nowNanos);
+    else reads.begin(asked, nowNanos);
+  }
+
+  private void beginWrite(KeyRequest asked, long nowNanos) throws KeyRequest.Refused {
+    if (dependencies.policy() == ConflictPolicy.MERGE) Admission.requireObject(asked);
+    if (readsFirst(asked) && !members.areEnough(asked.level(), List.of(answers.served().nodeId())))
+      read(asked, nowNanos);
+    else write(asked);
+  }
+
+  /** The roster, the disk or the clock may have changed during the read. */
+  private void writeAfterRead(KeyRequest asked, KeyState read) {
+    if (!coordinates()) {
+      dependencies.redirect().accept(asked.request());
+      return;
+    }
+    Optional<ClientReply> refusal = admission.refusal(asked, true, dependencies.clock().nanos());
+    if (refusal.isPresent()) {
+      asked.request().replyTo().tell(refusal.get());
+      return;
+    }
+    Change change = new Change(asked.key(), List.of(), read);
+    dependencies.conflicts().merged(change, partition.merge(change));
+    try {
+      write(asked);
+    } catch (KeyRequest.Refused refused) {
+      refuse(asked.request(), refused.code(), refused.getMessage());
+    }
   }
 
   private void write(KeyRequest asked) throws KeyRequest.Refused {
-    if (dependencies.policy() == ConflictPolicy.MERGE) Admission.requireObject(asked);
-    Partition.Coordinated write = partition.prepare(asked, dependencies.clock().wallMicros());
+    long wallMicros = dependencies.clock().wallMicros();
+    if (asked.isNestedPatch()) patchNested(asked, wallMicros);
+    else apply(asked, wallMicros);
+  }
+
+  /** The patch replaces whole fields, so it must build on all that its client has read of them. */
+  private void patchNested(KeyRequest asked, long wallMicros) throws KeyRequest.Refused {
+    KeyState.Fields object = partition.object(asked.key());
+    VersionVector known = object.known().with(partition.now().seen().prefix());
+    if (!known.covers(asked.context().orElse(ReadContext.NONE).past())) {
+      String reason = "This copy does not have all writes of X-Causal-Context yet";
+      asked
+          .request()
+          .replyTo()
+          .tell(new ClientReply.Unavailable(asked.id(), reason, answers.served()));
+      return;
+    }
+    SortedMap<String, byte[]> fields =
+        MergePatch.changedFields(object.at(wallMicros).shown(), asked.value().orElseThrow());
+    Admission.requireRestorable(fields);
+    apply(asked.withValue(FieldRule.object(fields)), wallMicros);
+  }
+
+  private void apply(KeyRequest asked, long wallMicros) throws KeyRequest.Refused {
+    Partition.Coordinated write = partition.prepare(asked, wallMicros);
     Admission.requireRoom(asked, write.changed());
+    // The gateway has counted the body, but not the fields and siblings that stay beside it.
+    int bodyBytes = ((Operation.EngineCall) asked.request().operation()).body().length;
+    ValueBudget.Share share = dependencies.budget().newShare();
+    if (!share.add(StateValues.bytes(write.changed().after().orElseThrow()) - bodyBytes)) {
+      asked.request().replyTo().tell(answers.noRoom(asked));
+      return;
+    }
     partition.write(asked.key(), write);
     dependencies.observer().coordinated(write.dot(), asked.key(), write.timeMicros());
     dependencies.conflicts().written(asked, write.changed());
-    writes.begin(asked, write);
+    writes.begin(asked, write, share);
   }
 
   private NodeStatus status(long requestId, int keys) {

@@ -22,6 +22,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -41,8 +42,19 @@ final class ReadCoordinator {
   private static final class Pending {
     private final KeyRequest request;
     private final boolean isListing;
+    private final ValueBudget.Share share;
+
+    /** The state of this copy at the start. It also stands for the members that have the same. */
     private final KeyState own;
+
+    /** A large value is left out of {@link #own}, since it is read again at the end. */
+    private final boolean isOwnEmptied;
+
     private final long sinceNanos;
+
+    /** The write that takes the result in place of a client. */
+    private final Optional<Consumer<KeyState>> write;
+
     private final SortedSet<String> asked = new TreeSet<>();
     private final SortedMap<Writer, KeyState> states = new TreeMap<>();
 
@@ -53,11 +65,24 @@ final class ReadCoordinator {
     private boolean isToldToAll;
     private boolean isAnswered;
 
-    Pending(KeyRequest request, boolean isListing, KeyState own, long nowNanos) {
+    Pending(
+        KeyRequest request,
+        Optional<Consumer<KeyState>> write,
+        KeyState own,
+        ValueBudget.Share share,
+        long nowNanos) {
       this.request = request;
-      this.isListing = isListing;
-      this.own = own;
+      this.isListing = request.isListing();
+      this.write = write;
+      this.share = share;
+      this.isOwnEmptied = !isListing && ValueBudget.isLarge(StateValues.bytes(own));
+      this.own = isOwnEmptied ? StateValues.emptied(own) : own;
       this.sinceNanos = nowNanos;
+    }
+
+    void end() {
+      isAnswered = true;
+      share.release();
     }
   }
 
@@ -67,6 +92,7 @@ final class ReadCoordinator {
   private final Peers peers;
   private final Members members;
   private final Answers answers;
+  private final ValueBudget budget;
   private final LongSupplier numbers;
   private final BiConsumer<Change, Runnable> mergeHere;
   private final SortedMap<Long, Pending> reads = new TreeMap<>();
@@ -88,6 +114,7 @@ final class ReadCoordinator {
       Peers peers,
       Members members,
       Answers answers,
+      ValueBudget budget,
       LongSupplier numbers,
       BiConsumer<Change, Runnable> mergeHere) {
     this.self = self;
@@ -96,6 +123,7 @@ final class ReadCoordinator {
     this.peers = peers;
     this.members = members;
     this.answers = answers;
+    this.budget = budget;
     this.numbers = numbers;
     this.mergeHere = mergeHere;
   }
@@ -104,20 +132,34 @@ final class ReadCoordinator {
     return reads.size();
   }
 
-  /**
-   * @param isListing whether the client wants to see each copy
-   */
-  void begin(KeyRequest request, boolean isListing, long nowNanos) {
+  /** Reads for a write. It repairs no copy, since the write will send the whole state to all. */
+  void beginForWrite(KeyRequest request, Consumer<KeyState> write, long nowNanos) {
+    begin(request, Optional.of(write), nowNanos);
+  }
+
+  void begin(KeyRequest request, long nowNanos) {
+    begin(request, Optional.empty(), nowNanos);
+  }
+
+  private void begin(KeyRequest request, Optional<Consumer<KeyState>> write, long nowNanos) {
     KeyState own = partition.told(request.key());
-    Pending read = new Pending(request, isListing, own, nowNanos);
-    read.states.put(self, own);
+    Pending read = new Pending(request, write, own, budget.newShare(), nowNanos);
+    if (!holdOrRefuse(read, read.own)) return;
+    read.states.put(self, read.own);
     long number = numbers.getAsLong();
     reads.put(number, read);
     if (decide(read)) {
       reads.remove(number);
       return;
     }
-    ask(number, read, isListing ? peers.others() : needed(request));
+    ask(number, read, read.isListing ? peers.others() : needed(request));
+  }
+
+  /** Counts a state that a read keeps. Returns false if the read was refused instead. */
+  private boolean holdOrRefuse(Pending read, KeyState state) {
+    if (read.share.add(StateValues.bytes(state))) return true;
+    answer(read, answers.noRoom(read.request));
+    return false;
   }
 
   /** As many members as it takes, another one each time. */
@@ -146,6 +188,10 @@ final class ReadCoordinator {
   void fetched(Writer member, Fetched fetched, long nowNanos) {
     Pending read = reads.get(fetched.number());
     if (read == null || read.merged.isPresent()) return;
+    if (fetched.state().isPresent() && !holdOrRefuse(read, fetched.state().get())) {
+      reads.remove(fetched.number());
+      return;
+    }
     if (members.counts(member, fetched.counts()) || read.isListing)
       read.states.put(member, fetched.state().orElse(read.own));
     else ask(fetched.number(), read, peers.others());
@@ -165,12 +211,18 @@ final class ReadCoordinator {
     // It may have changed since, and what was seen since and is not there counts as replaced.
     read.states.put(self, partition.told(read.request.key()));
     KeyState merged = merged(read);
+    if (read.write.isPresent()) {
+      read.end();
+      read.write.get().accept(merged);
+      return true;
+    }
     List<Writer> lacking = new ArrayList<>();
     read.states.forEach(
         (member, state) -> (isSame(state, merged) ? read.repaired : lacking).add(member));
     read.merged = Optional.of(merged);
     if (lacking.isEmpty() || !rules.repair().waits(read.request.level(), members.count()))
       answer(read);
+    else if (!holdOrRefuse(read, merged)) return true;
     lacking.forEach(member -> repair(read, member));
     return read.isAnswered;
   }
@@ -178,6 +230,7 @@ final class ReadCoordinator {
   private KeyState merged(Pending read) {
     KeyState merged = read.states.get(self);
     for (KeyState state : read.states.values()) {
+      if (read.isOwnEmptied && state == read.own) continue;
       Optional<KeyState> known = Optional.of(merged).filter(own -> !(own instanceof Nothing));
       merged =
           rules
@@ -210,6 +263,11 @@ final class ReadCoordinator {
   }
 
   private void tell(Pending read, SortedSet<String> some) {
+    if (!budget.trySend(StateValues.bytes(read.merged.orElseThrow()))) {
+      // A read that only repeats its repair goes on waiting for the first one.
+      if (!read.isAnswered && !read.isToldToAll) answer(read, answers.noRoom(read.request));
+      return;
+    }
     long number = numbers.getAsLong();
     if (!read.isAnswered) repairs.put(number, read);
     Change change = new Change(read.request.key(), List.of(), read.merged.orElseThrow());
@@ -240,7 +298,7 @@ final class ReadCoordinator {
   }
 
   private static void answer(Pending read, ClientReply reply) {
-    read.isAnswered = true;
+    read.end();
     read.request.request().replyTo().tell(reply);
   }
 
@@ -257,10 +315,15 @@ final class ReadCoordinator {
   private void look(long number, Pending read, long nowNanos) {
     boolean isLate = read.request.deadlineNanos() - nowNanos <= 0;
     if (read.isListing && (isLate || nowNanos - read.sinceNanos > LISTING_NANOS)) list(read);
-    else if (isLate)
-      answer(
-          read, answers.readLate(read.request, members.names(List.copyOf(read.states.keySet()))));
+    else if (isLate) answer(read, late(read));
     else if (nowNanos - read.sinceNanos > PATIENCE_NANOS) hurry(number, read);
+  }
+
+  private ClientReply late(Pending read) {
+    List<String> replies = members.names(read.states.keySet());
+    return read.write.isPresent()
+        ? answers.tooFew(read.request, read.request.level().least(members.count()), replies)
+        : answers.readLate(read.request, replies);
   }
 
   /** Some member does not answer: all others are asked, and told the result. */
@@ -288,7 +351,7 @@ final class ReadCoordinator {
     List<KeyRequest> open = new ArrayList<>();
     for (Pending read : reads.values()) {
       if (!read.isAnswered) open.add(read.request);
-      read.isAnswered = true;
+      read.end();
     }
     reads.clear();
     repairs.clear();
