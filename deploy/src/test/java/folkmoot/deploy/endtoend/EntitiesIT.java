@@ -23,7 +23,8 @@ class EntitiesIT {
 
   @RegisterExtension
   static final LocalClusterExtension ground =
-      LocalClusterExtension.forNodes(4, "-Dfolkmoot.entities.example-jar=");
+      LocalClusterExtension.forNodes(
+          4, LocalClusterExtension.PATIENT, "-Dfolkmoot.entities.example-jar=");
 
   @BeforeAll
   static void start() throws IOException {
