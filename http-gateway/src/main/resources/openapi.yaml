@@ -707,19 +707,19 @@ paths:
       - $ref: "#/components/parameters/timeout"
       - { name: partition, in: query, schema: { type: integer, format: int32, minimum: 0, default: 0 } }
       - { name: cursor, in: query, description: From the page before., schema: { type: string } }
-      - { name: purpose, in: query, description: Only a backup counts in the metrics., schema: { enum: [backup, comparison], default: backup } }
+      - { name: purpose, in: query, description: Only a backup counts in the metrics. A salvage skips damaged records., schema: { enum: [backup, comparison, salvage], default: backup } }
     get:
       summary: A page of one partition, for a backup. The keyspace may be _services.
       operationId: exportPage
       responses:
         "200":
-          description: The first line has group, kind, settings, index, absent and cursor. Each other line is a record.
+          description: The first line has group, kind, settings, index, absent, gaps and cursor. Each other line is a record.
           content: { application/x-ndjson: { schema: { type: string } } }
         "400": { $ref: "#/components/responses/Refused" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoKeyspace" }
-        "409": { description: The nodes of the partition need a newer release. }
+        "409": { description: The nodes of the partition need a newer release. Or the copy is damaged. }
         "410": { description: The snapshot is gone. Begin again without a cursor. }
         "429": { $ref: "#/components/responses/Busy" }
         "503": { $ref: "#/components/responses/Unserved" }
@@ -2603,7 +2603,7 @@ components:
       required: [error, code, outcome]
       properties:
         error: { type: string }
-        code: { enum: [no_leader, not_leader, unavailable, disk_full, shutting_down, too_many_connections] }
+        code: { enum: [no_leader, not_leader, unavailable, disk_full, damaged, timeout, shutting_down, too_many_connections] }
         currentRole: { $ref: "#/components/schemas/Role" }
         leaderId: { type: [string, "null"] }
         outcome: { const: not_applied }

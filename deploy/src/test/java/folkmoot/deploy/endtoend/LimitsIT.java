@@ -101,7 +101,7 @@ class LimitsIT {
     String getAll = list(STEPS, "{\"get\":{\"key\":\"large-#\"}}", ",");
     String incrementAll = list(STEPS, "{\"increment\":{\"key\":\"large-#\",\"by\":1}}", ",");
     String updates = list(10_000, "\"many-#\":" + text(85), ",");
-    String lines = list(64, "{\"id\":\"#\",\"method\":\"GET\",\"path\":\"/key/large-#\"}", "\n");
+    String lines = list(7, "{\"id\":#,\"method\":\"GET\",\"path\":\"/key/large-#\"}", "\n");
     return new ArrayList<>(
         List.of(
             new Burst(250, "GET", "/key/large-1", ""),
@@ -125,7 +125,7 @@ class LimitsIT {
             new Burst(8, "DELETE", KEYSPACE + "/keys?prefix=many-", ""),
             new Burst(30, "POST", "/v1/streams/many/events", events(100, 10_000)),
             new Burst(100, "GET", "/v1/streams/large/events", ""),
-            new Burst(4, "POST", "/v1/multi", lines)));
+            new Burst(30, "POST", "/v1/multi", lines)));
   }
 
   private void sendAtOnce(List<Burst> bursts) {

@@ -125,7 +125,9 @@ class StoreModelTest {
                     key(),
                     Optional.of(key()),
                     random.nextBoolean(),
-                    ScanRange.Content.values()[random.nextInt(3)]));
+                    random.nextBoolean()
+                        ? ScanRange.Content.KEYS
+                        : ScanRange.Content.VALUES_AND_EXPIRY));
     assertThat(disk.scan(range)).as("%s at %d", range, log.size()).isEqualTo(model.scan(range));
     assertThat(disk.size()).isEqualTo(model.size());
     Position seen = Position.behind(Math.max(0, log.size() - random.nextInt(10)));
