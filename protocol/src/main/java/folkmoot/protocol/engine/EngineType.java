@@ -1,5 +1,6 @@
 package folkmoot.protocol.engine;
 
+import folkmoot.protocol.Internal;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.InvalidSetting;
@@ -51,6 +52,18 @@ public interface EngineType {
   /** Returns the level that all nodes need before they are sent this call. */
   default int level(Operation.EngineCall call) {
     return level();
+  }
+
+  /** Returns the body of the call for a PATCH of the type {@code application/merge-patch+json}. */
+  @Internal
+  default byte[] mergePatchBody(byte[] json) {
+    return json;
+  }
+
+  /** Tells whether a node has refused a merge patch only because its release is too old. */
+  @Internal
+  default boolean needsNewerRelease(Operation.EngineCall call, String refusal) {
+    return false;
   }
 
   /** Tells whether a PATCH of a key reaches the engine, as a put with the verb {@link #PATCH}. */

@@ -21,8 +21,6 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.engine.Feature;
-import folkmoot.protocol.engine.quorum.QuorumStrategy;
-import folkmoot.protocol.quorum.MergePatch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,8 +99,7 @@ public final class EngineCallRoute {
     boolean isPatch = request.method().equals("PATCH");
     String key = Keys.require(PercentDecoding.decode(rawKey));
     byte[] value = writes ? value(body, feature) : new byte[0];
-    if (isPatch && request.form().isMergePatch() && type instanceof QuorumStrategy)
-      value = MergePatch.markIfNested(value);
+    if (isPatch && request.form().isMergePatch()) value = type.mergePatchBody(value);
     Operation.EngineCall call =
         new Operation.EngineCall(
             isPatch ? EngineType.PATCH : feature.label(), key, parameters, value, writes);
@@ -111,7 +108,7 @@ public final class EngineCallRoute {
         ready ->
             gateway
                 .toEngine(request, call, limit)
-                .thenApply(answer -> answer(request, call, answer));
+                .thenApply(answer -> answer(request, type, call, answer));
     return type.level(call) > type.level()
         ? gate.require(type.level(call), request, limit, send)
         : send.apply(request);
@@ -132,15 +129,11 @@ public final class EngineCallRoute {
     }
   }
 
-  private static boolean hasMetOlderCoordinator(Operation.EngineCall call, Answer answer) {
-    return MergePatch.isMarked(call.body())
-        && answer instanceof Answer.Replied replied
+  private HttpResponse answer(
+      RequestInfo request, EngineType type, Operation.EngineCall call, Answer answer) {
+    if (answer instanceof Answer.Replied replied
         && replied.reply() instanceof ClientReply.Refused refused
-        && refused.reason().equals(MergePatch.OLDER_REFUSAL);
-  }
-
-  private HttpResponse answer(RequestInfo request, Operation.EngineCall call, Answer answer) {
-    if (hasMetOlderCoordinator(call, answer))
+        && type.needsNewerRelease(call, refused.reason()))
       return responses.refusal(
           request,
           new BadRequest(

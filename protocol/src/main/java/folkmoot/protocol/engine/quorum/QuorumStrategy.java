@@ -19,6 +19,7 @@ import folkmoot.protocol.quorum.ConflictPolicy;
 import folkmoot.protocol.quorum.CountRule;
 import folkmoot.protocol.quorum.FieldRule;
 import folkmoot.protocol.quorum.Level;
+import folkmoot.protocol.quorum.MergePatch;
 import folkmoot.protocol.quorum.Placement;
 import folkmoot.protocol.raft.Voter;
 import java.nio.charset.StandardCharsets;
@@ -142,6 +143,16 @@ public enum QuorumStrategy implements EngineType {
     }
     parts.add(FieldRule.object(part));
     return parts;
+  }
+
+  @Override
+  public byte[] mergePatchBody(byte[] json) {
+    return MergePatch.markIfNested(json);
+  }
+
+  @Override
+  public boolean needsNewerRelease(Operation.EngineCall call, String refusal) {
+    return MergePatch.isMarked(call.body()) && refusal.equals(MergePatch.OLDER_REFUSAL);
   }
 
   @Override
