@@ -115,7 +115,7 @@ public final class Backup {
     return part.group().replaceFirst("\\.\\d+$", "");
   }
 
-  /** Asks each node for an intact copy, and then takes what is intact of a damaged one. */
+  /** Asks each node for an intact copy, and then takes what is intact of the latest one. */
   private Optional<Manifest.Entry> spoolBestCopy(String name, int partition) {
     cluster.turnTo(name, partition);
     for (int tried = 0; tried < cluster.size(); tried++) {
@@ -123,6 +123,10 @@ public final class Backup {
         return ClusterAccess.repeating(() -> spool(name, partition, false));
       } catch (Export.Damaged damaged) {
         cluster.turnToNext();
+      } catch (Failure noLeader) {
+        // The damage may have cost the group its majority.
+        if (tried == 0) throw noLeader;
+        break;
       }
     }
     return ClusterAccess.repeating(() -> spool(name, partition, true));

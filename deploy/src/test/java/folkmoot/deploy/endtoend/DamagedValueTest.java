@@ -113,13 +113,15 @@ class DamagedValueTest {
         "/v1/keyspaces",
         "{\"name\":\"orders\",\"strategy\":\"single\",\"members\":[\"node-1\"]}",
         "keyspace_exists");
+    await(
+        "POST", "/v1/keyspaces", "{\"name\":\"carts\",\"strategy\":\"quorum\"}", "keyspace_exists");
     for (String keyspace : List.of("files", "orders")) {
       for (int key = 0; key < KEYS; key++)
         await("PUT", key(keyspace, key), value(keyspace, key), "version");
       assertIntact(keyspace, -1);
     }
     start(0);
-    for (String group : List.of("files.2.0", "orders.3.0"))
+    for (String group : List.of("files.", "orders."))
       Poll.until(
           "the log is compacted",
           () ->

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Finds out whether other nodes can replace a damaged copy. It reads their copies to the end, since
- * they may have damage that nobody has met yet.
+ * Finds out whether other nodes can replace a damaged copy. It has them read their copies to the
+ * end, since they may have damage that nobody has met yet.
  *
  * @param leastIndex a copy must have applied this entry
  * @param exportId names the snapshots that it opens
@@ -42,28 +42,10 @@ public record IntactCopies(
       caller.accept(needed == 0);
       return;
     }
-    check(
+    read(
         nodes.get(0),
+        ExportRequest.first(exportId),
         isIntact -> find(nodes.subList(1, nodes.size()), isIntact ? needed - 1 : needed, caller));
-  }
-
-  /**
-   * A copy that knows of damage says so at once. So two damaged copies never rely on each other.
-   */
-  private void check(String node, Consumer<Boolean> caller) {
-    ExportRequest close =
-        new ExportRequest(exportId, 0, ExportRequest.END, ExportRequest.Purpose.HASH);
-    ask(
-        node,
-        close,
-        before -> {
-          if (before.isEmpty()) caller.accept(false);
-          else
-            read(
-                node,
-                ExportRequest.first(exportId),
-                isRead -> ask(node, close, after -> caller.accept(isRead && after.isPresent())));
-        });
   }
 
   private void read(String node, ExportRequest request, Consumer<Boolean> caller) {
@@ -82,7 +64,7 @@ public record IntactCopies(
     store.submitAt(
         group.id(),
         node,
-        new Operation.Scan(request.asScan(), ReadLevel.EVENTUAL),
+        new Operation.Scan(request.with(ExportRequest.Purpose.CHECK).asScan(), ReadLevel.EVENTUAL),
         timeout,
         answer -> caller.accept(pageOf(node, answer)));
   }

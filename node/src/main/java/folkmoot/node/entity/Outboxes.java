@@ -1,9 +1,11 @@
 package folkmoot.node.entity;
 
 import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.stream.StreamKeys;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -32,7 +34,7 @@ final class Outboxes {
 
   private record Found(Optional<ClientReply.Page> page) implements Command {}
 
-  private record ParkedFound(Optional<ClientReply.Page> page) implements Command {}
+  private record ParkedFound(int before, Optional<ClientReply.Page> page) implements Command {}
 
   /** The count of parked commands stops here. */
   private static final int MOST_COUNTED = 100;
@@ -71,7 +73,7 @@ final class Outboxes {
                       .onMessage(Wake.class, wake -> outboxes.onWake(wake.target()))
                       .onMessage(Poll.class, poll -> outboxes.onPoll())
                       .onMessage(Found.class, found -> outboxes.onFound(found.page()))
-                      .onMessage(ParkedFound.class, found -> outboxes.onParked(found.page()))
+                      .onMessage(ParkedFound.class, outboxes::onParked)
                       .onSignal(ChildFailed.class, EntityNode::escalate)
                       .onSignal(Terminated.class, outboxes::onStopped)
                       .onSignal(PostStop.class, stopped -> outboxes.count(0))
@@ -107,14 +109,18 @@ final class Outboxes {
             ? node.store().isMember(group)
             : node.hosts().leader(group).filter(node.self()::equals).isPresent();
     if (!looks) return count(0);
+    findParked(0, Optional.empty());
+    return findNext(Optional.empty());
+  }
+
+  private void findParked(int before, Optional<String> after) {
     ActorRef<Command> self = context.getSelf();
     node.store()
         .scan(
             group,
-            EntityStore.keys(StreamKeys.events(EntityKeys.PARKED), Optional.empty(), MOST_COUNTED),
+            EntityStore.keys(StreamKeys.events(EntityKeys.PARKED), after, MOST_COUNTED - before),
             false,
-            page -> self.tell(new ParkedFound(page)));
-    return findNext(Optional.empty());
+            page -> self.tell(new ParkedFound(before, page)));
   }
 
   private Behavior<Command> findNext(Optional<String> after) {
@@ -134,8 +140,13 @@ final class Outboxes {
     return findNext(Optional.of(StreamKeys.events(outbox.get()).replace('\1', '\2')));
   }
 
-  private Behavior<Command> onParked(Optional<ClientReply.Page> page) {
-    return page.isPresent() ? count(page.get().items().size()) : Behaviors.same();
+  private Behavior<Command> onParked(ParkedFound found) {
+    if (found.page().isEmpty()) return Behaviors.same();
+    List<ScanRange.Item> items = found.page().get().items();
+    int parked = found.before() + items.size();
+    if (parked >= MOST_COUNTED || !found.page().get().more()) return count(parked);
+    findParked(parked, Optional.of(items.get(items.size() - 1).key()));
+    return Behaviors.same();
   }
 
   private Behavior<Command> count(int parked) {

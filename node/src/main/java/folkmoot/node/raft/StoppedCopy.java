@@ -61,11 +61,8 @@ final class StoppedCopy {
     if (!asked.isFirst()) return page;
     List<BackupRecord> records = new ArrayList<>(page.records());
     records.add(
-        new BackupRecord(
-            "any writes after entry " + page.index() + ", since the copy has stopped",
-            BackupRecord.GAP,
-            new byte[0],
-            0));
+        BackupRecord.gap(
+            "any writes after entry " + page.index() + ", since the copy has stopped"));
     return new ExportPage(page.status(), page.index(), page.next(), records);
   }
 }

@@ -102,7 +102,7 @@ public final class Scrubber {
 
   private Behavior<Command> start() {
     timers.startTimerWithFixedDelay(Timer.LOOK, Timer.LOOK, Duration.ZERO, LOOK);
-    if (node.damagedStates().isTolerant()) timers.startSingleTimer(Timer.ROUND, Duration.ZERO);
+    if (node.damagedStates().hadDamage()) timers.startSingleTimer(Timer.ROUND, Duration.ZERO);
     else node.settings().pause().ifPresent(this::planRound);
     return Behaviors.receive(Command.class)
         .onMessageEquals(Timer.ROUND, this::onRound)

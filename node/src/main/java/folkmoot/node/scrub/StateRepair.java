@@ -7,6 +7,7 @@ import folkmoot.node.journal.Journal;
 import folkmoot.node.journal.JournalScrub;
 import folkmoot.node.store.RocksStores;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.engine.raft.RaftStrategy;
 import java.time.Duration;
 import java.util.Collections;
@@ -75,6 +76,7 @@ public final class StateRepair {
   }
 
   private Behavior<Command> start() {
+    node.stores().awaitOnly(this::mayBeOnlyCopy);
     ActorRef<Command> self = context.getSelf();
     node.journal().tell(JournalScrub.completeLogs(complete -> self.tell(new LogsListed(complete))));
     return Behaviors.receive(Command.class)
@@ -152,16 +154,22 @@ public final class StateRepair {
 
   /** Only Raft is known to rebuild a state from its log. */
   private boolean isInLog(String storage) {
-    String id = Keyspace.groupOfStorage(storage);
-    KeyspaceCache keyspaces = node.store().keyspaces();
     boolean isRaft =
-        id.equals(Keyspace.SYSTEM)
-            || keyspaces
-                .strategy(id)
-                .flatMap(keyspaces.types()::find)
-                .filter(RaftStrategy.class::isInstance)
-                .isPresent();
+        Keyspace.groupOfStorage(storage).equals(Keyspace.SYSTEM)
+            || typeOf(storage).filter(RaftStrategy.class::isInstance).isPresent();
     return isRaft && completeLogs.contains(storage);
+  }
+
+  /** The other built-in engines have no state here, or always other copies, and report nothing. */
+  private boolean mayBeOnlyCopy(String storage) {
+    return typeOf(storage)
+        .map(type -> type instanceof RaftStrategy || type.exportKind().isEmpty())
+        .orElse(true);
+  }
+
+  private Optional<EngineType> typeOf(String storage) {
+    KeyspaceCache keyspaces = node.store().keyspaces();
+    return keyspaces.strategy(Keyspace.groupOfStorage(storage)).flatMap(keyspaces.types()::find);
   }
 
   private String finding() {

@@ -6,6 +6,8 @@ import folkmoot.node.store.StoreFailedException;
 import folkmoot.protocol.backup.ExportPage;
 import folkmoot.protocol.backup.ExportRequest;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -20,6 +22,8 @@ import org.slf4j.LoggerFactory;
 final class OpenExports {
   static final int MOST = 4;
   static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  private static final int CHECKED_BYTES = 1 << 20;
 
   private record Open(StateSnapshot snapshot, long logTime) {}
 
@@ -40,10 +44,7 @@ final class OpenExports {
   ExportPage read(ExportRequest request) {
     if (request.isLast()) {
       close(request.id());
-      // Another node asks so before it gives up its own copy.
-      boolean isUnfit = request.purpose() == ExportRequest.Purpose.HASH && store.isDamaged();
-      return ExportPage.empty(
-          isUnfit ? ExportPage.Status.LOST : ExportPage.Status.READ, request.index());
+      return ExportPage.empty(ExportPage.Status.READ, request.index());
     }
     if (request.isFirst()
         && !open(
@@ -57,6 +58,7 @@ final class OpenExports {
     timers.startSingleTimer(new StateMachine.ExportIdle(request.id()), PATIENCE);
     return switch (request.purpose()) {
       case EXPORT, SALVAGE -> export(found, request);
+      case CHECK -> check(found, request);
       case HASH -> hash(found, request);
       case DISCARD -> {
         differences.accept(new CopyDiffers(request.index()));
@@ -64,6 +66,23 @@ final class OpenExports {
         yield ExportPage.empty(ExportPage.Status.READ, request.index());
       }
     };
+  }
+
+  /**
+   * A copy that knows of damage says so at once. So two damaged copies never rely on each other.
+   */
+  private ExportPage check(Open found, ExportRequest request) {
+    Optional<byte[]> part =
+        store.isDamaged()
+            ? Optional.empty()
+            : StoreFailedException.unlessDamaged(
+                () -> found.snapshot().read(CHECKED_BYTES), Optional::empty);
+    long index = found.snapshot().point().index();
+    if (part.isPresent() && part.get().length > 0)
+      return new ExportPage(ExportPage.Status.READ, index, ExportRequest.START, List.of());
+    close(request.id());
+    return ExportPage.empty(
+        part.isPresent() ? ExportPage.Status.READ : ExportPage.Status.LOST, index);
   }
 
   private ExportPage export(Open found, ExportRequest request) {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -32,9 +33,11 @@ final class BlobChecksums {
       return isIntact(in, Files.size(file), familyId)
           ? Optional.empty()
           : Optional.of("a checksum is wrong in " + file);
+    } catch (FileSystemException notOpened) {
+      // A lack of descriptors or rights is no damage.
+      return Files.notExists(file) ? Optional.of(file + " is missing") : Optional.empty();
     } catch (IOException failed) {
-      return Optional.of(
-          file + (Files.exists(file) ? " cannot be read: " + failed.getMessage() : " is missing"));
+      return Optional.of(file + " cannot be read: " + failed.getMessage());
     }
   }
 

@@ -23,12 +23,16 @@ public final class DamagedStates {
 
   private final Path folder;
   private final boolean isTolerant;
+  private final boolean hadDamage;
+  private final long flushBytes;
   private final RocksDB database;
   private final SortedMap<String, String> found = new ConcurrentSkipListMap<>();
 
-  DamagedStates(Path folder, RocksDB database) {
+  DamagedStates(Path folder, RocksDB database, long flushBytes) {
+    this.flushBytes = flushBytes;
     this.folder = folder;
     this.isTolerant = isMarked(folder);
+    this.hadDamage = isTolerant || new StateDirectory(folder).isRebuilding();
     this.database = database;
   }
 
@@ -40,9 +44,25 @@ public final class DamagedStates {
     Files.write(folder.resolve(MARK), new byte[0]);
   }
 
-  /** Returns true if there was damage before this start, so that all files must be checked. */
-  public boolean isTolerant() {
+  static void unmark(Path folder) throws IOException {
+    Files.deleteIfExists(folder.resolve(MARK));
+  }
+
+  boolean isTolerant() {
     return isTolerant;
+  }
+
+  /** Returns true if there was damage before this start, so that all files must be checked. */
+  public boolean hadDamage() {
+    return hadDamage;
+  }
+
+  /**
+   * A tolerant RocksDB does not report a failed flush, so a caller that waits for one would hang.
+   */
+  void requireRoomToWait() {
+    if (isTolerant && folder.toFile().getUsableSpace() < flushBytes)
+      throw StoreFailedException.forWantOfRoom("the disk has no room for a flush", null);
   }
 
   /** Returns the first damage of each state, by its storage name. */
@@ -75,6 +95,6 @@ public final class DamagedStates {
 
   /** Ends the tolerance at the next start, unless a state is damaged. */
   public void allFilesChecked() throws IOException {
-    if (found.isEmpty()) Files.deleteIfExists(folder.resolve(MARK));
+    if (found.isEmpty()) unmark(folder);
   }
 }

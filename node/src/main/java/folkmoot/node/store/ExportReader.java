@@ -77,8 +77,7 @@ final class ExportReader {
 
   private static BackupRecord record(byte[] key, byte[] stored) {
     if (RecordLayout.isGap(stored))
-      return new BackupRecord(
-          gap(key, RecordLayout.versioned(stored).value()), BackupRecord.GAP, new byte[0], 0);
+      return BackupRecord.gap(gap(key, RecordLayout.versioned(stored).value()));
     long until = RecordLayout.until(stored);
     long expiresAt = until == RecordLayout.NEVER ? 0 : until;
     if (RecordLayout.isUserKey(key))

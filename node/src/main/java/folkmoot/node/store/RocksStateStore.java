@@ -222,6 +222,7 @@ final class RocksStateStore extends RecordStateStore {
   private void writeToFiles(
       Map<ByteBuffer, Optional<byte[]>> changed, BinaryOperator<byte[]> complete)
       throws RocksDBException {
+    stores.damage().requireRoomToWait();
     stores.sortedFiles().ingest(family, buffer.sortedWith(changed), complete);
     empty.clear();
     clearBuffer();
@@ -266,7 +267,8 @@ final class RocksStateStore extends RecordStateStore {
   /** Reads no more of the value than fits; unlike keyExists it reports a failing disk. */
   @Override
   public boolean has(byte[] key) {
-    return known.contains(key) || head(key) != null;
+    // After a restart the cache is empty, and an acknowledged entry must not meet damage only then.
+    return (!own.isDamaged() && known.contains(key)) || head(key) != null;
   }
 
   @Override
@@ -362,6 +364,7 @@ final class RocksStateStore extends RecordStateStore {
 
   @Override
   public void flush() {
+    stores.damage().requireRoomToWait();
     flush(waiting);
     long flushed = flushedIndex();
     Invariants.check(
@@ -370,7 +373,8 @@ final class RocksStateStore extends RecordStateStore {
 
   @Override
   public void startFlush() {
-    if (flushStartedAt > flushedIndex()) return;
+    // A tolerant RocksDB does not repeat a flush that has failed.
+    if (flushStartedAt > flushedIndex() && !stores.damage().isTolerant()) return;
     if (flush(starting)) flushStartedAt = appliedIndex();
   }
 
@@ -428,6 +432,7 @@ final class RocksStateStore extends RecordStateStore {
           new RocksStaging(database, families.stage(group), unlogged, waiting) {
             @Override
             void complete(Progress all) {
+              stores.damage().requireRoomToWait();
               super.complete(all);
               staged = Optional.of(all.applied());
             }
@@ -452,6 +457,7 @@ final class RocksStateStore extends RecordStateStore {
 
   @Override
   Progress replaceByStaged() {
+    stores.damage().requireRoomToWait();
     try {
       RocksFamily next = families.staged(group).orElseThrow();
       families.install(group, next);

@@ -82,6 +82,7 @@ public final class RocksStores implements AutoCloseable {
   /** The groups that there were when the stores were opened; empty until that is known. */
   private Optional<SortedSet<String>> settled = Optional.empty();
 
+  private Predicate<String> isAwaited = any -> true;
   private volatile int openStores;
   private int uses;
   private boolean closed;
@@ -93,6 +94,7 @@ public final class RocksStores implements AutoCloseable {
       SortedFiles sortedFiles,
       Deque<AutoCloseable> owned,
       Path folder,
+      RocksSettings settings,
       RandomGenerator secrets) {
     this.existingKeys = new ExistingKeyCache.Table(KNOWN_KEYS, secrets);
     this.database = database;
@@ -101,7 +103,7 @@ public final class RocksStores implements AutoCloseable {
     this.sortedFiles = sortedFiles;
     this.owned = owned;
     this.folder = new StateDirectory(folder);
-    this.damage = new DamagedStates(folder, database);
+    this.damage = new DamagedStates(folder, database, 2 * settings.writeBufferBytes());
   }
 
   /**
@@ -137,7 +139,8 @@ public final class RocksStores implements AutoCloseable {
       Reclaimer reclaimer = own(owned, Reclaimer.start(database, folder, families::all));
       SortedFiles sortedFiles =
           new SortedFiles(database, own(owned, new Options(options, familyOptions)), folder);
-      return new RocksStores(database, families, reclaimer, sortedFiles, owned, folder, secrets);
+      return new RocksStores(
+          database, families, reclaimer, sortedFiles, owned, folder, settings, secrets);
     } catch (RocksDBException failed) {
       release(owned);
       throw RocksFailure.of("cannot open the stores in " + folder, failed);
@@ -339,8 +342,19 @@ public final class RocksStores implements AutoCloseable {
     endRebuilding();
   }
 
+  /**
+   * Says for which states the folder that is aside must stay until they report that they are whole.
+   */
+  public synchronized void awaitOnly(Predicate<String> storages) {
+    isAwaited = storages;
+    endRebuilding();
+  }
+
   private void endRebuilding() {
-    boolean isWhole = settled.isPresent() && rebuilt.containsAll(settled.get());
+    boolean isWhole =
+        settled.isPresent()
+            && settled.get().stream()
+                .allMatch(group -> rebuilt.contains(group) || !isAwaited.test(group));
     if (!isWhole || !folder.isRebuilding()) return;
     try {
       folder.rebuilt();

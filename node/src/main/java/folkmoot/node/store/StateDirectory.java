@@ -60,7 +60,8 @@ public final class StateDirectory {
       putAside();
     }
     try {
-      return dropListed(openTolerantly(settings, secrets), damage);
+      dropListed(settings, secrets, damage);
+      return openTolerantly(settings, secrets);
     } catch (StoreFailedException failed) {
       if (!failed.isForDamage()) throw failed;
       damage.accept(failed.getMessage());
@@ -80,20 +81,19 @@ public final class StateDirectory {
     }
   }
 
-  private RocksStores dropListed(RocksStores stores, Consumer<String> damage) throws IOException {
+  /** Without the damaged states, the next opening need not be tolerant. */
+  private void dropListed(RocksSettings settings, RandomGenerator secrets, Consumer<String> damage)
+      throws IOException {
     Path list = folder.resolve(TO_REBUILD);
-    if (!Files.exists(list)) return stores;
-    try {
-      List<String> storages = Files.readAllLines(list);
-      Files.delete(list);
-      sync(folder);
+    if (!Files.exists(list)) return;
+    List<String> storages = Files.readAllLines(list);
+    try (RocksStores stores = RocksStores.open(folder, settings, secrets)) {
       stores.forget(storages::contains);
-      damage.accept("the copy of " + String.join(", ", storages) + " was put aside");
-      return stores;
-    } catch (IOException | RuntimeException failed) {
-      stores.close();
-      throw failed;
     }
+    Files.delete(list);
+    DamagedStates.unmark(folder);
+    sync(folder);
+    damage.accept("the copy of " + String.join(", ", storages) + " was put aside");
   }
 
   /**

@@ -19,6 +19,11 @@ public record BackupRecord(String key, String type, byte[] value, long expiresAt
     this(key, "", value, 0);
   }
 
+  @Internal
+  public static BackupRecord gap(String description) {
+    return new BackupRecord(description, GAP, new byte[0], 0);
+  }
+
   public boolean isMarker() {
     return type.equals(MARKER);
   }

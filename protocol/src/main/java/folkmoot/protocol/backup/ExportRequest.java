@@ -31,7 +31,9 @@ public record ExportRequest(long id, long index, String from, Purpose purpose) {
     /** The snapshot differs from that of all other copies, so the node must rebuild its state. */
     DISCARD,
     /** Exports what is intact, and names the gaps. Earlier releases answer with no keys. */
-    SALVAGE;
+    SALVAGE,
+    /** Reads the next part of all that a transfer would send, and returns no records. */
+    CHECK;
 
     private String prefix() {
       return name().toLowerCase(Locale.ROOT);
@@ -65,7 +67,7 @@ public record ExportRequest(long id, long index, String from, Purpose purpose) {
   }
 
   public boolean isFirst() {
-    return from.isEmpty() && (purpose == Purpose.EXPORT || purpose == Purpose.SALVAGE);
+    return from.isEmpty() && purpose != Purpose.HASH && purpose != Purpose.DISCARD;
   }
 
   public boolean isLast() {

@@ -3,6 +3,7 @@ package folkmoot.gateway.routes.backup;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Cursors;
+import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.backup.DamagedCopy;
 import folkmoot.protocol.backup.ExportPage;
 import folkmoot.protocol.backup.ExportRequest;
@@ -11,10 +12,15 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.data.ScanRange;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /**
@@ -24,8 +30,10 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 record SnapshotExport(PartitionRequest request, ExportAnswer answer) {
 
   CompletionStage<HttpResponse> page(List<String> cursor) throws BadRequest {
-    if (cursor.isEmpty())
-      return askGroup(ExportRequest.first(UUID.randomUUID().getLeastSignificantBits()));
+    if (cursor.isEmpty()) {
+      ExportRequest first = ExportRequest.first(UUID.randomUUID().getLeastSignificantBits());
+      return skipsDamage() && !membersMayLie() ? askLatestCopy(first) : askGroup(first);
+    }
     ExportRequest next =
         ExportRequest.parse(cursor.get(0))
             .filter(asked -> cursor.size() == 2 && !asked.isFirst())
@@ -33,9 +41,43 @@ record SnapshotExport(PartitionRequest request, ExportAnswer answer) {
     return membersMayLie() ? askGroup(next) : askNode(cursor.get(1), next);
   }
 
+  /** A stopped copy may be far behind, and the group may have no leader. */
+  private CompletionStage<HttpResponse> askLatestCopy(ExportRequest first) {
+    Operation scan = new Operation.Scan(scanOf(first), ReadLevel.EVENTUAL);
+    SortedMap<String, CompletableFuture<Answer>> answers = new TreeMap<>();
+    for (String node : request.group().settledNodes())
+      answers.put(
+          node, request.readAt(node, scan, request.timeout().dividedBy(2)).toCompletableFuture());
+    return request.after(
+        CompletableFuture.allOf(answers.values().toArray(CompletableFuture<?>[]::new)),
+        all -> {
+          SortedMap<Long, ClientReply.Page> byIndex = new TreeMap<>();
+          List<BackupRecord> silent = new ArrayList<>();
+          answers.forEach(
+              (node, told) -> {
+                if (PartitionRequest.reply(told.join()) instanceof ClientReply.Page page
+                    && page.served().nodeId().equals(node)
+                    && !page.items().isEmpty())
+                  byIndex.put(rank(ExportPage.of(page.items().get(0))), page);
+                else silent.add(BackupRecord.gap("any writes that only " + node + " has"));
+              });
+          return byIndex.isEmpty()
+              ? answer.busy()
+              : show(first, byIndex.get(byIndex.lastKey()), silent);
+        });
+  }
+
+  /** A busy copy may be the latest, so its refusal goes first. */
+  private static long rank(ExportPage page) {
+    return page.status() == ExportPage.Status.BUSY ? Long.MAX_VALUE : page.index();
+  }
+
+  private boolean skipsDamage() {
+    return request.query().text("purpose").orElse("").equals("salvage");
+  }
+
   private ScanRange scanOf(ExportRequest asked) {
-    boolean skipsDamage = request.query().text("purpose").orElse("").equals("salvage");
-    return (skipsDamage ? asked.with(ExportRequest.Purpose.SALVAGE) : asked).asScan();
+    return (skipsDamage() ? asked.with(ExportRequest.Purpose.SALVAGE) : asked).asScan();
   }
 
   /** Another attempt at this copy would fail as well, so the answer is no 503. */
@@ -59,7 +101,7 @@ record SnapshotExport(PartitionRequest request, ExportAnswer answer) {
             request.timeout()),
         told ->
             PartitionRequest.reply(told) instanceof ClientReply.Page page
-                ? show(asked, page)
+                ? show(asked, page, List.of())
                 : request.failure(requireIntact(told)));
   }
 
@@ -71,15 +113,15 @@ record SnapshotExport(PartitionRequest request, ExportAnswer answer) {
             nodeId, new Operation.Scan(scanOf(asked), ReadLevel.EVENTUAL), request.timeout()),
         told -> {
           ClientReply reply = PartitionRequest.reply(requireIntact(told));
-          if (reply instanceof ClientReply.Page page) return show(asked, page);
+          if (reply instanceof ClientReply.Page page) return show(asked, page, List.of());
           if (told instanceof Answer.TooMany || reply instanceof ClientReply.Overloaded)
             return request.failure(told);
           throw ExportAnswer.lost();
         });
   }
 
-  private CompletionStage<HttpResponse> show(ExportRequest asked, ClientReply.Page scan)
-      throws BadRequest {
+  private CompletionStage<HttpResponse> show(
+      ExportRequest asked, ClientReply.Page scan, List<BackupRecord> gaps) throws BadRequest {
     if (scan.items().isEmpty())
       throw new BadRequest(
           409,
@@ -90,6 +132,10 @@ record SnapshotExport(PartitionRequest request, ExportAnswer answer) {
     if (page.status() == ExportPage.Status.LOST) throw ExportAnswer.lost();
     ExportRequest next = new ExportRequest(asked.id(), page.index(), page.next());
     List<String> cursor = asked.isLast() ? List.of() : List.of(next.text(), scan.served().nodeId());
-    return answer.page(page.records(), cursor, page.index(), List.of());
+    return answer.page(
+        Stream.concat(gaps.stream(), page.records().stream()).toList(),
+        cursor,
+        page.index(),
+        List.of());
   }
 }

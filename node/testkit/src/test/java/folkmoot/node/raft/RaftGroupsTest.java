@@ -196,7 +196,9 @@ class RaftGroupsTest {
               ask("a");
               return lost.expectMessageClass(String.class, Duration.ofMillis(300));
             });
-    assertThat(refused).startsWith("a: the state is lost, the log begins after entry 7");
+    assertThat(refused)
+        .startsWith(
+            "a: The copy on this disk is damaged: the state is lost, the log begins after entry 7");
     ask("b");
     replicas.expectMessage("b Client");
     groups.tell(keep("a", "b"));
