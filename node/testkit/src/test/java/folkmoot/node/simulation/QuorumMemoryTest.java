@@ -28,9 +28,14 @@ class QuorumMemoryTest {
   private static final int MANY = 120;
   private static final long LITTLE = 48 << 20;
 
+  /** The serial collector leaves dead objects in place, except at every fourth full collection. */
   private static long liveBytes() {
-    System.gc();
-    return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+    long least = Long.MAX_VALUE;
+    for (int collection = 0; collection < 4; collection++) {
+      System.gc();
+      least = Math.min(least, ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
+    }
+    return least;
   }
 
   @ParameterizedTest
@@ -49,7 +54,7 @@ class QuorumMemoryTest {
         nodes.send(0, new Operation.EngineCall(verb, "k", parameters, call.body(), call.changes()));
         nodes.go(Duration.ofMillis(call.changes() ? 30 : 3));
       }
-      assertThat(liveBytes() - before).isLessThan(LITTLE);
+assertThat(liveBytes() - before).isLessThan(LITTLE);
       nodes.go(QuorumNodes.PATIENCE);
       assertThat(nodes.replies).hasSize(MANY);
       nodes.answer(0, operation("patch", "k", "quorum", "{'b':2}"));
