@@ -16,10 +16,13 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("slow")
+@Tag("long")
 class ArchitectureTest {
   private static final SortedMap<String, ArchRule> RULES = ArchitectureRules.all();
   private static final JavaClasses HOUSE =

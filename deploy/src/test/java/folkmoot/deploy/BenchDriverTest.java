@@ -8,9 +8,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What `deploy/bench/run` makes of what it measures; no server and no wrk is needed for that. */
+@Tag("slow")
+@Tag("long")
 class BenchDriverTest {
   private static final String INTERPRETER = "python3";
 

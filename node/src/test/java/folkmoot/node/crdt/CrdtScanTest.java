@@ -20,9 +20,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Keys of values that merge in their order, page by page. */
+@Tag("slow")
+@Tag("long")
 class CrdtScanTest extends TwoPeers {
   private static MergedPage page(Peer at, ScanRange range) {
     ClientReply reply = at.get(new Operation.ScanMerged(range), PATIENCE);

@@ -22,6 +22,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** A node takes the files that OpenSSL writes, and says what is wrong with others. */
+@Tag("slow")
+@Tag("long")
 class NodeTlsTest {
   private static final String EC = "ecparam -name prime256v1 -genkey";
   private static final String BOTH = "extendedKeyUsage=serverAuth,clientAuth";

@@ -54,7 +54,7 @@ class QuorumMemoryTest {
         nodes.send(0, new Operation.EngineCall(verb, "k", parameters, call.body(), call.changes()));
         nodes.go(Duration.ofMillis(call.changes() ? 30 : 3));
       }
-assertThat(liveBytes() - before).isLessThan(LITTLE);
+      assertThat(liveBytes() - before).isLessThan(LITTLE);
       nodes.go(QuorumNodes.PATIENCE);
       assertThat(nodes.replies).hasSize(MANY);
       nodes.answer(0, operation("patch", "k", "quorum", "{'b':2}"));

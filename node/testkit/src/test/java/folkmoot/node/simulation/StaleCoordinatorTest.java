@@ -12,11 +12,14 @@ import folkmoot.protocol.quorum.ConflictPolicy;
 import folkmoot.protocol.quorum.MergePatch;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node takes a write before it has heard of the previous one. JSON has single quotes here. */
+@Tag("slow")
+@Tag("long")
 class StaleCoordinatorTest {
   private static String value(QuorumNodes nodes) {
     var answer = (ClientReply.EngineAnswer) nodes.answer(1, operation("read", "k", "all", ""));

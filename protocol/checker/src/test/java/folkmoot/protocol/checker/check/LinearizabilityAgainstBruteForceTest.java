@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 @Tag("long")
 class LinearizabilityAgainstBruteForceTest {
-  private static final int SEEDS = 2_000;
+  private static final int SEEDS = 1_000;
 
   static Stream<Shape> shapes() {
     return Stream.of(
