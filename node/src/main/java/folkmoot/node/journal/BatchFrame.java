@@ -1,6 +1,9 @@
 package folkmoot.node.journal;
 
+import folkmoot.protocol.FlippedBit;
+import folkmoot.protocol.Invariants.InvariantBroken;
 import java.io.IOException;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.zip.CRC32C;
@@ -24,6 +27,7 @@ record BatchFrame(int length, long number, long durableSegment, long durablePosi
   static final int MAGIC = 0x464d4a42;
   private static final byte VERSION = 1;
   private static final int CHECKED_FROM = 8;
+  private static final int SECTOR_BYTES = 512;
 
   /** Puts this frame around the writes that follow its place in {@code batch}, from 0 to limit. */
   void seal(ByteBuffer batch) {
@@ -63,6 +67,59 @@ record BatchFrame(int length, long number, long durableSegment, long durablePosi
           segment.name(), position, "unknown version " + bytes.get(8));
     }
     return Optional.of(new Read(frame, bytes.position(BYTES)));
+  }
+
+  /** Reads the batch at a position, if one flipped bit is all that keeps it from being intact. */
+  static Optional<Read> readCorrected(Segment segment, long position, long limit)
+      throws IOException {
+    if (position + BYTES > limit) return Optional.empty();
+    ByteBuffer start = ByteBuffer.allocate(BYTES);
+    segment.file().read(position, start);
+    if (Integer.bitCount(start.getInt(0) ^ MAGIC) > 1) return Optional.empty();
+    // The last round leaves the length as it is, and looks for the bit elsewhere.
+    for (int bit = 0; bit <= Integer.SIZE; bit++) {
+      int length = start.getInt(9) ^ (int) (1L << bit);
+      if (length < BYTES || position + length > limit) continue;
+      ByteBuffer bytes = ByteBuffer.allocate(length);
+      segment.file().read(position, bytes);
+      int difference = checksum(bytes.flip().putInt(9, length)) ^ bytes.getInt(4);
+      boolean isFound = bit < Integer.SIZE ? difference == 0 : correctOneBit(bytes, difference);
+      BatchFrame frame =
+          new BatchFrame(bytes.getInt(9), bytes.getLong(13), bytes.getLong(21), bytes.getLong(29));
+      if (isFound
+          && frame.length == length
+          && frame.fits(segment.number(), position, limit)
+          && bytes.get(8) == VERSION
+          && hasIntactWrites(bytes)) {
+        frame.seal(bytes);
+        return Optional.of(new Read(frame, bytes.position(BYTES)));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean correctOneBit(ByteBuffer batch, int difference) {
+    return Integer.bitCount(difference) <= 1
+        || (!lacksSector(batch)
+            && FlippedBit.correct(batch.duplicate().position(CHECKED_FROM), batch.getInt(4)));
+  }
+
+  /** A crash leaves zeros in place of sectors, which in a large batch might look like one bit. */
+  private static boolean lacksSector(ByteBuffer batch) {
+    int zeros = 0;
+    for (int at = 0; at < batch.limit() && zeros < SECTOR_BYTES; at++)
+      zeros = batch.get(at) == 0 ? zeros + 1 : 0;
+    return zeros == SECTOR_BYTES;
+  }
+
+  private static boolean hasIntactWrites(ByteBuffer batch) {
+    ByteBuffer writes = batch.duplicate().position(BYTES);
+    try {
+      while (writes.hasRemaining()) WriteCodec.decode(writes, new WriteCodec.Contents() {});
+      return true;
+    } catch (InvariantBroken | IllegalArgumentException | BufferUnderflowException wrong) {
+      return false;
+    }
   }
 
   private boolean fits(long segment, long position, long limit) {

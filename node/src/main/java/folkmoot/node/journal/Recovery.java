@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.slf4j.LoggerFactory;
 
 /**
  * Opens a journal: verifies every byte that was ever answered for, cuts what a crash left torn, and
@@ -113,6 +114,10 @@ final class Recovery {
     SegmentTail tail = new SegmentTail(segment, scanned.end(), capacity);
     long used = tail.usedEnd();
     judge(tail, used);
+    if (used > scanned.end() && correctLastBatch(tail)) {
+      segment.close();
+      return verify(disk, settings);
+    }
     replay.end(first);
     tail.clear(used);
     if (scanned.last().isPresent()) rewrite(segment, scanned.last().get());
@@ -124,6 +129,21 @@ final class Recovery {
             disk, settings, renewed, segment, scanned.end(), replay.nextBatch(), replay.shapes());
     return new Recovered(
         replay.groups(), writer, first, Optional.empty(), segment.name(), used - scanned.end());
+  }
+
+  /**
+   * The last batch would be cut off as torn, although it may have been acknowledged. If only one
+   * bit of it is wrong, this writes it again.
+   */
+  private boolean correctLastBatch(SegmentTail tail) throws IOException {
+    Optional<BatchFrame.Read> batch =
+        BatchFrame.readCorrected(tail.segment(), tail.begin(), tail.end())
+            .filter(read -> read.frame().number() == replay.nextBatch());
+    if (batch.isEmpty()) return false;
+    tail.segment().file().write(tail.begin(), batch.get().bytes().position(0));
+    LoggerFactory.getLogger(Recovery.class)
+        .warn("corrected a flipped bit at the end of {}: check the disk", tail.segment().name());
+    return true;
   }
 
   private static String nameOf(List<String> names, int i, long number) {

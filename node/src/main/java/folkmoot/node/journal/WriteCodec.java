@@ -35,15 +35,15 @@ final class WriteCodec {
 
   /** Hears what is in a batch, in order. */
   interface Contents {
-    void hardState(String group, HardState hardState);
+    default void hardState(String group, HardState hardState) {}
 
-    void base(String group, LogPosition base);
+    default void base(String group, LogPosition base) {}
 
-    void truncation(String group, long from);
+    default void truncation(String group, long from) {}
 
-    void forgotten(String group);
+    default void forgotten(String group) {}
 
-    void entry(String group, LogEntry entry, int offset);
+    default void entry(String group, LogEntry entry, int offset) {}
   }
 
   /** How many bytes {@link #encode} writes. */

@@ -69,6 +69,19 @@ abstract class DamagedJournalContract {
     }
   }
 
+  /** It may have been acknowledged, and a single node has no other copy of it. */
+  @Test
+  void aLastBatchWithAFlippedBitIsKept() {
+    DiskImage whole = threeBatches();
+    for (int at = batchBegin(whole, FIRST, 3); at < whole.usedEnd(FIRST); at += step()) {
+      DiskImage rotten = whole.copy();
+      rotten.files().get(FIRST)[at] ^= (byte) (1 << at % 8);
+      Disk disk = rotten.onto(emptyDisk());
+      assertThat(new JournalRig(disk).readAll("a")).as("byte %d", at).endsWith(entry(1, 4, 900));
+      assertThat(DiskImage.of(disk).files().get(FIRST)).isEqualTo(whole.files().get(FIRST));
+    }
+  }
+
   @Test
   void aLastBatchOfWhichAnySectorsAreMissingIsCut() {
     DiskImage whole = threeBatches();
