@@ -2,6 +2,7 @@
   <!-- Known once the settings are read. -->
   <property scope="context" name="nodeId" value="-"/>
   <appender name="console" class="ch.qos.logback.core.ConsoleAppender">
+    <target>${moot.log.target:-System.out}</target>
     <encoder>
       <pattern>%date{ISO8601} %-5level %property{nodeId} %logger{24} %msg%replace( trace=%X{traceId}){' trace=$', ''}%replace( request=%X{requestId}){' request=$', ''}%n</pattern>
     </encoder>

@@ -1,5 +1,6 @@
 package folkmoot.node;
 
+import folkmoot.node.catalog.CatalogCopy;
 import folkmoot.node.crdt.CrdtDisk;
 import folkmoot.node.crypto.NodeKeyFile;
 import folkmoot.node.crypto.Signatures;
@@ -41,10 +42,10 @@ record DataDirectory(
     EngineData quorum,
     PluginData plugins)
     implements AutoCloseable {
-  private static final String JOURNAL = "journal";
+  static final String JOURNAL = "journal";
   private static final String STATE = "state";
-  private static final String CRDT = "crdt";
-  private static final String QUORUM = "quorum";
+  static final String CRDT = "crdt";
+  static final String QUORUM = "quorum";
 
   /** A start needs this for the identity and for the files that RocksDB creates when it opens. */
   private static final long START_BYTES = 1 << 20;
@@ -167,7 +168,7 @@ record DataDirectory(
     List<String> parts = new ArrayList<>(List.of(STATE, STATE + ".damaged", CRDT));
     parts.addAll(EngineData.fileNames(QUORUM));
     parts.add(PluginData.FOLDER);
-    parts.addAll(List.of(NodeKeyFile.NAME, JOURNAL));
+    parts.addAll(List.of(CatalogCopy.FILE, NodeKeyFile.NAME, JOURNAL + ".damaged", JOURNAL));
     for (String part : parts) {
       if (Files.exists(folder.resolve(part))) {
         Files.move(folder.resolve(part), aside.resolve(part), StandardCopyOption.ATOMIC_MOVE);

@@ -1,5 +1,6 @@
 package folkmoot.node;
 
+import folkmoot.node.catalog.CatalogCopy;
 import folkmoot.node.catalog.Keyspaces;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.UnavailableEngine;
@@ -257,6 +258,7 @@ final class ServerActors implements NodeActors.Guardian {
                 data.stores().tables(),
                 data.stores().damage(),
                 data::otherDatabases,
+                data.quorum()::damage,
                 DataDirectory.state(settings.dataDir()).replaced(),
                 damage -> guardian.tell(new Node.Repair(damage, new ExitReason.Restart(damage))),
                 node.client,
@@ -283,7 +285,15 @@ final class ServerActors implements NodeActors.Guardian {
 
   /** Starts the catalog and the Pekko Cluster, once the node belongs to a cluster. */
   void join(InitialMembers founding) {
-    node.startCatalog(founding.voters(), this::onCatalog);
+    ActorRef<Catalog> spareCopy =
+        spawn(
+            CatalogCopy.writer(settings.dataDir()), "catalog-copy", DispatcherSelector.blocking());
+    node.startCatalog(
+        founding.voters(),
+        catalog -> {
+          spareCopy.tell(catalog);
+          onCatalog(catalog);
+        });
     node.tellCatalog(new Keyspaces.Seen(environment.location(), settings.where().address()));
     node.tellCatalog(
         new Keyspaces.Heard(

@@ -17,19 +17,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** Writes the keyspaces of a running cluster to a file, one partition after the other. */
 public final class Backup {
-  /** A manifest names so many gaps, and then only the partitions that have more. */
-  private static final int MAX_GAPS = 1000;
-
-  private final Set<String> gaps = new LinkedHashSet<>();
+  private final Gaps gaps = new Gaps();
   private final ClusterAccess cluster;
   private final BackupWriter writer;
   private final Terminal terminal;
@@ -66,6 +61,10 @@ public final class Backup {
     } catch (UncheckedIOException failed) {
       throw failed.getCause();
     }
+    return readBack(file, terminal);
+  }
+
+  static Manifest readBack(Path file, Terminal terminal) throws IOException {
     terminal.progress("checking the file", "");
     try (BackupFile written = BackupFile.open(file, "the new file")) {
       return written.manifest();
@@ -88,12 +87,7 @@ public final class Backup {
         throw Failure.usage("--keyspace " + name + ": its strategy has no export");
       entry.ifPresentOrElse(keyspaces::add, () -> leftOut.add(name));
     }
-    return new Manifest(
-        gaps.isEmpty() ? Manifest.FORMAT : Manifest.FORMAT_WITH_GAPS,
-        began,
-        keyspaces,
-        leftOut,
-        List.copyOf(gaps));
+    return gaps.manifest(began, keyspaces, leftOut);
   }
 
   private Optional<Manifest.Entry> keyspace(String name) throws IOException {
@@ -143,14 +137,7 @@ public final class Backup {
       while (export.hasPage()) {
         byte[] lines = export.nextPage();
         out.write(lines);
-        for (String gap : export.gaps())
-          gaps.add(
-              "partition "
-                  + partition
-                  + " of "
-                  + name
-                  + " is damaged, and lacks "
-                  + (gaps.size() < MAX_GAPS ? gap : "further keys"));
+        for (String gap : export.gaps()) gaps.add(name, partition, gap);
         for (int at = 0; at < lines.length; records++)
           at = ByteSearch.lineFeed(lines, at, lines.length) + 1;
         terminal.progress(
@@ -163,7 +150,7 @@ public final class Backup {
   }
 
   /** Locks may be taken after the backup, so its restore must raise the generation all the same. */
-  private static Manifest.Entry unusedServices() {
+  static Manifest.Entry unusedServices() {
     ObjectNode settings =
         JsonNodeFactory.instance.objectNode().put("strategy", "raft").put("partitions", 1);
     return new Manifest.Entry(

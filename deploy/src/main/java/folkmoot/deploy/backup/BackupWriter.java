@@ -5,6 +5,7 @@ import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.Deflater;
@@ -31,8 +32,14 @@ final class BackupWriter implements Closeable {
     zip.setComment(Checksum.PLACEHOLDER);
   }
 
-  void add(String keyspace, int partition, InputStream lines) throws IOException {
+  /** Returns where the lines of a partition go until the next one begins. */
+  OutputStream begin(String keyspace, int partition) throws IOException {
     zip.putNextEntry(new ZipEntry(Manifest.fileOf(keyspace, partition)));
+    return zip;
+  }
+
+  void add(String keyspace, int partition, InputStream lines) throws IOException {
+    begin(keyspace, partition);
     byte[] block = new byte[BLOCK_BYTES];
     for (int read = lines.read(block); read >= 0; read = lines.read(block))
       zip.write(block, 0, read);

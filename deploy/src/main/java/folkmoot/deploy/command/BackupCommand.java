@@ -2,6 +2,7 @@ package folkmoot.deploy.command;
 
 import folkmoot.deploy.backup.Backup;
 import folkmoot.deploy.backup.ClusterAccess;
+import folkmoot.deploy.backup.FolderBackup;
 import folkmoot.deploy.backup.Manifest;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
@@ -33,6 +34,13 @@ final class BackupCommand extends BackupFileCommand {
 
   @Option(names = "--compress", description = "Compresses the file, which takes much longer.")
   boolean compresses;
+
+  @Option(
+      names = "--data-dir",
+      paramLabel = "FOLDER",
+      description =
+          "Reads what is intact in the data folder of a stopped node, and asks no cluster.")
+  Path dataDir;
 
   BackupCommand(Dependencies dependencies) {
     super(dependencies);
@@ -66,8 +74,8 @@ final class BackupCommand extends BackupFileCommand {
 
   private ExitCode write(Path folder, Terminal terminal) throws IOException {
     Path part = temporaryFile(folder);
-    try (ClusterAccess cluster = connect()) {
-      Manifest manifest = Backup.write(cluster, keyspaces, part, compresses, terminal);
+    try {
+      Manifest manifest = read(part, terminal);
       long bytes = Files.size(part);
       boolean hasGaps = !manifest.gaps().isEmpty();
       String written = publish(part, hasGaps);
@@ -82,6 +90,13 @@ final class BackupCommand extends BackupFileCommand {
       return ExitCode.VIOLATION;
     } finally {
       Files.deleteIfExists(part);
+    }
+  }
+
+  private Manifest read(Path into, Terminal terminal) throws IOException {
+    if (dataDir != null) return FolderBackup.write(dataDir, keyspaces, into, compresses, terminal);
+    try (ClusterAccess cluster = connect()) {
+      return Backup.write(cluster, keyspaces, into, compresses, terminal);
     }
   }
 

@@ -294,7 +294,7 @@ class DamagedDiskIT {
     Poll.until(damaged::log, () -> damaged.reason().contains("the state is lost"));
     HttpAnswer refused = Http.get(damaged.port(), "/key/key-0?timeout=1000");
     assertThat(refused.status()).isEqualTo(503);
-    assertThat(refused.text()).contains("no other voter", "backup of the data folder");
+    assertThat(refused.text()).contains("no other voter", "moot backup --data-dir");
     HttpAnswer small = Http.get(damaged.port(), "/v1/keyspaces/small/keys/a");
     assertThat(small.json().path("value").asInt()).as(small.text()).isEqualTo(1);
     dropSmall();
@@ -326,7 +326,7 @@ class DamagedDiskIT {
     assertThat(damaged.start(ALONE).exitCode()).as(damaged.log()).isEqualTo(1);
     assertThat(damaged.log().lines().reduce((one, next) -> next).orElseThrow())
         .startsWith("folkmoot: ")
-        .contains("the state is lost", "no other voter", "backup of the data folder");
+        .contains("the state is lost", "no other voter", "moot backup --data-dir");
   }
 
   private static void createSmall() {

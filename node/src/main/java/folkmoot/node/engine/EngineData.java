@@ -20,6 +20,7 @@ public final class EngineData implements AutoCloseable {
   private final Path mark;
 
   private Optional<RocksRowStore> open = Optional.empty();
+  private volatile Optional<String> damage = Optional.empty();
 
   /**
    * @param parent gets the files of {@link #fileNames}
@@ -47,11 +48,17 @@ public final class EngineData implements AutoCloseable {
   /**
    * Opens the data, or begins them.
    *
-   * @throws LostDataException if they are damaged, or there were some and they are gone
+   * @throws LostDataException if there were some and they are gone
+   * @throws StoreFailedException if they are damaged
    */
   public synchronized RowStore open() {
     if (open.isEmpty()) open = Optional.of(read());
     return open.get();
+  }
+
+  /** Returns the latest damage that a call has met. */
+  public Optional<String> damage() {
+    return damage;
   }
 
   /** Returns no files while the data are not open. */
@@ -65,12 +72,9 @@ public final class EngineData implements AutoCloseable {
           "the data of " + engine + " keyspaces in " + folder + " are gone");
     try {
       Files.createDirectories(folder);
-      RocksRowStore store = new RocksRowStore(folder);
+      RocksRowStore store = new RocksRowStore(folder, found -> damage = Optional.of(found));
       if (!exist()) Files.createFile(mark);
       return store;
-    } catch (StoreFailedException failed) {
-      if (!failed.isForDamage()) throw failed;
-      throw new LostDataException("the data of " + engine + " keyspaces are damaged", failed);
     } catch (IOException failed) {
       throw new UncheckedIOException("cannot create " + folder, failed);
     }

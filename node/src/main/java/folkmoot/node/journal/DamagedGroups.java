@@ -62,8 +62,12 @@ final class DamagedGroups {
   }
 
   private void keep(CorruptionMarker.Content left) throws IOException {
-    if (left.saysNothing()) CorruptionMarker.remove(disk);
-    else CorruptionMarker.write(disk, left);
+    if (left.saysNothing()) {
+      disk.deleteCopies();
+      CorruptionMarker.remove(disk);
+    } else {
+      CorruptionMarker.write(disk, left);
+    }
     mark = Optional.of(left).filter(content -> !content.saysNothing());
   }
 }

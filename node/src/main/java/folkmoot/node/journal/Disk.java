@@ -1,5 +1,6 @@
 package folkmoot.node.journal;
 
+import folkmoot.protocol.Internal;
 import java.io.IOException;
 import java.util.List;
 
@@ -35,4 +36,15 @@ public interface Disk {
 
   /** Makes creations, renamings and removals durable. */
   void syncFolder() throws IOException;
+
+  /**
+   * Durably keeps the files as they are now, outside this folder. Afterwards all may be deleted,
+   * but only the named ones may be changed.
+   */
+  @Internal
+  default void keepCopy(List<String> toBeChanged) throws IOException {}
+
+  /** Removes all that {@link #keepCopy} has kept. */
+  @Internal
+  default void deleteCopies() throws IOException {}
 }

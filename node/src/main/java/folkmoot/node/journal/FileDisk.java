@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -105,6 +106,42 @@ public final class FileDisk implements Disk, Closeable {
   @Override
   public void syncFolder() throws IOException {
     sync(folder);
+  }
+
+  /** Returns the folder in which each copy of a journal has a numbered folder. */
+  static Path copiesOf(Path journal) {
+    return journal.resolveSibling(journal.getFileName() + ".damaged");
+  }
+
+  @Override
+  public void keepCopy(List<String> toBeChanged) throws IOException {
+    int number = 1;
+    while (Files.exists(copiesOf(folder).resolve(Integer.toString(number)))) number++;
+    Path copy = copiesOf(folder).resolve(Integer.toString(number));
+    makeDurably(copy);
+    for (String name : list()) {
+      if (!Segment.isName(name)) continue;
+      if (toBeChanged.contains(name) || !link(folder.resolve(name), copy.resolve(name)))
+        sync(Files.copy(folder.resolve(name), copy.resolve(name)));
+    }
+    sync(copy);
+  }
+
+  private static boolean link(Path file, Path link) {
+    try {
+      Files.createLink(link, file);
+      return true;
+    } catch (IOException | UnsupportedOperationException noLinks) {
+      return false;
+    }
+  }
+
+  @Override
+  public void deleteCopies() throws IOException {
+    if (!Files.exists(copiesOf(folder))) return;
+    try (Stream<Path> paths = Files.walk(copiesOf(folder))) {
+      for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) Files.delete(path);
+    }
   }
 
   private static void sync(Path folder) throws IOException {

@@ -1,5 +1,6 @@
 package folkmoot.node.journal;
 
+import folkmoot.protocol.Internal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -45,6 +46,18 @@ public abstract class ForwardingDisk implements Disk {
   @Override
   public void syncFolder() throws IOException {
     disk.syncFolder();
+  }
+
+  @Internal
+  @Override
+  public void keepCopy(List<String> toBeChanged) throws IOException {
+    disk.keepCopy(toBeChanged);
+  }
+
+  @Internal
+  @Override
+  public void deleteCopies() throws IOException {
+    disk.deleteCopies();
   }
 
   /** Another file, in the same way. */

@@ -278,7 +278,7 @@ public final class Journal {
         .ifPresent(
             lost ->
                 log.warn(
-                    "the journal was damaged: {} have lost what came after batch {}",
+                    "the journal was damaged: {} have lost what came after batch {}; those without another copy stay unavailable, and moot backup --data-dir saves them",
                     lost.groups().keySet(),
                     lost.kept()));
   }

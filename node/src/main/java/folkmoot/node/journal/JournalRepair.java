@@ -62,6 +62,8 @@ final class JournalRepair {
     CorruptionMarker.Content lost =
         new CorruptionMarker.Content(true, kept.batches(), groups, unknown);
     CorruptionMarker.Content both = before.map(lost::and).orElse(lost);
+    // The batches behind the damage may be the only copy of a group.
+    disk.keepCopy(names.subList(Math.max(0, kept.segments() - 1), kept.segments()));
     if (rule.marksBeforeCutting()) CorruptionMarker.write(disk, both);
     return cut(both);
   }

@@ -36,7 +36,11 @@ public final class PluginData implements AutoCloseable {
 
   /** Returns the database of a plug-in. The first call opens it. */
   public RowStore rows(String engine) {
-    return new Rows(engine, of(engine).open());
+    try {
+      return new Rows(engine, of(engine).open());
+    } catch (StoreFailedException failed) {
+      throw translated(engine, failed);
+    }
   }
 
   public synchronized List<TableFiles> tables() {
@@ -59,7 +63,7 @@ public final class PluginData implements AutoCloseable {
       try {
         return store.get(key);
       } catch (StoreFailedException failed) {
-        throw translated(failed);
+        throw translated(engine, failed);
       }
     }
 
@@ -86,14 +90,14 @@ public final class PluginData implements AutoCloseable {
       try {
         access.run();
       } catch (StoreFailedException failed) {
-        throw translated(failed);
+        throw translated(engine, failed);
       }
     }
+  }
 
-    private RuntimeException translated(StoreFailedException failed) {
-      return failed.isForDamage()
-          ? new LostDataException("the data of " + engine + " keyspaces are damaged", failed)
-          : failed;
-    }
+  private static RuntimeException translated(String engine, StoreFailedException failed) {
+    return failed.isForDamage()
+        ? new LostDataException("the data of " + engine + " keyspaces are damaged", failed)
+        : failed;
   }
 }

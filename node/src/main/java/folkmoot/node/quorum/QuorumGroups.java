@@ -4,8 +4,9 @@ import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineContext;
 import folkmoot.node.engine.GroupRedirector;
 import folkmoot.node.engine.UnavailableEngine;
-import folkmoot.node.store.RowStore;
+import folkmoot.node.store.StoreFailedException;
 import folkmoot.node.transport.Transport;
+import folkmoot.protocol.backup.DamagedCopy;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.client.ClientReply;
@@ -36,10 +37,14 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * Supervises the partitions of quorum keyspaces at a node: a replica for each, and one disk for
- * all. If one of them fails, this actor fails, and so does the node.
+ * all. If one of them fails, this actor fails, and so does the node. The exception is damage: it
+ * stops the replicas that need the damaged data, as a crash would, until the node starts again.
  */
 final class QuorumGroups {
   private static final String REPLICA = "replica-";
+  private static final String STOPPED =
+      DamagedCopy.reason(
+          "it has stopped at data that cannot be read; moot backup --data-dir saves the rest");
 
   private final ActorContext<Engine.Command> context;
   private final EngineContext engine;
@@ -53,6 +58,12 @@ final class QuorumGroups {
 
   /** The storage name of each replica that runs or is still closing, by group. */
   private final SortedMap<String, String> storages = new TreeMap<>();
+
+  /** The storage names of the replicas that damage has stopped. */
+  private final SortedSet<String> damaged = new TreeSet<>();
+
+  /** Damage keeps the database from being opened or written, so no replica runs. */
+  private boolean isAllDamaged;
 
   private Engine.SetGroups wanted =
       new Engine.SetGroups(new TreeMap<>(), new TreeMap<>(), DiskAssignments.NONE);
@@ -117,11 +128,21 @@ final class QuorumGroups {
 
   private Behavior<Engine.Command> onRedirect(ClientRequest request) {
     Optional<Keyspace.Group> group = engine.directory().group(request.group());
-    if (group.isPresent()) redirector.toMember(request, coordinators(group.get()));
+    if (group.filter(this::isOnlyCopyDamaged).isPresent())
+      new UnavailableEngine(engine.self(), STOPPED).answer(request);
+    else if (group.isPresent()) redirector.toMember(request, coordinators(group.get()));
     else if (engine.directory().isKnown())
       new UnavailableEngine(engine.self(), "This node does not know the group").answer(request);
     else dependencies.starting().get().answer(request);
     return Behaviors.same();
+  }
+
+  private boolean isOnlyCopyDamaged(Keyspace.Group group) {
+    return isDamaged(group) && group.settledNodes().equals(List.of(engine.self().nodeId()));
+  }
+
+  private boolean isDamaged(Keyspace.Group group) {
+    return isAllDamaged || damaged.contains(group.storageOn(engine.self()));
   }
 
   /** Narrows a group to the disks that take requests at the present step of its move. */
@@ -154,7 +175,7 @@ final class QuorumGroups {
    */
   private void open(Keyspace.Group group) {
     Roster roster = roster(group);
-    if (!roster.has(writer(group))) return;
+    if (!roster.has(writer(group)) || !canOpenStore() || isDamaged(group)) return;
     String id = group.id();
     if (storages.putIfAbsent(id, group.storageOn(engine.self())) == null)
       replicas.put(id, start(group, wanted.settings().get(id), roster));
@@ -162,6 +183,23 @@ final class QuorumGroups {
       replicas
           .get(id)
           .tell(new QuorumReplica.Learn(roster, KeyRequest.Levels.of(wanted.settings().get(id))));
+  }
+
+  private boolean canOpenStore() {
+    try {
+      if (!isAllDamaged) dependencies.store().get();
+    } catch (StoreFailedException failed) {
+      if (!failed.isForDamage()) throw failed;
+      stopAll(failed);
+    }
+    return !isAllDamaged;
+  }
+
+  private void stopAll(Throwable damage) {
+    context.getLog().error("no quorum keyspace is served here: {}", damage.getMessage());
+    isAllDamaged = true;
+    replicas.values().forEach(replica -> replica.tell(new QuorumReplica.Close()));
+    replicas.clear();
   }
 
   private Roster roster(Keyspace.Group group) {
@@ -236,12 +274,20 @@ final class QuorumGroups {
 
   /** The disk deletes them after all that their replicas have still written. */
   private Behavior<Engine.Command> onDeleteGroups(Engine.DeleteGroups delete) {
-    if (!dependencies.hasData().getAsBoolean()) return Behaviors.same();
-    RowStore store = dependencies.store().get();
-    for (String group : Rows.groups(store))
+    if (!dependencies.hasData().getAsBoolean() || !canOpenStore()) return Behaviors.same();
+    for (String group : storedGroups())
       if (delete.isDeleted().test(group) && !storages.containsValue(group))
         disk().tell(new QuorumDisk.Delete(group));
     return Behaviors.same();
+  }
+
+  private SortedSet<String> storedGroups() {
+    try {
+      return Rows.groups(dependencies.store().get());
+    } catch (StoreFailedException failed) {
+      if (!failed.isForDamage()) throw failed;
+      return damaged;
+    }
   }
 
   // ---- the node
@@ -265,7 +311,21 @@ final class QuorumGroups {
     return Behaviors.same();
   }
 
+  private Behavior<Engine.Command> onDamage(ChildFailed failed) {
+    String name = failed.getRef().path().name();
+    if (!name.startsWith(REPLICA)) {
+      stopAll(failed.cause());
+      return Behaviors.same();
+    }
+    String group = name.substring(REPLICA.length());
+    context.getLog().error("{} is not served here: {}", group, failed.cause().getMessage());
+    damaged.add(storages.get(group));
+    replicas.remove(group);
+    return onStopped(failed);
+  }
+
   private Behavior<Engine.Command> onFailed(ChildFailed failed) {
+    if (StoreFailedException.isCausedByDamage(failed.cause())) return onDamage(failed);
     // An actor that fails lets go of whom it watches in an order of its own, that no seed repeats.
     context.getChildren().forEach(context::unwatch);
     throw new IllegalStateException(

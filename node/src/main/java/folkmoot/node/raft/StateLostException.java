@@ -14,8 +14,8 @@ public final class StateLostException extends RuntimeException {
         String.format(
             Locale.ROOT,
             "the state is lost, the log begins after entry %d, and there is no other voter to fetch the"
-                + " state from: keep this data folder, save the other keyspaces with moot backup if the node"
-                + " runs, and restore an earlier backup, or a backup of the data folder",
+                + " state from: stop the node, save what is intact with moot backup --data-dir, and"
+                + " restore that file or an earlier one",
             base));
   }
 }

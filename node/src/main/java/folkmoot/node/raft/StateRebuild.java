@@ -96,8 +96,8 @@ final class StateRebuild {
         .getLog()
         .error(
             "{}: the state here is lost, and no other voter has given its own, through entry {} or"
-                + " later; they are asked again and again. If all have lost theirs, stop the nodes"
-                + " and put a backup of a data folder back",
+                + " later; they are asked again and again. If all have lost theirs, stop a node"
+                + " and save what is intact with moot backup --data-dir",
             replica.settings().group(),
             replica.log().terms().base().index());
   }

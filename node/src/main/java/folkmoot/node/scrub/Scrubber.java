@@ -50,6 +50,7 @@ public final class Scrubber {
       TableFiles state,
       DamagedStates damagedStates,
       Supplier<List<TableFiles>> others,
+      Supplier<Optional<String>> quorumDamage,
       Path replacedState,
       Consumer<String> repairLog,
       StoreClient store,
@@ -188,6 +189,16 @@ public final class Scrubber {
   }
 
   private Behavior<Command> onLook() {
+    node.findings()
+        .set(
+            "quorum",
+            node.quorumDamage()
+                .get()
+                .map(
+                    damage ->
+                        "The disk has damage: "
+                            + damage
+                            + ". The quorum partitions that met it have stopped here. Save what only this node has with moot backup --data-dir."));
     node.findings()
         .set(
             "replaced",

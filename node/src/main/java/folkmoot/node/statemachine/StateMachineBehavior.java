@@ -22,7 +22,6 @@ import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StateStore.Change;
 import folkmoot.node.store.StateStores;
 import folkmoot.node.store.StoreFailedException;
-import folkmoot.protocol.Invariants;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.store.StoreCommand;
@@ -212,7 +211,7 @@ final class StateMachineBehavior {
     List<LogEntry> entries = apply.entries();
     Optional<StoreCommand.FormCluster> formedBefore = store.formation();
     List<Change> changes = new ArrayList<>(entries.size());
-    for (LogEntry entry : entries) changes.add(change(entry));
+    for (LogEntry entry : entries) changes.add(Change.of(entry));
     List<Outcome> outcomes;
     try {
       outcomes = store.apply(changes);
@@ -232,16 +231,6 @@ final class StateMachineBehavior {
           .ifPresent(exports::open);
     flusher.applied(entries, announced);
     return Behaviors.same();
-  }
-
-  private static Change change(LogEntry entry) {
-    Invariants.check(entry.isIntact(), "%s is what the leader made of it", entry);
-    Optional<StoreCommand> command =
-        switch (entry.kind()) {
-          case NO_OP -> Optional.empty();
-          case COMMAND, CONFIGURATION -> Optional.of(StoreCommandCodec.decode(entry.command()));
-        };
-    return new Change(entry.index(), entry.term(), entry.timeMillis(), entry.clientId(), command);
   }
 
   private Behavior<Command> install(Install install) {

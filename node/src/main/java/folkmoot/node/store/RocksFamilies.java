@@ -162,8 +162,15 @@ final class RocksFamilies {
 
   private String currentName(String group) throws RocksDBException {
     Invariants.check(!group.contains(NUMBER), "the group %s has no # in its name", group);
-    byte[] name = database.get(names.handle(), utf8(group));
-    return name == null ? GROUP_PREFIX + group : new String(name, StandardCharsets.UTF_8);
+    try {
+      byte[] name = database.get(names.handle(), utf8(group));
+      return name == null ? GROUP_PREFIX + group : new String(name, StandardCharsets.UTF_8);
+    } catch (RocksDBException unreadable) {
+      // The name is needed only while a group has several families.
+      SortedSet<String> existing = of(group);
+      if (existing.size() != 1) throw unreadable;
+      return existing.first();
+    }
   }
 
   private String nextName(String group) throws RocksDBException {

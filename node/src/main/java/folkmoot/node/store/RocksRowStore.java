@@ -3,6 +3,7 @@ package folkmoot.node.store;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.rocksdb.RocksDBException;
 
@@ -10,14 +11,21 @@ import org.rocksdb.RocksDBException;
 public final class RocksRowStore implements RowStore {
   private final Path folder;
   private final SyncedRocks rocks;
+  private final Consumer<String> damage;
 
   /** Opens the database in this folder, or creates one. */
   public RocksRowStore(Path folder) {
+    this(folder, any -> {});
+  }
+
+  /** Also tells {@code damage}, on any thread, of each damage that a call meets. */
+  public RocksRowStore(Path folder, Consumer<String> damage) {
+    this.damage = damage;
     this.folder = folder;
     try {
       this.rocks = new SyncedRocks(folder);
     } catch (RocksDBException failed) {
-      throw RocksFailure.of("cannot open the data in " + folder, failed);
+      throw noted(RocksFailure.of("cannot open the data in " + folder, failed));
     }
   }
 
@@ -56,7 +64,12 @@ public final class RocksRowStore implements RowStore {
   }
 
   private StoreFailedException unreadable(RocksDBException failed) {
-    return RocksFailure.of("cannot read the data in " + folder, failed);
+    return noted(RocksFailure.of("cannot read the data in " + folder, failed));
+  }
+
+  private StoreFailedException noted(StoreFailedException failure) {
+    if (failure.isForDamage()) damage.accept(failure.getMessage());
+    return failure;
   }
 
   @Override
@@ -77,7 +90,7 @@ public final class RocksRowStore implements RowStore {
     try {
       rocks.write(deleted, rows);
     } catch (RocksDBException failed) {
-      throw RocksFailure.of("cannot write the data in " + folder, failed);
+      throw noted(RocksFailure.of("cannot write the data in " + folder, failed));
     }
   }
 

@@ -61,7 +61,6 @@ public final class RocksStores implements AutoCloseable {
   /** So many {@link IdempotencyKeys} of all groups are in the heap. They take about 35 MiB. */
   private static final int IDEMPOTENCY_KEYS_IN_HEAP = 1 << 19;
 
-  private static final String CURRENT = "CURRENT";
   private static final byte[] DEFAULT_FAMILY = RocksDB.DEFAULT_COLUMN_FAMILY;
 
   static {
@@ -113,9 +112,27 @@ public final class RocksStores implements AutoCloseable {
    * @throws StoreFailedException if it cannot be opened: damaged, or in use by another process
    */
   public static RocksStores open(Path folder, RocksSettings settings, RandomGenerator secrets) {
+    return open(folder, settings, secrets, true);
+  }
+
+  /**
+   * Opens a copy of a closed database in a new folder below {@code scratch}, in spite of damage.
+   *
+   * @throws StoreFailedException if its manifest cannot be read
+   */
+  public static RocksStores openCopy(Path folder, Path scratch, RandomGenerator secrets)
+      throws IOException {
+    Path copy = WorkingCopy.of(folder, scratch);
+    DamagedStates.mark(copy);
+    return open(copy, RocksSettings.DEFAULT, secrets, false);
+  }
+
+  private static RocksStores open(
+      Path folder, RocksSettings settings, RandomGenerator secrets, boolean needsAllNames) {
     Deque<AutoCloseable> owned = new ArrayDeque<>();
     try {
       Files.createDirectories(folder);
+      RocksLogFiles.correct(folder);
       boolean isNew = isNew(folder);
       ColumnFamilyOptions familyOptions = familyOptions(settings, owned);
       DBOptions options =
@@ -135,7 +152,7 @@ public final class RocksStores implements AutoCloseable {
       RocksFamilies families =
           new RocksFamilies(database, familyOptions, writing, waiting, handles);
       owned.push(families::close);
-      families.requireIntactNames();
+      if (needsAllNames) families.requireIntactNames();
       Reclaimer reclaimer = own(owned, Reclaimer.start(database, folder, families::all));
       SortedFiles sortedFiles =
           new SortedFiles(database, own(owned, new Options(options, familyOptions)), folder);
@@ -155,12 +172,16 @@ public final class RocksStores implements AutoCloseable {
    * would begin an empty database beside them.
    */
   private static boolean isNew(Path folder) throws IOException {
-    if (Files.exists(folder.resolve(CURRENT))) return false;
+    if (Files.exists(folder.resolve(RocksLogFiles.CURRENT))) return false;
     try (Stream<Path> files = Files.list(folder)) {
       if (files.findAny().isEmpty()) return true;
     }
     throw StoreFailedException.forDamage(
-        String.format(Locale.ROOT, "cannot open the stores in %s: %s is missing", folder, CURRENT),
+        String.format(
+            Locale.ROOT,
+            "cannot open the stores in %s: %s is missing",
+            folder,
+            RocksLogFiles.CURRENT),
         null);
   }
 

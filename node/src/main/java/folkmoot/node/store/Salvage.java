@@ -32,6 +32,7 @@ final class Salvage implements RecordCursor {
   private byte[] from = {0};
   private byte[] key;
   private byte[] value;
+  private boolean isAtGap;
 
   /** Takes a snapshot of a family, which the caller keeps in use. */
   Salvage(RocksDB database, RocksFamily family) {
@@ -99,6 +100,7 @@ final class Salvage implements RecordCursor {
     key = damaged;
     from = firstIntactAfter(damaged);
     value = RecordLayout.gap(from);
+    isAtGap = true;
     return true;
   }
 
@@ -106,6 +108,7 @@ final class Salvage implements RecordCursor {
     if (!cursor.next()) return false;
     key = cursor.key();
     value = cursor.value();
+    isAtGap = false;
     from = extended(key, 0);
     return true;
   }
@@ -172,6 +175,15 @@ final class Salvage implements RecordCursor {
     byte[] longer = Arrays.copyOf(start, start.length + 1);
     longer[start.length] = (byte) last;
     return longer;
+  }
+
+  boolean isAtGap() {
+    return isAtGap;
+  }
+
+  /** Returns the least key that it has not passed yet. */
+  byte[] rest() {
+    return from;
   }
 
   @Override

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -36,6 +37,15 @@ public final class StateDirectory {
   /** Where a damaged state is put, if there is one. */
   public Path aside() {
     return aside;
+  }
+
+  /** Returns the folders that have a database: this one first, then those that are aside. */
+  public List<Path> all() {
+    List<Path> all = new ArrayList<>(List.of(folder, aside));
+    for (int number = 2; Files.exists(aside.resolve("state-" + number)); number++)
+      all.add(aside.resolve("state-" + number));
+    all.removeIf(each -> !Files.isDirectory(each));
+    return all;
   }
 
   /** True if the state that is here may lack what was answered from the one that is aside. */

@@ -1,11 +1,14 @@
 package folkmoot.node.store;
 
 import folkmoot.protocol.Internal;
+import folkmoot.protocol.Invariants;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.VersionRule;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.raft.ConfigurationEntry;
+import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.store.StoreCommand;
+import folkmoot.protocol.store.StoreCommandCodec;
 import folkmoot.protocol.token.SessionToken;
 import folkmoot.protocol.watch.HistoryBounds;
 import folkmoot.protocol.watch.Position;
@@ -39,6 +42,17 @@ public interface StateStore extends AutoCloseable {
     /** One that nobody asked for. */
     public Change(long index, long term, long timeMillis, Optional<StoreCommand> command) {
       this(index, term, timeMillis, "", command);
+    }
+
+    @Internal
+    public static Change of(LogEntry entry) {
+      Invariants.check(entry.isIntact(), "%s is what the leader made of it", entry);
+      Optional<StoreCommand> command =
+          switch (entry.kind()) {
+            case NO_OP -> Optional.empty();
+            case COMMAND, CONFIGURATION -> Optional.of(StoreCommandCodec.decode(entry.command()));
+          };
+      return new Change(entry.index(), entry.term(), entry.timeMillis(), entry.clientId(), command);
     }
   }
 

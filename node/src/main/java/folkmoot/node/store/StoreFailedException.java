@@ -59,6 +59,14 @@ public final class StoreFailedException extends RuntimeException {
     return Optional.empty();
   }
 
+  /** Returns true if damage is among the causes of a failure. */
+  @Internal
+  public static boolean isCausedByDamage(Throwable failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause())
+      if (cause instanceof StoreFailedException failed) return failed.isForDamage();
+    return false;
+  }
+
   /** Returns true if the disk does not have what was written. */
   public boolean isForDamage() {
     return kind == Kind.DAMAGE;

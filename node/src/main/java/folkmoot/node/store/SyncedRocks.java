@@ -1,5 +1,6 @@
 package folkmoot.node.store;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -69,6 +70,11 @@ public final class SyncedRocks implements AutoCloseable {
   /** Opens the database in this folder, or creates one. */
   public SyncedRocks(Path folder) throws RocksDBException {
     this.folder = folder;
+    try {
+      RocksLogFiles.correct(folder);
+    } catch (IOException failed) {
+      throw new RocksDBException("cannot read " + failed.getMessage());
+    }
     open(true);
   }
 
@@ -205,15 +211,24 @@ public final class SyncedRocks implements AutoCloseable {
     }
   }
 
-  private Garbage.Amount replacedBy(List<Row> rows) throws RocksDBException {
+  private Garbage.Amount replacedBy(List<Row> rows) {
     long bytes = 0;
     long tombstones = 0;
     for (Row row : rows) {
       int size = row.value() == null ? 0 : row.value().length;
       if (row.value() == null) tombstones++;
-      if (size <= SMALL_ROW_BYTES) bytes += Math.max(0, database.get(row.key(), NO_BYTES) - size);
+      if (size <= SMALL_ROW_BYTES) bytes += Math.max(0, storedBytes(row) - size);
     }
     return new Garbage.Amount(bytes, tombstones);
+  }
+
+  /** It serves only an estimate, so a row that is damaged can still be replaced. */
+  private int storedBytes(Row row) {
+    try {
+      return database.get(row.key(), NO_BYTES);
+    } catch (RocksDBException unreadable) {
+      return 0;
+    }
   }
 
   private Garbage.DeletedRange measure(Range range) {
@@ -246,8 +261,8 @@ public final class SyncedRocks implements AutoCloseable {
     try {
       return database.get(row.key());
     } catch (RocksDBException unreadable) {
-      throw new IllegalStateException(
-          "the disk takes no write and gives back no row in " + folder, unreadable);
+      String what = "the disk takes no write and gives back no row in " + folder;
+      throw new IllegalStateException(what, RocksFailure.of(what, unreadable));
     }
   }
 

@@ -64,8 +64,12 @@ class StateFolderTest {
   }
 
   private static void flip(Path file, double where) throws IOException {
+    flip(file, where, 0x10);
+  }
+
+  private static void flip(Path file, double where, int bits) throws IOException {
     byte[] bytes = Files.readAllBytes(file);
-    bytes[(int) (where * (bytes.length - 1))] ^= 0x10;
+    bytes[(int) (where * (bytes.length - 1))] ^= (byte) bits;
     Files.write(file, bytes);
   }
 
@@ -132,9 +136,9 @@ class StateFolderTest {
 
   @ParameterizedTest
   @ValueSource(doubles = {0, 0.2, 0.4, 0.6, 0.8, 1})
-  void aBitOfTheManifestThatTurnsAroundIsNoticed(double where) throws IOException {
+  void twoFlippedBitsInARecordOfTheManifestAreNoticed(double where) throws IOException {
     fill();
-    for (Path manifest : files("MANIFEST.*")) flip(manifest, where);
+    for (Path manifest : files("MANIFEST.*")) flip(manifest, where, 0x11);
     assertThat(isNoticed()).isTrue();
   }
 

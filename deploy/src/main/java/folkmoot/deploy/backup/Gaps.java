@@ -1,0 +1,32 @@
+package folkmoot.deploy.backup;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Collects a sentence for each part of a backup that could not be read. */
+final class Gaps {
+  /** A manifest names so many gaps, and then only the partitions that have more. */
+  private static final int MAX_GAPS = 1000;
+
+  private final Set<String> sentences = new LinkedHashSet<>();
+
+  void add(String keyspace, int partition, String missing) {
+    sentences.add(
+        "partition "
+            + partition
+            + " of "
+            + keyspace
+            + " is damaged, and lacks "
+            + (sentences.size() < MAX_GAPS ? missing : "further keys"));
+  }
+
+  Manifest manifest(String began, List<Manifest.Entry> keyspaces, List<String> leftOut) {
+    return new Manifest(
+        sentences.isEmpty() ? Manifest.FORMAT : Manifest.FORMAT_WITH_GAPS,
+        began,
+        keyspaces,
+        leftOut,
+        List.copyOf(sentences));
+  }
+}

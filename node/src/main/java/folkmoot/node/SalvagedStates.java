@@ -1,0 +1,135 @@
+package folkmoot.node;
+
+import folkmoot.node.journal.SalvagedLogs;
+import folkmoot.node.store.RocksSettings;
+import folkmoot.node.store.RocksStores;
+import folkmoot.node.store.StateStore;
+import folkmoot.node.store.StoreFailedException;
+import folkmoot.protocol.backup.BackupRecord;
+import folkmoot.protocol.backup.ExportPage;
+import folkmoot.protocol.backup.ExportRequest;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.raft.LogEntry;
+import folkmoot.protocol.store.StateRules;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Exports the groups with a log from the data folder of a stopped node. For each it takes the
+ * latest state, also one that was put aside, and applies the intact entries that follow.
+ */
+final class SalvagedStates implements AutoCloseable {
+  /** The last one is empty, and takes the groups of which only a log is left. */
+  private final List<RocksStores> databases = new ArrayList<>();
+
+  private final Map<String, Long> storedIndices = new HashMap<>();
+  private final Map<String, RocksStores> latest = new HashMap<>();
+  private final List<SalvagedLogs> journals;
+
+  SalvagedStates(Path dataDir, Path scratch) throws IOException {
+    try {
+      for (Path folder : DataDirectory.state(dataDir).all()) open(folder, scratch);
+      Path empty = Files.createTempDirectory(scratch, "empty-");
+      databases.add(RocksStores.open(empty, RocksSettings.DEFAULT, new SecureRandom()));
+      journals = SalvagedLogs.read(dataDir.resolve(DataDirectory.JOURNAL), this::storedIndex);
+    } catch (IOException | RuntimeException failed) {
+      close();
+      throw failed;
+    }
+  }
+
+  private void open(Path folder, Path scratch) throws IOException {
+    RocksStores database;
+    try {
+      database = RocksStores.openCopy(folder, scratch, new SecureRandom());
+    } catch (StoreFailedException failed) {
+      // The export names what its groups lack.
+      if (failed.isForDamage()) return;
+      throw failed;
+    }
+    databases.add(database);
+    for (String storage : database.groups()) {
+      long index = database.storedIndex(storage);
+      // Index 0 is that of a new state, and of an earlier one that cannot tell its index.
+      if (index <= storedIndex(storage) && storedIndex(storage) > 0) continue;
+      storedIndices.put(storage, index);
+      latest.put(storage, database);
+    }
+  }
+
+  private long storedIndex(String storage) {
+    return storedIndices.getOrDefault(storage, 0L);
+  }
+
+  /** Returns the name of the latest copy that this folder has of a group. */
+  Optional<String> storageOf(String group) {
+    return Stream.concat(
+            latest.keySet().stream(), journals.stream().flatMap(log -> log.storages().stream()))
+        .filter(storage -> Keyspace.groupOfStorage(storage).equals(group))
+        .max(Comparator.comparing(String::length).thenComparing(Comparator.naturalOrder()));
+  }
+
+  /** Applies the entries of a Raft log to its state, and names what is missing afterwards. */
+  void replay(String storage, long versionBase, Consumer<BackupRecord> gaps) {
+    List<LogEntry> entries =
+        journals.stream()
+            .map(journal -> journal.unapplied(storage))
+            .max(Comparator.comparing(List::size))
+            .orElseThrow();
+    long index = entries.isEmpty() ? storedIndex(storage) : apply(storage, versionBase, entries);
+    if (journals.stream().noneMatch(journal -> journal.isEndKnown(storage))
+        || journals.stream().anyMatch(journal -> journal.lastIndex(storage) > index))
+      gaps.accept(BackupRecord.gap("any writes after entry " + index));
+  }
+
+  private long apply(String storage, long versionBase, List<LogEntry> entries) {
+    RocksStores database = databaseOf(storage);
+    try (StateStore store = database.store(storage, StateRules.paper())) {
+      store.startVersionsAt(versionBase);
+      try {
+        for (LogEntry entry : entries) {
+          // A snapshot may have replaced the entries of an earlier leader.
+          if (entry.term() < store.appliedTerm()) break;
+          store.apply(List.of(StateStore.Change.of(entry)));
+          store.afterApply();
+        }
+      } finally {
+        store.flush();
+      }
+    } catch (StoreFailedException failed) {
+      if (!failed.isForDamage()) throw failed;
+    }
+    return database.storedIndex(storage);
+  }
+
+  private RocksStores databaseOf(String storage) {
+    return latest.getOrDefault(storage, databases.get(databases.size() - 1));
+  }
+
+  /** Gives the records and the gaps of a state, and returns how far it has applied its log. */
+  long export(String storage, Consumer<BackupRecord> records) {
+    String from = "";
+    while (true) {
+      ExportPage page = databaseOf(storage).with(StateRules.paper()).salvage(storage, from);
+      page.records().forEach(records);
+      if (page.status() != ExportPage.Status.READ || page.next().equals(ExportRequest.END))
+        return page.index();
+      from = page.next();
+    }
+  }
+
+  @Override
+  public void close() {
+    databases.forEach(RocksStores::close);
+  }
+}
