@@ -1,0 +1,275 @@
+package folkmoot.deploy.endtoend;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.typesafe.config.ConfigFactory;
+import folkmoot.deploy.FreePorts;
+import folkmoot.deploy.client.HttpAnswer;
+import folkmoot.deploy.cluster.Cluster;
+import folkmoot.deploy.cluster.Folders;
+import folkmoot.deploy.cluster.Installation;
+import folkmoot.deploy.command.Shell;
+import folkmoot.embedded.EmbeddedNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/**
+ * Makes the data folders of nodes that have crashed, and runs embedded nodes on copies of them.
+ * Older values are only in table files, and newer ones only in logs. A key is named {@code
+ * keyspace/key}.
+ */
+final class FilledNodes {
+  /** Only the first node has this keyspace. */
+  static final String SINGLE = "orders";
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final String SETTINGS =
+      """
+      folkmoot.raft.slow-disk-timeout = 10m
+      folkmoot.journal { segment-bytes = 1MiB, batch-bytes = 1MiB }
+      folkmoot.gateway.default-timeout = 30s
+      """;
+  private static final String SHORT_LOGS = "folkmoot.raft.log-retained-entries = 1\n";
+
+  private final SortedMap<String, JsonNode> values = new TreeMap<>();
+  private final SortedMap<Integer, EmbeddedNode> nodes = new TreeMap<>();
+  private final int firstPort = FreePorts.row(3);
+  private final int count;
+  private final Path image;
+  private Path folder;
+  private String settings = SETTINGS + SHORT_LOGS;
+
+  FilledNodes(Path image, int count) throws IOException {
+    this.image = image;
+    this.folder = image;
+    this.count = count;
+    startAll();
+    for (String keyspace :
+        List.of(
+            "{'name':'files','partitions':2}",
+            "{'name':'orders','strategy':'single','members':['node-1']}",
+            "{'name':'carts','strategy':'quorum'}",
+            "{'name':'likes','strategy':'crdt'}"))
+      await(0, "POST", "/v1/keyspaces", keyspace.replace('\'', '"'), "keyspace_exists");
+    write("old");
+    startAll();
+    for (String group : List.of("system", "files.", "orders."))
+      Poll.until("the log of " + group + " is compacted", () -> isCompacted(group));
+    stop();
+    // A crash loses what the states have applied since their last flush.
+    copy(image.resolve("0/state"), image.resolve("flushed"));
+    settings = SETTINGS;
+    startAll();
+    write("new");
+    stop();
+    Folders.remove(image.resolve("0/state"));
+    Files.move(image.resolve("flushed"), image.resolve("0/state"));
+  }
+
+  private void startAll() {
+    stop();
+    for (int node = 0; node < count; node++) assertThat(start(node)).isEmpty();
+    nodes.values().forEach(node -> node.ready().join());
+  }
+
+  private boolean isCompacted(String group) {
+    return Http.get(firstPort, "/metrics")
+        .text()
+        .lines()
+        .filter(line -> line.startsWith("folkmoot_raft_compactions_total{group=\"" + group))
+        .anyMatch(line -> !line.endsWith(" 0.0"));
+  }
+
+  private void write(String age) throws IOException {
+    for (String keyspace : List.of("files", SINGLE, "carts")) {
+      for (int number = 0; number < 4; number++) {
+        String key = keyspace + "/" + age + number;
+        byte[] noise = new byte[number == 0 ? 15_000 : 2_000];
+        new Random(key.hashCode()).nextBytes(noise);
+        String value = '"' + Base64.getEncoder().encodeToString(noise) + '"';
+        Poll.until(key, () -> send(0, "PUT", path(key) + "?w=all", value).ok());
+        values.put(key, JSON.readTree(value));
+      }
+    }
+    update("likes/" + age + "-set", "{'type':'or_set','op':'add','value':1}", "[1]");
+    update(
+        "likes/" + age + "-text", "{'type':'text','op':'insert','position':0,'text':'é'}", "'é'");
+  }
+
+  private void update(String key, String operation, String value) throws IOException {
+    Poll.until(key, () -> send(0, "GET", path(key) + "?r=all", "").status() == 404);
+    HttpAnswer answer = send(0, "POST", path(key) + "/ops?w=all", operation.replace('\'', '"'));
+    assertThat(answer.ok()).as(answer.text()).isTrue();
+    values.put(key, JSON.readTree(value.replace('\'', '"')));
+  }
+
+  /** Lets the nodes run in another folder from now on, and returns the data folder of the first. */
+  Path copyTo(Path other) throws IOException {
+    folder = other.resolve("nodes");
+    copy(image, folder);
+    return folder.resolve("0");
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    Files.createDirectories(to.getParent());
+    try (Stream<Path> all = Files.walk(from)) {
+      for (Path file : all.toList()) Files.copy(file, to.resolve(from.relativize(file)));
+    }
+  }
+
+  /** Returns why the node does not start; nothing if it does. */
+  String start(int node) {
+    try {
+      nodes.put(
+          node,
+          EmbeddedNode.builder(folder.resolve(Integer.toString(node)))
+              .nodeId("node-" + (node + 1))
+              .ports(firstPort + node, firstPort + node + Cluster.REMOTE_OFFSET)
+              .peers(
+                  IntStream.range(0, count)
+                      .mapToObj(peer -> "127.0.0.1:" + (firstPort + peer))
+                      .toArray(String[]::new))
+              .settings(ConfigFactory.parseString(settings))
+              .start());
+      return "";
+    } catch (UncheckedIOException | IllegalStateException refused) {
+      return refused.getMessage();
+    }
+  }
+
+  boolean runs(int node) {
+    return nodes.containsKey(node) && !nodes.get(node).ended().isDone();
+  }
+
+  void stop(int node) {
+    if (nodes.containsKey(node)) nodes.remove(node).close();
+  }
+
+  void stop() {
+    List<Thread> closing = nodes.values().stream().map(node -> new Thread(node::close)).toList();
+    closing.forEach(Thread::start);
+    nodes.values().forEach(EmbeddedNode::close);
+    nodes.clear();
+  }
+
+  SortedSet<String> keys() {
+    return new TreeSet<>(values.keySet());
+  }
+
+  SortedSet<String> keysOf(String keyspace) {
+    return new TreeSet<>(values.subMap(keyspace + "/", keyspace + "0").keySet());
+  }
+
+  /** Reads each key until it is right, the node names damage, or it has ended. */
+  SortedSet<String> unreadAt(int node, String about) {
+    SortedSet<String> unread = new TreeSet<>();
+    for (String key : values.keySet()) {
+      AtomicReference<String> last = new AtomicReference<>("");
+      Poll.until(
+          () -> about + ": " + key + ": " + last,
+          () -> {
+            if (runs(node) && isRead(node, key, last, about)) return true;
+            return (!runs(node) || namesDamage(key, last.get())) && unread.add(key);
+          });
+    }
+    return unread;
+  }
+
+  /** A replica without another copy never ends the recovery of its log. */
+  private boolean namesDamage(String key, String answer) {
+    boolean isOnlyCopy = count == 1 || key.startsWith(SINGLE);
+    return answer.contains("damaged") || (isOnlyCopy && answer.contains("recovering"));
+  }
+
+  void awaitReplicatedKeysAt(int node, String about) {
+    for (String key : values.keySet()) {
+      AtomicReference<String> last = new AtomicReference<>("");
+      if (!key.startsWith(SINGLE))
+        Poll.until(() -> about + ": " + key + ": " + last, () -> isRead(node, key, last, about));
+    }
+  }
+
+  private boolean isRead(int node, String key, AtomicReference<String> last, String about) {
+    String level = key.startsWith("likes") || key.startsWith("carts") ? "&r=majority" : "";
+    HttpAnswer answer;
+    try {
+      answer = send(node, "GET", path(key) + "?timeout=300" + level, "");
+    } catch (UncheckedIOException restarting) {
+      return false;
+    }
+    last.set(answer.text());
+    if (answer.ok()) assertThat(answer.json().path("value")).as(about).isEqualTo(values.get(key));
+    else assertThat(answer.status()).as("%s: %s: %s", about, key, last).isIn(503, 504);
+    return answer.ok();
+  }
+
+  /** Checks every record of a backup, and returns which of these keys it lacks. */
+  SortedSet<String> missingIn(Path backup, Set<String> wanted, String about) throws IOException {
+    SortedSet<String> missing = new TreeSet<>(wanted);
+    try (ZipFile zip = new ZipFile(backup.toFile())) {
+      for (ZipEntry entry : Collections.list(zip.entries())) {
+        if (!entry.getName().endsWith(".jsonl")) continue;
+        for (JsonNode record :
+            JSON.readerFor(JsonNode.class)
+                .<JsonNode>readValues(zip.getInputStream(entry))
+                .readAll()) {
+          String key = entry.getName().replaceFirst("[^/]*$", "") + record.path("key").asText();
+          if (record.path("value").equals(values.get(key))) missing.remove(key);
+          // An earlier state of a CRDT is all that its other rows can give.
+          else assertThat(about).as(record.toString()).contains("or their latest updates");
+        }
+      }
+    }
+    return missing;
+  }
+
+  String url() {
+    return GrowingData.url(firstPort);
+  }
+
+  Shell moot(Set<Integer> exitCodes, String... words) {
+    Shell shell = new Shell(image.resolve("home"), new Installation(image.resolve("none")));
+    int code = shell.run(words);
+    assertThat(code).as(shell.err()).isIn(exitCodes);
+    return shell;
+  }
+
+  private void await(int node, String method, String target, String body, String text) {
+    Poll.until(target + body, () -> send(node, method, target, body).text().contains(text));
+  }
+
+  private HttpAnswer send(int node, String method, String target, String body) {
+    return Http.send(firstPort + node, method, target, body);
+  }
+
+  private static String path(String key) {
+    return "/v1/keyspaces/" + key.replace("/", "/keys/");
+  }
+
+  static String text(Path file) {
+    try {
+      return Files.readString(file, ISO_8859_1);
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+}
