@@ -2818,6 +2818,8 @@ components:
       required: [reply]
       properties:
         reply: { description: "Any JSON value." }
+        replyType: { type: string, description: "The simple name of the class of a sealed reply." }
+        typeVersion: { type: integer, format: int32, description: "Of the code that has replied, if it is above 1." }
     EntityRejection:
       type: object
       required: [error, code, outcome]
@@ -2832,6 +2834,7 @@ components:
       properties:
         state: { description: "Any JSON value." }
         stateVersion: { type: integer, format: int32, description: "Of the code that has written it." }
+        migratedVersion: { type: integer, format: int32, description: "Code below this version would misread the state. It is absent for version 1, and while no node with such code answers." }
         version: { type: integer, format: int64 }
     EntityTypes:
       type: object

@@ -1,5 +1,6 @@
 package folkmoot.embedded;
 
+import java.util.List;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigResolveOptions;
@@ -21,17 +22,29 @@ final class EmbeddedConfig {
   private EmbeddedConfig() {}
 
   static Config of(Config given) {
+    Config references =
+        ConfigFactory.parseResources(EmbeddedConfig.class.getClassLoader(), "reference.conf");
+    requireMerged(references);
     Config config =
         given
             .withFallback(DEFAULTS)
-            .withFallback(
-                ConfigFactory.parseResources(
-                    EmbeddedConfig.class.getClassLoader(), "reference.conf"))
+            .withFallback(references)
             .resolve(ConfigResolveOptions.noSystem());
     boolean isAlone =
         Stream.of("peers", "join", "http-port")
             .allMatch(key -> config.getString("folkmoot." + key).isBlank());
     return isAlone ? withFreePorts(config) : config;
+  }
+
+  /** A tool that packs all classes into one jar keeps only one file of each name by default. */
+  static void requireMerged(Config references) {
+    for (String setting :
+        List.of("folkmoot.raft", "folkmoot.gateway", "pekko.cluster.gossip-interval"))
+      if (!references.hasPath(setting))
+        throw new IllegalStateException(
+            "the class path lacks the defaults of "
+                + setting
+                + ": a shaded jar must merge all files named reference.conf, as docs/library.md shows");
   }
 
   private static Config withFreePorts(Config config) {

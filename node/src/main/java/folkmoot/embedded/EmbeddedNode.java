@@ -1,5 +1,6 @@
 package folkmoot.embedded;
 
+import folkmoot.entity.json.ValueJson;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -220,7 +221,7 @@ public final class EmbeddedNode implements AutoCloseable {
               EmbeddedConfig.of(ConfigFactory.parseMap(given).withFallback(settings)),
               List.copyOf(entities.values()),
               timeout,
-              mapper.orElseGet(ObjectMapper::new));
+              mapper.orElseGet(() -> ValueJson.MAPPER));
       node.thread.start();
       try {
         node.started.join();

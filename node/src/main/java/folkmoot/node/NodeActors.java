@@ -367,7 +367,8 @@ public final class NodeActors {
     entities.ifPresent(
         hosts ->
             hosts.onOffer(
-                hello.self().nodeId(), speaks.flatMap(Speaks::entities).orElseGet(TreeMap::new)));
+                hello.self().nodeId(), speaks.flatMap(Speaks::entities).orElseGet(TreeMap::new),
+ speaks.flatMap(Speaks::migrations).orElseGet(TreeMap::new)));
     onDiskSeen(hello, speaks);
   }
 

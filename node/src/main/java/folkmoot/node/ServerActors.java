@@ -190,6 +190,7 @@ final class ServerActors implements NodeActors.Guardian {
                 joins,
                 pluginStrategies,
                 entities().table()::own,
+ entities().table().ownMigrations(),
                 node.peers::withOwnHold),
             data.identity(),
             node.transport,

@@ -5,6 +5,8 @@ import static folkmoot.embedded.Nodes.within;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.stream.Stream;
+import folkmoot.client.FolkmootClient;
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.client.Consistency;
 import folkmoot.client.FolkmootException;
@@ -449,5 +451,21 @@ class EntitiesTest {
     interface Other {
       record Same() implements Twice {}
     }
+  }
+
+  @Test
+  void aKeyspaceIsEnsuredUnlessAGivenSettingDiffers() {
+    FolkmootClient client = node.client();
+    Map<String, Object> settings = Map.of("content", "entities", "partitions", 2, "w", "majority");
+    Stream.generate(() -> client.ensureKeyspace("ensured", settings))
+        .limit(3)
+        .toList()
+        .forEach(ensured -> within(ensured));
+    within(client.ensureKeyspace("ensured", settings));
+    within(client.ensureKeyspace("ensured", Map.of("strategy", "raft", "partitions", "2")));
+    assertThat(client.ensureKeyspace("ensured", Map.of("partitions", 3)).handle((none, failure) -> failure.getCause()).join())
+        .hasMessageContaining("partitions is 2, not 3")
+        .isInstanceOfSatisfying(
+            FolkmootException.class, differs -> assertThat(differs.code()).isEqualTo("keyspace_exists"));
   }
 }

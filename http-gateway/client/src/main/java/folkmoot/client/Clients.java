@@ -1,5 +1,6 @@
 package folkmoot.client;
 
+import folkmoot.entity.EntityType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import folkmoot.client.transport.Response;
 import folkmoot.client.transport.Transport;
@@ -19,6 +20,25 @@ public final class Clients {
   public static FolkmootException failure(Response answer) {
     FolkmootException failure = FolkmootException.of(answer);
     return answer.status() == 504 ? failure.withUnknownOutcome() : failure;
+  }
+
+  /** Returns the body of a command, or throws as its call would fail. */
+  public static String command(EntityType<?, ?, ?> type, Object command) {
+    return EntityValues.command(type, command);
+  }
+
+  /** Reads the answer to a command that has been applied. */
+  public static <R> R reply(EntityType<?, ?, R> type, Response answer) {
+    try {
+      return EntityValues.reply(type, Fields.of(answer.body()));
+    } catch (FolkmootException unreadable) {
+      throw unreadable.withUnknownOutcome();
+    }
+  }
+
+  /** Reads the answer that has the state of an entity. */
+  public static <S> S state(EntityType<?, S, ?> type, Response answer) {
+    return EntityValues.state(type, Fields.of(answer.body()));
   }
 
   /** Completes a future, as a callback of such a client, when its node is ready. */

@@ -1,5 +1,6 @@
 package folkmoot.client;
 
+import folkmoot.entity.json.ValueJson;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import folkmoot.client.transport.Transport;
@@ -38,6 +39,14 @@ public interface FolkmootClient extends AutoCloseable {
    * Creates a keyspace with the settings of {@code POST /v1/keyspaces}, such as {@code strategy}.
    */
   CompletableFuture<Void> createKeyspace(String name, Map<String, ?> settings);
+
+  /**
+   * Creates a keyspace unless it exists, so that each start of an application may call this. It
+   * fails with {@code keyspace_exists} only if one of the given settings differs.
+   */
+  default CompletableFuture<Void> ensureKeyspace(String name, Map<String, ?> settings) {
+    return WantedKeyspace.ensure(this, name, settings);
+  }
 
   /** Takes a lock, or returns nothing if it is held. {@code owner} is only a label. */
   default CompletableFuture<Optional<HeldLock>> lock(String name, String owner, Duration ttl) {
@@ -132,7 +141,7 @@ public interface FolkmootClient extends AutoCloseable {
           new HttpTransport(plain, joined, threads),
           threads,
           timeout,
-          mapper.orElseGet(ObjectMapper::new));
+          mapper.orElseGet(() -> ValueJson.MAPPER));
     }
   }
 }

@@ -12,9 +12,6 @@ import java.util.function.UnaryOperator;
 /** Asks an entity through the HTTP API. */
 record RemoteEntity<C, S, R>(Calls calls, String keyspace, EntityType<C, S, R> type, String id)
     implements EntityRef<C, S, R> {
-  /** The nodes read these values, too, so the user's mapper is not used. */
-  private static final Values VALUES = new Values(EntityJson.MAPPER);
-
   /** Nobody repeats a key of the client's own after the call has ended. */
   private static final int REMEMBER_OWN_KEY_MILLIS = 60_000;
 
@@ -31,27 +28,13 @@ record RemoteEntity<C, S, R>(Calls calls, String keyspace, EntityType<C, S, R> t
   private CompletableFuture<R> run(C command, UnaryOperator<Call> keyed) {
     String name = command.getClass().getSimpleName();
     return calls.ask(
-        () -> keyed.apply(call("POST", "/" + Text.escaped(name), VALUES.write(command))),
-        response -> VALUES.read(Fields.of(response.body()).json("reply"), type.replyClass()));
+        () -> keyed.apply(call("POST", "/" + Text.escaped(name), EntityValues.command(type, command))),
+        response -> EntityValues.reply(type, Fields.of(response.body())));
   }
 
   @Override
   public CompletableFuture<Optional<S>> state(Consistency level) {
-    return calls.find(() -> level.addTo(call("GET", "", "")), this::decode);
-  }
-
-  private S decode(Fields found) {
-    try {
-      return EntityJson.state(
-          type,
-          (int) found.number("stateVersion"),
-          found.json("state").getBytes(StandardCharsets.UTF_8));
-    } catch (IOException unfit) {
-      throw FolkmootException.refused(
-          "invalid_value",
-          "The state of version " + found.number("stateVersion") + " does not fit " + type,
-          unfit);
-    }
+    return calls.find(() -> level.addTo(call("GET", "", "")), found -> EntityValues.state(type, found));
   }
 
   private Call call(String method, String suffix, String body) {

@@ -1,5 +1,7 @@
 package folkmoot.client;
 
+import folkmoot.entity.json.ValueJson;
+import folkmoot.entity.json.EntityJson;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
@@ -15,6 +17,11 @@ record Values(ObjectMapper mapper, ObjectReader exact) {
 
   Values(ObjectMapper mapper) {
     this(mapper, mapper.reader().without(DeserializationFeature.ACCEPT_FLOAT_AS_INT));
+  }
+
+  @SuppressWarnings("ReferenceEquality") // A mapper of the user decides by itself what it coerces.
+  private boolean isDefault() {
+    return mapper == ValueJson.MAPPER;
   }
 
   /** Writes a body of maps, lists and the results of {@link #raw}. */
@@ -44,12 +51,23 @@ record Values(ObjectMapper mapper, ObjectReader exact) {
 
   <T> T read(String json, ValueType<T> as) {
     try {
-      return readExactly(json, as);
+      return isDefault() ? readWithoutCoercion(json, as) : readExactly(json, as);
     } catch (JsonProcessingException unmapped) {
       throw FolkmootException.refused(
           "invalid_value",
-          "Jackson cannot read a " + as.type().getTypeName() + ": " + unmapped.getOriginalMessage(),
+          "Jackson cannot read a " + as.type().getTypeName() + ": " + EntityJson.describe(unmapped),
           unmapped);
+    }
+  }
+
+  /** A class may write a number as text, so what is not strict must be how the class writes. */
+  private <T> T readWithoutCoercion(String json, ValueType<T> as) throws JsonProcessingException {
+    try {
+      return ValueJson.STRICT.forType(as.type()).readValue(json);
+    } catch (MismatchedInputException unfit) {
+      T value = readExactly(json, as);
+      if (!ValueJson.writesAlike(value, json)) throw unfit;
+      return value;
     }
   }
 

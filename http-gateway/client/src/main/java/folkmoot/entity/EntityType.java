@@ -32,16 +32,11 @@ public final class EntityType<C, S, R> {
       Handler<C, S, R> handler) {}
 
   private final Definition<C, S, R> definition;
-  private final int version;
-  private final BiFunction<Integer, JsonNode, JsonNode> migration;
+  private final Migrations migrations;
 
-  private EntityType(
-      Definition<C, S, R> definition,
-      int version,
-      BiFunction<Integer, JsonNode, JsonNode> migration) {
+  private EntityType(Definition<C, S, R> definition, Migrations migrations) {
     this.definition = definition;
-    this.version = version;
-    this.migration = migration;
+    this.migrations = migrations;
   }
 
   /**
@@ -72,8 +67,7 @@ public final class EntityType<C, S, R> {
             Objects.requireNonNull(replyClass, "replyClass"),
             Objects.requireNonNull(emptyState, "emptyState"),
             Objects.requireNonNull(handler, "handler")),
-        1,
-        (stored, state) -> state);
+        Migrations.NONE);
   }
 
   private static <C> void collect(
@@ -91,26 +85,34 @@ public final class EntityType<C, S, R> {
           "the commands " + other.getName() + " and " + type.getName() + " have one simple name");
   }
 
-  /** Returns this type at another version. Raise it whenever the state or the commands change. */
+  /** Returns this type at another version. Raise it whenever state, commands or replies change. */
   public EntityType<C, S, R> version(int version) {
     if (version < 1) throw new IllegalArgumentException("a version is 1 or more, not " + version);
-    return new EntityType<>(definition, version, migration);
+    return new EntityType<>(definition, migrations.at(version));
   }
 
   public int version() {
-    return version;
+    return migrations.version();
   }
 
   /**
-   * Returns this type with a migration. That gets the version and the JSON of a state that older
-   * code has stored, and returns the JSON for this version.
+   * Returns this type with a migration to the version that was last named, or else to the first one
+   * that will be. It gets the version and the JSON of an older state, and returns the JSON for its
+   * own version. Several migrations run one after the other, each on states below its version. A
+   * single one runs on all states below the version of the type.
    */
   public EntityType<C, S, R> migrate(BiFunction<Integer, JsonNode, JsonNode> migration) {
-    return new EntityType<>(definition, version, Objects.requireNonNull(migration, "migration"));
+    return new EntityType<>(definition, migrations.with(Objects.requireNonNull(migration, "migration")));
   }
 
+  /** Returns all migrations as one function. */
   public BiFunction<Integer, JsonNode, JsonNode> migration() {
-    return migration;
+    return migrations::apply;
+  }
+
+  /** Returns the lowest version from which on no migration changes a state. */
+  public int lastMigratedVersion() {
+    return migrations.lastVersion();
   }
 
   public String name() {
@@ -140,6 +142,6 @@ public final class EntityType<C, S, R> {
 
   @Override
   public String toString() {
-    return name() + " (version " + version + ")";
+    return name() + " (version " + version() + ")";
   }
 }

@@ -1,5 +1,7 @@
 package folkmoot.gateway.server;
 
+import io.netty.util.concurrent.EventExecutor;
+import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoEventLoop;
 import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.channel.nio.NioIoHandler;
@@ -16,9 +18,8 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * own.
  */
 public final class EventLoop extends Setup implements Executor, AutoCloseable {
-  private final IoEventLoop loop =
-      new SingleThreadIoEventLoop(
-          null, new DefaultThreadFactory("event-loop", true), NioIoHandler.newFactory());
+  private final EventLoopGroup group = SocketLoops.threads(1, "event-loop");
+  private final EventExecutor loop = group.next();
 
   static EventLoop of(ActorSystem<?> system) {
     Optional<EventLoop> shared = system.settings().setup().get(EventLoop.class);
@@ -28,13 +29,8 @@ public final class EventLoop extends Setup implements Executor, AutoCloseable {
     return own;
   }
 
-  IoEventLoop sockets() {
-    return loop;
-  }
-
-  /** Returns the monotonic time by which the loop schedules its tasks. */
-  public long nanos() {
-    return loop.ticker().nanoTime();
+  EventLoopGroup sockets() {
+    return group;
   }
 
   /** Runs a task. One that submits itself again and again does not keep the sockets waiting. */
@@ -49,7 +45,7 @@ public final class EventLoop extends Setup implements Executor, AutoCloseable {
   /** Closes all sockets and ends the thread. */
   @Override
   public void close() {
-    var ended = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    var ended = group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     if (!loop.inEventLoop()) ended.awaitUninterruptibly(5, TimeUnit.SECONDS);
   }
 }

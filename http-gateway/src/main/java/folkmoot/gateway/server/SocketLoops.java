@@ -1,5 +1,6 @@
 package folkmoot.gateway.server;
 
+import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -14,12 +15,17 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * @param connections read and write them
  */
 record SocketLoops(EventLoopGroup acceptor, EventLoopGroup connections) {
+  /** An application may choose Netty 4.1, as Spring Boot 3 does, so only its classes are used. */
+  @SuppressWarnings("deprecation")
+  static EventLoopGroup threads(int count, String name) {
+    return new NioEventLoopGroup(count, new DefaultThreadFactory(name, true));
+  }
+
   static SocketLoops of(ActorSystem<?> system, int count) {
     EventLoopGroup acceptor = EventLoop.of(system).sockets();
     if (count == 1) return new SocketLoops(acceptor, acceptor);
     EventLoopGroup own =
-        new MultiThreadIoEventLoopGroup(
-            count, new DefaultThreadFactory("socket-loop", true), NioIoHandler.newFactory());
+threads(count, "socket-loop");
     system
         .getWhenTerminated()
         .thenRun(

@@ -1,5 +1,7 @@
 package folkmoot.node.entity;
 
+import folkmoot.entity.json.UnfaithfulValue;
+import folkmoot.entity.EntityType;
 import folkmoot.entity.json.EntityJson;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -29,6 +31,23 @@ final class BoundedJson extends OutputStream {
     } catch (IOException failed) {
       if (json.isTooLarge)
         throw new LimitExceeded(what + " has more than " + (mostBytes >> 10) + " KiB as JSON");
+      throw new UncheckedIOException(failed);
+    }
+  }
+
+  /** Returns the JSON of a value that an entity of this type will read again, as this class. */
+  static byte[] writeFaithfully(
+      Object value, Class<?> as, int mostBytes, String what, EntityType<?, ?, ?> type) {
+    byte[] json = write(value, mostBytes, what);
+    try {
+      EntityJson.requireFaithful(value, json, as);
+      return json;
+    } catch (UnfaithfulValue unfit) {
+      LimitExceeded refusal = new LimitExceeded(
+          what + " of " + type.name() + " does not survive JSON: " + unfit.getOriginalMessage());
+      refusal.initCause(unfit);
+      throw refusal;
+    } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
   }

@@ -108,8 +108,19 @@ final class CommandContext<C> implements EntityContext<C> {
   }
 
   Effects accepted(byte[] state, byte[] answer) {
+    return effects(new StoredEntity(type.version(), state, timers), answer);
+  }
+
+  /** The stored bytes keep their version, so older code can go on with them. */
+  Effects acceptedWithSameState(byte[] answer) {
+    StoredEntity stored = invocation.stored();
+    int version = stored.isEmpty() ? type.version() : stored.version();
+    return effects(new StoredEntity(version, stored.state(), timers), answer);
+  }
+
+  private Effects effects(StoredEntity next, byte[] answer) {
     return new Effects(
-        new StoredEntity(type.version(), state, timers),
+        next,
         new TreeMap<>(scheduled),
         List.copyOf(sent),
         List.copyOf(calls),
@@ -124,7 +135,8 @@ final class CommandContext<C> implements EntityContext<C> {
         new EntityId(target.name(), id),
         target.version(),
         command.getClass().getSimpleName(),
-        BoundedJson.write(command, EntityLimits.MESSAGE_BYTES, "A message"));
+        BoundedJson.writeFaithfully(
+            command, command.getClass(), EntityLimits.MESSAGE_BYTES, "A message", target));
   }
 
   private void requireRoom() {

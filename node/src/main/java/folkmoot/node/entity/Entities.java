@@ -95,6 +95,7 @@ public final class Entities implements Consumer<ClientRequest> {
                 Props.empty());
     for (EntityCode<?, ?, ?> code : setup.types()) {
       table.offer(code.name(), code.version());
+      table.migrates(code.name(), code.lastMigratedVersion());
       hosts.put(
           code.name(),
           parts
@@ -183,9 +184,10 @@ public final class Entities implements Consumer<ClientRequest> {
     partitions.tell(new EntityPartitions.HostsChanged(Optional.of(group)));
   }
 
-  /** Another node has named the versions of its types. */
-  public void onOffer(String nodeId, SortedMap<String, Integer> versions) {
-    if (table().heard(nodeId, versions))
+  /** Another node has named the versions of its types, and of their last migrations. */
+  public void onOffer(
+      String nodeId, SortedMap<String, Integer> versions, SortedMap<String, Integer> migrations) {
+    if (table().heard(nodeId, versions, migrations))
       partitions.tell(new EntityPartitions.HostsChanged(Optional.empty()));
   }
 

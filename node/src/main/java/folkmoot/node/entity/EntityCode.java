@@ -1,5 +1,7 @@
 package folkmoot.node.entity;
 
+import folkmoot.entity.json.UnfaithfulValue;
+import folkmoot.entity.json.SealedReplies;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import folkmoot.entity.Effect;
 import folkmoot.entity.EntityType;
@@ -63,7 +65,7 @@ public final class EntityCode<C, S, R> {
           "the empty state of the entity type "
               + type.name()
               + " does not survive JSON: "
-              + describe(unfit),
+              + describe(unfit.getCause() instanceof UnfaithfulValue cause ? cause : unfit),
           unfit);
     }
   }
@@ -74,6 +76,10 @@ public final class EntityCode<C, S, R> {
 
   public int version() {
     return type.version();
+  }
+
+  int lastMigratedVersion() {
+    return type.lastMigratedVersion();
   }
 
   ClassLoader classes() {
@@ -127,11 +133,8 @@ public final class EntityCode<C, S, R> {
     Effect<S, R> effect = type.handler().handle(context, state(stored), command);
     if (effect instanceof Effect.Persist<S, R> persist)
       return context.accepted(encode(persist.state()), replied(persist.reply()));
-    if (effect instanceof Effect.Reply<S, R> reply) {
-      boolean isOld = stored.hasState() && stored.version() < type.version();
-      return context.accepted(
-          isOld ? encode(state(stored)) : stored.state(), replied(reply.reply()));
-    }
+    if (effect instanceof Effect.Reply<S, R> reply)
+      return context.acceptedWithSameState(replied(reply.reply()));
     if (effect instanceof Effect.Delete<S, R> delete) {
       context.cancelAll();
       return context.accepted(new byte[0], replied(delete.reply()));
@@ -151,17 +154,20 @@ public final class EntityCode<C, S, R> {
     return EntityJson.MAPPER.readValue(emptyState, type.stateClass());
   }
 
-  /** A state that cannot be read again would fail all later commands. */
-  private byte[] encode(S state) throws IOException {
-    byte[] json = BoundedJson.write(state, EntityLimits.STATE_BYTES, "The state");
-    Objects.requireNonNull(
-        EntityJson.MAPPER.readValue(json, type.stateClass()), "the state is null");
-    return json;
+  private byte[] encode(S state) {
+    Objects.requireNonNull(state, "the state is null");
+    return BoundedJson.writeFaithfully(
+        state, type.stateClass(), EntityLimits.STATE_BYTES, "The state", type);
   }
 
-  private static byte[] replied(Object reply) {
+  private byte[] replied(Object reply) {
     byte[] json = BoundedJson.write(reply, EntityLimits.MESSAGE_BYTES, "The reply");
-    return new JsonWriter(json.length + 16).raw("reply", json).toBytes();
+    JsonWriter answer = new JsonWriter(json.length + 16).raw("reply", json);
+    SealedReplies.nameOf(type.replyClass(), reply)
+        .ifPresent(name -> answer.field("replyType", name));
+    // By this, a client with older code knows that the reply may have more fields.
+    if (type.version() > 1) answer.field("typeVersion", type.version());
+    return answer.toBytes();
   }
 
   static Effects failure(StoredEntity unchanged, String error) {
@@ -178,7 +184,7 @@ public final class EntityCode<C, S, R> {
 
   private static String describe(Throwable failure) {
     if (failure instanceof UncheckedIOException wrapper) return describe(wrapper.getCause());
-    if (failure instanceof JsonProcessingException json) return json.getOriginalMessage();
+    if (failure instanceof JsonProcessingException json) return EntityJson.describe(json);
     return failure instanceof LimitExceeded ? failure.getMessage() : failure.toString();
   }
 

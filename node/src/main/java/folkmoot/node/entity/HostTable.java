@@ -1,5 +1,6 @@
 package folkmoot.node.entity;
 
+import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.node.time.Clock;
 import folkmoot.protocol.catalog.Catalog;
@@ -20,13 +21,14 @@ import java.util.concurrent.ConcurrentSkipListMap;
  */
 public final class HostTable {
 
-  private record Offer(SortedMap<String, Integer> versions, long heardNanos) {}
+  private record Offer(SortedMap<String, Integer> versions, SortedMap<String, Integer> migrations, long heardNanos) {}
 
   private final String self;
   private final KeyspaceCache keyspaces;
   private final Clock clock;
   private final Duration presence;
   private final SortedMap<String, Integer> own = new ConcurrentSkipListMap<>();
+  private final SortedMap<String, Integer> ownMigrations = new ConcurrentSkipListMap<>();
   private final SortedMap<String, Offer> offers = new ConcurrentSkipListMap<>();
   private final SortedMap<String, String> leaders = new ConcurrentSkipListMap<>();
 
@@ -46,9 +48,18 @@ public final class HostTable {
     own.put(type, version);
   }
 
+  /** Returns the versions of the last migrations of those types. */
+  public SortedMap<String, Integer> ownMigrations() {
+    return new TreeMap<>(ownMigrations);
+  }
+
+  void migrates(String type, int lastVersion) {
+    ownMigrations.put(type, lastVersion);
+  }
+
   /** Notes what another node has, and tells whether that is news. */
-  boolean heard(String nodeId, SortedMap<String, Integer> versions) {
-    Offer before = offers.put(nodeId, new Offer(versions, clock.nanos()));
+  boolean heard(String nodeId, SortedMap<String, Integer> versions, SortedMap<String, Integer> migrations) {
+    Offer before = offers.put(nodeId, new Offer(versions, migrations, clock.nanos()));
     return before == null || !isRecent(before) || !before.versions().equals(versions);
   }
 
@@ -69,15 +80,29 @@ public final class HostTable {
     return clock.nanos() - offer.heardNanos() < presence.toNanos();
   }
 
-  /** Returns the versions at the nodes that were heard lately: by type, and then by node. */
-  public SortedMap<String, SortedMap<String, Integer>> all() {
+  /** Returns the code at the nodes that were heard lately: by type, and then by node. */
+  public SortedMap<String, SortedMap<String, OfferedCode>> all() {
     SortedSet<String> types = new TreeSet<>(own.keySet());
     offers.values().stream()
         .filter(this::isRecent)
         .forEach(offer -> types.addAll(offer.versions().keySet()));
-    SortedMap<String, SortedMap<String, Integer>> all = new TreeMap<>();
-    types.forEach(type -> all.put(type, versions(type)));
+    SortedMap<String, SortedMap<String, OfferedCode>> all = new TreeMap<>();
+    types.forEach(type -> all.put(type, code(type)));
     return all;
+  }
+
+  private SortedMap<String, OfferedCode> code(String type) {
+    SortedMap<String, OfferedCode> code = new TreeMap<>();
+    versions(type)
+        .forEach(
+            (nodeId, version) -> {
+              Optional<SortedMap<String, Integer>> migrations =
+                  nodeId.equals(self)
+                      ? Optional.of(ownMigrations)
+                      : Optional.ofNullable(offers.get(nodeId)).map(Offer::migrations);
+              code.put(nodeId, new OfferedCode(version, migrations.map(told -> told.get(type))));
+            });
+    return code;
   }
 
   private SortedMap<String, Integer> versions(String type) {

@@ -127,7 +127,8 @@ final class HelloSender {
                 Optional.empty(),
                 Optional.of(settings.plugins()),
                 Optional.of(settings.entities().get()),
-                Optional.empty()));
+                Optional.empty(),
+                Optional.of(settings.migrations())));
   }
 
   private Hello hello(KnownPeers heard, boolean answer) {

@@ -113,7 +113,8 @@ final class WireSamples {
             Optional.of(new Start("e", 3, Optional.of(4L))),
             Optional.of(List.of("mirror")),
             Optional.of(new TreeMap<>(Map.of("account", 2))),
-            Optional.of(new Speaks.Hold(6, 12))));
+            Optional.of(new Speaks.Hold(6, 12)),
+ Optional.of(new TreeMap<>(Map.of("account", 1)))));
     operations().forEach(it -> all.add(request(it)));
     faults().forEach(all::add);
     all.add(nodeReport());

@@ -1,5 +1,8 @@
 package folkmoot.testkit;
 
+import java.util.function.Supplier;
+import java.nio.charset.StandardCharsets;
+import folkmoot.client.FolkmootException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import folkmoot.client.Clients;
 import folkmoot.client.Consistency;
@@ -20,11 +23,6 @@ import java.util.function.Consumer;
 /** An entity of an {@link EntityCluster}. Its futures complete while that cluster runs. */
 record SimulatedEntity<C, S, R>(ScriptedEntities cluster, EntityType<C, S, R> type, EntityId id)
     implements EntityRef<C, S, R> {
-  /** Reads JSON. */
-  private interface Reading<T> {
-    T read() throws IOException;
-  }
-
   @Override
   public CompletableFuture<R> ask(C command) {
     return ask(command, Optional.empty());
@@ -38,27 +36,16 @@ record SimulatedEntity<C, S, R>(ScriptedEntities cluster, EntityType<C, S, R> ty
   private CompletableFuture<R> ask(C command, Optional<String> idempotencyKey) {
     CompletableFuture<R> reply = new CompletableFuture<>();
     try {
-      byte[] body = EntityJson.MAPPER.writeValueAsBytes(command);
+      byte[] body = Clients.command(type, command).getBytes(StandardCharsets.UTF_8);
       Consumer<Response> onAnswer =
-          answer -> {
-            if (answer.isOk())
-              complete(
-                  reply,
-                  () ->
-                      EntityJson.MAPPER
-                          .readerFor(type.replyClass())
-                          .at("/reply")
-                          .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                          .<R>readValue(answer.body()));
-            else reply.completeExceptionally(Clients.failure(answer));
-          };
+          answer -> complete(reply, answer, () -> Clients.reply(type, answer));
       if (body.length <= EntityLimits.MESSAGE_BYTES)
         cluster.ask(id, command.getClass().getSimpleName(), body, idempotencyKey, onAnswer);
       else
         onAnswer.accept(
             new Response(
                 413, Map.of(), "{\"error\":\"Command too large\",\"code\":\"too_large\"}"));
-    } catch (IOException unfit) {
+    } catch (FolkmootException unfit) {
       reply.completeExceptionally(unfit);
     }
     return reply;
@@ -71,22 +58,21 @@ record SimulatedEntity<C, S, R>(ScriptedEntities cluster, EntityType<C, S, R> ty
     cluster.read(
         id,
         level.equals(Consistency.EVENTUAL) ? ReadLevel.EVENTUAL : ReadLevel.STRONG,
-        stored ->
-            complete(
-                state,
-                () ->
-                    stored.hasState()
-                        ? Optional.of(EntityJson.state(type, stored.version(), stored.state()))
-                        : Optional.empty()),
-        failure -> state.completeExceptionally(Clients.failure(failure)));
+        answer -> {
+          if (!answer.isOk() && Clients.failure(answer).code().equals("entity_not_found"))
+            state.complete(Optional.empty());
+          else complete(state, answer, () -> Optional.of(Clients.state(type, answer)));
+        });
     return state;
   }
 
-  private static <T> void complete(CompletableFuture<T> future, Reading<T> reading) {
+  private static <T> void complete(
+      CompletableFuture<T> future, Response answer, Supplier<T> reading) {
     try {
-      future.complete(reading.read());
-    } catch (IOException | RuntimeException unfit) {
-      future.completeExceptionally(unfit);
+      if (!answer.isOk()) throw Clients.failure(answer);
+      future.complete(reading.get());
+    } catch (RuntimeException failed) {
+      future.completeExceptionally(failed);
     }
   }
 }

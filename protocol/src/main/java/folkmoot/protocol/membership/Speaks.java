@@ -25,6 +25,7 @@ import java.util.regex.Pattern;
  * @param entities the versions of its types of entities, by their names; 0 for one whose workers
  *     are stuck
  * @param hold is present if the sender holds the format
+ * @param migrations for each of its types, the version from which on no migration changes a state
  */
 public record Speaks(
     String diskId,
@@ -37,7 +38,8 @@ public record Speaks(
     Optional<Start> heard,
     Optional<List<String>> plugins,
     Optional<SortedMap<String, Integer>> entities,
-    Optional<Hold> hold)
+    Optional<Hold> hold,
+    Optional<SortedMap<String, Integer>> migrations)
     implements WireMessage {
   /** The channel on which a node expects it. */
   public static final String CHANNEL = "speaks";
@@ -105,6 +107,7 @@ public record Speaks(
         heard,
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -125,7 +128,8 @@ public record Speaks(
         ofReceiver,
         plugins,
         entities,
-        hold);
+        hold,
+        migrations);
   }
 
   /** Returns this as a node says it that holds the format. */
@@ -141,7 +145,8 @@ public record Speaks(
         heard,
         plugins,
         entities,
-        Optional.of(held));
+        Optional.of(held),
+        migrations);
   }
 
   /** Returns the level of the messages that the sender reads. A hold does not lower it. */

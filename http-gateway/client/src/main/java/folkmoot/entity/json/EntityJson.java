@@ -1,5 +1,11 @@
 package folkmoot.entity.json;
 
+import java.util.stream.Collectors;
+import java.util.Optional;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationContext;
@@ -27,31 +33,14 @@ import java.io.IOException;
  */
 public final class EntityJson {
   public static final ObjectMapper MAPPER =
-      JsonMapper.builder()
-          .addModules(
-              new Jdk8Module(),
-              new JavaTimeModule(),
-              new SimpleModule().addDeserializer(Class.class, new NoClasses()))
+      withoutCoercions(faithful())
+          .addModule(new SimpleModule().addDeserializer(Class.class, new NoClasses()))
           .polymorphicTypeValidator(BasicPolymorphicTypeValidator.builder().build())
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-          .enable(
-              DeserializationFeature.FAIL_ON_TRAILING_TOKENS,
-              DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
-          .disable(
-              DeserializationFeature.ACCEPT_FLOAT_AS_INT,
-              DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .disable(
               SerializationFeature.WRITE_DATES_AS_TIMESTAMPS,
               SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
-          .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
-          .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-          .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
-          .withCoercionConfig(
-              LogicalType.Textual,
-              text ->
-                  text.setCoercion(CoercionInputShape.Integer, CoercionAction.Fail)
-                      .setCoercion(CoercionInputShape.Float, CoercionAction.Fail)
-                      .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail))
           .build();
 
   /** A command of a client must also have all fields of primitive types. */
@@ -69,12 +58,79 @@ public final class EntityJson {
 
   private EntityJson() {}
 
+  /** Begins a mapper that keeps times, digits and the order of sets. */
+  static JsonMapper.Builder faithful() {
+    return JsonMapper.builder()
+        .addModules(
+            new Jdk8Module(),
+            new JavaTimeModule(),
+            new ExactNumbers(),
+            new SimpleModule()
+                .addAbstractTypeMapping(Set.class, LinkedHashSet.class)
+                .setDeserializerModifier(new OwnOutput()))
+        .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
+        .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
+        .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES);
+  }
+
+  static JsonMapper.Builder withoutCoercions(JsonMapper.Builder builder) {
+    return builder
+        .enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+        .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+        .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
+        .withCoercionConfig(
+            LogicalType.Textual,
+            text ->
+                text.setCoercion(CoercionInputShape.Integer, CoercionAction.Fail)
+                    .setCoercion(CoercionInputShape.Float, CoercionAction.Fail)
+                    .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail));
+  }
+
+  /**
+   * Reads the JSON of a value again, and compares the two.
+   *
+   * @param type as which the value will be read
+   * @throws UnfaithfulValue if it does not come back as it is
+   */
+  public static void requireFaithful(Object value, byte[] json, Class<?> type) throws IOException {
+    Object read;
+    try {
+      read = MAPPER.readValue(json, type);
+    } catch (JsonMappingException unreadable) {
+      throw new UnfaithfulValue(
+          type,
+          new Difference(
+              pathOf(unreadable), "cannot be read again: " + unreadable.getOriginalMessage()));
+    }
+    Optional<Difference> difference = Difference.between(value, read);
+    if (difference.isPresent()) throw new UnfaithfulValue(type, difference.get());
+  }
+
+  /** Says what has failed, and at which field. */
+  public static String describe(JsonProcessingException failure) {
+    String path = failure instanceof JsonMappingException mapping ? pathOf(mapping) : "";
+    return (path.isEmpty() ? "" : "at " + path.replaceFirst("^\\.", "") + ": ")
+        + failure.getOriginalMessage();
+  }
+
+  private static String pathOf(JsonMappingException failure) {
+    return failure.getPath().stream()
+        .map(
+            step ->
+                step.getFieldName() == null
+                    ? "[" + step.getIndex() + "]"
+                    : "." + step.getFieldName())
+        .collect(Collectors.joining());
+  }
+
   /** Reads a state that this version of the code or an older one has stored. */
   public static <S> S state(EntityType<?, S, ?> type, int storedVersion, byte[] json)
       throws IOException {
     if (storedVersion >= type.version()) return MAPPER.readValue(json, type.stateClass());
     JsonNode stored =
         MAPPER.reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).readTree(json);
-    return MAPPER.treeToValue(type.migration().apply(storedVersion, stored), type.stateClass());
+    // Read from a tree, each fraction in an Object would become a BigDecimal.
+    return MAPPER.readValue(
+        MAPPER.writeValueAsBytes(type.migration().apply(storedVersion, stored)), type.stateClass());
   }
 }

@@ -1,2 +1,2 @@
-/** Maps the values of entities to JSON, alike in clients and nodes. It is no published API. */
+/** Maps the values of users to JSON, alike in clients and nodes. It is no published API. */
 package folkmoot.entity.json;

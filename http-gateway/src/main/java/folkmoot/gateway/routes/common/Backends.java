@@ -1,5 +1,6 @@
 package folkmoot.gateway.routes.common;
 
+import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.MonitorRequest;
 import folkmoot.gateway.client.StoreClient;
@@ -24,7 +25,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  * @param monitor of the node, unless it is turned off
  * @param peerUrls the HTTP addresses of the other nodes, to which the dashboard may connect
  * @param notMember says how to add this node while it is no member of its cluster
- * @param entityTypes gives the versions at the nodes that answer, by type and then by node
+ * @param entityTypes gives the code at the nodes that answer, by type and then by node
  * @param formatHolds gives the members that hold the format, as far as this node has heard
  * @param meters where the parts of the node report
  */
@@ -36,7 +37,7 @@ public record Backends(
     Optional<Consumer<MonitorRequest>> monitor,
     Supplier<List<String>> peerUrls,
     Supplier<Optional<String>> notMember,
-    Supplier<SortedMap<String, SortedMap<String, Integer>>> entityTypes,
+    Supplier<SortedMap<String, SortedMap<String, OfferedCode>>> entityTypes,
     Supplier<FormatHolds> formatHolds,
     PrometheusMeters meters) {
   public KeyspaceCache keyspaces() {

@@ -166,11 +166,11 @@ public final class EntityRoute {
                 shared
                     .answers()
                     .headersOfSuccess(request, answer)
-                    .map(served -> state(request, answer, served))
+                    .map(served -> state(request, entity, answer, served))
                     .orElseGet(() -> shared.answers().failure(request, answer)));
   }
 
-  private HttpResponse state(RequestInfo request, Answer answer, List<HttpHeader> served) {
+  private HttpResponse state(RequestInfo request, EntityId entity, Answer answer, List<HttpHeader> served) {
     if (answer.clientReply().orElseThrow() instanceof ClientReply.Found found) {
       StoredEntity stored = StoredEntity.decode(found.value());
       if (stored.hasState())
@@ -179,9 +179,7 @@ public final class EntityRoute {
             .json(
                 request,
                 200,
-                new JsonWriter(stored.state().length + 80)
-                    .raw("state", stored.state())
-                    .field("stateVersion", stored.version())
+                StateAnswer.of(entity.type(), stored, shared.behind().entityTypes())
                     .field("version", found.version()),
                 served);
     }
@@ -202,9 +200,9 @@ public final class EntityRoute {
               List<JsonWriter> nodes = new ArrayList<>();
               List<String> stuck = new ArrayList<>();
               versions.forEach(
-                  (node, version) -> {
-                    if (version == HostRule.STUCK) stuck.add(node);
-                    else nodes.add(new JsonWriter(48).field("id", node).field("version", version));
+                  (node, code) -> {
+                    if (code.version() == HostRule.STUCK) stuck.add(node);
+                    else nodes.add(new JsonWriter(48).field("id", node).field("version", code.version()));
                   });
               types.add(
                   new JsonWriter(160)

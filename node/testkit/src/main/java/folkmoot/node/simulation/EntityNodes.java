@@ -1,5 +1,6 @@
 package folkmoot.node.simulation;
 
+import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.gateway.outgoing.ParticipantClient;
 import folkmoot.node.Engines;
 import folkmoot.node.NodeRules;
@@ -162,6 +163,15 @@ final class EntityNodes extends SimulatedCluster {
         .flatMap(machine -> node(machine).stream())
         .flatMap(node -> node.actors.keyspaces.find(KEYSPACE).stream())
         .findFirst();
+  }
+
+  /** Returns what the first node that runs knows of the code at all nodes. */
+  SortedMap<String, SortedMap<String, OfferedCode>> offeredCode() {
+    return members().stream()
+        .flatMap(machine -> node(machine).flatMap(node -> node.actors.entities()).stream())
+        .findFirst()
+        .map(entities -> entities.table().all())
+        .orElseGet(TreeMap::new);
   }
 
   /** Returns a node that takes itself for the host of an entity. */

@@ -1,5 +1,6 @@
 package folkmoot.node.simulation;
 
+import folkmoot.gateway.routes.entities.StateAnswer;
 import folkmoot.client.transport.Response;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.json.JsonWriter;
@@ -93,18 +94,25 @@ public final class ScriptedEntities implements AutoCloseable {
         });
   }
 
-  public void read(
-      EntityId entity, ReadLevel level, Consumer<StoredEntity> then, Consumer<Response> otherwise) {
+  /** Reads a state, and tells the answer as the HTTP API would. */
+  public void read(EntityId entity, ReadLevel level, Consumer<Response> then) {
     calls.read(
         entity,
         level,
         result -> {
           ClientReply reply = result.last().clientReply().orElse(null);
           if (reply instanceof ClientReply.Found found)
-            then.accept(StoredEntity.decode(found.value()));
-          else if (reply instanceof ClientReply.Absent) then.accept(StoredEntity.NONE);
-          else otherwise.accept(failure(new EntityCalls.Result(result.last(), false)));
+            then.accept(state(entity, StoredEntity.decode(found.value())));
+          else if (reply instanceof ClientReply.Absent)
+            then.accept(state(entity, StoredEntity.NONE));
+          else then.accept(failure(new EntityCalls.Result(result.last(), false)));
         });
+  }
+
+  private Response state(EntityId entity, StoredEntity stored) {
+    return stored.hasState()
+        ? response(200, StateAnswer.of(entity.type(), stored, nodes::offeredCode).toBytes())
+        : error(404, "entity_not_found", "Entity not found");
   }
 
   private static Response failure(EntityCalls.Result result) {

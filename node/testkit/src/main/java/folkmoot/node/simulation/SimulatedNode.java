@@ -118,7 +118,8 @@ final class SimulatedNode implements NodeActors.Guardian {
         Optional.empty(),
         Optional.of(environment.pluginStrategies()),
         actors.entities().map(entities -> entities.table().own()),
-        Optional.empty());
+        Optional.empty(),
+        actors.entities().map(entities -> entities.table().ownMigrations()));
   }
 
   @Override

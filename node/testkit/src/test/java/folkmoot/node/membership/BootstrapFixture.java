@@ -96,7 +96,7 @@ final class BootstrapFixture {
               Optional.empty(),
               joins,
               List.of(),
-              TreeMap::new,
+              TreeMap::new, new TreeMap<>(),
               speaks -> speaks);
       bootstrap =
           testKit.spawn(

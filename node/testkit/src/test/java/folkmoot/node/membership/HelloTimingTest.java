@@ -57,7 +57,7 @@ class HelloTimingTest {
             Optional.empty(),
             false,
             List.of(),
-            TreeMap::new,
+            TreeMap::new, new TreeMap<>(),
             speaks -> speaks);
     testKit.spawn(
         Bootstrap.create(settings, identity, transport.ref(), BootstrapRule.STRICT, parent.ref()));

@@ -171,7 +171,7 @@ class FounderSimulationTest {
               Optional.empty(),
               !join.isEmpty(),
               List.of(),
-              TreeMap::new,
+              TreeMap::new, new TreeMap<>(),
               speaks -> speaks);
       String name = id + "-" + ++starts;
       system.spawn(

@@ -1,0 +1,60 @@
+package folkmoot.entity.json;
+
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.DeserializationConfig;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.KeyDeserializer;
+import com.fasterxml.jackson.databind.deser.BeanDeserializerBuilder;
+import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
+import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
+import com.fasterxml.jackson.databind.deser.impl.SetterlessProperty;
+import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import java.io.IOException;
+import java.lang.reflect.RecordComponent;
+
+/**
+ * Lets Jackson read two things that it writes by default, but would read wrongly or not at all.
+ * Other programs may rely on that JSON, so the reader changes, and not the writer.
+ */
+final class OwnOutput extends BeanDeserializerModifier {
+  private static final long serialVersionUID = 1;
+
+  /** Skips what helper getters have written, if each field is read by other means. */
+  @Override
+  public BeanDeserializerBuilder updateBuilder(
+      DeserializationConfig config, BeanDescription bean, BeanDeserializerBuilder builder) {
+    if (Shape.isOfTheJdk(bean.getBeanClass())) return builder;
+    Shape shape = Shape.of(bean.getBeanClass());
+    if (builder.getAnySetter() != null || !shape.isReadWithoutGetters(bean)) return builder;
+    for (BeanPropertyDefinition written : shape.description().findProperties()) {
+      SettableBeanProperty read = builder.findProperty(written.getFullName());
+      if (read != null && !(read instanceof SetterlessProperty)) continue;
+      builder.removeProperty(written.getFullName());
+      builder.addIgnorable(written.getName());
+    }
+    return builder;
+  }
+
+  /** As the key of a map, a {@code record Sku(String text)} is written as {@code Sku[text=a]}. */
+  @Override
+  public KeyDeserializer modifyKeyDeserializer(
+      DeserializationConfig config, JavaType type, KeyDeserializer plain) {
+    RecordComponent[] components = type.getRawClass().getRecordComponents();
+    if (components == null || components.length != 1) return plain;
+    BeanDescription bean = Shape.of(type.getRawClass()).description();
+    if (bean.findJsonKeyAccessor() != null || bean.findJsonValueAccessor() != null) return plain;
+    String prefix = type.getRawClass().getSimpleName() + "[" + components[0].getName() + "=";
+    return new KeyDeserializer() {
+      @Override
+      public Object deserializeKey(String text, DeserializationContext context) throws IOException {
+        if (text.startsWith(prefix) && text.endsWith("]")) {
+          Object key =
+              plain.deserializeKey(text.substring(prefix.length(), text.length() - 1), context);
+          if (text.equals(String.valueOf(key))) return key;
+        }
+        return plain.deserializeKey(text, context);
+      }
+    };
+  }
+}

@@ -1,0 +1,81 @@
+package folkmoot.entity.json;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationConfig;
+import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Tells which fields make up a value of a class, and which of them Jackson writes. */
+final class Shape {
+  private static final SerializationConfig DEFAULTS = new ObjectMapper().getSerializationConfig();
+  private static final ClassValue<Shape> ALL =
+      new ClassValue<>() {
+        @Override
+        protected Shape computeValue(Class<?> type) {
+          return new Shape(type);
+        }
+      };
+
+  private final BeanDescription description;
+  private final Set<String> written = new HashSet<>();
+  private final List<Field> fields = new ArrayList<>();
+
+  private Shape(Class<?> type) {
+    description = DEFAULTS.introspect(DEFAULTS.constructType(type));
+    for (BeanPropertyDefinition property : description.findProperties())
+      if (property.couldSerialize()) written.add(property.getInternalName());
+    Set<String> ignored = new HashSet<>(description.getIgnoredPropertyNames());
+    JsonIgnoreProperties named = description.getClassAnnotations().get(JsonIgnoreProperties.class);
+    if (named != null) ignored.addAll(List.of(named.value()));
+    for (Class<?> owner = type; owner != null && !isOfTheJdk(owner); owner = owner.getSuperclass())
+      for (Field field : owner.getDeclaredFields())
+        if (isPartOfTheValue(field) && !ignored.contains(field.getName())) fields.add(field);
+  }
+
+  static Shape of(Class<?> type) {
+    return ALL.get(type);
+  }
+
+  static boolean isOfTheJdk(Class<?> type) {
+    ClassLoader loader = type.getClassLoader();
+    return loader == null || loader.equals(ClassLoader.getPlatformClassLoader());
+  }
+
+  private static boolean isPartOfTheValue(Field field) {
+    return (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0
+        && !field.isSynthetic()
+        && !field.isAnnotationPresent(JsonIgnore.class)
+        && field.trySetAccessible();
+  }
+
+  /** Returns how Jackson sees the class when it writes. */
+  BeanDescription description() {
+    return description;
+  }
+
+  /** Leaves out the fields that are transient, that Jackson is told to ignore, or are closed. */
+  List<Field> fields() {
+    return fields;
+  }
+
+  boolean isWritten(Field field) {
+    return written.contains(field.getName());
+  }
+
+  /** Tells whether a reader sets each field directly, by a setter, or by a constructor. */
+  boolean isReadWithoutGetters(BeanDescription reader) {
+    Set<String> set = new HashSet<>();
+    for (BeanPropertyDefinition property : reader.findProperties())
+      if (property.couldDeserialize()) set.add(property.getInternalName());
+    return reader.getType().isRecordType()
+        || (!fields.isEmpty() && fields.stream().allMatch(field -> set.contains(field.getName())));
+  }
+}

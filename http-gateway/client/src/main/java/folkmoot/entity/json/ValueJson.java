@@ -1,0 +1,73 @@
+package folkmoot.entity.json;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.YearMonth;
+import java.time.ZonedDateTime;
+import java.util.List;
+
+/**
+ * Maps the values of keys for a client that has no mapper of its own. Whatever a plain {@link
+ * ObjectMapper} can write is written in the same way, so a {@code java.util.Date} is a number.
+ */
+public final class ValueJson {
+  public static final ObjectMapper MAPPER = builder().build();
+
+  /** Refuses a scalar of another kind, also where a class writes itself that way. */
+  public static final ObjectReader STRICT =
+      EntityJson.withoutCoercions(builder())
+          .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+          .build()
+          .reader();
+
+  private ValueJson() {}
+
+  private static JsonMapper.Builder builder() {
+    JsonMapper.Builder builder = EntityJson.faithful();
+    for (Class<?> time :
+        List.of(
+            Instant.class,
+            Duration.class,
+            LocalDate.class,
+            LocalTime.class,
+            LocalDateTime.class,
+            OffsetTime.class,
+            OffsetDateTime.class,
+            ZonedDateTime.class,
+            YearMonth.class))
+      builder.withConfigOverride(
+          time, as -> as.setFormat(JsonFormat.Value.forShape(JsonFormat.Shape.STRING)));
+    return builder;
+  }
+
+  /** Tells whether a value writes scalars of the kinds that the JSON has from which it was read. */
+  public static boolean writesAlike(Object value, String json) throws JsonProcessingException {
+    return areAlike(MAPPER.readTree(json), MAPPER.readTree(MAPPER.writeValueAsString(value)));
+  }
+
+  private static boolean areAlike(JsonNode given, JsonNode written) {
+    if (given.isArray()) {
+      for (int index = 0; index < given.size(); index++)
+        if (!areAlike(given.get(index), written.path(index))) return false;
+      return true;
+    }
+    if (given.isObject())
+      return given.properties().stream()
+          .allMatch(field -> areAlike(field.getValue(), written.path(field.getKey())));
+    // A constructor may put a default in the place of null.
+    boolean isDefault = given.isNull() && written.isTextual();
+    return !written.isValueNode() || isDefault || given.getNodeType() == written.getNodeType();
+  }
+}

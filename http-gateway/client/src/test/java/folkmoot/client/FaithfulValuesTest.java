@@ -1,0 +1,265 @@
+package folkmoot.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import folkmoot.entity.json.EntityJson;
+import folkmoot.entity.json.UnfaithfulValue;
+import folkmoot.entity.json.ValueJson;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Date;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A value comes back as it went in, or is refused with the path of the field. */
+class FaithfulValuesTest {
+  private static final Values KEYS = new Values(ValueJson.MAPPER);
+  private static final BigDecimal LONG_FRACTION = new BigDecimal("1.123456789012345678");
+
+  record Sku(String text) {}
+
+  record Code(@JsonValue String text) {}
+
+  record Stock(Map<Sku, Integer> counts, Map<Code, Integer> codes) {}
+
+  record Any(Object value) {}
+
+  record Tree(JsonNode value) {}
+
+  record Tags(Set<String> tags) {}
+
+  record Sorted(SortedMap<String, Integer> ranks) {}
+
+  record Bag(Collection<String> items) {}
+
+  record Times(Instant at, Duration span, LocalDate day, ZonedDateTime zoned, OffsetDateTime off) {}
+
+  record Counted(@JsonFormat(shape = JsonFormat.Shape.STRING) long count, int added, String name) {}
+
+  record Step(int number, List<String> notes) {
+    public boolean isLast() {
+      return number == 3;
+    }
+
+    public List<String> getAllNotes() {
+      return List.copyOf(notes);
+    }
+  }
+
+  public static class Hidden {
+    private long balance;
+    private transient int calls = 1;
+    @JsonIgnore private int cached;
+
+    Hidden with(long amount) {
+      balance += amount;
+      cached += calls++;
+      return this;
+    }
+  }
+
+  public static class Wallet extends Hidden {
+    public String owner = "ann";
+  }
+
+  public static class Twice {
+    private final List<String> items = new ArrayList<>();
+
+    public List<String> getItems() {
+      return items;
+    }
+
+    public List<String> getAll() {
+      return items;
+    }
+  }
+
+  public static class Animal {
+    public String name = "a";
+  }
+
+  public static class Dog extends Animal {}
+
+  record Zoo(List<Animal> animals, HashSet<Animal> unordered) {}
+
+  record Mixed(Stock stock, Tags tags, Optional<Step> step, Any any, List<Mixed> more) {}
+
+  private static <T> T throughAnEntity(T value) throws IOException {
+    byte[] json = EntityJson.MAPPER.writeValueAsBytes(value);
+    EntityJson.requireFaithful(value, json, value.getClass());
+    return EntityJson.MAPPER.readerFor(value.getClass()).readValue(json);
+  }
+
+  private static Object throughAKey(Object value) {
+    return KEYS.read(KEYS.write(value), value.getClass());
+  }
+
+  static Stream<Object> sound() {
+    Twice twice = new Twice();
+    twice.getItems().add("a");
+    return Stream.of(
+        new Stock(Map.of(new Sku("a"), 1, new Sku("Sku[text=b]"), 2), Map.of(new Code("Code[text=c]"), 3)),
+        twice,
+        new Any(LONG_FRACTION),
+        new Any(List.of(1.5, -0.0, 1e300, 7, Map.of("a", LONG_FRACTION))),
+        new Tree(JsonNodeFactory.instance.objectNode().put("a", LONG_FRACTION).put("b", 1.5)),
+        new Tags(new LinkedHashSet<>(List.of("z", "a", "m"))),
+        new Sorted(new TreeMap<>(Map.of("a", 1, "b", 2))),
+        new Step(3, List.of("x")),
+        new Times(
+            Instant.parse("2026-01-02T03:04:05.123456789Z"),
+            Duration.ofMillis(1500),
+            LocalDate.of(2026, 1, 2),
+            ZonedDateTime.parse("2026-01-02T03:04+01:00[Europe/Oslo]"),
+            OffsetDateTime.parse("2026-01-02T03:04-05:00")));
+  }
+
+  @ParameterizedTest
+  @MethodSource("sound")
+  void aValueComesBackAsItWentIn(Object value) throws IOException {
+    for (Object back : List.of(throughAnEntity(value), throughAKey(value))) {
+      if (value instanceof Record) assertThat(back).isEqualTo(value);
+      assertThat(KEYS.write(back)).isEqualTo(KEYS.write(value));
+    }
+  }
+
+  static Stream<Arguments> unsound() {
+    SortedMap<String, Integer> reversed = new TreeMap<>(Comparator.reverseOrder());
+    return Stream.of(
+        Arguments.of(new Wallet().with(5), "Wallet.balance is not written"),
+        Arguments.of(new Sorted(reversed), "Sorted.ranks comes back without its comparator"),
+        Arguments.of(new Zoo(List.of(new Animal(), new Dog()), null), "Zoo.animals[1] is a "),
+        Arguments.of(new Bag(Set.of("a")), "Bag.items is a "),
+        Arguments.of(new Any(Map.of("n", 5L)), "Any.value[n] is a java.lang.Long and comes back as"),
+        Arguments.of(new Any(Map.of(1, "a")), "Any.value has a key that is a java.lang.Integer"),
+        Arguments.of(new Any(new Sku("a")), "Any.value is a "));
+  }
+
+  @ParameterizedTest
+  @MethodSource("unsound")
+  void whatWouldChangeIsRefusedWithItsPath(Object value, String message) {
+    assertThatThrownBy(() -> throughAnEntity(value))
+        .isInstanceOf(UnfaithfulValue.class)
+        .hasMessageStartingWith(message);
+  }
+
+  @Test
+  void whatIsNoPartOfTheValueIsNoReasonToRefuse() throws IOException {
+    assertThat(throughAnEntity(new Wallet().with(0)).owner).isEqualTo("ann");
+    assertThat(throughAnEntity(new Tree(null)).value().isNull()).isTrue();
+    assertThat(throughAnEntity(new Tree(JsonNodeFactory.instance.numberNode(5L))).value().asLong())
+        .isEqualTo(5);
+    HashSet<Animal> withoutEquals = new HashSet<>();
+    for (int number = 0; number < 20; number++) {
+      Animal animal = new Animal();
+      animal.name += number;
+      withoutEquals.add(animal);
+    }
+    assertThat(throughAnEntity(new Zoo(List.of(), withoutEquals)).unordered()).hasSize(20);
+  }
+
+  @Test
+  void randomValuesComeBackEqualAndInTheirOrder() throws IOException {
+    for (int seed = 0; seed < 300; seed++) {
+      Mixed value = mixed(new Random(seed), 2);
+      for (Object back : List.of(throughAnEntity(value), throughAKey(value))) {
+        assertThat(back).as("seed %d", seed).isEqualTo(value);
+        assertThat(back).as("seed %d", seed).hasToString(value.toString());
+      }
+    }
+  }
+
+  private static Mixed mixed(Random random, int depth) {
+    List<String> texts = List.of("", "a", "]", "Sku[text=", "Sku[text=a]", "é😀", "1", "null");
+    Map<Sku, Integer> counts = random.nextBoolean() ? new HashMap<>() : new LinkedHashMap<>();
+    Set<String> tags = random.nextBoolean() ? new HashSet<>() : new LinkedHashSet<>();
+    for (int left = random.nextInt(6); left > 0; left--) {
+      counts.put(new Sku(texts.get(random.nextInt(texts.size()))), random.nextInt());
+      tags.add(texts.get(random.nextInt(texts.size())));
+    }
+    List<Object> scalars =
+        List.of(
+            random.nextDouble(),
+            Double.longBitsToDouble(random.nextLong() & ~(1L << 62)),
+            random.nextInt(),
+            LONG_FRACTION.add(BigDecimal.valueOf(random.nextInt(100))),
+            true);
+    return new Mixed(
+        new Stock(counts, Map.of()),
+        new Tags(tags),
+        Optional.of(new Step(random.nextInt(5), List.copyOf(tags))).filter(step -> step.number() > 0),
+        new Any(scalars.get(random.nextInt(scalars.size()))),
+        Stream.generate(() -> mixed(random, depth - 1)).limit(random.nextInt(depth + 1)).toList());
+  }
+
+  @Test
+  void aKeyGetsTheJsonOfAPlainMapper() throws IOException {
+    for (Object value :
+        List.of(new Date(5), new Step(3, List.of()), new Stock(Map.of(new Sku("a"), 1), Map.of())))
+      assertThat(KEYS.write(value)).isEqualTo(new ObjectMapper().writeValueAsString(value));
+    assertThat(KEYS.write(Instant.EPOCH)).isEqualTo("\"1970-01-01T00:00:00Z\"");
+  }
+
+  @Test
+  void aFractionKeepsItsDigits() {
+    assertThat(KEYS.read("1.923456789012345678", JsonNode.class)).hasToString("1.923456789012345678");
+    assertThat(KEYS.read("1e999", Object.class)).isEqualTo(new BigDecimal("1e999"));
+    assertThat(KEYS.read("1.50", Object.class)).isEqualTo(1.5);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "1.923456789012345678 | java.lang.Long",
+        "\"5\" | java.lang.Long",
+        "\"\" | java.lang.Integer",
+        "5 | java.lang.String",
+        "1 | java.lang.Boolean",
+        "0 | java.time.DayOfWeek",
+        "{\"count\":\"1\",\"added\":null} | folkmoot.client.FaithfulValuesTest$Counted",
+        "{\"count\":\"1\",\"name\":true} | folkmoot.client.FaithfulValuesTest$Counted"
+      })
+  void aScalarOfAnotherKindIsRefused(String json, Class<?> type) {
+    assertThatThrownBy(() -> KEYS.read(json, type))
+        .isInstanceOfSatisfying(
+            FolkmootException.class, unfit -> assertThat(unfit.code()).isEqualTo("invalid_value"));
+  }
+
+  @Test
+  void whatAClassWritesAndWhatItHasAddedSinceIsRead() {
+    assertThat(KEYS.read("{\"count\":\"7\"}", Counted.class)).isEqualTo(new Counted(7, 0, null));
+    assertThat(KEYS.read("2.0", Long.class)).isEqualTo(2);
+    assertThat(KEYS.read("2", Double.class)).isEqualTo(2);
+  }
+}

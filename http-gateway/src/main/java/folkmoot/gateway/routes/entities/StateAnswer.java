@@ -1,0 +1,33 @@
+package folkmoot.gateway.routes.entities;
+
+import folkmoot.gateway.json.JsonWriter;
+import folkmoot.protocol.entity.OfferedCode;
+import folkmoot.protocol.entity.StoredEntity;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Supplier;
+
+/** Writes a state with the versions by which a client knows whether it can read it. */
+public final class StateAnswer {
+  private StateAnswer() {}
+
+  /**
+   * Returns an object that may get more fields.
+   *
+   * @param code at the nodes, by type and then by node
+   */
+  public static JsonWriter of(
+      String type,
+      StoredEntity stored,
+      Supplier<SortedMap<String, SortedMap<String, OfferedCode>>> code) {
+    JsonWriter answer =
+        new JsonWriter(stored.state().length + 80)
+            .raw("state", stored.state())
+            .field("stateVersion", stored.version());
+    if (stored.version() > 1)
+      Optional.ofNullable(code.get().get(type))
+          .flatMap(nodes -> OfferedCode.migratedVersion(nodes.values(), stored.version()))
+          .ifPresent(version -> answer.field("migratedVersion", version.intValue()));
+    return answer;
+  }
+}
