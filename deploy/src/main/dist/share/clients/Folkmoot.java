@@ -223,6 +223,7 @@ public final class Folkmoot {
         throw new Failure(answer, uncertain && !code.equals("precondition_failed"));
       uncertain |=
           writes
+              && answer.status() != 408
               && answer.status() != 429
               && !answer.json().string("outcome").equals("not_applied");
       node.id = Optional.empty();
@@ -344,7 +345,7 @@ public final class Folkmoot {
     Map<String, String> fields = new HashMap<>();
     for (String line; (line = lines.readLine()) != null; ) {
       if (Thread.currentThread().isInterrupted()) throw new IOException("interrupted");
-      String[] parts = line.split(": ", 2);
+      String[] parts = line.split(": ?", 2);
       if (parts.length == 2) fields.put(parts[0], parts[1]);
       if (line.isEmpty() && fields.containsKey("data"))
         return new Event(
@@ -378,10 +379,11 @@ public final class Folkmoot {
   }
 
   /** Waits for the next attempt. Returns false at once if there is no time for one. */
-  private static boolean pause(Answer answer, int failures, long deadline) {
-    long millis =
-        answer.header("Retry-After").map(Folkmoot::retryAfterMillis).orElse(0L)
-            + (long) ((10 << Math.min(failures, 5)) * (1 + Math.random()));
+  private boolean pause(Answer answer, int failures, long deadline) {
+    long asked = answer.header("Retry-After").map(Folkmoot::retryAfterMillis).orElse(0L);
+    // A maintenance page speaks only for its URL.
+    if (answer.status() >= 500 && nodes.size() > 1) asked = Math.min(asked, 1000);
+    long millis = asked + (long) ((10 << Math.min(failures, 5)) * (1 + Math.random()));
     if (now() + millis + SHORTEST_ATTEMPT_MILLIS > deadline) return false;
     try {
       Thread.sleep(millis);
@@ -477,6 +479,8 @@ public final class Folkmoot {
       var route = KEY_ROUTE.matcher(target);
       if (!route.lookingAt()) return false;
       String key = URLDecoder.decode(route.group(1).replace("+", "%2B"), UTF_8);
+      if (status == 404 && key.contains("/") && json.string("code").equals("not_found"))
+        return true;
       String named = json.text().startsWith("{") ? json.string("key") : "";
       return named.isEmpty()
           ? hasBody(method) && ("/" + key + "/").contains("/../")
@@ -529,6 +533,20 @@ public final class Folkmoot {
       return "";
     }
 
+    /** Counts the braces, since a body without a length may be cut off behind an inner object. */
+    private boolean isObject() {
+      int depth = 0;
+      boolean isInString = false;
+      for (int at = 0; at < text.length(); at++) {
+        char next = text.charAt(at);
+        if (next == '\\') at++;
+        else if (next == '"') isInString = !isInString;
+        else if (next == '{' && !isInString) depth++;
+        else if (next == '}' && !isInString) depth--;
+      }
+      return depth == 0 && text.strip().startsWith("{") && text.strip().endsWith("}");
+    }
+
     /** Returns the same, but a string without its quotes and escapes. */
     public String string(String name) {
       String raw = raw(name);
@@ -569,13 +587,12 @@ public final class Folkmoot {
     /** Replaces a page of a proxy that looks like a result. */
     Answer checked(String method, String target, Answer answer) {
       int status = answer.status();
-      String text = answer.json().text().strip();
       boolean isResult = (status > 0 && status < 400) || status == 404;
+      boolean mayBeEmpty =
+          method.matches("(?i)HEAD|OPTIONS") || (method.equalsIgnoreCase("GET") && status == 304);
       boolean lacksObject =
-          !(text.startsWith("{") && text.endsWith("}"))
-              && answer.hasBody(method)
-              && JSON_ROUTE.matcher(target).lookingAt();
-      return lacksObject || (isResult && !answer.isOfNode())
+          !mayBeEmpty && JSON_ROUTE.matcher(target).lookingAt() && !answer.json().isObject();
+      return isResult && (lacksObject || !answer.isOfNode())
           ? invalid(
               "with the status " + status + " is not from a node: check the URL and its proxy")
           : answer;

@@ -108,11 +108,11 @@ export class Folkmoot {
         uncertain &&= answer.json.code !== 'precondition_failed';
         break;
       }
-      uncertain ||= writes && answer.status !== 429 && answer.json.outcome !== 'not_applied';
+      uncertain ||= writes && ![408, 429].includes(answer.status) && answer.json.outcome !== 'not_applied';
       node.id = undefined;
       node.avoidUntil = performance.now() + AVOID_MS;
       this.#node = this.#after(node);
-      if ((uncertain && !headers['idempotency-key']) || !(await pause(answer, failures, deadline))) break;
+      if ((uncertain && !headers['idempotency-key']) || !(await this.#pause(answer, failures, deadline))) break;
     }
     throw new FolkmootError(answer, uncertain ? 'unknown' : 'not_applied');
   }
@@ -143,7 +143,7 @@ export class Folkmoot {
         answer = node.noAnswer(cause.message || cause.code);
       }
       if (signal?.aborted) return;
-      if (!isTemporary(answer) || !(await pause(answer, failures, deadline))) throw new FolkmootError(answer);
+      if (!isTemporary(answer) || !(await this.#pause(answer, failures, deadline))) throw new FolkmootError(answer);
     }
   }
 
@@ -153,6 +153,18 @@ export class Folkmoot {
 
   #after(node) {
     return this.#nodes[(this.#nodes.indexOf(node) + 1) % this.#nodes.length];
+  }
+
+  /** Waits for the next attempt. Returns false at once if there is no time for one. */
+  async #pause(answer, failures, deadline) {
+    const header = answer.headers['retry-after'] ?? '0'; // It has seconds or a date.
+    let asked = Math.max(0, header.endsWith('GMT') ? Date.parse(header) - Date.now() : 1000 * Number(header)) || 0;
+    // A maintenance page speaks only for its URL.
+    if (answer.status >= 500 && this.#nodes.length > 1) asked = Math.min(asked, 1000);
+    const millis = asked + 10 * 2 ** Math.min(failures, 5) * (1 + Math.random());
+    if (performance.now() + millis + SHORTEST_ATTEMPT_MS > deadline) return false;
+    await sleep(millis);
+    return true;
   }
 
   /** Changes to the leader, or else to a node that may turn out to be the leader. */
@@ -203,7 +215,8 @@ class Node {
   checked(method, target, answer) {
     const isResult = answer.status < 400 || answer.status === 404;
     const hasObject = answer.text.trimStart().startsWith('{') && Object.keys(answer.json).length > 0;
-    if ((isResult && !isOfNode(answer)) || (hasBody(method, answer) && JSON_ROUTE.test(target) && !hasObject))
+    const mayBeEmpty = /^(HEAD|OPTIONS)$/i.test(method) || (/^GET$/i.test(method) && answer.status === 304);
+    if (isResult && (!isOfNode(answer) || (!mayBeEmpty && JSON_ROUTE.test(target) && !hasObject)))
       return this.invalid(`with the status ${answer.status} is not from a node: check the URL and its proxy`);
     return answer;
   }
@@ -297,9 +310,9 @@ async function* events(response) {
     lines[0] = unfinished + lines[0];
     unfinished = lines.pop();
     for (const line of lines) {
-      const colon = line.indexOf(': ');
-      if (colon > 0) fields[line.slice(0, colon)] = line.slice(colon + 2);
-      if (line || !fields.data) continue;
+      const colon = line.indexOf(':');
+      if (colon > 0) fields[line.slice(0, colon)] = line.slice(colon + 1).trim();
+      if (line.trim() || !fields.data) continue;
       yield { type: fields.event, id: fields.id ?? '', text: fields.data, json: JSON.parse(fields.data) };
       fields = {};
     }
@@ -322,6 +335,7 @@ function hasBody(method, { status }) {
 /** A plug-in need not name the key, but a proxy that resolves '..' may reach any other route. */
 function isAboutAnotherKey(method, target, answer) {
   const [route, named] = [KEY_ROUTE.exec(target), answer.json.key];
+  if (route?.[1].includes('%2F') && answer.json.code === 'not_found') return true;
   if (!route || (named === undefined && !hasBody(method, answer))) return false;
   const key = decodeURIComponent(route[1]);
   return named === undefined ? key.split('/').includes('..') : named !== key;
@@ -329,14 +343,4 @@ function isAboutAnotherKey(method, target, answer) {
 
 function isTemporary({ status }) {
   return [0, 408, 429].includes(status) || status >= 500;
-}
-
-/** Waits for the next attempt. Returns false at once if there is no time for one. */
-async function pause(answer, failures, deadline) {
-  const header = answer.headers['retry-after'] ?? '0'; // It has seconds or a date.
-  const asked = Math.max(0, header.endsWith('GMT') ? Date.parse(header) - Date.now() : 1000 * Number(header)) || 0;
-  const millis = asked + 10 * 2 ** Math.min(failures, 5) * (1 + Math.random());
-  if (performance.now() + millis + SHORTEST_ATTEMPT_MS > deadline) return false;
-  await sleep(millis);
-  return true;
 }

@@ -121,10 +121,10 @@ class Folkmoot:
                 # The log has judged the condition for all attempts. Other refusals are about this one only.
                 uncertain &= code != "precondition_failed"
                 break
-            uncertain |= writes and answer.status != 429 and answer.json.get("outcome") != "not_applied"
+            uncertain |= writes and answer.status not in (408, 429) and answer.json.get("outcome") != "not_applied"
             node.id, node.avoid_until = None, time.monotonic() + _AVOID_SECONDS
             self._node = self._after(node)
-            if (uncertain and "Idempotency-Key" not in headers) or not _pause(answer, failures, deadline):
+            if (uncertain and "Idempotency-Key" not in headers) or not self._pause(answer, failures, deadline):
                 break
         raise FolkmootError(answer, "unknown" if uncertain else "not_applied")
 
@@ -156,7 +156,7 @@ class Folkmoot:
                             answer = node.checked("GET", target, _read(response))
             except _NETWORK_ERRORS as cause:
                 answer = node.no_answer(cause)
-            if not _is_temporary(answer) or not _pause(answer, failures, deadline):
+            if not _is_temporary(answer) or not self._pause(answer, failures, deadline):
                 raise FolkmootError(answer)
             node, failures = self._after(node), failures + 1
 
@@ -183,6 +183,17 @@ class Folkmoot:
 
     def _after(self, node):
         return self._nodes[(self._nodes.index(node) + 1) % len(self._nodes)]
+
+    def _pause(self, answer, failures, deadline):
+        """Waits for the next attempt. Returns False at once if there is no time for one."""
+        asked = max(0, _retry_after(answer))
+        if answer.status >= 500 and len(self._nodes) > 1:  # A maintenance page speaks only for its URL.
+            asked = min(asked, 1)
+        seconds = asked + 0.02 * 2 ** min(failures, 5) * random.uniform(0.5, 1)
+        if time.monotonic() + seconds + _SHORTEST_ATTEMPT > deadline:
+            return False
+        time.sleep(seconds)
+        return True
 
     def _follow(self, leader):
         """Changes to the leader, or else to a node that may turn out to be the leader."""
@@ -224,8 +235,9 @@ class _Node:
     def checked(self, method, target, answer):
         """Replaces a page of a proxy that looks like a result."""
         is_result = answer.status < 400 or answer.status == 404
-        lacks_object = _has_body(method, answer) and _JSON_ROUTE.match(target) and not answer.json
-        if lacks_object or (is_result and not _is_of_node(answer)):
+        has_body = method not in ("HEAD", "OPTIONS") and (method, answer.status) != ("GET", 304)
+        lacks_object = has_body and _JSON_ROUTE.match(target) and not answer.json
+        if is_result and (lacks_object or not _is_of_node(answer)):
             return self.invalid(f"with the status {answer.status} is not from a node: check the URL and its proxy")
         return answer
 
@@ -241,6 +253,7 @@ class _Node:
             connection = http.client.HTTPSConnection(self._url.netloc, timeout=timeout, context=self._tls)
         else:
             connection = http.client.HTTPConnection(self._url.netloc, timeout=timeout)
+        connection.response_class = _FinalResponse
         connection.connect()
         return connection
 
@@ -278,6 +291,16 @@ class _Node:
             timer.join()
         self._idle.append((os.getpid(), connection))
         return answer
+
+
+class _FinalResponse(http.client.HTTPResponse):
+    """Skips all interim answers. Python skips only 100, and would give the final answer to the next request."""
+
+    def begin(self):
+        super().begin()
+        while 102 <= self.status < 200:
+            self.headers = None
+            super().begin()
 
 
 def _is_open(connection):
@@ -341,9 +364,9 @@ def _read(response):
 def _events(response):
     fields = {}
     for line in response:
-        if line != b"\n":
-            name, _, value = line.rstrip(b"\n").partition(b": ")
-            fields[name] = value
+        if line not in (b"\n", b"\r\n"):
+            name, _, value = line.partition(b":")
+            fields[name] = value.strip()
         elif b"data" in fields:
             yield Event(fields[b"event"].decode(), fields.get(b"id", b"").decode(), json.loads(fields[b"data"]))
             fields = {}
@@ -363,6 +386,8 @@ def _is_about_another_key(method, target, answer):
     if not route:
         return False
     key = unquote(route[1])
+    if "/" in key and answer.json.get("code") == "not_found":
+        return True
     return answer.json["key"] != key if "key" in answer.json else _has_body(method, answer) and ".." in key.split("/")
 
 
@@ -377,12 +402,3 @@ def _retry_after(answer):
 
 def _is_temporary(answer):
     return answer.status in (0, 408, 429) or answer.status >= 500
-
-
-def _pause(answer, failures, deadline):
-    """Waits for the next attempt. Returns False at once if there is no time for one."""
-    seconds = max(0, _retry_after(answer)) + 0.02 * 2 ** min(failures, 5) * random.uniform(0.5, 1)
-    if time.monotonic() + seconds + _SHORTEST_ATTEMPT > deadline:
-        return False
-    time.sleep(seconds)
-    return True

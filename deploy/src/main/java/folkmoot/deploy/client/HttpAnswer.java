@@ -12,9 +12,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import folkmoot.client.transport.AnswerCheck;
 import folkmoot.client.transport.Response;
+import folkmoot.client.transport.RetryAfter;
 import folkmoot.deploy.terminal.Terminal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -35,8 +37,14 @@ public record HttpAnswer(int status, SortedMap<String, String> headers, byte[] b
     return status >= 200 && status < 300;
   }
 
+  /** Judges a refusal. Some proxies set {@code X-Served-By} on their own pages. */
   boolean isOfNode() {
-    return AnswerCheck.isOfNode(headers);
+    return AnswerCheck.isOfNode(headers) && json().isObject();
+  }
+
+  /** Returns the pause that it asks of a client with so many URLs. */
+  public Duration retryAfter(int urls) {
+    return RetryAfter.of(headers.getOrDefault("Retry-After", ""), status, urls);
   }
 
   String code() {
@@ -48,7 +56,7 @@ public record HttpAnswer(int status, SortedMap<String, String> headers, byte[] b
    * the headers only if a node has served a changed request.
    */
   HttpAnswer checked(String method, String target) {
-    String text = AnswerCheck.isExport(target) ? "" : new String(body, UTF_8);
+    String text = ok() && AnswerCheck.isExport(target) ? "" : new String(body, UTF_8);
     Optional<AnswerCheck.Problem> problem =
         AnswerCheck.problem(method, target, new Response(status, headers, text));
     if (problem.isEmpty()) return this;
@@ -93,7 +101,8 @@ public record HttpAnswer(int status, SortedMap<String, String> headers, byte[] b
   /** The node's sentence about what is wrong, or its status if it gave none. */
   public String error() {
     String sentence = json().path("error").asText("");
-    return sentence.isEmpty() ? "status " + status : sentence;
+    if (!sentence.isEmpty()) return sentence;
+    return "status " + status + (isOfNode() ? "" : " from a proxy or another server");
   }
 
   /**

@@ -1,7 +1,6 @@
 package folkmoot.deploy.client;
 
 import folkmoot.client.transport.AnswerCheck;
-import folkmoot.client.transport.RetryAfter;
 import folkmoot.deploy.client.ClusterClient.Reply;
 import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.cluster.NodeProcess;
@@ -107,9 +106,8 @@ public final class RetryingClient implements Closeable {
               .isPresent();
     }
 
-    Duration retryAfter() {
-      return RetryAfter.of(
-          answer.map(reply -> reply.answer().headers().get("Retry-After")).orElse(""));
+    Duration retryAfter(int urls) {
+      return answer.map(reply -> reply.answer().retryAfter(urls)).orElse(Duration.ZERO);
     }
   }
 
@@ -162,7 +160,7 @@ public final class RetryingClient implements Closeable {
       if (isRisky && attempt.answer().isPresent())
         return new Delivery(attempt.answer(), attempt.code(), Optional.empty());
       perhapsApplied |= unknown;
-      Duration asked = attempt.retryAfter();
+      Duration asked = attempt.retryAfter(nodes.size());
       if (isRisky || asked.plusNanos(System.nanoTime() - began).compareTo(patience) >= 0)
         return undelivered(attempt, perhapsApplied);
       retries.again(unknown);
@@ -178,7 +176,7 @@ public final class RetryingClient implements Closeable {
     Attempt attempt = attempt(method, path, body, Map.of(), OptionalLong.empty());
     if (attempt.answer().map(reply -> Verdict.isFailureOfProxy(reply.answer())).orElse(true))
       moveOn();
-    Duration asked = attempt.retryAfter();
+    Duration asked = attempt.retryAfter(nodes.size());
     if (!asked.isZero()) NodeProcess.rest(asked.compareTo(patience) < 0 ? asked : patience);
     return new Delivery(attempt.answer(), attempt.code(), Optional.of(attempt.reason()));
   }

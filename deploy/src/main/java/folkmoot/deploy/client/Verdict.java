@@ -1,6 +1,7 @@
 package folkmoot.deploy.client;
 
 import folkmoot.deploy.terminal.ExitCode;
+import java.util.List;
 
 /** What an answer means for whoever asked. */
 public final class Verdict {
@@ -27,6 +28,7 @@ public final class Verdict {
   /** True if the same request may be sent to another node without being carried out twice. */
   public static boolean mayTryElsewhere(HttpAnswer answer, boolean write) {
     if (isFailureOfProxy(answer)) return !write;
+    if (answer.status() == 408) return true;
     if (answer.status() != 503) return false;
     return !write || answer.json().path("outcome").asText("").equals("not_applied");
   }
@@ -34,5 +36,10 @@ public final class Verdict {
   /** A proxy does not say whether its node has got the request. */
   static boolean isFailureOfProxy(HttpAnswer answer) {
     return answer.status() >= 500 && !answer.isOfNode();
+  }
+
+  /** Tells whether a refusal is about the key or the value, so that others may still be taken. */
+  public static boolean isAboutData(HttpAnswer refusal) {
+    return refusal.isOfNode() && !List.of(401, 403, 404).contains(refusal.status());
   }
 }

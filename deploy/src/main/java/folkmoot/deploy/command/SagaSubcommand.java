@@ -60,8 +60,10 @@ abstract class SagaSubcommand extends AskingCommand {
     long end = System.nanoTime() + Duration.ofMillis(millis).toNanos();
     for (int turn = 0; ; turn++) {
       long left = Math.max(0, (end - System.nanoTime()) / 1_000_000);
+      Duration asked = Duration.ZERO;
       try {
         Reply reply = client().rotated(turn).read(path + "?waitMs=" + Math.min(left, WAIT_MILLIS));
+        asked = reply.answer().retryAfter(candidates().size());
         ExitCode code = outcome(reply.answer());
         if (code != ExitCode.UNKNOWN_OUTCOME || left == 0) {
           show(reply, false, terminal);
@@ -69,12 +71,12 @@ abstract class SagaSubcommand extends AskingCommand {
         }
       } catch (Failure failure) {
         if (failure.exitCode() != ExitCode.UNAVAILABLE) throw failure;
-        if (left == 0)
+        if (left <= asked.toMillis())
           throw Failure.of(
               ExitCode.UNKNOWN_OUTCOME,
               "the state of saga " + Terminal.plain(id) + " is unknown: " + failure.getMessage());
       }
-      NodeProcess.rest(PAUSE);
+      NodeProcess.rest(PAUSE.plus(asked));
     }
   }
 

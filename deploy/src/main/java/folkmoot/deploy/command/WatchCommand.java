@@ -72,6 +72,7 @@ final class WatchCommand extends AskingCommand {
     for (int attempt = 0; goesOn(); attempt++) {
       ClusterNode node = nodes.get(attempt % nodes.size());
       String problem;
+      Duration asked = Duration.ZERO;
       try (HttpConnection connection = HttpConnection.open(node.endpoint(), CONNECT)) {
         event.clear();
         Optional<HttpAnswer> refusal =
@@ -79,14 +80,15 @@ final class WatchCommand extends AskingCommand {
         if (refusal.isPresent() && Verdict.of(refusal.get(), false) != ExitCode.UNAVAILABLE)
           return tell(new Reply(node, refusal.get()), false, body -> {}, terminal);
         problem = refusal.map(HttpAnswer::error).orElse("the stream has ended");
+        asked = refusal.map(answer -> answer.retryAfter(nodes.size())).orElse(asked);
       } catch (IOException failed) {
         problem = String.valueOf(failed.getMessage());
       }
-      if (attempt >= nodes.size()
-          && System.nanoTime() - heardNanos > SILENCE.multipliedBy(2).toNanos())
+      Duration left = SILENCE.multipliedBy(2).minusNanos(System.nanoTime() - heardNanos);
+      if (attempt >= nodes.size() - 1 && asked.compareTo(left) > 0)
         throw Failure.unavailable(
             "no node serves the watch; " + node.id() + ": " + Terminal.plain(problem));
-      if (goesOn()) NodeProcess.rest(PAUSE);
+      if (goesOn()) NodeProcess.rest(asked.compareTo(left) > 0 ? PAUSE : PAUSE.plus(asked));
     }
     terminal.result(object().put("count", count).put("id", after));
     return ExitCode.OK;
@@ -104,10 +106,10 @@ final class WatchCommand extends AskingCommand {
   }
 
   private boolean onLine(String line, Terminal terminal) {
-    heardNanos = System.nanoTime();
-    String[] parts = line.split(": ", 2);
-    if (parts.length == 2) event.put(parts[0], parts[1]);
-    if (line.isEmpty() && event.containsKey("data")) {
+    String[] parts = line.split(":", 2);
+    if (parts.length == 2) event.put(parts[0], parts[1].strip());
+    if (line.isBlank() && event.containsKey("data")) {
+      heardNanos = System.nanoTime();
       after = event.getOrDefault("id", after);
       print(
           event.get("event"),

@@ -35,6 +35,7 @@ public final class LockClient {
   private final String path;
   private final Duration ttl;
   private volatile int current;
+  private volatile String lastProblem = "";
 
   public LockClient(List<ClusterNode> nodes, String name, Duration ttl) {
     this.nodes = List.copyOf(nodes);
@@ -65,7 +66,9 @@ public final class LockClient {
       HttpAnswer answer =
           send("PUT", path, body, key, ACQUIRE_TIMEOUT, ACQUIRE_PATIENCE.plusMillis(left))
               .orElseThrow(
-                  () -> Failure.unavailable("no node can give the lock now: see `moot status`"))
+                  () ->
+                      Failure.unavailable(
+                          "no node can give the lock now: " + Terminal.plain(lastProblem)))
               .answer();
       if (answer.ok()) return confirm(answer.json().path("fencingToken").asLong());
       if (!answer.json().path("code").asText().equals("lock_held"))
@@ -127,7 +130,9 @@ public final class LockClient {
       Duration timeout,
       Duration patience) {
     long begun = System.nanoTime();
+    int failures = 0;
     for (long sent = begun; sent - begun < patience.toNanos(); sent = System.nanoTime()) {
+      Duration asked = Duration.ZERO;
       try (HttpConnection connection =
           HttpConnection.open(nodes.get(current).endpoint(), timeout)) {
         HttpAnswer answer =
@@ -135,11 +140,16 @@ public final class LockClient {
         ExitCode code = Verdict.of(answer, true);
         if (code != ExitCode.UNAVAILABLE && code != ExitCode.UNKNOWN_OUTCOME)
           return Optional.of(new Outcome(answer, sent));
+        lastProblem = answer.error();
+        asked = answer.retryAfter(nodes.size());
       } catch (IOException silent) {
-        // The next node is asked.
+        lastProblem = nodes.get(current).id() + ": " + silent.getMessage();
       }
       current = (current + 1) % nodes.size();
-      NodeProcess.rest(PAUSE);
+      // A renewal cannot wait for one node while another may serve it.
+      Duration pause = ++failures % nodes.size() == 0 ? PAUSE.plus(asked) : PAUSE;
+      if (pause.plusNanos(System.nanoTime() - begun).compareTo(patience) > 0) break;
+      NodeProcess.rest(pause);
     }
     return Optional.empty();
   }

@@ -5,16 +5,24 @@ import static folkmoot.deploy.endtoend.ScriptedNodes.STALL;
 import static folkmoot.deploy.endtoend.ScriptedNodes.answer;
 import static folkmoot.deploy.endtoend.ScriptedNodes.page;
 import static folkmoot.deploy.endtoend.ScriptedNodes.refusal;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpHandler;
 import folkmoot.deploy.client.RetryingClient;
 import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.cluster.Endpoint;
+import folkmoot.deploy.cluster.Installation;
+import folkmoot.deploy.command.Shell;
 import folkmoot.deploy.endtoend.ClientProcess.Language;
 import folkmoot.deploy.endtoend.FiveClients.Kind;
 import folkmoot.deploy.endtoend.ScriptedNodes.Request;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -58,15 +67,20 @@ class ClientRulesIT {
       put       | empty done            | ok                                | ka
       get       | html 502 done         | ok                                | ---
       get       | 404 done              | ok                                | --
+      get       | 404_of_a_cache done   | ok                                | --
+      get       | cut done              | ok                                | --
+      put       | 301_of_a_cache done   | ok                                | ka
       put       | other_key             | invalid_answer unknown            | k
       delete    | other_key_missing     | invalid_answer unknown            | k
       get       | other_key             | invalid_answer not_applied        | -
       put       | wait_a_day            | client_rate not_applied           | k
       put       | wait_until_a_date     | client_rate not_applied           | k
       crdt      | no_leader done        | ok                                | --
+      crdt      | 408 done              | ok                                | --
       crdt      | lost                  | - unknown                         | -
       crdt      | 502                   | - unknown                         | -
       crdt      | 503                   | - unknown                         | -
+      crdt      | 503_of_a_cache        | - unknown                         | -
       crdt      | html                  | invalid_answer unknown            | -
       crdt      | html_of_a_cache       | invalid_answer unknown            | -
       crdt      | json                  | invalid_answer unknown            | -
@@ -113,6 +127,9 @@ class ClientRulesIT {
           answer(504, "{\"code\":\"idempotency_key_forgotten\",\"outcome\":\"unknown\"}");
       case "html" -> page(200, "<h1>Back soon</h1>");
       case "html_of_a_cache" -> page(200, "<h1>Back soon</h1>", "X-Served-By", "cache-1");
+      case "301_of_a_cache", "404_of_a_cache", "503_of_a_cache" ->
+          page(Integer.parseInt(name.substring(0, 3)), "<h1>Error</h1>", "X-Served-By", "cache-1");
+      case "cut" -> answer(200, "{\"key\":\"a\",\"value\":{\"text\":\"\\\"}\"}");
       case "json" -> page(200, "{\"status\":\"maintenance\"}");
       case "empty" -> page(200, "");
       case "other_key" -> answer(200, "{\"key\":\"b\",\"value\":1,\"version\":1}");
@@ -200,7 +217,8 @@ class ClientRulesIT {
   @EnumSource
   void theAgeCountsFromTheFirstAttempt(Kind kind) throws IOException {
     FiveClients.Caller client = caller(kind, "direct", true);
-    nodes.play(page(503, "", "Retry-After", "1"), DONE);
+    // The pause of one URL does not keep the client from the others for more than a second.
+    nodes.play(page(503, "", "Retry-After", "86400"), DONE);
     assertThat(client.call("increment", "a")).isEqualTo("ok");
     assertThat(Long.parseLong(nodes.headers("X-Attempt-Age").get(1))).isGreaterThan(1000);
   }
@@ -326,7 +344,7 @@ class ClientRulesIT {
     nodes.play(
         answer(200, "retry: 1000\n" + put.formatted(1) + "\n" + put.formatted(2)),
         refusal(503, "not_reached"),
-        answer(200, put.formatted(2) + "\nid: 3\nevent: end\ndata: {}\n\n"),
+        answer(200, put.formatted(2) + "\n:ping\n\nid:3\r\nevent:end\r\ndata:{}\r\n\r\n"),
         answer(200, "event: compacted\ndata: {\"code\":\"compacted\"}\n\n"),
         refusal(410, "other_keyspace"));
     ClientProcess client = client(language);
@@ -349,6 +367,48 @@ class ClientRulesIT {
     client
         .send("connect", "http://ann:secret@127.0.0.1:1", "default", "1", "true", "", "")
         .expect("invalid");
+  }
+
+  private int moot(Shell shell, String line) {
+    return shell.export("MOOT_URL", nodes.urls().split(",", -1)[0]).run(line.split(" ", -1));
+  }
+
+  @Test
+  void mootWatchTakesEventsWithoutSpacesAndWithCrlf() {
+    nodes.play(answer(200, "id:1\r\nevent:put\r\ndata:{\"key\":\"a\",\"value\":1}\r\n\r\n"));
+    Shell shell = new Shell(folder, new Installation(folder));
+    assertThat(moot(shell, "watch --limit 1")).isZero();
+    assertThat(shell.out()).isEqualToIgnoringNewLines("put\ta\t1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"watch, 5", "lock a -- true, 5", "saga show a --wait 10m, 6"})
+  void aCommandThatWaitsObeysThePauseAndNamesIt(String line, int exitCode) {
+    nodes.play(answer(429, "{\"error\":\"Too many requests\"}", "Retry-After", "86400"));
+    Shell shell = new Shell(folder, new Installation(folder));
+    assertThat(moot(shell, line)).isEqualTo(exitCode);
+    assertThat(shell.err()).contains("Too many requests");
+    assertThat(nodes.requests).hasSize(1);
+  }
+
+  @Test
+  void thePythonClientSkipsInterimAnswers() throws IOException {
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      server.setSoTimeout((int) Poll.PATIENCE.toMillis());
+      ClientProcess client = CLIENTS.process(Language.PYTHON);
+      client.connect("http://127.0.0.1:" + server.getLocalPort(), "default", 60_000, false, "", "");
+      client.send("delete", "a");
+      try (Socket socket = server.accept()) {
+        var head = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
+        String answer = "HTTP/1.1 200 OK\r\nX-Served-By: n\r\nContent-Length: 11\r\n\r\n" + ONE;
+        // The client first asks for the id of the node.
+        for (String interim : List.of("", "HTTP/1.1 103 Early Hints\r\n\r\n")) {
+          assertThat(head.lines().anyMatch(String::isEmpty)).isTrue();
+          socket.getOutputStream().write((interim + answer).getBytes(UTF_8));
+        }
+        client.expect("deleted");
+      }
+    }
   }
 
   @Test

@@ -67,9 +67,10 @@ class NginxIT {
         assertThat(caller.call("put", "x/../y"))
             .as(kind.name())
             .isEqualTo("invalid_answer unknown");
-        assertThat(caller.call("get", "../../default"))
-            .as(kind.name())
-            .isEqualTo("invalid_answer not_applied");
+        for (String key : List.of("../../default", "x/y"))
+          assertThat(caller.call("get", key))
+              .as(kind + " " + key)
+              .isEqualTo("invalid_answer not_applied");
       }
     }
   }

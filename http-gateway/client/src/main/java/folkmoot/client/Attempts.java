@@ -180,7 +180,7 @@ final class Attempts implements Cluster.Open {
       attempt();
     } else if (Backoff.mayPass(response.status())
         && !refusal.code().equals("idempotency_key_forgotten")) {
-      again(refusal, backoff.next(response));
+      again(refusal, backoff.next(response, cluster.nodes().count()));
     } else {
       fail(refusal);
     }

@@ -18,8 +18,8 @@ final class Backoff {
     return Duration.ofMillis(pause);
   }
 
-  Duration next(Response refusal) {
-    Duration asked = RetryAfter.of(refusal.header("Retry-After"));
+  Duration next(Response refusal, int urls) {
+    Duration asked = RetryAfter.of(refusal.header("Retry-After"), refusal.status(), urls);
     return next().plus(asked.compareTo(LONGEST) < 0 ? asked : LONGEST);
   }
 

@@ -126,7 +126,7 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
       resume(FolkmootException.invalidAnswer(response.status(), problem.get().message()));
     } else if (Backoff.mayPass(response.status())) {
       cluster.nodes().refused(node, response);
-      resume(FolkmootException.of(response), backoff.next(response));
+      resume(FolkmootException.of(response), backoff.next(response, cluster.nodes().count()));
     } else {
       fail(FolkmootException.of(response));
     }

@@ -51,10 +51,14 @@ public final class AnswerCheck {
         && !target.startsWith("/key/")
         && !target.startsWith("/health/")
         && !target.equals("/status")) return Optional.empty();
-    boolean needsObject = answer.isOk() && !method.equals("HEAD") && !method.equals("OPTIONS");
     boolean isResult = answer.status() < 400 || answer.status() == 404;
-    if ((isResult && !isOfNode(answer.headers()))
-        || (needsObject && !isObject(answer.body()) && !isExport(target)))
+    boolean needsObject =
+        !method.equals("HEAD")
+            && !method.equals("OPTIONS")
+            && !(method.equals("GET") && answer.status() == 304);
+    if (isResult
+        && (!isOfNode(answer.headers())
+            || (needsObject && !isObject(answer.body()) && !(answer.isOk() && isExport(target)))))
       return Optional.of(
           new Problem(
               "The answer with the status "
@@ -63,12 +67,22 @@ public final class AnswerCheck {
               false));
     return beginsWithItsKey(target, answer.body())
         ? Optional.empty()
-        : otherKey(target, answer.body(), needsObject);
+        : otherKey(target, answer.body(), needsObject && answer.isOk());
   }
 
+  /** Counts the braces, since a body without a length may be cut off behind an inner object. */
   private static boolean isObject(String body) {
     String text = body.strip();
-    return text.startsWith("{") && text.endsWith("}");
+    int depth = 0;
+    boolean isInString = false;
+    for (int at = 0; at < text.length(); at++) {
+      char next = text.charAt(at);
+      if (next == '\\') at++;
+      else if (next == '"') isInString = !isInString;
+      else if (next == '{' && !isInString) depth++;
+      else if (next == '}' && !isInString) depth--;
+    }
+    return depth == 0 && text.startsWith("{") && text.endsWith("}");
   }
 
   /** Saves the parsing for the usual put or get, whose key has no escapes. */
@@ -87,11 +101,13 @@ public final class AnswerCheck {
     Matcher route = KEY.matcher(target);
     if (!route.lookingAt()) return Optional.empty();
     Optional<String> named = keyIn(body);
-    if (named.isEmpty() && !isSuccess) return Optional.empty();
+    // A proxy that decodes the slash of a key leads to a route that does not exist.
+    boolean isSplit = route.group(1).contains("%2F") && body.contains("\"code\":\"not_found\"");
+    if (named.isEmpty() && !isSuccess && !isSplit) return Optional.empty();
     String key = URLDecoder.decode(route.group(1).replace("+", "%2B"), StandardCharsets.UTF_8);
     // A plug-in need not name the key, but a proxy that resolves ".." may reach any other route.
-    if (named.isPresent() ? named.get().equals(key) : !("/" + key + "/").contains("/../"))
-      return Optional.empty();
+    boolean isAstray = !isSuccess || ("/" + key + "/").contains("/../");
+    if (named.isPresent() ? named.get().equals(key) : !isAstray) return Optional.empty();
     return Optional.of(
         new Problem(
             "The answer is about "
