@@ -52,6 +52,9 @@ final class DeleteCommand extends WriteCommand {
     if ((key == null) == range.isAll())
       throw Failure.usage(
           "delete needs either a key, or --prefix, --from or --to (see `moot help delete`)");
+    if ("".equals(context))
+      throw Failure.usage(
+          "--context is empty, so nothing would be removed: give that of a read, or leave it out");
     return key == null
         ? deleteRange(terminal)
         : write("DELETE", path() + concern("?"), new byte[0], answer -> "deleted", terminal);

@@ -81,6 +81,8 @@ final class LoadCommand extends MootCommand {
     if (!file.equals("-") && !Files.isReadable(Path.of(file))) {
       throw Failure.usage(file + " cannot be read");
     }
+    if (!file.equals("-") && Files.isDirectory(Path.of(file)))
+      throw Failure.usage(file + " is a folder: name a file of JSON lines");
 
     Optional<JsonNode> described = describeKeyspace();
     FileLoad load =

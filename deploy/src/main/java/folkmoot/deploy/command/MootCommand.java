@@ -45,10 +45,15 @@ abstract class MootCommand implements Callable<Integer> {
   }
 
   static ExitCode report(Failure failure, Terminal terminal) {
-    terminal.complain(failure.getMessage());
+    // A message may quote a word that was given in the wrong place: a URL or a token.
+    String message =
+        failure
+            .getMessage()
+            .replaceAll("(https?://)\\S*@", "$1***@")
+            .replaceAll("fmt_[\\w-]{43}", "fmt_***");
+    terminal.complain(message);
     failure.evidence().forEach(terminal::detail);
-    terminal.result(
-        object().put("error", failure.getMessage()).put("exitCode", failure.exitCode().number()));
+    terminal.result(object().put("error", message).put("exitCode", failure.exitCode().number()));
     return failure.exitCode();
   }
 

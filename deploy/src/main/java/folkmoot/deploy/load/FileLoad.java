@@ -97,6 +97,11 @@ public final class FileLoad {
 
   /** Loads a file from where an earlier run got to, or from its beginning. */
   public Result from(Path file, boolean restart, Terminal terminal) throws IOException {
+    // A pipe cannot be read again for the checksum of its progress.
+    if (!Files.isRegularFile(file))
+      try (InputStream in = Files.newInputStream(file)) {
+        return from(in, terminal);
+      }
     ProgressFile progress = new ProgressFile(progressFolder, file, cluster);
     if (restart) progress.remove();
     LineReader.Position from = progress.read().orElse(LineReader.Position.START);

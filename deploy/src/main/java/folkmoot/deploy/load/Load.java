@@ -2,6 +2,7 @@ package folkmoot.deploy.load;
 
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.RetryingClient;
+import folkmoot.deploy.client.Verdict;
 import folkmoot.deploy.load.Batch.Shipment;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
@@ -138,6 +139,9 @@ final class Load {
     for (Line line : lines) {
       HttpAnswer answer = deliver(client, List.of(line));
       if (answer.ok()) continue;
+      if (!Verdict.isAboutData(answer))
+        throw Failure.of(
+            Verdict.of(answer, true), "line " + line.number() + " is refused: " + answer.error());
       if (!settings.skipBad()) throw badLine(line.number(), answer.error());
       tally.skipped.incrementAndGet();
       skipped++;

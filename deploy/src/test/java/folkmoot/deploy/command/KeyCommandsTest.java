@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import folkmoot.deploy.StubNode;
 import folkmoot.deploy.StubNode.Answer;
 import folkmoot.deploy.StubNode.Asked;
+import folkmoot.protocol.access.AccessTokens;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -123,6 +125,13 @@ class KeyCommandsTest {
   void aContextThatIsNoneIsNotSent(String context) {
     assertThat(shell.run("put", "a", "1", "--context", context)).isEqualTo(2);
     assertThat(shell.err()).contains("--context must be the X-Causal-Context of a read, or empty");
+    assertThat(first.asked()).isEmpty();
+  }
+
+  @Test
+  void aDeleteWithAnEmptyContextIsRefusedSinceItWouldRemoveNothing() {
+    assertThat(shell.run("delete", "a", "--context", "")).isEqualTo(2);
+    assertThat(shell.err()).contains("--context is empty");
     assertThat(first.asked()).isEmpty();
   }
 
@@ -262,9 +271,18 @@ class KeyCommandsTest {
     assertThat(first.asked()).containsExactly(new Asked("PUT", "/key/%2E%2E", "1"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"get a --url ", "get a --node ", "status ", "down --url ", "--url="})
+  void anErrorHidesThePasswordOfAUrl(String before) {
+    String line = before + "http://ann:secret,@x@127.0.0.1:1 --json";
+    assertThat(shell.run(line.split(" ", -1))).isIn(2, 3);
+    assertThat(shell.err() + shell.out()).contains("127.0.0.1:1").doesNotContain("secret");
+  }
+
   @Test
-  void anErrorHidesThePasswordOfAUrl() {
-    assertThat(shell.run("get", "a", "--url", "http://ann:secret,@x@127.0.0.1:1")).isEqualTo(2);
-    assertThat(shell.err()).contains("127.0.0.1:1").doesNotContain("secret");
+  void anErrorHidesATokenThatWasGivenInPlaceOfItsFile() {
+    String token = AccessTokens.create(new Random(1));
+    assertThat(shell.export("MOOT_TOKEN_FILE", token).run("get", "a")).isEqualTo(2);
+    assertThat(shell.err()).contains("token file").doesNotContain(token);
   }
 }

@@ -6,6 +6,8 @@ import folkmoot.deploy.StubNode.Answer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -34,5 +36,34 @@ class LoadCommandTest extends TwoStubs {
     Files.writeString(file, line.repeat(10));
     assertThat(shell.run(load)).isZero();
     assertThat(shell.json().path("loaded").asInt()).isEqualTo(loaded);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"401, 4", "403, 4", "404, 3"})
+  void aRefusalOfTheTokenOrTheKeyspaceIsNoBadLine(int status, int exitCode) throws IOException {
+    Path file = Files.writeString(home.resolve("lines"), "{\"key\":\"k\",\"value\":1}\n");
+    first.play(asked -> new Answer(status, "{\"error\":\"Refused\"}"));
+    assertThat(shell.run("load", file.toString(), "--skip-bad", "--json")).isEqualTo(exitCode);
+    assertThat(shell.err()).contains("Refused");
+    assertThat(shell.json().path("acknowledgedToLine").asInt()).isZero();
+  }
+
+  @Test
+  void aFolderIsRefused() {
+    assertThat(shell.run("load", home.toString())).isEqualTo(2);
+    assertThat(shell.err()).contains(home + " is a folder");
+  }
+
+  @Test
+  @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void aPipeIsLoadedAsAStream() throws IOException {
+    Process writer =
+        new ProcessBuilder(
+                "sh", "-c", "mkfifo lines && echo && echo '{\"key\":\"k\",\"value\":1}' >lines")
+            .directory(home.toFile())
+            .start();
+    assertThat(writer.getInputStream().read()).as("the pipe exists").isEqualTo('\n');
+    assertThat(shell.run("load", home.resolve("lines").toString(), "--json")).isZero();
+    assertThat(shell.json().path("loaded").asInt()).isEqualTo(1);
   }
 }
