@@ -34,14 +34,16 @@ final class SalvagedStates implements AutoCloseable {
 
   private final Map<String, Long> storedIndices = new HashMap<>();
   private final Map<String, RocksStores> latest = new HashMap<>();
+  private final Path journalFolder;
   private final List<SalvagedLogs> journals;
 
   SalvagedStates(Path dataDir, Path scratch) throws IOException {
+    journalFolder = dataDir.resolve(DataDirectory.JOURNAL);
     try {
       for (Path folder : DataDirectory.state(dataDir).all()) open(folder, scratch);
       Path empty = Files.createTempDirectory(scratch, "empty-");
       databases.add(RocksStores.open(empty, RocksSettings.DEFAULT, new SecureRandom()));
-      journals = SalvagedLogs.read(dataDir.resolve(DataDirectory.JOURNAL), this::storedIndex);
+      journals = SalvagedLogs.read(journalFolder, this::storedIndex);
     } catch (IOException | RuntimeException failed) {
       close();
       throw failed;
@@ -80,16 +82,30 @@ final class SalvagedStates implements AutoCloseable {
   }
 
   /** Applies the entries of a Raft log to its state, and names what is missing afterwards. */
-  void replay(String storage, long versionBase, Consumer<BackupRecord> gaps) {
-    List<LogEntry> entries =
-        journals.stream()
-            .map(journal -> journal.unapplied(storage))
-            .max(Comparator.comparing(List::size))
-            .orElseThrow();
+  void replay(String storage, long versionBase, Consumer<BackupRecord> gaps) throws IOException {
+    List<LogEntry> entries = unapplied(journals, storage);
+    if (latest.containsKey(storage) && databaseOf(storage).hasGaps(storage)) {
+      // A log that still has its first entry needs no state.
+      List<LogEntry> all =
+          unapplied(
+              SalvagedLogs.read(journalFolder, name -> name.equals(storage) ? 0 : Long.MAX_VALUE),
+              storage);
+      if (!all.isEmpty() && all.size() >= storedIndex(storage) + entries.size()) {
+        latest.remove(storage);
+        entries = all;
+      }
+    }
     long index = entries.isEmpty() ? storedIndex(storage) : apply(storage, versionBase, entries);
     if (journals.stream().noneMatch(journal -> journal.isEndKnown(storage))
         || journals.stream().anyMatch(journal -> journal.lastIndex(storage) > index))
       gaps.accept(BackupRecord.gap("any writes after entry " + index));
+  }
+
+  private static List<LogEntry> unapplied(List<SalvagedLogs> journals, String storage) {
+    return journals.stream()
+        .map(journal -> journal.unapplied(storage))
+        .max(Comparator.comparing(List::size))
+        .orElseThrow();
   }
 
   private long apply(String storage, long versionBase, List<LogEntry> entries) {

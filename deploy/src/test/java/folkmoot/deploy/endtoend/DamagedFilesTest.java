@@ -144,6 +144,22 @@ class DamagedFilesTest {
   }
 
   @Test
+  void aLogWithItsFirstEntryReplacesADamagedState() throws IOException {
+    Path data = one.copyTo(folder);
+    one.start(0);
+    one.moot(Set.of(0), "keyspace", "create", "young", "--url", one.url());
+    one.moot(Set.of(0), "put", "key", "\"precious\"", "--keyspace", "young", "--url", one.url());
+    one.stop();
+    List<Path> tables = new ArrayList<>(files(data, Kind.STATE_TABLE));
+    tables.removeIf(table -> !FilledNodes.text(table).contains("group/young"));
+    assertThat(tables).isNotEmpty();
+    for (Path table : tables) flipBit(data, table, new Random(SEED), 0.02);
+    String file = folder.resolve("backup.zip").toString();
+    one.moot(Set.of(0), "backup", file, "--data-dir", data.toString(), "--keyspace", "young");
+    assertThat(FilledNodes.text(Path.of(file))).contains("precious");
+  }
+
+  @Test
   void everyFileIsOfAKind() throws IOException {
     Path data = three.copyTo(folder);
     List<Path> known = new ArrayList<>();
@@ -167,8 +183,10 @@ class DamagedFilesTest {
         nodes.moot(Set.of(0, 7), "backup", file.toString(), "--data-dir", data.toString());
     String report = flipped + "\n" + backup.err();
     SortedSet<String> lacking = new TreeSet<>();
-    for (String key : nodes.missingIn(file, wanted, report))
-      lacking.add(key.substring(0, key.indexOf('/')));
+    SortedSet<String> missing = nodes.missingIn(file, wanted, report);
+    for (String key : missing) lacking.add(key.substring(0, key.indexOf('/')));
+    // The latest writes to these keyspaces are in the write-ahead logs.
+    assertThat(missing).as(report).noneMatch(key -> key.matches("(carts|likes)/new.*"));
     if (!kind.losesValues()) assertThat(lacking).as(report).isEmpty();
     if (!kind.losesValues()) assertThat(backup.err()).as(report).doesNotContain("is damaged");
     assertThat(lacking).as(report).hasSizeLessThan(2);

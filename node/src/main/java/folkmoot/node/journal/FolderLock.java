@@ -34,13 +34,24 @@ final class FolderLock implements Closeable {
 
   /** Takes the lock; empty if somebody else has it. */
   static Optional<FolderLock> take(Path folder) throws IOException {
+    return take(folder, /* isShared= */ false);
+  }
+
+  /** Keeps out those who {@link #take} the lock. It needs the file, but no right to write it. */
+  static Optional<FolderLock> share(Path folder) throws IOException {
+    return take(folder, /* isShared= */ true);
+  }
+
+  private static Optional<FolderLock> take(Path folder, boolean isShared) throws IOException {
     Path path = folder.resolve(NAME);
     synchronized (HELD) {
       if (Files.exists(path) && HELD.contains(identity(path))) return Optional.empty();
       FileChannel channel =
-          FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+          isShared
+              ? FileChannel.open(path)
+              : FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
       try {
-        if (channel.tryLock() != null) {
+        if (channel.tryLock(0, Long.MAX_VALUE, isShared) != null) {
           FolderLock lock = new FolderLock(channel, identity(path));
           HELD.add(lock.file);
           return Optional.of(lock);

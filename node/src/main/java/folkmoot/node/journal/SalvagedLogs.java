@@ -47,8 +47,8 @@ public final class SalvagedLogs {
    * @throws FileDisk.FolderInUse if a node runs on it
    */
   public static Closeable lock(Path journal) throws IOException {
-    if (!Files.isWritable(journal.resolve(FolderLock.NAME))) return () -> {};
-    return FolderLock.take(journal).orElseThrow(() -> new FileDisk.FolderInUse(journal));
+    if (!Files.exists(journal.resolve(FolderLock.NAME))) return () -> {};
+    return FolderLock.share(journal).orElseThrow(() -> new FileDisk.FolderInUse(journal));
   }
 
   /**

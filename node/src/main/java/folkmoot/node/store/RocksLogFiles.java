@@ -31,16 +31,19 @@ final class RocksLogFiles {
   private static final int LENGTH_AT = 4;
   private static final int TYPE_AT = 6;
   private static final int HEADER_BYTES = 7;
+  private static final byte WHOLE = 1;
+  private static final byte FIRST_PART = 2;
   private static final int MASK = 0xa282ead8;
 
   private RocksLogFiles() {}
 
-  /** Returns false if a whole record of a write-ahead log stays damaged. */
+  /** Returns false if a record stays damaged, and is no end that a crash has torn. */
   static boolean correct(Path folder) throws IOException {
     List<Path> manifests = files(folder, "MANIFEST-\\d+");
     if (manifests.size() == 1) correctCurrent(folder.resolve(CURRENT), manifests.get(0));
-    for (Path manifest : manifests) correctFile(manifest);
     boolean isWhole = true;
+    // Of two manifests, one may be unfinished.
+    for (Path manifest : manifests) isWhole &= correctFile(manifest) || manifests.size() > 1;
     for (Path log : files(folder, "\\d+\\.log")) isWhole &= correctFile(log);
     return isWhole;
   }
@@ -57,32 +60,64 @@ final class RocksLogFiles {
     byte[] name = (manifest.getFileName() + "\n").getBytes(StandardCharsets.UTF_8);
     if (!Files.exists(current)) return;
     byte[] found = Files.readAllBytes(current);
-    if (found.length == name.length && Arrays.mismatch(found, name) >= 0)
+    if (found.length == name.length && Arrays.mismatch(found, name) >= 0) {
       write(current, 0, ByteBuffer.wrap(name));
+      LoggerFactory.getLogger(RocksLogFiles.class)
+          .warn("corrected a flipped bit in {}: check the disk", current);
+    }
   }
 
   private static boolean correctFile(Path file) throws IOException {
     ByteBuffer block = ByteBuffer.allocate(BLOCK_BYTES).order(ByteOrder.LITTLE_ENDIAN);
     boolean isWhole = true;
+    boolean hasEnded = false;
     try (var bytes = Files.newInputStream(file)) {
       for (long start = 0; block.limit() == BLOCK_BYTES; start += BLOCK_BYTES) {
         int size = bytes.readNBytes(block.array(), 0, BLOCK_BYTES);
-        isWhole &= correctBlock(file, start, block.limit(size));
+        int rest = correctBlock(file, start, block.limit(size));
+        // A write begins only after the one before it is durable.
+        if (hasEnded && beginsWrite(block, 0)) isWhole = false;
+        if (rest + HEADER_BYTES > size) continue;
+        hasEnded = true;
+        // A crash leaves zeros, or a record that goes beyond the end of the file.
+        isWhole &= block.getInt(rest) == 0 || (end(block, rest) > size && size < BLOCK_BYTES);
+        isWhole &= !beginsWrite(block, rest);
       }
     }
     return isWhole;
   }
 
-  private static boolean correctBlock(Path file, long start, ByteBuffer block) throws IOException {
-    for (int at = 0; at + HEADER_BYTES <= block.limit(); at = end(block, at)) {
+  /** Returns where the intact records of a block end. */
+  private static int correctBlock(Path file, long start, ByteBuffer block) throws IOException {
+    int at = 0;
+    for (; at + HEADER_BYTES <= block.limit(); at = end(block, at)) {
       if (isIntact(block, at)) continue;
-      // A crash leaves zeros, or a record that goes beyond the end of the file.
-      if (block.getInt(at) == 0) return true;
-      if (!correctRecord(block, at))
-        return end(block, at) > block.limit() && block.limit() < BLOCK_BYTES;
+      if (block.getInt(at) == 0 || !correctRecord(block, at)) break;
       write(file, start + at, block.slice(at, end(block, at) - at));
+      LoggerFactory.getLogger(RocksLogFiles.class)
+          .warn("corrected a flipped bit in {} after byte {}: check the disk", file, start + at);
     }
-    return true;
+    return at;
+  }
+
+  private static boolean beginsWrite(ByteBuffer block, int from) {
+    for (int at = from; at + HEADER_BYTES <= block.limit(); at++) {
+      byte type = block.get(at + TYPE_AT);
+      if ((type == WHOLE || type == FIRST_PART) && isIntact(block, at)) return true;
+    }
+    return false;
+  }
+
+  /** Appends a short record to the manifest in a folder. */
+  static void appendToManifest(Path folder, byte[] data) throws IOException {
+    Path manifest = folder.resolve(Files.readString(folder.resolve(CURRENT)).strip());
+    ByteBuffer record =
+        ByteBuffer.allocate(HEADER_BYTES + data.length).order(ByteOrder.LITTLE_ENDIAN);
+    record.putInt(0).putShort((short) data.length).put(WHOLE).put(data).flip();
+    record.putInt(0, Integer.rotateRight(FlippedBit.checksum(checked(record, 0)), 15) + MASK);
+    long size = Files.size(manifest);
+    long room = BLOCK_BYTES - size % BLOCK_BYTES;
+    write(manifest, room < record.limit() ? size + room : size, record);
   }
 
   private static boolean correctRecord(ByteBuffer block, int at) {
@@ -120,7 +155,5 @@ final class RocksLogFiles {
       while (bytes.hasRemaining()) channel.write(bytes, position + bytes.position());
       channel.force(false);
     }
-    LoggerFactory.getLogger(RocksLogFiles.class)
-        .warn("corrected a flipped bit in {} after byte {}: check the disk", file, position);
   }
 }

@@ -112,7 +112,7 @@ public final class RocksStores implements AutoCloseable {
    * @throws StoreFailedException if it cannot be opened: damaged, or in use by another process
    */
   public static RocksStores open(Path folder, RocksSettings settings, RandomGenerator secrets) {
-    return open(folder, settings, secrets, true);
+    return open(folder, settings, secrets, /* isCopy= */ false);
   }
 
   /**
@@ -124,15 +124,17 @@ public final class RocksStores implements AutoCloseable {
       throws IOException {
     Path copy = WorkingCopy.of(folder, scratch);
     DamagedStates.mark(copy);
-    return open(copy, RocksSettings.DEFAULT, secrets, false);
+    return open(copy, RocksSettings.DEFAULT, secrets, /* isCopy= */ true);
   }
 
   private static RocksStores open(
-      Path folder, RocksSettings settings, RandomGenerator secrets, boolean needsAllNames) {
+      Path folder, RocksSettings settings, RandomGenerator secrets, boolean isCopy) {
     Deque<AutoCloseable> owned = new ArrayDeque<>();
     try {
       Files.createDirectories(folder);
-      RocksLogFiles.correct(folder);
+      // A copy may open as it was before the damage, since each state knows its own index.
+      if (!RocksLogFiles.correct(folder) && !isCopy)
+        throw StoreFailedException.forDamage("the manifest in " + folder + " is damaged", null);
       boolean isNew = isNew(folder);
       ColumnFamilyOptions familyOptions = familyOptions(settings, owned);
       DBOptions options =
@@ -152,7 +154,7 @@ public final class RocksStores implements AutoCloseable {
       RocksFamilies families =
           new RocksFamilies(database, familyOptions, writing, waiting, handles);
       owned.push(families::close);
-      if (needsAllNames) families.requireIntactNames();
+      if (!isCopy) families.requireIntactNames();
       Reclaimer reclaimer = own(owned, Reclaimer.start(database, folder, families::all));
       SortedFiles sortedFiles =
           new SortedFiles(database, own(owned, new Options(options, familyOptions)), folder);
@@ -293,6 +295,12 @@ public final class RocksStores implements AutoCloseable {
   public long storedIndex(String group) {
     return whileOpen(() -> Salvage.of(database, families, group, Salvage::storedIndex).orElse(0L))
         .orElse(0L);
+  }
+
+  /** Reads all records of a state, and tells whether one is damaged. */
+  public boolean hasGaps(String group) {
+    return whileOpen(() -> Salvage.of(database, families, group, Salvage::hasGaps).orElse(false))
+        .orElse(false);
   }
 
   private ExportPage salvage(String group, String from) {

@@ -67,6 +67,11 @@ final class Salvage implements RecordCursor {
     }
   }
 
+  boolean hasGaps() {
+    while (next()) if (isAtGap) return true;
+    return false;
+  }
+
   /**
    * Expired records are part of it, since the log time may be damaged; a restore leaves them out.
    */

@@ -24,6 +24,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.SizeApproximationFlag;
 import org.rocksdb.Slice;
+import org.rocksdb.Status;
 import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
@@ -71,7 +72,10 @@ public final class SyncedRocks implements AutoCloseable {
   public SyncedRocks(Path folder) throws RocksDBException {
     this.folder = folder;
     try {
-      RocksLogFiles.correct(folder);
+      if (!RocksLogFiles.correct(folder))
+        throw new RocksDBException(
+            "a manifest or a write-ahead log is damaged in " + folder,
+            new Status(Status.Code.Corruption, Status.SubCode.None, null));
     } catch (IOException failed) {
       throw new RocksDBException("cannot read " + failed.getMessage());
     }

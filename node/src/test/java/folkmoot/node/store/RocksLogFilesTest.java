@@ -1,6 +1,7 @@
 package folkmoot.node.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,6 +68,25 @@ class RocksLogFilesTest {
       flip(file, bit);
       assertThat(RocksLogFiles.correct(folder)).isTrue();
       assertThat(Files.readAllBytes(file)).as("bit %d", bit).isEqualTo(whole);
+    }
+  }
+
+  /** RocksDB alone takes each of these for the end of the file. */
+  @ParameterizedTest
+  @ValueSource(strings = {LOG, "MANIFEST-\\d+"})
+  void widerDamageBeforeAnIntactRecordIsNoTornEnd(String pattern)
+      throws IOException, RocksDBException {
+    write(10, 10, 10);
+    Path file = file(pattern);
+    byte[] whole = Files.readAllBytes(file);
+    byte[] tooLong = whole.clone();
+    tooLong[5] ^= 0x60;
+    byte[] zeroed = whole.clone();
+    Arrays.fill(zeroed, 0, 12, (byte) 0);
+    for (byte[] damaged : List.of(tooLong, zeroed)) {
+      Files.write(file, damaged);
+      assertThatThrownBy(() -> new SyncedRocks(folder)).hasMessageContaining("is damaged");
+      assertThat(file).hasBinaryContent(damaged);
     }
   }
 
