@@ -1,6 +1,7 @@
 package folkmoot.node.quorum;
 
 import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.data.JsonValue;
 import folkmoot.protocol.quorum.FieldRule;
 import folkmoot.protocol.quorum.KeyState;
 import folkmoot.protocol.quorum.KeyState.Siblings;
@@ -93,7 +94,7 @@ final class Admission {
 
   static void requireObject(KeyRequest asked) throws KeyRequest.Refused {
     if (asked.value().isPresent()
-        && FieldRule.parse(asked.value().get())
+        && JsonValue.canonicalFields(asked.value().get())
             .filter(fields -> fields.size() <= FieldRule.MAX_FIELDS)
             .isEmpty())
       throw new KeyRequest.Refused(

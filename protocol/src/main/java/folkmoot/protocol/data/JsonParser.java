@@ -41,7 +41,7 @@ final class JsonParser {
   }
 
   Optional<JsonValue> parse() {
-    return parse(false);
+    return whole(this::value);
   }
 
   /**
@@ -49,16 +49,18 @@ final class JsonParser {
    * its tree may take fifty times the bytes of its text.
    */
   static Optional<JsonValue> forComparison(byte[] utf8) {
-    return new JsonParser(new String(utf8, UTF_8)).parse(true);
+    JsonParser parser = new JsonParser(new String(utf8, UTF_8));
+    return parser.whole(
+        depth ->
+            parser.isNext('{') || parser.isNext('[')
+                ? new JsonValue.Items(List.of(new JsonValue.Text(parser.fingerprint(depth))))
+                : parser.value(depth));
   }
 
-  private Optional<JsonValue> parse(boolean asFingerprint) {
+  private <T> Optional<T> whole(Reader<T> reader) {
     try {
       skipSpace();
-      JsonValue value =
-          asFingerprint && (isNext('{') || isNext('['))
-              ? new JsonValue.Items(List.of(new JsonValue.Text(fingerprint(0))))
-              : value(0);
+      T value = reader.read(0);
       skipSpace();
       return at == text.length() ? Optional.of(value) : Optional.empty();
     } catch (NoJson none) {
@@ -125,6 +127,84 @@ final class JsonParser {
                   parts.append(new JsonValue.Text(name).text()).append(value).append(','));
     String whole = parts.append(')').toString();
     return whole.length() > LONGEST_FINGERPRINT ? '#' + sha256(whole) : whole;
+  }
+
+  /** See {@link JsonValue#canonical}. */
+  Optional<String> canonical() {
+    return whole(this::canonical);
+  }
+
+  /** See {@link JsonValue#canonicalFields}. */
+  Optional<SortedMap<String, String>> canonicalFields() {
+    return whole(
+        depth -> {
+          require(isNext('{'));
+          return fields(depth + 1, this::canonical);
+        });
+  }
+
+  private String canonical(int depth) throws NoJson {
+    return write(depth, new StringBuilder()).toString();
+  }
+
+  /** Reads the next value, and appends its canonical text. */
+  private StringBuilder write(int depth, StringBuilder into) throws NoJson {
+    if (isNext('[')) {
+      into.append('[');
+      items(depth + 1, inner -> write(inner, into), written -> written.append(','));
+      return close(into, ']');
+    }
+    if (!isNext('{')) return into.append(value(depth).text());
+    into.append('{');
+    fields(depth + 1, this::canonical)
+        .forEach((name, value) -> writeName(name, into).append(value).append(','));
+    return close(into, '}');
+  }
+
+  private static StringBuilder writeName(String name, StringBuilder into) {
+    return into.append(new JsonValue.Text(name).text()).append(':');
+  }
+
+  /** The bracket takes the place of the comma after the last part. */
+  private static StringBuilder close(StringBuilder parts, char bracket) {
+    if (parts.charAt(parts.length() - 1) == ',') parts.setLength(parts.length() - 1);
+    return parts.append(bracket);
+  }
+
+  /** See {@link JsonValue#mergePatch}. This parser has the patch. */
+  String patch(String target) {
+    return whole(depth -> patch(new JsonParser(target), new StringBuilder()).toString())
+        .orElseThrow();
+  }
+
+  /** Reads the next value of both texts. The fields of both come in the order of their names. */
+  private StringBuilder patch(JsonParser target, StringBuilder into) throws NoJson {
+    boolean areObjects = isNext('{') && target.isNext('{');
+    if (!areObjects) target.canonical(0);
+    if (!isNext('{')) return write(0, into);
+    into.append('{');
+    String old = areObjects ? target.nextName() : null;
+    String changed = nextName();
+    while (old != null || changed != null) {
+      int order = old == null ? 1 : changed == null ? -1 : old.compareTo(changed);
+      JsonParser before = order == 0 ? target : new JsonParser("null");
+      if (order < 0) target.write(0, writeName(old, into)).append(',');
+      else if (isNext('n')) patch(before, new StringBuilder());
+      else patch(before, writeName(changed, into)).append(',');
+      if (order <= 0) old = target.nextName();
+      if (order >= 0) changed = nextName();
+    }
+    return close(into, '}');
+  }
+
+  /** Goes to the value of the next field of a canonical object. Returns null after its end. */
+  private String nextName() throws NoJson {
+    if (skipIf('}')) return null;
+    at++;
+    if (skipIf('}')) return null;
+    String name = string();
+    at++;
+    return name;
   }
 
   private static String sha256(String text) {

@@ -81,6 +81,24 @@ public sealed interface JsonValue {
   }
 
   /**
+   * Returns the {@link #text} of what {@link #parse} returns. It builds no tree, which may take
+   * fifty times the bytes of the text.
+   */
+  static Optional<String> canonical(byte[] utf8) {
+    return new JsonParser(new String(utf8, StandardCharsets.UTF_8)).canonical();
+  }
+
+  /** Returns the {@link #canonical} text of each field of an object; empty for any other value. */
+  static Optional<SortedMap<String, String>> canonicalFields(byte[] utf8) {
+    return new JsonParser(new String(utf8, StandardCharsets.UTF_8)).canonicalFields();
+  }
+
+  /** Applies a JSON Merge Patch (RFC 7396) without a tree. All three texts are canonical. */
+  static String mergePatch(String target, String patch) {
+    return new JsonParser(patch).patch(target);
+  }
+
+  /**
    * The order of two numbers, or of two strings by their code points.
    *
    * @return empty for any other two

@@ -35,15 +35,15 @@ public interface FieldRule {
 
   /** Returns the fields of a JSON object in canonical form; empty for any other value. */
   static Optional<SortedMap<String, byte[]>> parse(byte[] json) {
-    if (!(JsonValue.parse(json).orElse(null) instanceof JsonValue.Fields object))
-      return Optional.empty();
-    SortedMap<String, byte[]> fields = new TreeMap<>();
-    object
-        .values()
-        .forEach(
-            (name, value) ->
-                fields.put(new JsonValue.Text(name).text(), value.text().getBytes(UTF_8)));
-    return Optional.of(fields);
+    return JsonValue.canonicalFields(json)
+        .map(
+            texts -> {
+              SortedMap<String, byte[]> fields = new TreeMap<>();
+              texts.forEach(
+                  (name, value) ->
+                      fields.put(new JsonValue.Text(name).text(), value.getBytes(UTF_8)));
+              return fields;
+            });
   }
 
   static byte[] object(SortedMap<String, byte[]> fields) {

@@ -5,8 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import folkmoot.protocol.data.JsonValue;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -28,10 +26,9 @@ public final class MergePatch {
 
   /** Marks a valid patch that has a nested object. All releases treat any other one alike. */
   public static byte[] markIfNested(byte[] json) {
-    if (!(JsonValue.parse(json).orElse(null) instanceof JsonValue.Fields patch)
-        || patch.values().size() > FieldRule.MAX_FIELDS
-        || patch.values().values().stream().noneMatch(JsonValue.Fields.class::isInstance))
-      return json;
+    SortedMap<String, String> patch = JsonValue.canonicalFields(json).orElseGet(TreeMap::new);
+    if (patch.size() > FieldRule.MAX_FIELDS
+        || patch.values().stream().noneMatch(value -> value.startsWith("{"))) return json;
     return ByteBuffer.allocate(1 + json.length).put(MARK).put(json).array();
   }
 
@@ -49,25 +46,9 @@ public final class MergePatch {
     SortedMap<String, byte[]> fields = FieldRule.parse(patch).orElseThrow();
     fields.replaceAll(
         (name, change) -> {
-          JsonValue before =
-              Optional.ofNullable(object.get(name))
-                  .flatMap(JsonValue::parse)
-                  .orElse(JsonValue.Null.NULL);
-          return apply(before, JsonValue.parse(change).orElseThrow()).text().getBytes(UTF_8);
+          String before = object.containsKey(name) ? new String(object.get(name), UTF_8) : "null";
+          return JsonValue.mergePatch(before, new String(change, UTF_8)).getBytes(UTF_8);
         });
     return fields;
-  }
-
-  private static JsonValue apply(JsonValue target, JsonValue patch) {
-    if (!(patch instanceof JsonValue.Fields changes)) return patch;
-    SortedMap<String, JsonValue> result = new TreeMap<>();
-    if (target instanceof JsonValue.Fields object) result.putAll(object.values());
-    for (Map.Entry<String, JsonValue> change : changes.values().entrySet()) {
-      String name = change.getKey();
-      if (change.getValue() instanceof JsonValue.Null) result.remove(name);
-      else
-        result.put(name, apply(result.getOrDefault(name, JsonValue.Null.NULL), change.getValue()));
-    }
-    return new JsonValue.Fields(result);
   }
 }

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -47,6 +49,48 @@ class JsonFingerprintTest {
           .isEqualTo(fingerprint);
       assertThat(trees.computeIfAbsent(fingerprint, first -> tree)).as(text).isEqualTo(tree);
     }
+  }
+
+  @Test
+  void canonicalTextsAreThoseOfTrees() {
+    for (int count = 0; count < 10_000; count++) {
+      String text = count < 4 ? "[".repeat(511 + count) + "]".repeat(511 + count) : draw(3);
+      Optional<JsonValue> tree = JsonValue.parse(text.getBytes(UTF_8));
+      assertThat(JsonValue.canonical(text.getBytes(UTF_8)))
+          .as(text)
+          .isEqualTo(tree.map(JsonValue::text));
+      assertThat(JsonValue.canonicalFields(text.getBytes(UTF_8)).isPresent())
+          .as(text)
+          .isEqualTo(tree.filter(JsonValue.Fields.class::isInstance).isPresent());
+    }
+  }
+
+  @Test
+  void aMergePatchOfTextsIsThatOfTrees() {
+    List<JsonValue> values =
+        Stream.generate(() -> JsonValue.parse(draw(3).getBytes(UTF_8)))
+            .flatMap(Optional::stream)
+            .limit(200)
+            .toList();
+    for (JsonValue target : values)
+      for (JsonValue patch : values)
+        assertThat(JsonValue.mergePatch(target.text(), patch.text()))
+            .isEqualTo(patched(target, patch).text());
+  }
+
+  /** Follows the pseudocode of RFC 7396 §2. */
+  private static JsonValue patched(JsonValue target, JsonValue patch) {
+    if (!(patch instanceof JsonValue.Fields changes)) return patch;
+    SortedMap<String, JsonValue> result = new TreeMap<>();
+    if (target instanceof JsonValue.Fields object) result.putAll(object.values());
+    changes
+        .values()
+        .forEach(
+            (name, change) ->
+                result.compute(
+                    name,
+                    (same, old) -> change instanceof JsonValue.Null ? null : patched(old, change)));
+    return new JsonValue.Fields(result);
   }
 
   private String draw(int depth) {

@@ -157,8 +157,7 @@ public final class OpsBody {
 
   /** In the one form in which equal values are equal. */
   private String value() throws BadRequest {
-    return JsonValue.parse(raw("value"))
-        .map(JsonValue::text)
+    return JsonValue.canonical(raw("value"))
         .orElseThrow(() -> wrong("value", "nests deeper than 512"));
   }
 }
