@@ -32,6 +32,7 @@ final class ClientCalls {
   private final WriteCoordinator writes;
   private final ReadCoordinator reads;
   private final CatchUp catchUp;
+  private final ScanQueue scans;
   private KeyRequest.Levels levels;
 
   ClientCalls(
@@ -42,7 +43,8 @@ final class ClientCalls {
       Admission admission,
       WriteCoordinator writes,
       ReadCoordinator reads,
-      CatchUp catchUp) {
+      CatchUp catchUp,
+      ScanQueue scans) {
     this.dependencies = dependencies;
     this.partition = partition;
     this.members = members;
@@ -51,6 +53,7 @@ final class ClientCalls {
     this.writes = writes;
     this.reads = reads;
     this.catchUp = catchUp;
+    this.scans = scans;
     this.levels = dependencies.levels();
   }
 
@@ -92,6 +95,7 @@ final class ClientCalls {
   /** Leaves no client waiting when the copy closes. */
   void close() {
     reads.cancel().forEach(asked -> dependencies.redirect().accept(asked.request()));
+    scans.redirectAll();
     writes.close();
   }
 
@@ -104,18 +108,12 @@ final class ClientCalls {
       refuse(request, "not_offered", "A scan of a quorum keyspace offers eventual only");
       return;
     }
-    PartitionReader.Found found =
-        partition.reader().scan(scan.range(), dependencies.clock().wallMicros());
-    request
-        .replyTo()
-        .tell(
-            new ClientReply.Page(
-                request.requestId(),
-                found.items(),
-                found.hasMore(),
-                0,
-                ReadLevel.EVENTUAL,
-                answers.served()));
+    scans.add(request, scan.range());
+  }
+
+  void resumeScans() {
+    if (!coordinates()) scans.redirectAll();
+    scans.resume();
   }
 
   private void call(ClientRequest request, Operation.EngineCall call) {

@@ -51,25 +51,32 @@ final class PartitionReader {
 
   // ---- clients
 
-  /** Keys that have a value, in their order. */
-  record Found(List<ScanRange.Item> items, boolean hasMore) {}
+  /**
+   * Keys that have a value, in their order.
+   *
+   * @param rest what is left to read, if the limit was reached before the first key
+   */
+  record Found(
+      List<ScanRange.Item> items, boolean hasMore, Optional<ScanRange> rest, boolean hasReadMuch) {}
 
   /**
-   * Reads keys that have a value; of siblings the latest one. A page that has read too much ends
-   * early, but not before its first key, since the next page begins after its last one.
+   * Reads keys that have a value; of siblings the latest one. It ends early when it has read too
+   * much. If it has no key then, it is no page yet, since the next page begins after the last key.
    */
   Found scan(ScanRange range, long wallMicros) {
     List<ScanRange.Item> items = new ArrayList<>();
     boolean[] hasMore = {false};
     int[] room = {range.mostBytes()};
-    long[] readable = {
-      Math.max(LEAST_SCAN_BYTES, Math.min(MOST_SCAN_BYTES, SCAN_FACTOR * range.mostBytes()))
-    };
+    long readable =
+        Math.max(LEAST_SCAN_BYTES, Math.min(MOST_SCAN_BYTES, SCAN_FACTOR * range.mostBytes()));
+    long[] read = {0};
+    Row[] last = {null};
     Predicate<Row> each =
         row -> {
-          hasMore[0] = readable[0] <= 0 && !items.isEmpty();
+          hasMore[0] = read[0] >= readable;
           if (hasMore[0]) return false;
-          readable[0] -= Math.max(LEAST_ROW_BYTES, row.value().orElseThrow().length);
+          last[0] = row;
+          read[0] += Math.max(LEAST_ROW_BYTES, row.value().orElseThrow().length);
           Optional<Version> version =
               KeyStateCodec.decode(row.value().orElseThrow())
                   .at(wallMicros)
@@ -87,10 +94,21 @@ final class PartitionReader {
         };
     byte[] lower = rows.state(range.lower());
     byte[] upper = rows.state(range.upper());
-    if (Arrays.compareUnsigned(lower, upper) >= 0) return new Found(items, false);
+    if (Arrays.compareUnsigned(lower, upper) >= 0)
+      return new Found(items, false, Optional.empty(), false);
     if (range.reverse()) store.forEachDescending(lower, upper, each);
     else store.forEach(lower, upper, each);
-    return new Found(items, hasMore[0]);
+    Optional<ScanRange> rest =
+        hasMore[0] && items.isEmpty()
+            ? Optional.of(
+                new ScanRange(
+                    range.prefix(),
+                    Optional.of(rows.nameIn(last[0])),
+                    range.limit(),
+                    range.mostBytes(),
+                    range.bounds()))
+            : Optional.empty();
+    return new Found(items, hasMore[0], rest, read[0] >= LEAST_SCAN_BYTES);
   }
 
   // ---- other members

@@ -56,6 +56,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * <tr><td>PeerDown</td><td>QuorumGroups</td><td>the process of a node has ended</td></tr>
  * <tr><td>Describe</td><td>QuorumGroups</td><td>the monitor wants a report</td></tr>
  * <tr><td>Close</td><td>QuorumGroups</td><td>the partition was dropped or has left</td></tr>
+ * <tr><td>ResumeScans</td><td>itself</td><td>other messages have had their turn</td></tr>
  * <tr><td>Tick, Look, Move</td><td>itself</td><td>time has passed</td></tr>
  * </table>
  */
@@ -88,6 +89,8 @@ final class QuorumReplica {
   record PeerDown(String nodeId) implements Command {}
 
   record Close() implements Command {}
+
+  private record ResumeScans() implements Command {}
 
   private enum Timer implements Command {
     TICK,
@@ -185,9 +188,15 @@ final class QuorumReplica {
             then -> next.add(then),
             dependencies.clock()::nanos,
             dependencies.partBytes());
+    ScanQueue scans =
+        new ScanQueue(
+            dependencies,
+            partition.reader(),
+            answers.served(),
+            () -> context.getSelf().tell(new ResumeScans()));
     this.clients =
         new ClientCalls(
-            dependencies, partition, members, answers, admission, writes, reads, catchUp);
+            dependencies, partition, members, answers, admission, writes, reads, catchUp, scans);
     this.moves = new MoveTracker(dependencies, partition);
     this.reports = Reports.of(roster.get());
     this.reported = partition.durable();
@@ -220,6 +229,7 @@ final class QuorumReplica {
         .onMessage(Learn.class, this::onLearn)
         .onMessage(PeerDown.class, down -> onPeerDown(down.nodeId()))
         .onMessage(Describe.class, this::onDescribe)
+        .onMessage(ResumeScans.class, resume -> onResumeScans())
         .onMessage(Close.class, close -> onClose())
         .onMessageEquals(Timer.MOVE, this::onMove)
         .onMessageEquals(Timer.TICK, this::onTick)
@@ -233,6 +243,11 @@ final class QuorumReplica {
     clients.execute(request);
     flush();
     wakeLater();
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onResumeScans() {
+    clients.resumeScans();
     return Behaviors.same();
   }
 

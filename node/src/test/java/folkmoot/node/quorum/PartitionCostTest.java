@@ -105,15 +105,22 @@ class PartitionCostTest {
   }
 
   @Test
-  void deletedKeysEndAPageOnlyOnceItHasAKey() {
+  void deletedKeysEndAPageOrLeaveARestToRead() {
     fill("a", 1, Optional.of(new Version(1, new byte[1])));
     fill("b", 40_000, Optional.empty());
     fill("c", 1, Optional.of(new Version(1, new byte[1])));
-    assertThat(scan(Optional.empty()).hasMore()).isTrue();
+    PartitionReader.Found found = scan(Optional.empty());
+    assertThat(found.hasMore()).isTrue();
+    assertThat(found.rest()).isEmpty();
     assertThat(store.rowsRead).isLessThan(20_000);
-    assertThat(scan(Optional.of("a0")).items())
-        .extracting(ScanRange.Item::key)
-        .containsExactly("c0");
+    Optional<String> after = Optional.of("a0");
+    do {
+      store.rowsRead = 0;
+      found = scan(after);
+      assertThat(store.rowsRead).isLessThan(20_000);
+      after = found.rest().flatMap(ScanRange::after);
+    } while (after.isPresent());
+    assertThat(found.items()).extracting(ScanRange.Item::key).containsExactly("c0");
   }
 
   @Test

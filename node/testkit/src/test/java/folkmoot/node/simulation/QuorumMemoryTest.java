@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import folkmoot.node.quorum.QuorumObserver;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.quorum.ConflictPolicy;
 import folkmoot.protocol.quorum.QuorumMessage;
 import folkmoot.protocol.quorum.QuorumMessageCodec;
@@ -13,10 +15,12 @@ import folkmoot.protocol.quorum.Writer;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -80,6 +84,30 @@ class QuorumMemoryTest {
       assertThat(sent[0]).isLessThan(LITTLE);
       assertThat(nodes.replies).hasSize(1 + MANY);
       assertThat(nodes.status(coordinator, "read", "k", "all")).isEqualTo(200);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, z", "true, a"})
+  void aScanOverManyDeletedKeysLetsOtherRequestsPass(boolean reverse, String key) {
+    try (QuorumNodes nodes = new QuorumNodes(ConflictPolicy.LWW, QuorumObserver.NONE)) {
+      // Deletions are kept while a copy lacks them.
+      nodes.network.cutOff(nodes.address(2));
+      for (int i = 0; i < 3000; i++) nodes.answer(0, operation("delete", "k" + i, "one", ""));
+      nodes.answer(0, operation("put", key, "one", "1"));
+      nodes.replies.clear();
+      ScanRange range =
+          new ScanRange("", Optional.empty(), 10, 1000)
+              .within(
+                  new ScanRange.Bounds("", Optional.empty(), reverse, ScanRange.Content.VALUES));
+      nodes.send(0, new Operation.Scan(range, ReadLevel.EVENTUAL));
+      nodes.send(0, operation("read", key, "one", ""));
+      nodes.go(Duration.ofSeconds(1));
+      assertThat(nodes.replies)
+          .hasExactlyElementsOfTypes(ClientReply.EngineAnswer.class, ClientReply.Page.class);
+      assertThat(((ClientReply.Page) nodes.replies.get(1)).items())
+          .extracting(ScanRange.Item::key)
+          .containsExactly(key);
     }
   }
 
