@@ -2,6 +2,7 @@ package folkmoot.node;
 
 import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
+import folkmoot.gateway.client.FanOutBudget;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.outgoing.ParticipantClient;
 import folkmoot.gateway.services.ServiceClient;
@@ -148,7 +149,12 @@ public final class NodeActors {
             "group-storage",
             environment.threads(NodeEnvironment.Pool.STATE_MACHINE));
     gateway = startGateway();
-    client = new StoreClient(self(), gateway, keyspaces);
+    client =
+        new StoreClient(
+            self(),
+            gateway,
+            keyspaces,
+            new FanOutBudget(environment.settings().gateway().limits().maxInFlight()));
     sagaMeters = new SagaMeters(environment.meters());
     Participants participants = environment.participants(guardian.system(), guardian);
     sagas = startSagas(participants);

@@ -30,31 +30,74 @@ final class PartitionedScan {
 
   private final Operation.Scan scan;
   private final int groups;
+  private final FanOutBudget budget;
   private final Consumer<Answer> caller;
-  private final List<ClientReply.Page> pages = new ArrayList<>();
-  private SessionToken seen = SessionToken.EMPTY;
-  private boolean hasFailed;
+  private final Comparator<String> order;
+  private final List<ScanRange.Item> items = new ArrayList<>();
+  private final SortedSet<String> nodes = new TreeSet<>();
 
-  PartitionedScan(Operation.Scan scan, int groups, Consumer<Answer> caller) {
+  /** The last keys of the groups that have more. Nothing is known of a group after its last key. */
+  private final SortedSet<String> ends;
+
+  /** The first key that was left out. No later key can be in the page. */
+  private Optional<String> firstLeftOut = Optional.empty();
+
+  /** The age of the oldest state, if all are known. */
+  private Optional<Long> stalenessMillis = Optional.of(0L);
+
+  private SessionToken seen = SessionToken.EMPTY;
+  private long heldBytes;
+  private int answers;
+  private boolean hasEnded;
+
+  PartitionedScan(Operation.Scan scan, int groups, FanOutBudget budget, Consumer<Answer> caller) {
     this.scan = scan;
     this.groups = groups;
+    this.budget = budget;
     this.caller = caller;
+    this.order = scan.range().reverse() ? BY_BYTES.reversed() : BY_BYTES;
+    this.ends = new TreeSet<>(order);
   }
 
   /**
    * Takes the answer of one group, on the thread of the gateway. The first failure ends the scan.
    */
   void add(Answer answer) {
-    if (hasFailed) return;
-    if (answer instanceof Answer.Replied replied
-        && replied.reply() instanceof ClientReply.Page page) {
-      pages.add(page);
-      seen = seen.and(replied.seen());
-      if (pages.size() == groups) caller.accept(merge(scan.range()));
-    } else {
-      hasFailed = true;
-      caller.accept(answer);
+    budget.leave();
+    if (hasEnded) return;
+    budget.release(heldBytes);
+    if (!(answer instanceof Answer.Replied replied
+        && replied.reply() instanceof ClientReply.Page page)) {
+      end(answer);
+      return;
     }
+    add(page);
+    seen = seen.and(replied.seen());
+    if (++answers == groups) {
+      cutToOnePage();
+      boolean more = !ends.isEmpty() || firstLeftOut.isPresent();
+      end(new Answer.Merged(List.copyOf(items), more, nodes, stalenessMillis, seen));
+      return;
+    }
+    // Each group tells its first value, however large that is.
+    if (FanOutBudget.weight(items) > 2L * scan.range().mostBytes()) cutToOnePage();
+    heldBytes = FanOutBudget.weight(items);
+    if (!budget.tryHold(heldBytes)) end(FanOutBudget.NO_ROOM);
+  }
+
+  private void add(ClientReply.Page page) {
+    items.addAll(page.items());
+    nodes.add(page.served().nodeId());
+    if (page.more()) ends.add(page.items().get(page.items().size() - 1).key());
+    stalenessMillis =
+        stalenessMillis.flatMap(
+            oldest -> page.given().stalenessMillis().map(age -> Math.max(oldest, age)));
+  }
+
+  private void end(Answer answer) {
+    hasEnded = true;
+    items.clear();
+    caller.accept(answer);
   }
 
   /** What one of so many groups is asked: about twice its share, so that few are asked twice. */
@@ -69,43 +112,23 @@ final class PartitionedScan {
         scan.bound());
   }
 
-  /**
-   * One page of the pages of all groups. Behind the last key of a group that has more nothing is
-   * known of that group: the page ends there.
-   */
-  private Answer merge(ScanRange range) {
-    List<ScanRange.Item> all = new ArrayList<>();
-    SortedSet<String> nodes = new TreeSet<>();
-    Comparator<String> order = range.reverse() ? BY_BYTES.reversed() : BY_BYTES;
-    SortedSet<String> ends = new TreeSet<>(order);
-    for (ClientReply.Page page : pages) {
-      all.addAll(page.items());
-      nodes.add(page.served().nodeId());
-      if (page.more()) ends.add(page.items().get(page.items().size() - 1).key());
-    }
-    all.sort(Comparator.comparing(ScanRange.Item::key, order));
-    List<ScanRange.Item> items = new ArrayList<>();
+  /** Keeps the items that fit into a page. The order of the answers does not change the result. */
+  private void cutToOnePage() {
+    ScanRange range = scan.range();
+    items.sort(Comparator.comparing(ScanRange.Item::key, order));
     long bytes = 0;
-    for (ScanRange.Item item : all) {
-      bytes += utf8(item.key()).length + item.value().length;
-      boolean isUnknown = !ends.isEmpty() && order.compare(item.key(), ends.first()) > 0;
-      boolean isFull =
-          items.size() == range.limit() || (!items.isEmpty() && bytes > range.mostBytes());
-      if (isUnknown || isFull) break;
-      items.add(item);
+    for (int at = 0; at < items.size(); at++) {
+      String key = items.get(at).key();
+      bytes += utf8(key).length + items.get(at).value().length;
+      if (firstLeftOut.isPresent() && order.compare(key, firstLeftOut.get()) > 0) {
+        items.subList(at, items.size()).clear();
+      } else if (at == range.limit()
+          || (at > 0 && bytes > range.mostBytes())
+          || (!ends.isEmpty() && order.compare(key, ends.first()) > 0)) {
+        firstLeftOut = Optional.of(key);
+        items.subList(at, items.size()).clear();
+      }
     }
-    boolean more = !ends.isEmpty() || items.size() < all.size();
-    return new Answer.Merged(items, more, nodes, staleness(pages), seen);
-  }
-
-  /** That of the oldest state, if all are known. */
-  private static Optional<Long> staleness(List<ClientReply.Page> pages) {
-    long oldest = 0;
-    for (ClientReply.Page page : pages) {
-      if (page.given().stalenessMillis().isEmpty()) return Optional.empty();
-      oldest = Math.max(oldest, page.given().stalenessMillis().get());
-    }
-    return Optional.of(oldest);
   }
 
   private static byte[] utf8(String text) {

@@ -56,12 +56,16 @@ public final class RangeDeletion {
     this.caller = caller;
   }
 
-  /** Calls back once, on the thread of the gateway. */
+  /** Calls back once: on the thread of the gateway, or at once if the node has no room. */
   public void start(Keyspace keyspace, String prefix, ScanRange.Bounds bounds) {
     ScanRange range =
         new ScanRange(prefix, Optional.empty(), MAX_KEYS, MAX_KEY_BYTES)
             .within(bounds.with(ScanRange.Content.KEYS));
     List<Keyspace.Group> groups = keyspace.groupsWith(prefix);
+    if (!store.fanOut().tryEnter(groups.size())) {
+      caller.accept(new Result(0, true, seen, Optional.of(FanOutBudget.TOO_MANY)));
+      return;
+    }
     groups.forEach(group -> open.add(group.id()));
     for (Keyspace.Group group : groups)
       store.submit(
@@ -79,6 +83,9 @@ public final class RangeDeletion {
     } else if (page.items().isEmpty() && options.key().isEmpty()) {
       seen = seen.and(((Answer.Replied) answer).seen());
       end(group, false);
+    } else if (!store.fanOut().tryHold(FanOutBudget.weight(page.items()))) {
+      failure = failure.or(() -> Optional.of(FanOutBudget.NO_ROOM));
+      end(group, true);
     } else {
       // Also an empty transaction makes the log remember the idempotency key.
       List<Transaction.Step> steps =
@@ -102,6 +109,7 @@ public final class RangeDeletion {
   }
 
   private void onDeleted(Keyspace.Group group, ClientReply.Page page, Answer answer) {
+    store.fanOut().release(FanOutBudget.weight(page.items()));
     if (answer.clientReply().orElse(null) instanceof ClientReply.Ran ran) {
       deleted += ran.results().stream().filter(StepResult::found).count();
       seen = seen.and(((Answer.Replied) answer).seen());
@@ -117,6 +125,7 @@ public final class RangeDeletion {
   }
 
   private void end(Keyspace.Group group, boolean hasMore) {
+    store.fanOut().leave();
     more |= hasMore;
     open.remove(group.id());
     if (open.isEmpty()) caller.accept(new Result(deleted, more, seen, failure));

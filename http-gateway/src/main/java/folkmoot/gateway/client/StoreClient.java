@@ -28,7 +28,8 @@ import org.apache.pekko.actor.typed.ActorRef;
  *
  * @param self the id of this node
  */
-public record StoreClient(String self, ActorRef<Gateway.Command> gateway, KeyspaceCache keyspaces) {
+public record StoreClient(
+    String self, ActorRef<Gateway.Command> gateway, KeyspaceCache keyspaces, FanOutBudget fanOut) {
   /** Waits until a replica has applied what the token names; the key does not matter. */
   private static final Operation BARRIER = new Operation.Read("-", ReadLevel.SESSION, 0);
 
@@ -40,7 +41,11 @@ public record StoreClient(String self, ActorRef<Gateway.Command> gateway, Keyspa
       Keyspace keyspace, Operation operation, RequestOptions options, Consumer<Answer> answer) {
     List<Keyspace.Group> groups = GroupLookup.groups(keyspace, operation);
     if (operation instanceof Operation.Scan scan && groups.size() > 1) {
-      PartitionedScan merging = new PartitionedScan(scan, groups.size(), answer);
+      if (!fanOut.tryEnter(groups.size())) {
+        answer.accept(FanOutBudget.TOO_MANY);
+        return;
+      }
+      PartitionedScan merging = new PartitionedScan(scan, groups.size(), fanOut, answer);
       for (Keyspace.Group group : groups)
         submit(group.id(), merging.share(), options, merging::add);
       return;

@@ -15,6 +15,7 @@ import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.PeerLocations;
 import folkmoot.gateway.TestSettings;
+import folkmoot.gateway.client.FanOutBudget;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.metrics.PrometheusMeters;
 import folkmoot.gateway.routes.common.Backends;
@@ -123,7 +124,12 @@ final class GatewayServerFixture implements AutoCloseable {
         ready ? Optional.of(kit.spawn(FakeFaultInjector.create())) : Optional.empty();
     KeyspaceCache keyspaces = new KeyspaceCache(REGIONS, FakeCatalog.TYPES);
     monitor = new FakeMonitor(keyspaces);
-    StoreClient store = new StoreClient(settings.self().nodeId(), gateway, keyspaces);
+    StoreClient store =
+        new StoreClient(
+            settings.self().nodeId(),
+            gateway,
+            keyspaces,
+            new FanOutBudget(settings.limits().maxInFlight()));
     services = new ServiceClient(store, watch -> {});
     ActorRef<CatalogRequest> catalog = kit.spawn(FakeCatalog.create(keyspaces, ready));
     ActorRef<WatchRequest> watching = kit.spawn(watches.create());

@@ -10,6 +10,7 @@ import folkmoot.gateway.FakeCatalog;
 import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.TestSettings;
+import folkmoot.gateway.client.FanOutBudget;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.routes.common.Backends;
 import folkmoot.gateway.server.GatewayServer;
@@ -171,7 +172,10 @@ class NodeTest {
                           TestSettings.with(lines),
                           new Backends(
                               new StoreClient(
-                                  "node-1", nobody, new KeyspaceCache(FakeCatalog.TYPES)),
+                                  "node-1",
+                                  nobody,
+                                  new KeyspaceCache(FakeCatalog.TYPES),
+                                  new FanOutBudget(1)),
                               door.kit.<CatalogRequest>createTestProbe().getRef(),
                               door.kit.<WatchRequest>createTestProbe().getRef(),
                               Optional.empty(),

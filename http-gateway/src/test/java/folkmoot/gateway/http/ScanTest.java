@@ -77,6 +77,20 @@ class ScanTest {
     door.send("DELETE", "/key/my+app", "");
   }
 
+  @Test
+  void aLateScanSaysTimeoutAndSoDoesTheDeletionThatWaitsForIt() {
+    HttpResponse<String> scan = door.get(KEYS + "?prefix=!silence&timeout=20");
+    assertThat(scan.statusCode()).isEqualTo(504);
+    assertThat(json(scan).get("code").asText()).isEqualTo("timeout");
+
+    // The first range raises the format, which must not be what is late.
+    door.get(KEYS + "?from=a");
+    HttpResponse<String> deletion = door.send("DELETE", KEYS + "?prefix=!silence&timeout=20", "");
+    assertThat(deletion.statusCode()).isEqualTo(503);
+    assertThat(json(deletion).get("code").asText()).isEqualTo("timeout");
+    assertThat(json(deletion).get("outcome").asText()).isEqualTo("not_applied");
+  }
+
   /** Every partition is asked, and a page ends where one of them might have something else. */
   @Test
   void keysOfSeveralPartitionsComeInOneOrder() {

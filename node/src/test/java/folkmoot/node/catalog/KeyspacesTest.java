@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
+import folkmoot.gateway.client.FanOutBudget;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.node.engine.EngineRouter;
 import folkmoot.node.engine.GroupStorage;
@@ -61,7 +62,7 @@ class KeyspacesTest {
             new Keyspaces.Dependencies(
                 SELF,
                 ALONE,
-                new StoreClient(SELF.nodeId(), gateway.getRef(), cache),
+                new StoreClient(SELF.nodeId(), gateway.getRef(), cache, new FanOutBudget(1)),
                 new EngineRouter(cache, List.of()),
                 kit.<GroupStorage.Command>createTestProbe().getRef(),
                 kit.<Watches.Command>createTestProbe().getRef(),
