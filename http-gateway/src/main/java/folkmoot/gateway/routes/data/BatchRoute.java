@@ -1,5 +1,6 @@
 package folkmoot.gateway.routes.data;
 
+import folkmoot.gateway.Answer;
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
@@ -12,11 +13,20 @@ import folkmoot.gateway.routes.common.StoreCalls;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.WriteConcern;
 import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Several keys at once, all or none: POST. */
 public final class BatchRoute {
+  /** A key takes several hundred bytes on its way to the disk, however short it is in the body. */
+  private static final long MAX_KEYS_OF_NODE = Runtime.getRuntime().maxMemory() / 5000;
+
+  /** A batch of up to so many keys is not counted. */
+  private static final int FEW_KEYS = 100;
+
+  private final AtomicLong heldKeys = new AtomicLong();
   private final GatewaySettings settings;
   private final StoreCalls gateway;
   private final DataAnswers answers;
@@ -35,12 +45,18 @@ public final class BatchRoute {
     GatewaySettings.Limits limits = settings.limits();
     byte[] text = body.bytes(limits.maxBatchBytes(), "Batch");
     SortedMap<String, byte[]> updates = BatchBody.parse(text, limits);
-    return gateway
-        .write(
+    int keys = updates.size() > FEW_KEYS ? updates.size() : 0;
+    if (keys > 0 && heldKeys.get() >= MAX_KEYS_OF_NODE)
+      return CompletableFuture.completedFuture(answers.busy(request, "held_bytes", 1));
+    CompletionStage<Answer> written =
+        gateway.write(
             request,
             new Operation.PutAll(updates, concern),
             asked,
-            Idempotency.of(request, "batch", "", text))
+            Idempotency.of(request, "batch", "", text));
+    heldKeys.addAndGet(keys);
+    return written
+        .whenComplete((answer, failure) -> heldKeys.addAndGet(-keys))
         .thenApply(answer -> answers.batch(request, answer));
   }
 }
