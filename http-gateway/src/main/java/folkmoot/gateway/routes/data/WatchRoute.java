@@ -156,8 +156,7 @@ public final class WatchRoute {
                     : Unanswered.orElse(next(watch, told, stream), Optional::empty));
     Source<ByteString, ?> events =
         Source.single(stream.begin(opened.seen()))
-            // A plain concat would ask for the next batch, and so free the room of an unsent one.
-            .concatLazy(coming)
+            .concat(coming)
             .watchTermination(
                 (started, done) -> {
                   done.whenComplete(
