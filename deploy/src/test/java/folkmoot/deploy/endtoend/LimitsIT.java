@@ -80,6 +80,8 @@ class LimitsIT {
     Collections.shuffle(bursts, random);
     for (int first = 0; first < bursts.size(); first += 3)
       sendAtOnce(bursts.subList(first, Math.min(bursts.size(), first + 3)));
+    String shortUpdates = "{\"updates\":{" + list(10_000, "\"many-#\":1", ",") + "}}";
+    sendAtOnce(List.of(new Burst(100, "POST", KEYSPACE + "/batch", shortUpdates)));
     askWithoutReading();
 
     node.kill();
