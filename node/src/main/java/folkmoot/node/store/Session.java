@@ -17,12 +17,18 @@ import java.util.TreeMap;
  * for.
  */
 final class Session {
+  private static final int LARGE_BYTES = 16 << 10;
+
+  /** The outcome of a put takes fewer bytes in the record. */
+  private static final int SMALL_OUTCOME_BYTES = 16;
+
   private final long keepMillis;
   private final TreeMap<Long, Outcome> results = new TreeMap<>();
   private Optional<String> owner;
   private long lowest = 1;
   private long latestMillis;
   private long latestIndex;
+  private boolean hasResults = true;
 
   /** One that was opened by this entry at this log time. */
   Session(long keepMillis, Optional<String> owner, long index, long logTime) {
@@ -70,6 +76,18 @@ final class Session {
   void forgetBelow(long sequence) {
     SortedMap<Long, Outcome> done = results.headMap(sequence);
     if (!done.isEmpty()) done.clear();
+  }
+
+  /** Drops the results from the heap if they make its record, of this size, large. */
+  void dropLargeResults(int recordBytes) {
+    if (recordBytes <= LARGE_BYTES + SMALL_OUTCOME_BYTES * results.size()) return;
+    results.clear();
+    hasResults = false;
+  }
+
+  /** Returns false if it must be read from its record before it takes another write. */
+  boolean hasResults() {
+    return hasResults;
   }
 
   /** The owner comes last, and only if there is one: the first release reads no further. */

@@ -15,18 +15,25 @@ import java.util.function.Supplier;
 
 /**
  * The sessions of a group's gateways. They are in memory, and each that a batch has touched is
- * written once at its end, however many of its writes the batch has.
+ * written once at its end, however many of its writes the batch has. Large results stay only in the
+ * store between batches, since a node has many groups and an idle session keeps its last ones.
  */
 final class Sessions {
   private final SessionRule rule;
+  private final RecordStateStore store;
   private final TreeMap<Long, Session> open = new TreeMap<>();
   private final TreeSet<Long> unsaved = new TreeSet<>();
 
   Sessions(SessionRule rule, RecordStateStore store) {
     this.rule = rule;
+    this.store = store;
     store.each(
         RecordLayout.SESSIONS,
-        (key, stored) -> open.put(RecordLayout.sessionNumber(key), Session.decode(stored)));
+        (key, stored) -> {
+          Session session = Session.decode(stored);
+          session.dropLargeResults(stored.value().length);
+          open.put(RecordLayout.sessionNumber(key), session);
+        });
   }
 
   /** Opens the session of this entry; expired ones go only now, at the same entry everywhere. */
@@ -84,14 +91,24 @@ final class Sessions {
   private Session find(long number, String clientId, long logTime) {
     Session session = open.get(number);
     if (session == null || session.isExpired(logTime)) return null;
-    return rule.takes(session.owner(), clientId) ? session : null;
+    if (!rule.takes(session.owner(), clientId)) return null;
+    if (session.hasResults()) return session;
+    Session whole =
+        Session.decode(RecordLayout.versioned(store.value(RecordLayout.session(number))));
+    open.put(number, whole);
+    return whole;
   }
 
   void save(StateBatch into) {
     for (long number : unsaved) {
       Session session = open.get(number);
-      if (session == null) into.remove(RecordLayout.session(number));
-      else into.set(RecordLayout.session(number), session.encoded());
+      if (session == null) {
+        into.remove(RecordLayout.session(number));
+      } else {
+        byte[] record = session.encoded();
+        into.set(RecordLayout.session(number), record);
+        session.dropLargeResults(record.length);
+      }
     }
     unsaved.clear();
   }

@@ -7,6 +7,9 @@ import folkmoot.node.store.StateStore.Change;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
+import folkmoot.protocol.once.Keeping;
+import folkmoot.protocol.once.Outcome;
+import folkmoot.protocol.once.Turn;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.watch.HistoryBounds;
 import folkmoot.protocol.watch.Position;
@@ -94,6 +97,31 @@ class LargeValuesOfStoresTest extends BothStores {
       }
       assertThat(store.contentHash()).isEqualTo(neverReopened.contentHash());
     }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aSessionRepeatsLargeResultsThatItKeepsOnlyInTheStore(Ground ground) {
+    open(ground);
+    byte[] value = value(new Random(1), 2 * LARGE);
+    apply(new StoreCommand.Put("k", value));
+    long session = apply(new StoreCommand.OpenSession(new Keeping(1, 10_000))).version();
+    Outcome first = apply(getInSession(session, 1));
+    assertThat(first.told().orElseThrow().steps().get(0).value()).isEqualTo(value);
+    apply(new StoreCommand.Delete("k"));
+    assertThat(apply(getInSession(session, 2)).told()).isNotEqualTo(first.told());
+
+    assertThat(apply(getInSession(session, 1))).isEqualTo(first);
+    reopen();
+    assertThat(apply(getInSession(session, 1))).isEqualTo(first);
+  }
+
+  private static StoreCommand getInSession(long session, long sequence) {
+    Transaction get = new Transaction(List.of(), List.of(new Step.Get("k")), List.of(), 1 << 20);
+    return new StoreCommand.Once(
+        Optional.of(new Turn(session, sequence, 1)),
+        Optional.empty(),
+        new StoreCommand.Transact(get));
   }
 
   @ParameterizedTest
