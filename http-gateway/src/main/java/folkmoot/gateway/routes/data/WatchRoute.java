@@ -156,7 +156,8 @@ public final class WatchRoute {
                     : Unanswered.orElse(next(watch, told, stream), Optional::empty));
     Source<ByteString, ?> events =
         Source.single(stream.begin(opened.seen()))
-            .concat(coming)
+            // A plain concat would ask for the next batch, and so free the room of an unsent one.
+            .concatLazy(coming)
             .watchTermination(
                 (started, done) -> {
                   done.whenComplete(

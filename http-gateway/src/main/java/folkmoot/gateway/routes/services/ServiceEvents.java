@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -27,6 +28,7 @@ import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
@@ -57,6 +59,7 @@ final class ServiceEvents {
   private final RouteDependencies shared;
   private final Supplier<Optional<String>> leaving;
   private final Semaphore places;
+  private final AtomicLong unsentBytes = new AtomicLong();
 
   ServiceEvents(RouteDependencies shared, Supplier<Optional<String>> leaving) {
     this.shared = shared;
@@ -96,26 +99,33 @@ final class ServiceEvents {
             .system()
             .systemActorOf(
                 feed.actor().apply(client), "subscription-" + UUID.randomUUID(), Props.empty());
-    return Source.repeat(actor)
-        .mapAsync(
-            1,
-            same ->
-                AskPattern.<C, B>ask(
-                    actor, feed.next()::apply, SILENCE, shared.system().scheduler()))
-        .map(feed.written()::apply)
-        .takeWhile(written -> !feed.isComplete().getAsBoolean(), true)
-        .merge(silenceUntilStop(client), true)
-        .merge(silenceUntilCutOff(client), true)
-        .watchTermination(
-            (started, done) -> {
-              done.whenComplete(
-                  (ended, failure) -> {
-                    places.release();
-                    actor.tell(feed.close());
-                  });
-              return started;
-            })
-        .concatLazy(Source.lazySource(() -> end(reasonOfEnd(feed, client))))
+    UnsentEvents unsent = new UnsentEvents(unsentBytes);
+    // Unlike mapAsync, unfoldAsync keeps no batch in reserve, which would not be counted.
+    Source<ByteString, NotUsed> batches =
+        Source.unfoldAsync(
+                actor,
+                same ->
+                    AskPattern.<C, B>ask(
+                            actor, feed.next()::apply, SILENCE, shared.system().scheduler())
+                        .thenApply(batch -> Optional.of(Pair.create(actor, batch))))
+            .map(feed.written()::apply)
+            .takeWhile(unsent::tryAdd)
+            .takeWhile(written -> !feed.isComplete().getAsBoolean(), true)
+            .merge(silenceUntilStop(client), true)
+            .merge(silenceUntilCutOff(client), true)
+            .watchTermination(
+                (started, done) -> {
+                  done.whenComplete(
+                      (ended, failure) -> {
+                        places.release();
+                        actor.tell(feed.close());
+                      });
+                  return started;
+                });
+    return unsent
+        .releasing(batches)
+        .concatLazy(
+            Source.lazySource(() -> end(unsent.wasRefused() ? "busy" : reasonOfEnd(feed, client))))
         .recoverWithRetries(1, TimeoutException.class, () -> end("busy"));
   }
 
