@@ -42,7 +42,7 @@ final class EngineBoundary {
   private static final List<String> OF_PEERS = List.of("replica", "notJoined");
 
   /** The guardian takes the notices of Raft, which serve the catalog. */
-  private static final List<String> INPUTS = List.of("environment", "peers", "guardian");
+  private static final List<String> INPUTS = List.of("environment", "peers", "guardian", "reads");
 
   private EngineBoundary() {}
 

@@ -102,6 +102,9 @@ public final class Gateway {
   /** Clients of another node were told of these indices, by group id. */
   public record AcknowledgedElsewhere(SortedMap<String, Long> indices) implements Command {}
 
+  /** Runs a short task, when the replies that were sent before it have been passed on. */
+  public record Run(Runnable task) implements Command {}
+
   private record Replied(ClientReply reply) implements Command {}
 
   private enum Tick implements Command {
@@ -182,6 +185,7 @@ public final class Gateway {
         .onMessage(Submit.class, this::onSubmit)
         .onMessage(SubmitAt.class, this::onSubmitAt)
         .onMessage(Replied.class, this::onReplied)
+        .onMessage(Run.class, Gateway::onRun)
         .onMessage(LeaderIs.class, this::onLeader)
         .onMessage(LeaderUnknown.class, this::onLeaderUnknown)
         .onMessage(PeerDown.class, this::onPeerDown)
@@ -191,6 +195,11 @@ public final class Gateway {
         .onMessage(AcknowledgedElsewhere.class, this::onAcknowledgedElsewhere)
         .onSignal(PostStop.class, this::onStop)
         .build();
+  }
+
+  private static Behavior<Command> onRun(Run run) {
+    run.task().run();
+    return Behaviors.same();
   }
 
   private Behavior<Command> onSubmit(Submit submit) {
@@ -444,13 +453,23 @@ public final class Gateway {
     List<Long> due = new ArrayList<>();
     flights.forEach(
         (number, pending) -> {
-          if (now - pending.journey().due() >= 0) due.add(number);
+          if (now - pending.journey().due() >= 0 && !isQueuedHere(pending, now)) due.add(number);
         });
     for (long number : due) again(number, now);
     if (waiting > 0) endOverdueWaits(now);
     meters.inFlight(flights.size() + waiting);
     wakeLater();
     return Behaviors.same();
+  }
+
+  /** A read at a leader on this node is late, but not lost. A second one would queue behind it. */
+  private boolean isQueuedHere(PendingRequest pending, long now) {
+    RequestState state = pending.journey();
+    return state.asked()
+        && !state.isWrite()
+        && pending.askedNode().isEmpty()
+        && now - state.deadline() < 0
+        && pending.client().group().leader().filter(settings.self().nodeId()::equals).isPresent();
   }
 
   private void endOverdueWaits(long now) {

@@ -170,6 +170,18 @@ class GatewayTest extends GatewayFixture {
   }
 
   @Test
+  void aLateReadIsNotRepeatedWhileThisNodeLeads() {
+    gateway.run(new Gateway.LeaderIs(GROUP, "node-1"));
+    submit(READ, false, true, Duration.ofSeconds(5));
+    asked();
+    pass(Duration.ofSeconds(2));
+    nothingMoreLeaves();
+    gateway.run(new Gateway.LeaderUnknown(GROUP));
+    pass(Duration.ofMillis(20));
+    assertThat(asked().operation()).isEqualTo(READ);
+  }
+
+  @Test
   void aReadThatNobodyAnswersEndsAtItsDeadline() {
     CompletableFuture<Answer> answer = submit(READ, false, true, Duration.ofMillis(300));
     pass(Duration.ofMillis(320));

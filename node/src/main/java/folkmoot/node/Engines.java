@@ -10,6 +10,7 @@ import folkmoot.node.pbft.PbftEngine;
 import folkmoot.node.quorum.QuorumEngine;
 import folkmoot.node.raft.RaftEngine;
 import folkmoot.node.statemachine.StateMachine;
+import folkmoot.node.store.ReadBudget;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.membership.DiskAssignments;
 import java.util.List;
@@ -21,8 +22,14 @@ public final class Engines {
   private final NodeEnvironment environment;
   private final PeerDirectory peers;
   private final NodeActors.Guardian guardian;
+  private final ReadBudget reads;
 
-  Engines(NodeEnvironment environment, PeerDirectory peers, NodeActors.Guardian guardian) {
+  Engines(
+      NodeEnvironment environment,
+      PeerDirectory peers,
+      NodeActors.Guardian guardian,
+      ReadBudget reads) {
+    this.reads = reads;
     this.environment = environment;
     this.peers = peers;
     this.guardian = guardian;
@@ -34,7 +41,7 @@ public final class Engines {
 
   /** Returns what the node offers the engine of this name. */
   public EngineHost host(String engine, Config settings) {
-    return new NodeHost(environment, peers, guardian::starting, engine, settings);
+    return new NodeHost(environment, peers, guardian::starting, reads, engine, settings);
   }
 
   /** This engine keeps the catalog, so it must be the first of a node. */
@@ -111,6 +118,7 @@ public final class Engines {
             host.diskThreads(),
             host.diskThreads(),
             environment.quorumPartBytes(),
+            host.reads(),
             environment.quorumObserver()));
   }
 }

@@ -22,6 +22,7 @@ import folkmoot.node.journal.Journal;
 import folkmoot.node.raft.RaftReplica;
 import folkmoot.node.saga.SagaCoordinator;
 import folkmoot.node.saga.SagaMeters;
+import folkmoot.node.store.ReadBudget;
 import folkmoot.node.transport.RemotingFrameSender;
 import folkmoot.node.transport.Transport;
 import folkmoot.node.watch.Watches;
@@ -139,7 +140,8 @@ public final class NodeActors {
             HeartbeatSender.create(
                 heartbeatTable, heartbeatTargets, settings.raft().timing().heartbeat(), transport),
             "heart");
-    List<Engine> all = chosen.apply(new Engines(environment, peers, guardian));
+    ReadBudget reads = new ReadBudget(Runtime.getRuntime().maxMemory() / 10);
+    List<Engine> all = chosen.apply(new Engines(environment, peers, guardian, reads));
     keyspaces = new KeyspaceCache(peers, Engines.typesOf(all));
     peers.readFormatLevelFrom(keyspaces::level);
     engines = startEngines(all);
@@ -149,6 +151,7 @@ public final class NodeActors {
             "group-storage",
             environment.threads(NodeEnvironment.Pool.STATE_MACHINE));
     gateway = startGateway();
+    reads.countUntil(task -> gateway.tell(new Gateway.Run(task)));
     client =
         new StoreClient(
             self(),

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import folkmoot.node.engine.EngineHost;
 import folkmoot.node.engine.UnavailableEngine;
 import folkmoot.node.heartbeat.PeerLiveness;
+import folkmoot.node.store.ReadBudget;
 import folkmoot.node.store.RowStore;
 import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StateStores;
@@ -19,6 +20,7 @@ record NodeHost(
     NodeEnvironment environment,
     PeerDirectory peers,
     Supplier<UnavailableEngine> whileStarting,
+    ReadBudget reads,
     String engine,
     Config settings)
     implements EngineHost {

@@ -191,7 +191,9 @@ public final class JsonWriter {
   }
 
   private void reserve(int more) {
-    if (bytes.length - length < more)
-      bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, length + more));
+    if (bytes.length - length >= more) return;
+    // A few small fields follow a large value, and must not double it.
+    bytes =
+        Arrays.copyOf(bytes, Math.max(bytes.length * 2, length + more + Math.min(more / 8, 4096)));
   }
 }

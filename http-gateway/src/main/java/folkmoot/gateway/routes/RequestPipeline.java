@@ -165,10 +165,16 @@ public final class RequestPipeline {
         .handle(
             (answer, failure) -> {
               admission.leave(size);
-              if (failure == null && !exchange.writes() && !unsent.hasRoomFor(answer))
+              if (failure == null
+                  && !exchange.writes()
+                  && !unsent.hasRoomFor(answer, this::heldBytes))
                 return answered(exchange, began, answers.busy(exchange, "held_bytes", 1));
               return answered(exchange, began, answer, failure);
             });
+  }
+
+  private long heldBytes() {
+    return admission.heldBytes() + routes.unsentMultiBytes();
   }
 
   private CompletionStage<HttpResponse> serve(

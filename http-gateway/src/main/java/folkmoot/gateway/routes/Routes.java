@@ -115,6 +115,10 @@ final class Routes {
             shared.system().dispatchers().lookup(DispatcherSelector.blocking()));
   }
 
+  long unsentMultiBytes() {
+    return multi.unsentBytes();
+  }
+
   /** Answers a request, or refuses it. */
   CompletionStage<HttpResponse> serve(RequestInfo request, Body body) throws BadRequest {
     body.requireArrived();

@@ -1,6 +1,7 @@
 package folkmoot.gateway.routes;
 
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
@@ -24,7 +25,8 @@ public final class UnsentResponses {
     bytes.addAndGet(more);
   }
 
-  boolean hasRoomFor(HttpResponse response) {
-    return bytes.get() < maxBytes || sizeOf(response) == 0;
+  /** The limit is shared with other large things that the requests of the node hold. */
+  boolean hasRoomFor(HttpResponse response, LongSupplier otherBytes) {
+    return sizeOf(response) == 0 || bytes.get() + otherBytes.getAsLong() < maxBytes;
   }
 }

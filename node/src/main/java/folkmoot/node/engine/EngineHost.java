@@ -2,9 +2,11 @@ package folkmoot.node.engine;
 
 import com.typesafe.config.Config;
 import folkmoot.node.heartbeat.PeerLiveness;
+import folkmoot.node.store.ReadBudget;
 import folkmoot.node.store.RowStore;
 import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StateStores;
+import folkmoot.protocol.Internal;
 import folkmoot.protocol.raft.Voter;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -34,6 +36,12 @@ public interface EngineHost {
   /** Returns the same states, for an engine that has many created at once. */
   default StateStores states() {
     return this::state;
+  }
+
+  /** Returns the limit that all engines share for large answers on their way to the gateway. */
+  @Internal
+  default ReadBudget reads() {
+    return new ReadBudget(Long.MAX_VALUE / 4);
   }
 
   /** Returns where to spawn actors that wait for the disk. */

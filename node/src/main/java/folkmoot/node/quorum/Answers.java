@@ -120,7 +120,9 @@ final class Answers {
   }
 
   private static byte[] list(Collection<Version> versions) {
-    ByteArrayOutputStream list = new ByteArrayOutputStream();
+    ByteArrayOutputStream list =
+        new ByteArrayOutputStream(
+            1 + versions.stream().mapToInt(version -> 1 + version.value().length).sum());
     for (Version version : versions) {
       list.write(list.size() == 0 ? '[' : ',');
       list.writeBytes(version.value());

@@ -3,6 +3,7 @@ package folkmoot.node.quorum;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineContext;
 import folkmoot.node.engine.UnavailableEngine;
+import folkmoot.node.store.ReadBudget;
 import folkmoot.node.store.RowStore;
 import folkmoot.protocol.engine.quorum.QuorumStrategy;
 import folkmoot.protocol.quorum.QuorumRules;
@@ -40,6 +41,7 @@ public final class QuorumEngine implements Engine {
       Props disk,
       Props replicas,
       int partBytes,
+      ReadBudget reads,
       QuorumObserver observer) {}
 
   /** The usual {@code partBytes}. */

@@ -297,9 +297,9 @@ final class ReadCoordinator {
     answer(read, answers.replicas(read.request, copies));
   }
 
-  private static void answer(Pending read, ClientReply reply) {
+  private void answer(Pending read, ClientReply reply) {
     read.end();
-    read.request.request().replyTo().tell(reply);
+    budget.answer(read.request.request(), reply);
   }
 
   /** Asks more members for reads that are late, and answers clients that can wait no longer. */

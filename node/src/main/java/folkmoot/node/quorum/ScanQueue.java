@@ -60,9 +60,10 @@ final class ScanQueue {
     if (found.rest().isPresent())
       waiting.add(new Pending(request, found.rest().get(), scan.deadlineNanos()));
     else
-      request
-          .replyTo()
-          .tell(
+      dependencies
+          .budget()
+          .answer(
+              request,
               new ClientReply.Page(
                   request.requestId(),
                   found.items(),

@@ -1,5 +1,8 @@
 package folkmoot.node.quorum;
 
+import folkmoot.node.store.ReadBudget;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.ClientRequest;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
@@ -15,10 +18,12 @@ final class ValueBudget {
   private static final long NANOS_PER_BYTE = 30;
 
   private final LongSupplier nanos;
+  private final ReadBudget answers;
   private final AtomicLong held = new AtomicLong();
   private long sentUntilNanos;
 
-  ValueBudget(LongSupplier nanos) {
+  ValueBudget(LongSupplier nanos, ReadBudget answers) {
+    this.answers = answers;
     this.nanos = nanos;
     this.sentUntilNanos = nanos.getAsLong();
   }
@@ -44,6 +49,22 @@ final class ValueBudget {
       if (own > 0) held.addAndGet(-own);
       own = 0;
     }
+  }
+
+  /** Answers a request. A large read is refused while the gateway is far behind. */
+  void answer(ClientRequest request, ClientReply reply) {
+    int bytes = request.operation().changes() ? 0 : sizeOf(reply);
+    if (!isLarge(bytes)) request.replyTo().tell(reply);
+    else if (!answers.trySend(bytes, () -> request.replyTo().tell(reply)))
+      request.replyTo().tell(new ClientReply.Overloaded(request.requestId(), "held_bytes", 100));
+  }
+
+  private static int sizeOf(ClientReply reply) {
+    if (reply instanceof ClientReply.Page page)
+      return page.items().stream()
+          .mapToInt(item -> item.key().length() + item.value().length)
+          .sum();
+    return reply instanceof ClientReply.EngineAnswer answer ? answer.json().length : 0;
   }
 
   Share newShare() {

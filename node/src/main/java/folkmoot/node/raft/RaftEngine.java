@@ -225,7 +225,11 @@ public final class RaftEngine implements Engine, KeepsStates {
     ActorRef<StateMachine.Command> stateMachine =
         parent.spawn(
             StateMachine.createForRaft(
-                dependencies.host().states(), copy.storage(), settings, reportTo),
+                dependencies.host().states(),
+                copy.storage(),
+                settings,
+                dependencies.host().reads(),
+                reportTo),
             "state-machine",
             dependencies.host().diskThreads());
     // Other copies serve watches once they are filled.

@@ -57,8 +57,8 @@ final class StorageEventHandler {
       replica.reads().answered(scanned);
     } else if (event instanceof StateMachine.ReadDamaged damaged) {
       replica.reads().damaged(damaged.token());
-    } else if (event instanceof StateMachine.ReadsPaused) {
-      stateMachine.actor().tell(new StateMachine.ResumeReads());
+    } else if (event instanceof StateMachine.AnswersSent) {
+      stateMachine.actor().tell(new StateMachine.AnswersPassedOn());
     } else if (event instanceof StateMachine.ExpiryKnown known) {
       nextExpiryMillis = known.atMillis();
     } else if (event instanceof StateMachine.HistoryKept kept) {

@@ -1,42 +1,88 @@
 package folkmoot.node.statemachine;
 
+import folkmoot.node.store.ReadBudget;
 import folkmoot.protocol.watch.HistoryBounds;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.LongSupplier;
-import org.apache.pekko.actor.typed.ActorRef;
 
 /**
- * Runs reads in their order, and pauses after a few MiB until the replica has taken the answers. So
- * many large reads neither fill the heap nor keep entries from being applied.
+ * Runs reads in their order. It pauses while the replica has not passed on a few MiB of answers, or
+ * while the node has no room for more. So many large reads neither fill the heap nor keep entries
+ * from being applied.
  */
 final class ReadQueue {
-  static final int TURN_BYTES = 4 << 20;
+  static final int WINDOW_BYTES = 4 << 20;
 
-  private final ActorRef<StateMachine.Event> replica;
+  /** Answers are counted in portions, since each takes three messages. */
+  private static final int PORTION_BYTES = 128 << 10;
+
+  private final ReadBudget budget;
+  private final Runnable askReplica;
+  private final Runnable wake;
   private final Deque<LongSupplier> waiting = new ArrayDeque<>();
-  private long bytesOfTurn;
 
-  ReadQueue(ActorRef<StateMachine.Event> replica) {
-    this.replica = replica;
+  /** The portions that the replica has not passed on yet. */
+  private final Deque<Long> portions = new ArrayDeque<>();
+
+  private long portionBytes;
+  private long uncountedBytes;
+  private boolean awaitsRoom;
+  private boolean wasLarge;
+
+  /**
+   * @param askReplica leads to a call of {@link #onPassedOn}, behind all answers so far
+   * @param wake leads to a call of {@link #onRoom}; any thread may run it
+   */
+  ReadQueue(ReadBudget budget, Runnable askReplica, Runnable wake) {
+    this.budget = budget;
+    this.askReplica = askReplica;
+    this.wake = wake;
   }
 
   /** Runs a read now or later. It returns how many bytes it has touched. */
   void add(LongSupplier read) {
     waiting.add(read);
-    if (bytesOfTurn < TURN_BYTES) run();
-  }
-
-  void resume() {
-    bytesOfTurn = 0;
     run();
   }
 
+  void onPassedOn() {
+    if (!portions.isEmpty()) giveBackOldest();
+    run();
+  }
+
+  void onRoom() {
+    awaitsRoom = false;
+    run();
+  }
+
+  /** A state machine that stops, or waits for its disk, must not hold up the other groups. */
+  void giveBackAll() {
+    while (!portions.isEmpty()) giveBackOldest();
+  }
+
+  private void giveBackOldest() {
+    long bytes = portions.remove();
+    portionBytes -= bytes;
+    budget.giveBack(bytes);
+  }
+
   private void run() {
-    while (bytesOfTurn < TURN_BYTES && !waiting.isEmpty()) {
-      long bytes = waiting.remove().getAsLong();
-      if (bytes >= HistoryBounds.LARGE_VALUE_BYTES) bytesOfTurn += bytes;
+    while (!waiting.isEmpty() && portionBytes < WINDOW_BYTES && !awaitsRoom) {
+      awaitsRoom = !budget.hasRoom(wasLarge, wake);
+      if (!awaitsRoom) count(waiting.remove().getAsLong());
     }
-    if (bytesOfTurn >= TURN_BYTES) replica.tell(new StateMachine.ReadsPaused());
+  }
+
+  private void count(long bytes) {
+    wasLarge = bytes >= HistoryBounds.LARGE_VALUE_BYTES;
+    if (!wasLarge) return;
+    uncountedBytes += bytes;
+    if (uncountedBytes < PORTION_BYTES) return;
+    budget.take(uncountedBytes);
+    portions.add(uncountedBytes);
+    portionBytes += uncountedBytes;
+    uncountedBytes = 0;
+    askReplica.run();
   }
 }

@@ -1,6 +1,7 @@
 package folkmoot.node.statemachine;
 
 import folkmoot.node.store.BatchEnd;
+import folkmoot.node.store.ReadBudget;
 import folkmoot.node.store.StateSnapshot;
 import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StateStore.Versioned;
@@ -50,7 +51,7 @@ import org.apache.pekko.actor.typed.Behavior;
  * <tr><td>ReadKey → KeyRead</td><td>replica</td><td>StateMachine</td><td>read one key</td></tr>
  * <tr><td>ScanKeys → RangeScanned</td><td>replica</td><td>StateMachine</td>
  *     <td>read several keys of one state, or a page of an export</td></tr>
- * <tr><td>ReadsPaused → ResumeReads</td><td>StateMachine</td><td>Raft replica</td>
+ * <tr><td>AnswersSent → AnswersPassedOn</td><td>StateMachine</td><td>Raft replica</td>
  *     <td>large reads take turns with entries</td></tr>
  * <tr><td>ReadDamaged</td><td>StateMachine</td><td>Raft replica</td>
  *     <td>a read needs a damaged record</td></tr>
@@ -151,8 +152,11 @@ public final class StateMachine {
   /** Flushes, closes the store, answers {@link Closed} and stops. */
   public record Close() implements Command {}
 
-  /** The replica has passed on all answers that came before {@link ReadsPaused}. */
-  public record ResumeReads() implements Command {}
+  /** The replica has passed on all answers that came before {@link AnswersSent}. */
+  public record AnswersPassedOn() implements Command {}
+
+  /** The {@link ReadBudget} has room again. */
+  record RoomForReads() implements Command {}
 
   /** The time has come to flush what is not flushed. */
   record FlushDue() implements Command {}
@@ -300,9 +304,10 @@ public final class StateMachine {
   }
 
   /**
-   * Reads have touched many bytes. Further ones wait for {@link ResumeReads}, and entries do not.
+   * Reads have touched many bytes. Further ones may wait for {@link AnswersPassedOn}, and entries
+   * do not.
    */
-  public record ReadsPaused() implements Event {}
+  public record AnswersSent() implements Event {}
 
   /** A read of a Raft replica has met damage. The rest of the state is still served. */
   public record ReadDamaged(long token) implements Event {}
@@ -357,7 +362,7 @@ public final class StateMachine {
    */
   public static Behavior<Command> create(
       Supplier<StateStore> opening, StateMachineSettings settings, ActorRef<Event> replica) {
-    return StateMachineBehavior.create(opening, settings, false, replica);
+    return StateMachineBehavior.create(opening, settings, Optional.empty(), replica);
   }
 
   /** The same for a state that may have to be created first. No thread waits for that. */
@@ -372,10 +377,15 @@ public final class StateMachine {
    * them.
    */
   public static Behavior<Command> createForRaft(
-      StateStores stores, String storage, StateMachineSettings settings, ActorRef<Event> replica) {
+      StateStores stores,
+      String storage,
+      StateMachineSettings settings,
+      ReadBudget reads,
+      ActorRef<Event> replica) {
     return StateMachineBehavior.whenReady(
         stores,
         storage,
-        StateMachineBehavior.create(() -> stores.open(storage), settings, true, replica));
+        StateMachineBehavior.create(
+            () -> stores.open(storage), settings, Optional.of(reads), replica));
   }
 }

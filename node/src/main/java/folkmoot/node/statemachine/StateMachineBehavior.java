@@ -18,6 +18,7 @@ import folkmoot.node.statemachine.StateMachine.Stage;
 import folkmoot.node.statemachine.StateMachine.Summarize;
 import folkmoot.node.statemachine.StateMachine.TryAgain;
 import folkmoot.node.statemachine.StateMachine.Unstage;
+import folkmoot.node.store.ReadBudget;
 import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StateStore.Change;
 import folkmoot.node.store.StateStores;
@@ -65,8 +66,13 @@ final class StateMachineBehavior {
   private final ActorRef<Event> replica;
   private final OpenExports exports;
   private final StateReader reader;
-  private final boolean isForRaft;
-  private final ReadQueue reads;
+
+  /**
+   * Only Raft has one. The members of a PBFT group compare their answers, so their reads keep their
+   * places.
+   */
+  private final Optional<ReadQueue> reads;
+
   private final StateReporter reporter;
   private final StateFlusher flusher;
   private final SnapshotReceiver snapshots;
@@ -77,7 +83,7 @@ final class StateMachineBehavior {
       StashBuffer<Command> stash,
       StateStore store,
       StateMachineSettings settings,
-      boolean isForRaft,
+      Optional<ReadBudget> budget,
       ActorRef<Event> replica) {
     store.startVersionsAt(settings.versionBase());
     this.store = store;
@@ -90,8 +96,14 @@ final class StateMachineBehavior {
             timers,
             differs -> context.getSystem().eventStream().tell(new EventStream.Publish<>(differs)));
     this.reader = new StateReader(store, exports);
-    this.isForRaft = isForRaft;
-    this.reads = new ReadQueue(replica);
+    ActorRef<Command> self = context.getSelf();
+    this.reads =
+        budget.map(
+            shared ->
+                new ReadQueue(
+                    shared,
+                    () -> replica.tell(new StateMachine.AnswersSent()),
+                    () -> self.tell(new StateMachine.RoomForReads())));
     this.reporter = new StateReporter(store, settings.announced(), replica);
     this.flusher = new StateFlusher(store, settings, timers, replica);
     this.snapshots = new SnapshotReceiver(store, context.getLog());
@@ -101,7 +113,7 @@ final class StateMachineBehavior {
   static Behavior<Command> create(
       Supplier<StateStore> opening,
       StateMachineSettings settings,
-      boolean isForRaft,
+      Optional<ReadBudget> budget,
       ActorRef<Event> replica) {
     return Behaviors.setup(
         context -> {
@@ -112,13 +124,7 @@ final class StateMachineBehavior {
                       STASH,
                       stash ->
                           new StateMachineBehavior(
-                                  context,
-                                  timers,
-                                  stash,
-                                  opening.get(),
-                                  settings,
-                                  isForRaft,
-                                  replica)
+                                  context, timers, stash, opening.get(), settings, budget, replica)
                               .open()));
         });
   }
@@ -151,7 +157,11 @@ final class StateMachineBehavior {
         .onMessage(Apply.class, this::apply)
         .onMessage(ReadKey.class, asked -> read(asked.token(), () -> reader.read(asked)))
         .onMessage(ScanKeys.class, asked -> read(asked.token(), () -> reader.scan(asked)))
-        .onMessage(StateMachine.ResumeReads.class, then(resume -> reads.resume()))
+        .onMessage(
+            StateMachine.AnswersPassedOn.class,
+            then(passed -> reads.ifPresent(ReadQueue::onPassedOn)))
+        .onMessage(
+            StateMachine.RoomForReads.class, then(room -> reads.ifPresent(ReadQueue::onRoom)))
         .onMessage(ReadChanges.class, then(reader::readChanges))
         .onMessage(Summarize.class, then(reader::summarize))
         .onMessage(FlushDue.class, then(due -> flusher.flush()))
@@ -175,6 +185,7 @@ final class StateMachineBehavior {
    */
   private Behavior<Command> withoutRoom(Command refused) {
     stash.stash(refused);
+    reads.ifPresent(ReadQueue::giveBackAll);
     timers.startSingleTimer(Timer.TRY_AGAIN, new TryAgain(), TRY_AGAIN);
     return Behaviors.receive(Command.class)
         .onMessage(TryAgain.class, again -> stash.unstashAll(serving()))
@@ -194,10 +205,11 @@ final class StateMachineBehavior {
     };
   }
 
-  /** The members of a PBFT group compare their answers, so their reads keep their places. */
   private Behavior<Command> read(long token, LongSupplier read) {
-    if (isForRaft)
-      reads.add(() -> StoreFailedException.unlessDamaged(read::getAsLong, () -> refuse(token)));
+    if (reads.isPresent())
+      reads
+          .get()
+          .add(() -> StoreFailedException.unlessDamaged(read::getAsLong, () -> refuse(token)));
     else read.getAsLong();
     return Behaviors.same();
   }
@@ -261,6 +273,7 @@ final class StateMachineBehavior {
   }
 
   private Behavior<Command> close() {
+    reads.ifPresent(ReadQueue::giveBackAll);
     flusher.flushBeforeStop();
     long flushed = store.flushedIndex();
     store.close();
@@ -270,6 +283,7 @@ final class StateMachineBehavior {
 
   /** Stopped without {@link Close}: the disk keeps what is flushed, as after a crash. */
   private Behavior<Command> letGo() {
+    reads.ifPresent(ReadQueue::giveBackAll);
     store.close();
     return Behaviors.same();
   }

@@ -59,7 +59,7 @@ final class StateReader {
             && page.more()
             && page.items().size() < asked.range().limit();
     return hasSkippedMuch
-        ? ReadQueue.TURN_BYTES
+        ? ReadQueue.WINDOW_BYTES
         : page.items().stream().mapToLong(item -> item.key().length() + item.value().length).sum();
   }
 

@@ -71,6 +71,11 @@ public final class AdmissionControl {
     return Optional.empty();
   }
 
+  /** Returns the bytes of the bodies that are let in. */
+  public long heldBytes() {
+    return bytes.get();
+  }
+
   public void leave(long size) {
     requests.decrementAndGet();
     if (size > 0) bytes.addAndGet(-size);

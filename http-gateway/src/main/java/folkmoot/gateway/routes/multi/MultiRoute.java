@@ -59,6 +59,11 @@ public final class MultiRoute {
     this.pipeline = pipeline;
   }
 
+  /** Returns the bytes of the answers that wait for their clients. */
+  public long unsentBytes() {
+    return unsentBytes.get();
+  }
+
   public CompletionStage<HttpResponse> serve(RequestInfo request, Body body) throws BadRequest {
     if (!request.method().equals("POST")) throw BadRequest.method(Route.MULTI.methods());
     if (!request.target().query().isEmpty())
