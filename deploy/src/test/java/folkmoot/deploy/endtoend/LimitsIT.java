@@ -1,24 +1,37 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.LargestRequests.CRDT;
+import static folkmoot.deploy.endtoend.LargestRequests.ENTITIES;
+import static folkmoot.deploy.endtoend.LargestRequests.PLAIN;
+import static folkmoot.deploy.endtoend.LargestRequests.SIBLINGS;
+import static folkmoot.deploy.endtoend.LargestRequests.STEPS;
+import static folkmoot.deploy.endtoend.LargestRequests.WIDE;
+import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.HttpAnswer;
+import folkmoot.deploy.client.HttpConnection;
+import folkmoot.deploy.cluster.Endpoint;
+import folkmoot.deploy.endtoend.LargestRequests.Burst;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -32,145 +45,194 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long")
 class LimitsIT {
   private static final long SEED = Long.getLong("folkmoot.seed", 1);
-  private static final int VALUE_BYTES = 1 << 20;
-  private static final int STEPS = 128;
-  private static final String KEYSPACE = "/v1/keyspaces/default";
-  private static final String ONE_STEP = "\"then\":[{\"delete\":{\"key\":\"none\"}}]";
-  private static final String TIMEOUT = "-Dfolkmoot.gateway.server.body-timeout=30s";
-  private static final Map<String, String> ALONE =
-      Map.of("PEERS", "", "WRITE_QUORUM", "", "READ_QUORUM", "");
+
+  private static final int KINDS_AT_ONCE = Integer.getInteger("folkmoot.kinds", 6);
+
+  private static final String SMALL_KEY = "/v1/keyspaces/small/keys/small";
+
+  /** The first two come when a pause for garbage collection has ended a leadership. */
+  private static final List<String> LATE =
+      List.of(
+          "no_leader",
+          "unavailable",
+          "timeout",
+          "request_timeout",
+          "write_quorum_not_reached",
+          "read_quorum_not_reached");
+
+  private static final List<String> REFUSED =
+      List.of("too_large", "results_too_large", "not_an_integer", "crdt_full", "lock_held");
 
   @RegisterExtension
   static final LocalClusterExtension ground =
-      LocalClusterExtension.forNodes(3, "-Xmx152m", LocalClusterExtension.PATIENT, TIMEOUT);
-
-  private record Burst(int clients, String method, String target, String body) {}
+      LocalClusterExtension.forNodes(
+          3,
+          "-Xmx152m",
+          LocalClusterExtension.PATIENT,
+          "-Dfolkmoot.gateway.server.body-timeout=30s",
+          "-Dfolkmoot.raft.slow-disk-timeout=10m");
 
   private final Random random = new Random(SEED);
-  private final String largest = text(VALUE_BYTES);
+  private final LargestRequests requests = new LargestRequests(random);
   private final RawNode node = new RawNode(ground, 1);
   private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final Map<String, String> wrongAnswers = new ConcurrentSkipListMap<>();
 
   @AfterEach
   void stop() {
     threads.shutdownNow();
+    assertThat(wrongAnswers).as("seed %d", SEED).isEmpty();
   }
 
   @Test
   void theLargestRequestsEndNoNode() throws IOException {
+    LargeEntities.install(ground.file("plugins"));
     start();
-    for (int key = 0; key < STEPS; key++) served("PUT", "/key/large-" + key, largest);
-    served("PUT", "/key/quarter", text(VALUE_BYTES / 4));
-    served("POST", "/v1/streams/large/events", events(1, VALUE_BYTES - 1000));
-    served("POST", KEYSPACE + "/txn", extendAll());
-    String dense = "[" + "1,".repeat(VALUE_BYTES / 2 - 100) + "1]";
-    served("PUT", "/key/dense", dense);
-    String isEqual =
-        "{\"compare\":[{\"key\":\"dense\",\"op\":\"eq\",\"value\":"
-            + dense
-            + "}],"
-            + ONE_STEP
-            + "}";
-    assertThat(served("POST", KEYSPACE + "/txn", isEqual).text()).contains("\"succeeded\":true");
-
-    JsonNode page = served("GET", KEYSPACE + "/keys?values=false&limit=1000", "").json();
+    prepare(requests.preparations());
+    assertThat(served("POST", PLAIN + "/txn", requests.denseComparison()).text())
+        .contains("\"succeeded\":true");
+    JsonNode page = served("GET", PLAIN + "/keys?values=false&limit=1000", "").json();
     assertThat(page.path("items").size()).isBetween(1, 17);
 
-    List<Burst> bursts = bursts();
-    Collections.shuffle(bursts, random);
-    for (int first = 0; first < bursts.size(); first += 3)
-      sendAtOnce(bursts.subList(first, Math.min(bursts.size(), first + 3)));
-    String shortUpdates = "{\"updates\":{" + list(10_000, "\"many-#\":1", ",") + "}}";
-    sendAtOnce(List.of(new Burst(100, "POST", KEYSPACE + "/batch", shortUpdates)));
-    askWithoutReading();
+    long beforeLast8 =
+        served("GET", "/key/large-" + (STEPS - 9), "").json().path("version").asLong();
+    askWithoutReading(100, "/key/large-1", this::refusesLargeReads);
+    askWithoutReading(200, PLAIN + "/watch?from=" + beforeLast8, watchesStandStill());
+    putUntil("a subscription is ended", this::endsOneOfManySubscriptions);
+    sendInRounds(requests.bursts());
 
     node.kill();
     start();
-    for (int key = 0; key < STEPS; key += 9)
-      assertThat(served("GET", "/key/large-" + key, "").text().contains(largest)).isTrue();
+    for (int key = 0; key < STEPS; key += 9) {
+      assertHasLargest("/key/large-" + key);
+      assertHasLargest(WIDE + "/keys/large-" + key / 2);
+    }
+    assertThat(served("GET", SIBLINGS + "/keys/conflict", "").json().path("siblings")).hasSize(4);
+    served("GET", CRDT + "/keys/text-0", "");
+    String parked = served("GET", ENTITIES + "/parked", "").json().at("/parked/0/id").asText();
+    served("POST", ENTITIES + "/parked/" + parked + "/retry", "");
     Poll.until(
         "the range is empty",
-        () ->
-            !served("DELETE", KEYSPACE + "/keys?prefix=large-", "")
-                .json()
-                .path("more")
-                .asBoolean());
-    assertThat(served("GET", KEYSPACE + "/keys?prefix=large-", "").json().path("items")).isEmpty();
+        () -> !served("DELETE", PLAIN + "/keys?prefix=large-", "").json().path("more").asBoolean());
+    assertThat(served("GET", PLAIN + "/keys?prefix=large-", "").json().path("items")).isEmpty();
   }
 
-  private List<Burst> bursts() {
-    String compareAll = list(STEPS, "{\"key\":\"large-#\",\"op\":\"eq\",\"value\":1}", ",");
-    String getAll = list(STEPS, "{\"get\":{\"key\":\"large-#\"}}", ",");
-    String incrementAll = list(STEPS, "{\"increment\":{\"key\":\"large-#\",\"by\":1}}", ",");
-    String updates = list(10_000, "\"many-#\":" + text(85), ",");
-    String lines = list(7, "{\"id\":#,\"method\":\"GET\",\"path\":\"/key/large-#\"}", "\n");
-    return new ArrayList<>(
-        List.of(
-            new Burst(250, "GET", "/key/large-1", ""),
-            new Burst(60, "PUT", "/key/replaced?ttl=600000", largest),
-            new Burst(100, "GET", KEYSPACE + "/keys?limit=1000", ""),
-            new Burst(8, "GET", KEYSPACE + "/keys?values=false&limit=1000", ""),
-            new Burst(8, "GET", KEYSPACE + "/keys?prefix=large&values=false&reverse=true", ""),
-            new Burst(8, "GET", KEYSPACE + "/export?partition=0", ""),
-            new Burst(8, "GET", "/status", ""),
-            new Burst(3, "POST", KEYSPACE + "/txn", extendAll()),
-            new Burst(
-                2,
-                "POST",
-                KEYSPACE + "/txn",
-                "{\"compare\":[" + compareAll + "]," + ONE_STEP + "}"),
-            new Burst(8, "POST", KEYSPACE + "/txn", "{\"then\":[" + getAll + "]}"),
-            new Burst(8, "POST", KEYSPACE + "/txn", "{\"then\":[" + incrementAll + "]}"),
-            new Burst(
-                300, "POST", KEYSPACE + "/txn", "{\"then\":[{\"get\":{\"key\":\"quarter\"}}]}"),
-            new Burst(30, "POST", KEYSPACE + "/batch", "{\"updates\":{" + updates + "}}"),
-            new Burst(8, "DELETE", KEYSPACE + "/keys?prefix=many-", ""),
-            new Burst(30, "POST", "/v1/streams/many/events", events(100, 10_000)),
-            new Burst(100, "GET", "/v1/streams/large/events", ""),
-            new Burst(30, "POST", "/v1/multi", lines)));
+  private void start() {
+    node.start(Map.of("PEERS", "", "PLUGINS_DIR", ground.file("plugins").toString()));
+    Poll.until(node::log, node::isReady);
+  }
+
+  private void prepare(List<Burst> writes) {
+    for (Burst write : writes)
+      for (int client = 0; client < write.clients(); client++)
+        served(write.method(), write.target(client), write.body(client));
+  }
+
+  private void sendInRounds(List<Burst> bursts) {
+    List<Burst> shuffled = new ArrayList<>(bursts);
+    Collections.shuffle(shuffled, random);
+    for (int first = 0; first < shuffled.size(); first += KINDS_AT_ONCE)
+      sendAtOnce(shuffled.subList(first, Math.min(shuffled.size(), first + KINDS_AT_ONCE)));
   }
 
   private void sendAtOnce(List<Burst> bursts) {
-    bursts.forEach(burst -> System.out.println(burst.clients() + " clients: " + burst.target()));
+    System.out.println("seed " + SEED + ": " + bursts);
     List<CompletableFuture<?>> calls = new ArrayList<>();
     for (Burst burst : bursts)
-      for (int client = 0; client < burst.clients(); client++)
-        calls.add(CompletableFuture.runAsync(() -> send(burst), threads));
-    Poll.until(
-        "all requests are answered",
-        () -> {
-          served("PUT", "/key/small", "1");
-          return calls.stream().allMatch(CompletableFuture::isDone);
-        });
+      IntStream.range(0, burst.clients())
+          .forEach(
+              client -> calls.add(CompletableFuture.runAsync(() -> send(burst, client), threads)));
+    putUntil("all requests are answered", () -> calls.stream().allMatch(CompletableFuture::isDone));
     calls.forEach(CompletableFuture::join);
   }
 
-  private void send(Burst burst) {
-    HttpAnswer answer = Http.send(node.port(), burst.method(), burst.target(), burst.body());
-    if (!answer.ok())
-      assertThat(answer.status())
-          .as("seed %d, %s: %s", SEED, burst.target(), answer.text())
-          .isIn(408, 409, 413, 429, 503, 504);
+  private void send(Burst burst, int client) {
+    HttpAnswer answer = exchange(burst.method(), burst.target(client), burst.body(client));
+    if (answer.ok() || answer.status() == 429) return;
+    if (!LATE.contains(code(answer)) && !REFUSED.contains(code(answer)))
+      wrongAnswers.putIfAbsent(burst + ", " + code(answer), answer.text());
   }
 
-  /** Each connection asks for more than the operating system takes, so the node holds an answer. */
-  private void askWithoutReading() throws IOException {
-    byte[] requests =
-        "GET /key/large-1 HTTP/1.1\r\nHost: localhost\r\n\r\n".repeat(5).getBytes(UTF_8);
+  /** A small put may be late on a slow machine, but the large requests must leave it room. */
+  private void putUntil(String what, Callable<Boolean> condition) {
+    Poll.until(
+        what,
+        () -> {
+          HttpAnswer answer = Http.put(node.port(), SMALL_KEY, "1");
+          if (!answer.ok() && !LATE.contains(code(answer)))
+            wrongAnswers.putIfAbsent("a small put, " + code(answer), answer.text());
+          return answer.ok() && condition.call();
+        });
+  }
+
+  /** Each connection asks for more than the operating system takes, so the node holds the rest. */
+  private void askWithoutReading(int clients, String target, Callable<Boolean> isStuck)
+      throws IOException {
+    String pipelined = ("GET " + target + " HTTP/1.1\r\nHost: localhost\r\n\r\n").repeat(5);
     List<Socket> sockets = new ArrayList<>();
     try {
-      for (int client = 0; client < 100; client++) {
-        Socket socket = new Socket(InetAddress.getLoopbackAddress(), node.port());
-        sockets.add(socket);
-        socket.getOutputStream().write(requests);
-      }
-      Poll.until(
-          "a large read is refused", () -> Http.get(node.port(), "/key/large-2").status() == 429);
-      served("GET", "/key/small", "");
+      for (int client = 0; client < clients; client++) sockets.add(sent(pipelined));
+      putUntil("the clients of " + target + " are stuck", isStuck);
     } finally {
       for (Socket socket : sockets) socket.close();
     }
-    served("GET", "/key/large-2", "");
+    assertHasLargest("/key/large-2");
+  }
+
+  /** Each stream is longer than a socket takes, so the node must hold or end those that wait. */
+  private boolean endsOneOfManySubscriptions() throws IOException {
+    String request =
+        "GET "
+            + LargestRequests.JOURNAL
+            + "/streams/large/subscribe?follow=false HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
+    List<Socket> sockets = new ArrayList<>();
+    try {
+      for (int client = 0; client < 60; client++) sockets.add(sent(request));
+      boolean isOneEnded = false;
+      for (Socket socket : sockets)
+        isOneEnded |=
+            new String(socket.getInputStream().readAllBytes(), UTF_8)
+                .contains("{\"reason\":\"busy\"}");
+      return isOneEnded;
+    } finally {
+      for (Socket socket : sockets) socket.close();
+    }
+  }
+
+  private Socket sent(String request) throws IOException {
+    Socket socket = new Socket();
+    socket.setReceiveBufferSize(64 << 10);
+    socket.setSoTimeout((int) PATIENCE.toMillis());
+    socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), node.port()));
+    socket.getOutputStream().write(request.getBytes(UTF_8));
+    return socket;
+  }
+
+  private boolean refusesLargeReads() {
+    return Http.get(node.port(), "/key/large-2").status() == 429;
+  }
+
+  /** Returns a condition that holds when watches have got events, and have stopped getting any. */
+  private Callable<Boolean> watchesStandStill() {
+    String atFirst = eventsOfWatches();
+    AtomicReference<String> last = new AtomicReference<>();
+    return () -> {
+      String now = eventsOfWatches();
+      return now.equals(last.getAndSet(now)) && !now.equals(atFirst);
+    };
+  }
+
+  private String eventsOfWatches() {
+    return served("GET", "/metrics", "")
+        .text()
+        .lines()
+        .filter(line -> line.startsWith("folkmoot_watch_events_total"))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private void assertHasLargest(String key) {
+    assertThat(served("GET", key, "").text().contains(requests.largest)).as(key).isTrue();
   }
 
   /** Repeats a request while the node is busy. */
@@ -179,40 +241,27 @@ class LimitsIT {
     Poll.until(
         target,
         () -> {
-          last.set(Http.send(node.port(), method, target, body));
+          last.set(exchange(method, target, body));
           return !List.of(429, 503, 504).contains(last.get().status());
         });
     assertThat(last.get().ok()).as(() -> target + ": " + last.get().text()).isTrue();
     return last.get();
   }
 
-  private void start() {
-    node.start(ALONE);
-    Poll.until(node::log, node::isReady);
+  private HttpAnswer exchange(String method, String target, String body) {
+    if (!target.contains("/subscribe")) return Http.send(node.port(), method, target, body);
+    List<String> lines = new ArrayList<>();
+    try (HttpConnection connection = HttpConnection.open(Endpoint.local(node.port()), PATIENCE)) {
+      return connection
+          .follow(target, PATIENCE, lines::add)
+          .orElseGet(
+              () -> new HttpAnswer(200, new TreeMap<>(), String.join("\n", lines).getBytes(UTF_8)));
+    } catch (IOException failed) {
+      throw new UncheckedIOException(target, failed);
+    }
   }
 
-  private static String extendAll() {
-    return "{\"then\":["
-        + list(STEPS, "{\"extend\":{\"key\":\"large-#\",\"ttl\":3600000}}", ",")
-        + "]}";
-  }
-
-  private String events(int count, int bytes) {
-    return "{\"events\":["
-        + list(count, "{\"type\":\"t\",\"data\":" + text(bytes) + "}", ",")
-        + "]}";
-  }
-
-  private static String list(int count, String template, String separator) {
-    return IntStream.range(0, count)
-        .mapToObj(number -> template.replace("#", Integer.toString(number)))
-        .collect(Collectors.joining(separator));
-  }
-
-  /** Returns a JSON string of this size that cannot be compressed much. */
-  private String text(int bytes) {
-    byte[] noise = new byte[bytes];
-    random.nextBytes(noise);
-    return '"' + Base64.getEncoder().encodeToString(noise).substring(0, bytes - 2) + '"';
+  private static String code(HttpAnswer answer) {
+    return answer.json().path("code").asText();
   }
 }
