@@ -78,7 +78,7 @@ class DamagedFilesTest {
   @EnumSource
   void onOneNode(Kind kind) throws IOException {
     Path data = one.copyTo(folder);
-    flip(data, kind, new Random(SEED * 100 + kind.ordinal()));
+    flip(data, kind, new Random(SEED + kind.name().hashCode()));
     if (kind == Kind.KEY) removeKeyAsTold(one, data);
     one.start(0);
     SortedSet<String> unread = one.unreadAt(0, flipped);
@@ -91,7 +91,7 @@ class DamagedFilesTest {
   @EnumSource
   void onThreeNodes(Kind kind) throws IOException {
     Path data = three.copyTo(folder);
-    flip(data, kind, new Random(SEED * 100 + kind.ordinal()));
+    flip(data, kind, new Random(SEED + kind.name().hashCode()));
     if (kind == Kind.KEY) removeKeyAsTold(three, data);
     for (int node = 0; node < 3; node++) three.start(node);
     SortedSet<String> unread = three.unreadAt(0, flipped);
