@@ -2,6 +2,7 @@ package folkmoot.deploy.backup;
 
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
+import folkmoot.deploy.terminal.FileProblem;
 import folkmoot.gateway.json.BackupLine;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.catalog.Partitioning;
@@ -14,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,7 +33,11 @@ final class Repartitioned implements AutoCloseable {
   private record Head(BackupRecord record, int partition, Records rest) {}
 
   Repartitioned(
-      BackupFile backup, Manifest.Entry keyspace, Partitioning partitioning, int partitions) {
+      BackupFile backup,
+      Manifest.Entry keyspace,
+      Partitioning partitioning,
+      int partitions,
+      Path folder) {
     PriorityQueue<Head> heads =
         new PriorityQueue<>(
             Comparator.comparing(Head::record, Records.order(keyspace.kind()))
@@ -46,7 +52,7 @@ final class Repartitioned implements AutoCloseable {
       for (int partition = 0; partition < partitions; partition++) {
         files.add(
             FileChannel.open(
-                Files.createTempFile("moot-", ".part"),
+                Files.createTempFile(folder, "moot-", ".part"),
                 StandardOpenOption.READ,
                 StandardOpenOption.WRITE,
                 StandardOpenOption.DELETE_ON_CLOSE));
@@ -67,9 +73,10 @@ final class Repartitioned implements AutoCloseable {
           "other partitions need room for "
               + keyspace.name()
               + " in "
-              + System.getProperty("java.io.tmpdir")
+              + folder
               + ": "
-              + failed.getMessage());
+              + FileProblem.reason(failed)
+              + "; name another folder in TMPDIR");
     }
   }
 

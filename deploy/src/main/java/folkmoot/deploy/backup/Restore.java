@@ -10,6 +10,7 @@ import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.catalog.Partitioning;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -28,6 +29,7 @@ import java.util.stream.IntStream;
 public final class Restore implements AutoCloseable {
   private final ClusterAccess cluster;
   private final BackupFile file;
+  private final Path temporaryFolder;
   private final Terminal terminal;
 
   /** By their names in the cluster, without the services. */
@@ -53,9 +55,11 @@ public final class Restore implements AutoCloseable {
       ClusterAccess cluster,
       BackupFile file,
       SortedMap<String, Manifest.Entry> chosen,
+      Path temporaryFolder,
       Terminal terminal) {
     this.cluster = cluster;
     this.file = file;
+    this.temporaryFolder = temporaryFolder;
     this.terminal = terminal;
     this.keyspaces = new TreeMap<>(chosen);
     terminal.progress("checking the cluster", "");
@@ -128,7 +132,8 @@ public final class Restore implements AutoCloseable {
           name
               + " has other partitions than in the backup, where it has unfinished sagas: take a backup when they have ended, or keep the partitions");
     terminal.progress("sorting " + name + " into " + partitions + " partitions", "");
-    repartitioned.put(name, new Repartitioned(file, entry, partitioning, partitions));
+    repartitioned.put(
+        name, new Repartitioned(file, entry, partitioning, partitions, temporaryFolder));
   }
 
   @Override

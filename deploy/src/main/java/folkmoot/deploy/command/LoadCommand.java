@@ -12,6 +12,7 @@ import folkmoot.deploy.load.FileLoad;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
+import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.catalog.Partitioning;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -141,6 +142,10 @@ final class LoadCommand extends MootCommand {
     List<String> features = found.path("features").valueStream().map(JsonNode::asText).toList();
     if (!features.contains("put"))
       throw Failure.usage("--keyspace " + keyspace + ": its strategy takes no puts");
+    String content = found.path(KeyspaceContent.OPTION).asText();
+    if (KeyspaceContent.of(content) != KeyspaceContent.KEYS)
+      throw Failure.usage(
+          "--keyspace " + keyspace + ": it holds " + content + ", and only keys can be loaded");
     return new Destination(
         keyspace,
         Partitioning.of(found.path(Partitioning.OPTION).asText()),

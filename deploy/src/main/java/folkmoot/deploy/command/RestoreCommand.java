@@ -101,7 +101,7 @@ final class RestoreCommand extends BackupFileCommand {
     warn(warnings, terminal);
     if (!checksOnly) {
       try (ClusterAccess cluster = connect();
-          Restore restore = new Restore(cluster, backup, chosen, terminal)) {
+          Restore restore = new Restore(cluster, backup, chosen, temporaryFolder(), terminal)) {
         warn(restore.warnings(), terminal);
         int shown = restore.warnings().size();
         if (!isDryRun) restore.run(aboveToken);

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -140,6 +141,15 @@ class StoreIT {
     moot("keyspace create other --content streams");
     assertThat(cluster.moot("restore", backup.toString(), "--keyspace", "events=other").err())
         .contains("partitions=2");
+    Path missing = cluster.file("missing");
+    assertThat(
+            cluster.moot(Map.of("TMPDIR", missing.toString()), "restore", backup.toString()).err())
+        .contains("other partitions need room for shop in " + missing, "TMPDIR");
+    Said loaded =
+        cluster.moot(
+            "load", cluster.file("keys.ndjson").toString(), "--keyspace=other", "--skip-bad");
+    assertThat(loaded.code()).isEqualTo(2);
+    assertThat(loaded.err()).contains("it holds streams");
     moot("restore " + backup);
 
     assertThat(Http.get(cluster.port(3), streams + "a/events").json()).isEqualTo(events);
