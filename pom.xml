@@ -37,6 +37,8 @@
     <scala.binary>2.13</scala.binary>
     <!-- For the JVMs of tests: most end before the optimizing compiler pays off. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+    <!-- The same for the slow tests. Only those of modules that simulate and search gain from that compiler. -->
+    <slow.argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</slow.argLine>
     <!-- The tag of the tests that `mvn test` leaves out. -->
     <not.quick>slow</not.quick>
     <!-- The tag of the tests that `mvn verify` leaves out. -->
@@ -420,7 +422,6 @@
               <forkCount>${quick.forks}</forkCount>
             </configuration>
           </execution>
-          <!-- They take long enough that the optimizing compiler pays off. -->
           <execution>
             <id>slow</id>
             <phase>integration-test</phase>
@@ -433,7 +434,7 @@
               <forkCount>2</forkCount>
               <!-- A class may have quick tests, too, whose report must stay. -->
               <reportNameSuffix>slow</reportNameSuffix>
-              <argLine>-XX:+UseSerialGC</argLine>
+              <argLine>${slow.argLine}</argLine>
             </configuration>
           </execution>
         </executions>

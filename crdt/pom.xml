@@ -10,6 +10,10 @@
   <artifactId>folkmoot-crdt</artifactId>
   <name>Folkmoot crdt: values that merge</name>
 
+  <properties>
+    <slow.argLine>-XX:+UseSerialGC</slow.argLine>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>folkmoot</groupId>

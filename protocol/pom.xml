@@ -10,6 +10,10 @@
   <artifactId>folkmoot-protocol</artifactId>
   <name>Folkmoot protocol: what is said and how it is decided</name>
 
+  <properties>
+    <slow.argLine>-XX:+UseSerialGC</slow.argLine>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.apache.pekko</groupId>

@@ -11,6 +11,10 @@
   <artifactId>folkmoot-testkit</artifactId>
   <name>Folkmoot test kit: the simulator, and clusters for tests</name>
 
+  <properties>
+    <slow.argLine>-XX:+UseSerialGC</slow.argLine>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>folkmoot</groupId>

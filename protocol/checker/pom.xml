@@ -11,6 +11,10 @@
   <artifactId>folkmoot-checker</artifactId>
   <name>Folkmoot checker: judges the histories of clients</name>
 
+  <properties>
+    <slow.argLine>-XX:+UseSerialGC</slow.argLine>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>folkmoot</groupId>

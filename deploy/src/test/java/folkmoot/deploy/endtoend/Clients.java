@@ -16,7 +16,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class Clients implements AutoCloseable {
   private static final Duration GIVE_UP = Duration.ofSeconds(5);
-  private static final long BETWEEN_NANOS = 100_000_000;
+  private static final long BETWEEN_NANOS = 200_000_000;
   private static final long WITHOUT_NODE_NANOS = 200_000_000;
   private static final String TIMEOUT = "timeout=2000";
 

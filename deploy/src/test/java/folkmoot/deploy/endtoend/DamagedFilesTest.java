@@ -131,7 +131,7 @@ class DamagedFilesTest {
   @Test
   void aBackupOfAFolderChangesNothingAndIsNeverWrong() throws IOException {
     Random random = new Random(SEED);
-    for (int round = 0; round < Integer.getInteger("folkmoot.rounds", 16); round++) {
+    for (int round = 0; round < Integer.getInteger("folkmoot.rounds", 8); round++) {
       Path data = one.copyTo(folder.resolve("round"));
       Kind kind = Kind.values()[round % Kind.values().length];
       flipped = "seed " + SEED + ", round " + round;

@@ -47,7 +47,7 @@ final class KeyWriter implements AutoCloseable {
         read(ports.get(random.nextInt(ports.size())), random.nextBoolean() ? number : earlier);
       }
       // The writers leave most of the machine to the nodes that start meanwhile.
-      for (int pause = 0; pause < 3; pause++) Poll.pause();
+      for (int pause = 0; pause < 5; pause++) Poll.pause();
     }
   }
 

@@ -413,8 +413,11 @@ class ServicesIT {
         String.join(" ", ground.nodeOptions())
             + " -Dconfig.file="
             + ground.file("participants.conf");
+    String[] words = line.split(" ");
     Said said =
-        ground.moot(Map.of("MOOT_NODE_OPTS", options, "PAY_TOKEN", SECRET), line.split(" "));
+        List.of("up", "restart", "recover").contains(words[0])
+            ? ground.moot(Map.of("MOOT_NODE_OPTS", options, "PAY_TOKEN", SECRET), words)
+            : ground.moot(words);
     assertThat(said.code()).as(said.toString()).isZero();
     return said;
   }

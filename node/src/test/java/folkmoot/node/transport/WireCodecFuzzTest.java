@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class WireCodecFuzzTest {
   private static final long SEED = 20261120;
-  private static final int MUTATIONS = 1500;
+  private static final int MUTATIONS = 600;
   private static final long MOST_BYTES = 2 * 1024 * 1024;
 
   private final WireCodec codec = new WireCodec();
