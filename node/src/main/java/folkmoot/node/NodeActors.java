@@ -2,6 +2,7 @@ package folkmoot.node;
 
 import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
+import folkmoot.gateway.client.FanOutBudget;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.outgoing.ParticipantClient;
 import folkmoot.gateway.services.ServiceClient;
@@ -21,6 +22,7 @@ import folkmoot.node.journal.Journal;
 import folkmoot.node.raft.RaftReplica;
 import folkmoot.node.saga.SagaCoordinator;
 import folkmoot.node.saga.SagaMeters;
+import folkmoot.node.store.ReadBudget;
 import folkmoot.node.transport.RemotingFrameSender;
 import folkmoot.node.transport.Transport;
 import folkmoot.node.watch.Watches;
@@ -138,7 +140,8 @@ public final class NodeActors {
             HeartbeatSender.create(
                 heartbeatTable, heartbeatTargets, settings.raft().timing().heartbeat(), transport),
             "heart");
-    List<Engine> all = chosen.apply(new Engines(environment, peers, guardian));
+    ReadBudget reads = new ReadBudget(Runtime.getRuntime().maxMemory() / 10);
+    List<Engine> all = chosen.apply(new Engines(environment, peers, guardian, reads));
     keyspaces = new KeyspaceCache(peers, Engines.typesOf(all));
     peers.readFormatLevelFrom(keyspaces::level);
     engines = startEngines(all);
@@ -148,7 +151,13 @@ public final class NodeActors {
             "group-storage",
             environment.threads(NodeEnvironment.Pool.STATE_MACHINE));
     gateway = startGateway();
-    client = new StoreClient(self(), gateway, keyspaces);
+    reads.countUntil(task -> gateway.tell(new Gateway.Run(task)));
+    client =
+        new StoreClient(
+            self(),
+            gateway,
+            keyspaces,
+            new FanOutBudget(environment.settings().gateway().limits().maxInFlight()));
     sagaMeters = new SagaMeters(environment.meters());
     Participants participants = environment.participants(guardian.system(), guardian);
     sagas = startSagas(participants);

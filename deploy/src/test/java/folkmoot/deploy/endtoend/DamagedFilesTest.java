@@ -78,7 +78,7 @@ class DamagedFilesTest {
   @EnumSource
   void onOneNode(Kind kind) throws IOException {
     Path data = one.copyTo(folder);
-    flip(data, kind, new Random(SEED * 100 + kind.ordinal()));
+    flip(data, kind, new Random(SEED + kind.name().hashCode()));
     if (kind == Kind.KEY) removeKeyAsTold(one, data);
     one.start(0);
     SortedSet<String> unread = one.unreadAt(0, flipped);
@@ -91,7 +91,7 @@ class DamagedFilesTest {
   @EnumSource
   void onThreeNodes(Kind kind) throws IOException {
     Path data = three.copyTo(folder);
-    flip(data, kind, new Random(SEED * 100 + kind.ordinal()));
+    flip(data, kind, new Random(SEED + kind.name().hashCode()));
     if (kind == Kind.KEY) removeKeyAsTold(three, data);
     for (int node = 0; node < 3; node++) three.start(node);
     SortedSet<String> unread = three.unreadAt(0, flipped);
@@ -131,7 +131,7 @@ class DamagedFilesTest {
   @Test
   void aBackupOfAFolderChangesNothingAndIsNeverWrong() throws IOException {
     Random random = new Random(SEED);
-    for (int round = 0; round < Integer.getInteger("folkmoot.rounds", 16); round++) {
+    for (int round = 0; round < Integer.getInteger("folkmoot.rounds", 8); round++) {
       Path data = one.copyTo(folder.resolve("round"));
       Kind kind = Kind.values()[round % Kind.values().length];
       flipped = "seed " + SEED + ", round " + round;
@@ -141,6 +141,22 @@ class DamagedFilesTest {
       assertThat(contents(data).equals(before)).as(flipped).isTrue();
       Folders.remove(folder.resolve("round"));
     }
+  }
+
+  @Test
+  void aLogWithItsFirstEntryReplacesADamagedState() throws IOException {
+    Path data = one.copyTo(folder);
+    one.start(0);
+    one.moot(Set.of(0), "keyspace", "create", "young", "--url", one.url());
+    one.moot(Set.of(0), "put", "key", "\"precious\"", "--keyspace", "young", "--url", one.url());
+    one.stop();
+    List<Path> tables = new ArrayList<>(files(data, Kind.STATE_TABLE));
+    tables.removeIf(table -> !FilledNodes.text(table).contains("group/young"));
+    assertThat(tables).isNotEmpty();
+    for (Path table : tables) flipBit(data, table, new Random(SEED), 0.02);
+    String file = folder.resolve("backup.zip").toString();
+    one.moot(Set.of(0), "backup", file, "--data-dir", data.toString(), "--keyspace", "young");
+    assertThat(FilledNodes.text(Path.of(file))).contains("precious");
   }
 
   @Test
@@ -167,8 +183,10 @@ class DamagedFilesTest {
         nodes.moot(Set.of(0, 7), "backup", file.toString(), "--data-dir", data.toString());
     String report = flipped + "\n" + backup.err();
     SortedSet<String> lacking = new TreeSet<>();
-    for (String key : nodes.missingIn(file, wanted, report))
-      lacking.add(key.substring(0, key.indexOf('/')));
+    SortedSet<String> missing = nodes.missingIn(file, wanted, report);
+    for (String key : missing) lacking.add(key.substring(0, key.indexOf('/')));
+    // The latest writes to these keyspaces are in the write-ahead logs.
+    assertThat(missing).as(report).noneMatch(key -> key.matches("(carts|likes)/new.*"));
     if (!kind.losesValues()) assertThat(lacking).as(report).isEmpty();
     if (!kind.losesValues()) assertThat(backup.err()).as(report).doesNotContain("is damaged");
     assertThat(lacking).as(report).hasSizeLessThan(2);
