@@ -582,6 +582,12 @@ paths:
         in: query
         description: Of the keys that are watched; at most 512 bytes.
         schema: { type: string, default: "" }
+      - name: entityType
+        in: query
+        description: >-
+          A Raft keyspace of entities needs it. The prefix is then one of ids. `put` has `id`, `state`, `stateVersion` and `version`,
+          and `delete` has `id` and `version`.
+        schema: { type: string, pattern: "^[a-z0-9-]{1,64}$" }
       - name: from
         in: query
         description: >-
@@ -1788,6 +1794,27 @@ paths:
       responses:
         "200": { $ref: "#/components/responses/Deleted" }
         default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/entities/{type}:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { name: type, in: path, required: true, schema: { type: string, pattern: "^[a-z0-9-]{1,64}$" } }
+      - { name: prefix, in: query, schema: { type: string }, description: "Of the ids. It does not go with an index." }
+      - { name: index, in: query, schema: { type: string }, description: "The name of an index of the type." }
+      - { name: value, in: query, schema: { type: string }, description: "Of that index; at most 128 bytes." }
+      - { name: consistency, in: query, schema: { enum: [strong, eventual], default: strong }, description: "It does not go with an index." }
+      - { name: limit, in: query, schema: { type: integer, format: int32, minimum: 1 }, description: "As of a scan." }
+      - { name: cursor, in: query, schema: { type: string }, description: "From the page before." }
+      - { $ref: "#/components/parameters/timeout" }
+    get:
+      summary: List the entities of a type that have a state, in the order of their ids.
+      description: An index that is not complete yet gives 503 `index_building`, and one that no node has 400 `unknown_index`.
+      operationId: listEntities
+      tags: [entities]
+      responses:
+        "200":
+          description: "A page. It may be empty although it has a cursor."
+          content: { application/json: { schema: { $ref: "#/components/schemas/EntityPage" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
   /v1/keyspaces/{keyspace}/entities/{type}/{id}:
     parameters:
       - { $ref: "#/components/parameters/keyspace" }
@@ -1837,7 +1864,7 @@ paths:
           description: "entity_type_not_found"
           content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
         "409":
-          description: "command_rejected with its reason, or idempotency_key_reused."
+          description: "command_rejected with its reason, idempotency_key_reused, or not_all_updated."
           content: { application/json: { schema: { $ref: "#/components/schemas/EntityRejection" } } }
         "422":
           description: "handler_failed"
@@ -2836,6 +2863,22 @@ components:
         stateVersion: { type: integer, format: int32, description: "Of the code that has written it." }
         migratedVersion: { type: integer, format: int32, description: "Code below this version would misread the state. It is absent for version 1, and while no node with such code answers." }
         version: { type: integer, format: int64 }
+    EntityPage:
+      type: object
+      required: [entities, cursor]
+      properties:
+        entities:
+          type: array
+          items:
+            type: object
+            required: [id, state, stateVersion, version]
+            properties:
+              id: { type: string }
+              state: { description: "Any JSON value." }
+              stateVersion: { type: integer, format: int32 }
+              migratedVersion: { type: integer, format: int32 }
+              version: { type: integer, format: int64 }
+        cursor: { type: [string, "null"] }
     EntityTypes:
       type: object
       required: [types]
@@ -2874,10 +2917,12 @@ components:
       required: [success]
       properties:
         success: { const: true }
+        dropped: { const: true, description: "It was a timer that its entity has cancelled or replaced, so it does not run." }
     ServiceError:
       type: object
       required: [error, code]
       properties:
+        index: { type: integer, format: int64, description: "With entity_not_found: the entity had no state at this version." }
         error: { type: string }
         code: { type: string }
         detail: { type: string }
@@ -3264,6 +3309,8 @@ components:
               properties:
                 parked: { type: integer, format: int32, description: "In the partitions that this node leads, up to 100 in each." }
                 stuckTypes: { type: array, items: { type: string } }
+                waitingTypes: { type: [array, "null"], items: { type: string }, description: "Some whose messages or timers have waited for more than 15 s." }
+                unindexed: { type: [array, "null"], items: { type: string }, description: "Some entities for which the function of an index has failed." }
     LinksReport:
       type: object
       required: [hears, reaches, faults]

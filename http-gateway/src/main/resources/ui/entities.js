@@ -1,8 +1,8 @@
-// Lists the types of entities and the parked commands of a keyspace.
+// Lists the types, the entities and the parked commands of a keyspace.
 import { html } from './lit-html.js';
 import { loadPage, shownPage } from './listing.js';
 import { update } from './redraw.js';
-import { prose, select, submitting } from './widgets.js';
+import { into, prose, select, submitting } from './widgets.js';
 
 const LISTS = {
   types: {
@@ -15,6 +15,10 @@ const LISTS = {
       prose(type.stuck.join(', ') || '–'),
     ],
   },
+  entities: {
+    headings: ['id', 'state', 'version of the code'],
+    row: (entity) => [prose(entity.id), prose(JSON.stringify(entity.state)), entity.stateVersion],
+  },
   parked: {
     path: 'parked',
     headings: ['id', 'type', 'entity', 'command', 'error'],
@@ -22,11 +26,21 @@ const LISTS = {
   },
 };
 
-const state = { kind: 'types', keyspace: '', page: null };
+const state = { kind: 'types', keyspace: '', type: '', index: '', text: '', page: null };
 
 function load(node, keyspace) {
   const list = LISTS[state.kind];
-  loadPage(state, node, { ...list, path: `/v1/keyspaces/${keyspace}/${list.path}?timeout=5000`, field: state.kind });
+  const [type, index, text] = [state.type, state.index, state.text].map(encodeURIComponent);
+  const selection = index ? `index=${index}&value=${text}` : `prefix=${text}`;
+  const route = list.path ? `${list.path}?` : `entities/${type}?${selection}&`;
+  loadPage(state, node, { ...list, path: `/v1/keyspaces/${keyspace}/${route}timeout=5000`, field: state.kind });
+}
+
+function input(label, name) {
+  return html`<label class="grow"
+    >${label}
+    <input name=${name} autocapitalize="off" ?required=${name === 'type'} .value=${state[name]} @input=${into(state, name)}
+  /></label>`;
 }
 
 /** @param {import('./app.js').Scene} scene */
@@ -39,6 +53,7 @@ export function entitiesPanel({ view, target }) {
       ? html`<form class="row" @submit=${submitting(() => load(target, chosen))}>
             ${select('Keyspace', offered, chosen, (keyspace) => update(state, { keyspace, page: null }))}
             ${select('Kind', Object.keys(LISTS), state.kind, (kind) => update(state, { kind, page: null }))}
+            ${state.kind === 'entities' ? [input('Type', 'type'), input('Index', 'index'), input('Prefix, or value of the index', 'text')] : ''}
             <button class="primary">List</button>
           </form>
           ${shownPage(state, target)}`

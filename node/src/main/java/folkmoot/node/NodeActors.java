@@ -95,7 +95,7 @@ public final class NodeActors {
   private final ActorRef<SagaCoordinator.Leads> sagas;
   private volatile Optional<Entities> entities = Optional.empty();
   private volatile Set<String> founderIds = Set.of();
-  private Optional<ActorRef<Keyspaces.Command>> catalog = Optional.empty();
+  private volatile Optional<ActorRef<Keyspaces.Command>> catalog = Optional.empty();
 
   /**
    * @param chosen gives the engines of this node; the first one answers for unknown groups
@@ -244,6 +244,7 @@ public final class NodeActors {
         new Entities.Dependencies(
             client,
             transport,
+            request -> tellCatalog(new Keyspaces.Asked(request)),
             participants,
             guardian,
             settings.gateway().limits().maxAsks(),
@@ -377,7 +378,7 @@ public final class NodeActors {
         hosts ->
             hosts.onOffer(
                 hello.self().nodeId(), speaks.flatMap(Speaks::entities).orElseGet(TreeMap::new),
- speaks.flatMap(Speaks::migrations).orElseGet(TreeMap::new)));
+ speaks.flatMap(Speaks::entityDetails).orElseGet(TreeMap::new)));
     onDiskSeen(hello, speaks);
   }
 

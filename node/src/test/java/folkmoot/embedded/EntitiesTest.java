@@ -402,13 +402,9 @@ class EntitiesTest {
 
   @Test
   void aTypeThatCannotWorkIsRefusedAtOnce(@TempDir Path folder) {
-    record Odd(int count) {
-      @SuppressWarnings({"UnusedMethod", "EffectivelyPrivate"}) // Jackson calls it.
-      public boolean isEmpty() {
-        return count == 0;
-      }
-    }
-    assertThatThrownBy(
+    record Odd(Object count) {}
+
+assertThatThrownBy(
             () ->
                 EmbeddedNode.builder(folder)
                     .entities(
@@ -417,9 +413,9 @@ class EntitiesTest {
                             Act.class,
                             Odd.class,
                             Odd.class,
-                            new Odd(0),
+                            new Odd(0L),
                             (context, state, act) -> Effect.reply(state))))
-        .hasMessageContaining("does not survive JSON");
+        .hasMessageContaining("does not survive JSON: Odd.count");
     assertThatThrownBy(() -> EmbeddedNode.builder(folder).entities(TRICKS, TRICKS.version(2)))
         .hasMessageContaining("two entity types");
     assertThatThrownBy(() -> tricks("Tricks")).hasMessageContaining("a-z");

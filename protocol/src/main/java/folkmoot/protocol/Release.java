@@ -25,9 +25,10 @@ public record Release(String name, int level) {
    * Level 8 has a base of versions. Level 9 has tags, bounds of scans, changes of keyspaces,
    * results of sagas, and fields and lifetimes in quorum keyspaces. Level 10 has keyspaces of
    * streams, and level 11 those of entities. Level 12 reads forwarded puts in binary, loads keys in
-   * bulk, and keeps a large value once for its key and the history.
+   * bulk, and keeps a large value once for its key and the history. Level 13 has the asks, answers,
+   * deadlines and indexes of entities.
    */
-  public static final int LEVEL = 12;
+  public static final int LEVEL = 13;
 
   /** This version. Classes that are in no jar have no name of a build. */
   public static final Release CURRENT =

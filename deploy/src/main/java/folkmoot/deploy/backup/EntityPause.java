@@ -1,5 +1,7 @@
 package folkmoot.deploy.backup;
 
+import folkmoot.protocol.entity.IndexKeys;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import folkmoot.protocol.backup.BackupRecord;
@@ -16,8 +18,9 @@ import java.util.stream.IntStream;
  * @param checksum of the backup
  */
 record EntityPause(ClusterAccess cluster, String keyspace, int partitions, String checksum) {
+  /** The hosts build the indexes again after a restore, so their progress is no content. */
   static boolean isContent(BackupRecord record) {
-    return !record.key().equals(EntityKeys.PAUSED);
+    return !record.key().equals(EntityKeys.PAUSED) && !IndexKeys.isProgress(record.key());
   }
 
   /**
@@ -32,7 +35,7 @@ record EntityPause(ClusterAccess cluster, String keyspace, int partitions, Strin
                         Export.forComparison(cluster, keyspace, partition, ExportKind.SNAPSHOT)
                                 .filter(
                                     record ->
-                                        !isContent(record)
+                                        record.key().equals(EntityKeys.PAUSED)
                                             && Arrays.equals(record.value(), marker()))
                                 .next()
                             != null));

@@ -20,12 +20,13 @@ final class EntityCommand extends MootCommand {
     return List.of(
         new EntityAskCommand(dependencies),
         new EntityGetCommand(dependencies),
-        new EntityTypesCommand(dependencies),
+        new EntityListCommand(dependencies),
+ new EntityTypesCommand(dependencies),
         new EntityParkedCommand(dependencies));
   }
 
   @Override
   ExitCode run(Terminal terminal) {
-    throw Failure.usage("entity: ask, get, types or parked (see `moot entity --help`)");
+    throw Failure.usage("entity: ask, get, list, types or parked (see `moot entity --help`)");
   }
 }

@@ -1,5 +1,7 @@
 package folkmoot.client;
 
+import java.util.Map;
+
 import folkmoot.client.transport.Request;
 import folkmoot.client.transport.Response;
 import folkmoot.client.transport.Transport;
@@ -34,6 +36,7 @@ final class Cluster {
   private final NodeChoice nodes;
   private final Partitions partitions = new Partitions(this);
   private final Set<Open> open = ConcurrentHashMap.newKeySet();
+  private final Map<String, SharedWatch> sharedWatches = new ConcurrentHashMap<>();
   private final String keyPrefix = UUID.randomUUID() + "-";
   private final AtomicLong keys = new AtomicLong();
   private volatile boolean isClosed;
@@ -73,6 +76,11 @@ final class Cluster {
   /** An attempt that can be repeated gets 40 % of the timeout. */
   Duration attemptTimeout() {
     return Duration.ofNanos(timeout.toNanos() / 5 * 2);
+  }
+
+  /** Returns the one watch with this path that all waits for states use. */
+  SharedWatch sharedWatch(String path) {
+    return sharedWatches.computeIfAbsent(path, first -> new SharedWatch(this, path));
   }
 
   String newKey() {

@@ -1,10 +1,12 @@
 package folkmoot.client;
 
+import folkmoot.entity.json.SealedTypes;
+import folkmoot.entity.json.TypeJson;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import folkmoot.entity.EntityType;
 import folkmoot.entity.json.EntityJson;
-import folkmoot.entity.json.SealedReplies;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
@@ -13,17 +15,15 @@ import java.nio.charset.StandardCharsets;
  * user's mapper is not used.
  */
 final class EntityValues {
-  private static final Values STRICT = new Values(EntityJson.MAPPER);
-  private static final Values OF_NEWER_CODE =
-      new Values(
-          EntityJson.MAPPER.copy().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES));
+  
 
-  private EntityValues() {}
+private EntityValues() {}
 
   static String command(EntityType<?, ?, ?> type, Object command) {
-    String json = STRICT.write(command);
+    TypeJson mappers = TypeJson.of(type);
+    String json = new Values(mappers.stored()).write(command);
     try {
-      EntityJson.requireFaithful(
+      mappers.requireFaithful(
           command, json.getBytes(StandardCharsets.UTF_8), command.getClass());
       return json;
     } catch (IOException unfit) {
@@ -34,11 +34,12 @@ final class EntityValues {
   static <R> R reply(EntityType<?, ?, R> type, Fields answer) {
     String name = answer.text("replyType");
     Class<? extends R> as =
-        SealedReplies.named(type.replyClass(), name)
+        SealedTypes.named(type.replyClass(), name, type.aliases())
             .orElseThrow(
                 () -> invalid("The reply is a " + name + ", and " + type + " has no such class, or two"));
     boolean mayHaveGrown = answer.number("typeVersion") > type.version();
-    return (mayHaveGrown ? OF_NEWER_CODE : STRICT).read(answer.json("reply"), as);
+    TypeJson mappers = TypeJson.of(type);
+    return new Values(mayHaveGrown ? mappers.growing() : mappers.plain()).read(answer.json("reply"), as);
   }
 
   static <S> S state(EntityType<?, S, ?> type, Fields found) {
@@ -49,10 +50,31 @@ final class EntityValues {
     if (stored > type.version() && found.number("migratedVersion") > type.version())
       throw invalid(unfit + ": a migration lies between them");
     try {
-      return EntityJson.state(type, stored, found.json("state").getBytes(StandardCharsets.UTF_8));
+      return TypeJson.state(type, stored, found.json("state").getBytes(StandardCharsets.UTF_8));
     } catch (IOException unreadable) {
       throw invalid(unfit, unreadable);
     }
+  }
+
+  /** Reads an entity of a list or of a watch. A failure names its id, and the change. */
+  static <S> Versioned<S> versioned(EntityType<?, S, ?> type, Fields item, String changeId) {
+    try {
+      return new Versioned<>(item.text("id"), state(type, item), item.number("version"));
+    } catch (FolkmootException unfit) {
+      throw unfit.at(item.text("id"), changeId);
+    }
+  }
+
+  static <S> Change<S> change(EntityType<?, S, ?> type, EventFeed.Event event) {
+    Fields data = Fields.orNone(event.data());
+    boolean isPut = event.type().equals("put");
+    Change.Kind other = event.type().equals("delete") ? Change.Kind.DELETE : Change.Kind.PROGRESS;
+    return new Change<>(
+        isPut ? Change.Kind.PUT : other,
+        event.type().equals("progress") ? "" : data.text("id"),
+        isPut ? versioned(type, data, event.id()).value() : null,
+        data.number("version"),
+        event.id());
   }
 
   private static FolkmootException invalid(String message) {

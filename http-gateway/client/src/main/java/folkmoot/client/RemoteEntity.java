@@ -1,5 +1,8 @@
 package folkmoot.client;
 
+import java.time.Duration;
+import java.util.function.Predicate;
+
 import folkmoot.entity.EntityRef;
 import folkmoot.entity.EntityType;
 import folkmoot.entity.json.EntityJson;
@@ -35,6 +38,17 @@ record RemoteEntity<C, S, R>(Calls calls, String keyspace, EntityType<C, S, R> t
   @Override
   public CompletableFuture<Optional<S>> state(Consistency level) {
     return calls.find(() -> level.addTo(call("GET", "", "")), found -> EntityValues.state(type, found));
+  }
+
+  @Override
+  public CompletableFuture<S> await(Predicate<? super S> condition, Duration timeout) {
+    StateWait<S> wait = new StateWait<>(calls, type, () -> call("GET", "", ""), condition);
+    calls.cluster().sharedWatch(watchPath(keyspace, type)).add(id, wait);
+    return wait.within(timeout);
+  }
+
+  static String watchPath(String keyspace, EntityType<?, ?, ?> type) {
+    return "/v1/keyspaces/" + Text.escaped(keyspace) + "/watch?entityType=" + type.name();
   }
 
   private Call call(String method, String suffix, String body) {

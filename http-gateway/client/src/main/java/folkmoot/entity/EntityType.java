@@ -1,5 +1,11 @@
 package folkmoot.entity;
 
+import java.util.ArrayList;
+import java.util.function.Function;
+import java.util.List;
+import java.util.Optional;
+
+import com.fasterxml.jackson.databind.Module;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Collections;
 import java.util.Objects;
@@ -31,11 +37,18 @@ public final class EntityType<C, S, R> {
       S emptyState,
       Handler<C, S, R> handler) {}
 
+  private record Options<S>(SortedMap<String, Function<? super S, String>> indexes, List<Class<?>> internal, SortedMap<String, Class<?>> aliases, List<Module> modules) {}
+
+  /** Each index is written with each state. */
+  private static final int MAX_INDEXES = 4;
+
   private final Definition<C, S, R> definition;
+  private final Options<S> options;
   private final Migrations migrations;
 
-  private EntityType(Definition<C, S, R> definition, Migrations migrations) {
+  private EntityType(Definition<C, S, R> definition, Migrations migrations, Options<S> options) {
     this.definition = definition;
+    this.options = options;
     this.migrations = migrations;
   }
 
@@ -67,7 +80,8 @@ public final class EntityType<C, S, R> {
             Objects.requireNonNull(replyClass, "replyClass"),
             Objects.requireNonNull(emptyState, "emptyState"),
             Objects.requireNonNull(handler, "handler")),
-        Migrations.NONE);
+        Migrations.NONE,
+ new Options<S>(Collections.emptySortedMap(), List.of(), Collections.emptySortedMap(), List.of()));
   }
 
   private static <C> void collect(
@@ -88,7 +102,7 @@ public final class EntityType<C, S, R> {
   /** Returns this type at another version. Raise it whenever state, commands or replies change. */
   public EntityType<C, S, R> version(int version) {
     if (version < 1) throw new IllegalArgumentException("a version is 1 or more, not " + version);
-    return new EntityType<>(definition, migrations.at(version));
+    return new EntityType<>(definition, migrations.at(version), options);
   }
 
   public int version() {
@@ -99,10 +113,10 @@ public final class EntityType<C, S, R> {
    * Returns this type with a migration to the version that was last named, or else to the first one
    * that will be. It gets the version and the JSON of an older state, and returns the JSON for its
    * own version. Several migrations run one after the other, each on states below its version. A
-   * single one runs on all states below the version of the type.
+   * single one runs on all states below the version of the type, unless the type has an index.
    */
   public EntityType<C, S, R> migrate(BiFunction<Integer, JsonNode, JsonNode> migration) {
-    return new EntityType<>(definition, migrations.with(Objects.requireNonNull(migration, "migration")));
+    return new EntityType<>(definition, migrations.with(Objects.requireNonNull(migration, "migration")), options);
   }
 
   /** Returns all migrations as one function. */
@@ -113,6 +127,77 @@ public final class EntityType<C, S, R> {
   /** Returns the lowest version from which on no migration changes a state. */
   public int lastMigratedVersion() {
     return migrations.lastVersion();
+  }
+
+  /**
+   * Returns this type with an index, by which {@link folkmoot.client.KeyspaceClient#find} finds entities. A new index needs a higher version, and one whose values change needs a new name.
+   *
+   * @param name 1 to 64 letters, digits or {@code -}
+   * @param value gives at most 128 bytes of text for a state, or null to leave it out
+   * @throws IllegalArgumentException if the name is not allowed or taken, or if the type has 4 indexes
+   */
+  public EntityType<C, S, R> index(String name, Function<? super S, String> value) {
+    if (!name.matches("[A-Za-z0-9-]{1,64}"))
+      throw new IllegalArgumentException("the name of an index is 1 to 64 of A-Z, a-z, 0-9 and -, not \"" + name + "\"");
+    SortedMap<String, Function<? super S, String>> indexes = new TreeMap<>(options.indexes());
+    if (indexes.put(name, Objects.requireNonNull(value, "value")) != null)
+      throw new IllegalArgumentException(this + " has two indexes named " + name);
+    if (indexes.size() > MAX_INDEXES)
+      throw new IllegalArgumentException(this + " has more than " + MAX_INDEXES + " indexes");
+    return new EntityType<>(definition, migrations.exact(), new Options<S>(Collections.unmodifiableSortedMap(indexes), options.internal(), options.aliases(), options.modules()));
+  }
+
+  /** Returns the functions of the indexes, by their names. */
+  public SortedMap<String, Function<? super S, String>> indexes() {
+    return options.indexes();
+  }
+
+  /** Returns this type with commands that only timers, messages and answers may carry. A client gets {@code internal_command}. A sealed interface stands for all its records. */
+  @SafeVarargs
+  public final EntityType<C, S, R> internal(Class<? extends C>... commands) {
+    List<Class<?>> internal = new ArrayList<>(options.internal());
+    for (Class<? extends C> command : commands) internal.add(Objects.requireNonNull(command, "command"));
+    return new EntityType<>(definition, migrations, new Options<S>(options.indexes(), List.copyOf(internal), options.aliases(), options.modules()));
+  }
+
+  /** Tells whether the command of this name or alias is refused to clients. */
+  public boolean isInternal(String name) {
+    return command(name).filter(record -> options.internal().stream().anyMatch(it -> it.isAssignableFrom(record))).isPresent();
+  }
+
+  /**
+   * Returns this type with the earlier name of a class: of a command, or of a member of a sealed state or reply. What was stored under that name is read as this class.
+   *
+   * @throws IllegalArgumentException if a command or another alias has the name
+   */
+  public EntityType<C, S, R> alias(String oldName, Class<?> type) {
+    SortedMap<String, Class<?>> aliases = new TreeMap<>(options.aliases());
+    if (commands().containsKey(oldName) || aliases.put(oldName, Objects.requireNonNull(type, "type")) != null)
+      throw new IllegalArgumentException(this + " has the name " + oldName + " already");
+    return new EntityType<>(definition, migrations, new Options<S>(options.indexes(), options.internal(), Collections.unmodifiableSortedMap(aliases), options.modules()));
+  }
+
+  public SortedMap<String, Class<?>> aliases() {
+    return options.aliases();
+  }
+
+  /** Returns this type with more Jackson modules for all its JSON. */
+  public EntityType<C, S, R> modules(Module... more) {
+    List<Module> modules = new ArrayList<>(options.modules());
+    modules.addAll(List.of(more));
+    return new EntityType<>(definition, migrations, new Options<S>(options.indexes(), options.internal(), options.aliases(), List.copyOf(modules)));
+  }
+
+  public List<Module> jacksonModules() {
+    return options.modules();
+  }
+
+  /** Returns the record of the command with this simple name or alias. */
+  public Optional<Class<? extends C>> command(String name) {
+    Class<?> renamed = options.aliases().get(name);
+    return renamed == null
+        ? Optional.ofNullable(commands().get(name))
+        : commands().values().stream().filter(renamed::equals).findFirst();
   }
 
   public String name() {

@@ -11,15 +11,17 @@ final class Migrations {
   /** Stands for the version until one is named. */
   private static final int UNNAMED = 0;
 
-  static final Migrations NONE = new Migrations(UNNAMED, new TreeMap<>());
+  static final Migrations NONE = new Migrations(UNNAMED, new TreeMap<>(), false);
 
   private final int named;
 
   /** Each step is kept under the version that it returns. */
   private final NavigableMap<Integer, BiFunction<Integer, JsonNode, JsonNode>> steps;
 
-  private Migrations(
-      int named, NavigableMap<Integer, BiFunction<Integer, JsonNode, JsonNode>> steps) {
+  private final boolean isExact;
+
+  private Migrations(int named, NavigableMap<Integer, BiFunction<Integer, JsonNode, JsonNode>> steps, boolean isExact) {
+    this.isExact = isExact;
     this.named = named;
     this.steps = steps;
   }
@@ -29,22 +31,27 @@ final class Migrations {
   }
 
   Migrations at(int version) {
-    Migrations next = new Migrations(version, new TreeMap<>(steps));
+    Migrations next = new Migrations(version, new TreeMap<>(steps), isExact);
     if (steps.containsKey(UNNAMED)) next.steps.put(version, next.steps.remove(UNNAMED));
     return next;
   }
 
   Migrations with(BiFunction<Integer, JsonNode, JsonNode> step) {
-    Migrations next = new Migrations(named, new TreeMap<>(steps));
+    Migrations next = new Migrations(named, new TreeMap<>(steps), isExact);
     next.steps.put(named, step);
     return next;
   }
 
+  /** Returns the same steps, of which a single one also runs only below its own version. */
+  Migrations exact() {
+    return new Migrations(named, steps, true);
+  }
+
   /** Released programs have a single function with all steps, wherever they name their version. */
   private NavigableMap<Integer, BiFunction<Integer, JsonNode, JsonNode>> chain() {
-    return steps.size() == 1
+    return steps.size() == 1 && !isExact
         ? new TreeMap<>(Map.of(version(), steps.firstEntry().getValue()))
-        : steps.headMap(version(), true);
+        : steps.subMap(1, true, version(), true);
   }
 
   int lastVersion() {

@@ -1,5 +1,7 @@
 package folkmoot.client;
 
+import folkmoot.entity.json.TypeJson;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -115,9 +117,9 @@ class FaithfulValuesTest {
   record Mixed(Stock stock, Tags tags, Optional<Step> step, Any any, List<Mixed> more) {}
 
   private static <T> T throughAnEntity(T value) throws IOException {
-    byte[] json = EntityJson.MAPPER.writeValueAsBytes(value);
-    EntityJson.requireFaithful(value, json, value.getClass());
-    return EntityJson.MAPPER.readerFor(value.getClass()).readValue(json);
+    byte[] json = TypeJson.DEFAULT.stored().writeValueAsBytes(value);
+    TypeJson.DEFAULT.requireFaithful(value, json, value.getClass());
+    return TypeJson.DEFAULT.stored().readerFor(value.getClass()).readValue(json);
   }
 
   private static Object throughAKey(Object value) {
@@ -175,7 +177,7 @@ class FaithfulValuesTest {
 
   @Test
   void whatIsNoPartOfTheValueIsNoReasonToRefuse() throws IOException {
-    assertThat(throughAnEntity(new Wallet().with(0)).owner).isEqualTo("ann");
+    assertThat(((Wallet) throughAnEntity(new Wallet().with(0))).owner).isEqualTo("ann");
     assertThat(throughAnEntity(new Tree(null)).value().isNull()).isTrue();
     assertThat(throughAnEntity(new Tree(JsonNodeFactory.instance.numberNode(5L))).value().asLong())
         .isEqualTo(5);

@@ -41,18 +41,23 @@ public record StoreClient(
       Keyspace keyspace, Operation operation, RequestOptions options, Consumer<Answer> answer) {
     List<Keyspace.Group> groups = GroupLookup.groups(keyspace, operation);
     if (operation instanceof Operation.Scan scan && groups.size() > 1) {
-      if (!fanOut.tryEnter(groups.size())) {
-        answer.accept(FanOutBudget.TOO_MANY);
-        return;
-      }
-      PartitionedScan merging = new PartitionedScan(scan, groups.size(), fanOut, answer);
-      for (Keyspace.Group group : groups)
-        submit(group.id(), merging.share(), options, merging::add);
+      scan(groups, scan, options, answer);
       return;
     }
-    if (groups.size() == 1)
+
+if (groups.size() == 1)
       submit(groups.get(0).id(), fitted(operation, groups.get(0)), options, answer);
     else answer.accept(new Answer.Replied(GroupLookup.refusal(keyspace, groups)));
+  }
+
+  /** Scans these groups. A success is always {@link Answer.Merged}. */
+  void scan(List<Keyspace.Group> groups, Operation.Scan scan, RequestOptions options, Consumer<Answer> answer) {
+    if (!fanOut.tryEnter(groups.size())) {
+      answer.accept(FanOutBudget.TOO_MANY);
+      return;
+    }
+    PartitionedScan merging = new PartitionedScan(scan, groups.size(), fanOut, answer);
+    for (Keyspace.Group group : groups) submit(group.id(), merging.share(), options, merging::add);
   }
 
   /** A number of copies below a majority lets the leader answer before the commit. */

@@ -1,5 +1,7 @@
 package folkmoot.gateway.outgoing;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import folkmoot.protocol.call.CallResult;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,7 +17,7 @@ import java.util.Optional;
 /**
  * Interprets the answer of a participant. Every client can read the result, so it has no secret.
  */
-final class AnswerRule {
+public final class AnswerRule {
   private static final int EXCERPT_LENGTH = 200;
   private static final long MAX_RETRY_AFTER_SECONDS = 300;
 
@@ -33,7 +35,7 @@ final class AnswerRule {
 
   static CallResult result(AnswerReader.Answer answer, Collection<String> secrets, Instant now) {
     int status = answer.status();
-    if (status / 100 == 2) return new CallResult.Succeeded();
+    if (status / 100 == 2) return new CallResult.Succeeded(status, Optional.empty());
     String excerpt = excerpt(answer.body());
     boolean isShown =
         !excerpt.isEmpty()
@@ -42,7 +44,7 @@ final class AnswerRule {
             && secrets.stream().noneMatch(secret -> reveals(excerpt, secret));
     String detail = "status " + status + (isShown ? ": " + excerpt : "");
     if (status != 408 && status != 429 && status < 500)
-      return new CallResult.Rejected(detail, status == 409);
+      return new CallResult.Rejected(detail, status == 409, status, Optional.empty());
     CallResult.Cause cause =
         switch (status) {
           case 408, 429, 503 -> CallResult.Cause.UNAVAILABLE;
@@ -51,6 +53,21 @@ final class AnswerRule {
           default -> CallResult.Cause.ERROR;
         };
     return new CallResult.Failed(cause, detail, delay(answer.headers(), now));
+  }
+
+  /** Adds the whole body. That of a rejection may repeat the request, and so a secret. */
+  static CallResult withBody(CallResult result, Optional<String> body, Collection<String> secrets) {
+    if (result instanceof CallResult.Succeeded succeeded) return new CallResult.Succeeded(succeeded.status(), body);
+    if (!(result instanceof CallResult.Rejected rejected) || rejected.status() == 401 || rejected.status() == 403) return result;
+    return new CallResult.Rejected(rejected.detail(), rejected.isConflict(), rejected.status(), body.filter(text -> secrets.stream().noneMatch(secret -> reveals(text, secret))));
+  }
+
+  /** Interprets the answer of a simulated participant. */
+  public static CallResult result(int status, String body) {
+    return withBody(
+        result(new AnswerReader.Answer(status, Map.of(), body), List.of(), Instant.EPOCH),
+        Optional.of(body).filter(text -> text.getBytes(UTF_8).length <= CallResult.MAX_ANSWER_BYTES),
+        List.of());
   }
 
   private static String excerpt(String body) {

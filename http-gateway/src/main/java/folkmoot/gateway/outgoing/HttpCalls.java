@@ -1,5 +1,7 @@
 package folkmoot.gateway.outgoing;
 
+import java.util.Collection;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import folkmoot.gateway.ParticipantSettings;
@@ -212,19 +214,17 @@ final class HttpCalls implements Participants {
       } catch (IOException ignored) {
         // The result does not depend on it.
       }
+      Collection<String> secrets = participant.headers().values();
       CallResult.Cause cause = isSent ? CallResult.Cause.UNANSWERED : CallResult.Cause.UNAVAILABLE;
       result.accept(
           reader
               .answer()
-              .map(
-                  answer ->
-                      AnswerRule.result(answer, participant.headers().values(), Instant.now()))
-              .map(
-                  told ->
-                      told instanceof CallResult.Succeeded && call.keepsAnswer()
-                          ? new CallResult.Succeeded(reader.wholeBody())
-                          : told)
-              .orElse(new CallResult.Failed(cause, whyUnanswered, Duration.ZERO)));
+              .map(answer -> {
+                CallResult told = AnswerRule.result(answer, secrets, Instant.now());
+                return call.keepsAnswer() ? AnswerRule.withBody(told, reader.wholeBody(), secrets) : told;
+              })
+
+.orElse(new CallResult.Failed(cause, whyUnanswered, Duration.ZERO)));
     }
 
     /** The message of a failure may have addresses and parts of the answer, so it is not used. */

@@ -65,7 +65,6 @@ final class DataRoutes {
   DataRoutes(
       RouteDependencies shared, KeyspaceRoute keyspaces, StepGate gate, ServiceRoutes streams) {
     this.streams = streams;
-    this.entities = new EntityRoute(shared);
     GatewaySettings settings = shared.settings();
     StoreCalls gateway = shared.submitter();
     DataAnswers answers = shared.answers();
@@ -91,6 +90,7 @@ final class DataRoutes {
     this.watches =
         new WatchRoute(
             shared.system(), settings, shared.behind(), responses, answers, shared.log());
+    this.entities = new EntityRoute(shared, gate, watches);
     this.merging = new CrdtRoute(settings, gateway, responses, answers, replicas, watches, gate);
     this.calls = new EngineCallRoute(settings, gateway, responses, answers, gate);
   }
@@ -134,6 +134,10 @@ final class DataRoutes {
             .keyspace()
             .map(known -> KeyspaceContent.of(known.settings()))
             .orElse(KeyspaceContent.KEYS);
+    if (route == Route.WATCH && content == KeyspaceContent.ENTITIES && request.target().parameters().containsKey("entityType")) {
+      Offers.require(offers.type(request.keyspace().orElseThrow()), route, request.method());
+      return entities.watch(request.reading());
+    }
     requireContent(route, content);
     if (content == KeyspaceContent.STREAMS)
       return streams.serveIn(request.keyspace().orElseThrow(), request, body, rest);

@@ -1,5 +1,9 @@
 package folkmoot.node.entity;
 
+import folkmoot.protocol.entity.IndexKeys;
+import folkmoot.protocol.entity.IndexList;
+import folkmoot.protocol.entity.IndexRule;
+
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.data.Counters;
@@ -76,14 +80,16 @@ final class ActiveEntity {
   private record Committed(Turn turn, EntityStore.Reply<ClientReply.Ran> reply)
       implements Command {}
 
-  private record Checked(Optional<Turn> doubtful, EntityStore.Reply<List<EntityStore.Value>> reply)
+  private record Checked(Optional<Turn> doubtful, long ranOnVersion, EntityStore.Reply<List<EntityStore.Value>> reply)
       implements Command {}
 
   private record AttemptsRead(EntityStore.Reply<List<EntityStore.Value>> reply)
       implements Command {}
 
-  private enum Counted implements Command {
-    INSTANCE
+  private enum Signal implements Command {
+    COUNTED,
+    FORMAT_KNOWN,
+    LIST_WRITTEN
   }
 
   /** What all entities of a type share. */
@@ -103,6 +109,7 @@ final class ActiveEntity {
   private final EntityNode node;
   private final String group;
   private final EntityId entity;
+  private final EntityNode.TypeInGroup ofType;
   private final ActorRef<Command> self;
 
   /** The record as it was last read or written. */
@@ -117,6 +124,7 @@ final class ActiveEntity {
     this.node = host.node();
     this.group = address.group();
     this.entity = address.entity();
+    this.ofType = new EntityNode.TypeInGroup(group, entity.type());
     this.self = self;
   }
 
@@ -134,8 +142,10 @@ final class ActiveEntity {
     else if (command instanceof Committed committed)
       onCommitted(committed.turn(), committed.reply());
     else if (command instanceof Checked checked)
-      whenRead(checked.reply(), values -> onChecked(checked.doubtful(), values));
+      whenRead(checked.reply(), values -> onChecked(checked, values));
     else if (command instanceof AttemptsRead read) whenRead(read.reply(), this::onAttempts);
+    else if (command == Signal.FORMAT_KNOWN) end(Optional.empty());
+    else if (command == Signal.LIST_WRITTEN) onListWritten();
     else end(new Verdict.Counted());
     return Behaviors.same();
   }
@@ -187,38 +197,47 @@ final class ActiveEntity {
                           + " above "
                           + host.code().version())));
     } else if (take.task() == Task.RUN) {
-      TurnBuilder builder =
-          new TurnBuilder(
-              node.setup().rules().turn(),
-              entity,
-              stored.get(),
-              value.version(),
-              target -> streamTo(keyspace.get(), target));
-      host.workers()
-          .submit(
-              new TurnRun(
-                  host,
-                  group,
-                  builder,
-                  readable,
-                  take.failures(),
-                  node.random().nextLong(),
-                  result -> self.tell(new Ran(result))));
+      run(keyspace.get(), stored.get(), readable);
     } else {
       node.store().read(group, List.of(attemptsKey()), reply -> self.tell(new AttemptsRead(reply)));
     }
   }
 
-  private String streamTo(Keyspace keyspace, EntityId target) {
-    String other = keyspace.groupOf(target.toString()).id();
-    return other.equals(group)
-        ? EntityKeys.inbox(target.type())
-        : EntityKeys.outbox(EntityNode.partitionOf(other));
+  /** The list of indexes may be old. Then the turn fails, and it is read again. */
+  private void run(Keyspace keyspace, StoredEntity stored, List<Input> inputs) {
+    EntityStore.Value listed = node.indexLists().getOrDefault(ofType, EntityStore.Value.ABSENT);
+    IndexList list = Stored.read(() -> IndexList.decode(listed.bytes())).orElse(IndexList.NONE);
+    EntityCode<?, ?, ?> code = host.code();
+    if (node.setup().rules().index().mayRun(list, code.indexes())) {
+      Turn.Basis basis = new Turn.Basis(entity, stored, known.orElseThrow().version(), listed.version());
+      TurnBuilder builder = new TurnBuilder(node.setup().rules(), basis, target -> EntityKeys.streamTo(target, keyspace, group));
+      host.workers().submit(new TurnRun(host, group, builder, inputs, take.failures(), list.names(), node.random().nextLong(), result -> self.tell(new Ran(result))));
+    } else if (code.version() > list.version()) {
+      node.store().write(group, IndexRule.replace(entity.type(), listed.version(), list.within(code.version(), code.indexes())), reply -> self.tell(Signal.LIST_WRITTEN));
+    } else {
+      node.indexLists().remove(ofType);
+      end(new Verdict.Held(EntityRefusals.noHost(entity.type() + " needs the indexes " + String.join(", ", list.names()) + ", or a version above " + list.version())));
+    }
+  }
+
+  private void onListWritten() {
+    host.partitions().tell(new EntityPartitions.IndexTakenOff(group, entity.type()));
+    check(Optional.empty());
   }
 
   private void onRan(TurnRun.Result result) {
     verdicts.putAll(result.verdicts());
-    long now = node.clock().wallMillis();
+    if (result.awaitsFormat()) {
+      node.format().raise(() -> self.tell(Signal.FORMAT_KNOWN));
+      return;
+    }
+    // The command may have a receipt, or may have run on an old state.
+    if (verdicts.values().stream().anyMatch(Verdict.NeedsFormat.class::isInstance)) {
+      check(Optional.empty());
+      return;
+    }
+
+long now = node.clock().wallMillis();
     if (result.turn().isEmpty()
         || take.inputs().stream()
             .anyMatch(input -> input instanceof Asked asked && now > asked.lastRunMillis())) {
@@ -281,32 +300,36 @@ final class ActiveEntity {
     int index = 0;
     for (Turn.Taken taken : turn.taken()) {
       while (verdicts.containsKey(index)) index++;
-      Digest request = taken.input() instanceof Asked asked ? asked.request() : new Digest(0, 0);
+      Digest request = taken.input() instanceof Asked asked ? asked.request() : Asked.NO_REQUEST;
       verdicts.put(
           index,
           new Verdict.Decided(
-              new Receipt(request, taken.effects().status(), taken.effects().json()), false, at));
+              new Receipt(request, taken.effects().status(), taken.effects().json(), Optional.empty()), false, at));
     }
     end(Optional.empty());
   }
 
   /** Finds out which inputs were taken, and what the entity is now. */
   private void check(Optional<Turn> doubtful) {
+    long ranOn = known.map(EntityStore.Value::version).orElse(0L);
     known = Optional.empty();
-    List<String> keys = new ArrayList<>(List.of(EntityKeys.record(entity), EntityKeys.PAUSED));
+    List<String> keys = new ArrayList<>(List.of(EntityKeys.record(entity), EntityKeys.PAUSED, IndexKeys.list(entity.type())));
     take.inputs().forEach(input -> keys.add(input.key()));
-    node.store().read(group, keys, reply -> self.tell(new Checked(doubtful, reply)));
+    node.store().read(group, keys, reply -> self.tell(new Checked(doubtful, ranOn, reply)));
   }
 
-  private void onChecked(Optional<Turn> doubtful, List<EntityStore.Value> values) {
+  private void onChecked(Checked checked, List<EntityStore.Value> values) {
     known = Optional.of(values.get(0));
-    doubtful.ifPresent(turn -> announce(turn, List.of()));
+    if (values.get(0).version() != checked.ranOnVersion()) verdicts.values().removeIf(Verdict.NeedsFormat.class::isInstance);
+    if (values.get(2).version() == 0) node.indexLists().remove(ofType);
+    else node.indexLists().put(ofType, values.get(2));
+    checked.doubtful().ifPresent(turn -> announce(turn, List.of()));
     boolean isPaused = EntityKeys.isPaused(values.get(1).bytes());
     for (int index = 0; index < take.inputs().size(); index++) {
       Optional<Verdict> verdict =
           isPaused
               ? Optional.of(new Verdict.Held(PAUSED))
-              : verdict(take.inputs().get(index), values.get(index + 2));
+              : verdict(take.inputs().get(index), values.get(index + 3));
       if (verdict.isPresent()) verdicts.put(index, verdict.get());
     }
     end(Optional.empty());
@@ -352,7 +375,7 @@ final class ActiveEntity {
                           EntityLimits.MOST_REMEMBER_MILLIS)),
                   List.of(),
                   0),
-              reply -> self.tell(Counted.INSTANCE));
+              reply -> self.tell(Signal.COUNTED));
   }
 
   /** Ends the turn with a verdict on its first input. */

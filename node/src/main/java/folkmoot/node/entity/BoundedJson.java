@@ -1,5 +1,9 @@
 package folkmoot.node.entity;
 
+import folkmoot.protocol.entity.EntityLimits;
+import com.fasterxml.jackson.databind.ObjectWriter;
+import folkmoot.entity.json.TypeJson;
+
 import folkmoot.entity.json.UnfaithfulValue;
 import folkmoot.entity.EntityType;
 import folkmoot.entity.json.EntityJson;
@@ -19,14 +23,18 @@ final class BoundedJson extends OutputStream {
   }
 
   /**
-   * Returns the JSON of a value.
+   * Returns the JSON of a reply or of the body of a call.
    *
    * @param what begins the sentence of a refusal
    */
-  static byte[] write(Object value, int mostBytes, String what) {
+  static byte[] write(Object value, String what, EntityType<?, ?, ?> type) {
+    return write(TypeJson.of(type).plain().writer(), value, EntityLimits.MESSAGE_BYTES, what);
+  }
+
+  private static byte[] write(ObjectWriter writer, Object value, int mostBytes, String what) {
     BoundedJson json = new BoundedJson(mostBytes);
     try {
-      EntityJson.MAPPER.writeValue(json, value);
+      writer.writeValue(json, value);
       return json.bytes.toByteArray();
     } catch (IOException failed) {
       if (json.isTooLarge)
@@ -36,11 +44,12 @@ final class BoundedJson extends OutputStream {
   }
 
   /** Returns the JSON of a value that an entity of this type will read again, as this class. */
-  static byte[] writeFaithfully(
-      Object value, Class<?> as, int mostBytes, String what, EntityType<?, ?, ?> type) {
-    byte[] json = write(value, mostBytes, what);
-    try {
-      EntityJson.requireFaithful(value, json, as);
+  static byte[] writeFaithfully(Object value, Class<?> as, int mostBytes, String what, EntityType<?, ?, ?> type) {
+    TypeJson mappers = TypeJson.of(type);
+    byte[] json = write(mappers.writerFor(as), value, mostBytes, what);
+
+try {
+      mappers.requireFaithful(value, json, as);
       return json;
     } catch (UnfaithfulValue unfit) {
       LimitExceeded refusal = new LimitExceeded(

@@ -1,5 +1,8 @@
 package folkmoot.node.entity;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import folkmoot.protocol.entity.Attachment.Outcome;
 import folkmoot.protocol.call.Backoff;
 import folkmoot.protocol.call.CallRequest;
 import folkmoot.protocol.call.CallResult;
@@ -34,6 +37,7 @@ final class CallAttempts {
   private final EntityNode node;
   private final String group;
   private final Call call;
+  private final long deadlineMillis;
   private final Consumer<Message> onEnd;
   private Attempts attempts = Attempts.NONE;
   private int pauses;
@@ -42,8 +46,9 @@ final class CallAttempts {
       ActorContext<Command> context,
       EntityNode node,
       String group,
-      Call call,
+      Call call, long storedMillis,
       Consumer<Message> onEnd) {
+    this.deadlineMillis = call.hasDeadline() ? storedMillis + call.limitMillis() : Long.MAX_VALUE;
     this.group = group;
     this.context = context;
     this.node = node;
@@ -64,8 +69,8 @@ final class CallAttempts {
                   context,
                   node,
                   group,
-                  call,
-                  command -> scheduler.tell(new EntityScheduler.Called(due.with(command))));
+                  call, due.atMillis(),
+ command -> scheduler.tell(new EntityScheduler.Called(due.with(command))));
           context.getSelf().tell(new Again());
           return Behaviors.receive(Command.class)
               .onMessage(Again.class, again -> attempts.check())
@@ -75,7 +80,14 @@ final class CallAttempts {
         });
   }
 
+  /** Returns a time, or what is left until the deadline if that is less. */
+  private Duration atMost(Duration time) {
+    long left = deadlineMillis - node.clock().wallMillis();
+    return Duration.ofMillis(Math.max(0, Math.min(time.toMillis(), left)));
+  }
+
   private Behavior<Command> check() {
+    if (atMost(TIMEOUT).isZero()) return giveUp("the deadline has passed");
     ActorRef<Command> self = context.getSelf();
     node.store()
         .read(group, List.of(EntityKeys.PAUSED), reply -> self.tell(new Checked(reply.value())));
@@ -86,11 +98,13 @@ final class CallAttempts {
   private Behavior<Command> onChecked(Checked checked) {
     if (checked.paused().filter(values -> !EntityKeys.isPaused(values.get(0).bytes())).isPresent())
       return send();
-    context.scheduleOnce(EntityNode.POLL, context.getSelf(), new Again());
+    context.scheduleOnce(atMost(EntityNode.POLL), context.getSelf(), new Again());
     return Behaviors.same();
   }
 
   private Behavior<Command> send() {
+    Duration timeout = atMost(TIMEOUT);
+    if (timeout.isZero()) return check();
     ActorRef<Command> self = context.getSelf();
     node.participants()
         .call(
@@ -101,18 +115,19 @@ final class CallAttempts {
                 call.body(),
                 call.idempotencyKey(),
                 call.idempotencyKey(),
-                TIMEOUT,
-                attempts.failures() > 1),
+                timeout, attempts.failures() > 1, true),
             result -> self.tell(new Answered(result)));
     return Behaviors.same();
   }
 
   private Behavior<Command> onResult(CallResult result) {
-    if (result instanceof CallResult.Succeeded) return end(call.onSuccess());
+    if (result instanceof CallResult.Succeeded succeeded)
+      return end(call.onSuccess(), new Outcome(Outcome.Kind.SUCCEEDED, succeeded.status(), "", "", bytes(succeeded.answer())));
     Duration least = Duration.ZERO;
     if (result instanceof CallResult.Rejected rejected) {
       // A conflict may mean that an earlier attempt, perhaps of another host, still runs.
-      if (!rejected.isConflict()) return end(call.onFailure());
+      if (!rejected.isConflict())
+        return end(call.onFailure(), new Outcome(Outcome.Kind.REJECTED, rejected.status(), rejected.detail(), "", bytes(rejected.answer())));
       attempts =
           attempts.after(new CallResult.Failed(CallResult.Cause.ERROR, rejected.detail(), least));
     } else {
@@ -122,15 +137,23 @@ final class CallAttempts {
               : ((CallResult.Waits) result).retryAfter();
       attempts = attempts.after(result);
     }
-    if (attempts.failures() > RETRIES) return end(call.onFailure());
+    if (attempts.failures() > RETRIES) return giveUp("the repetitions are used up");
     Duration pause = Backoff.ACTION.after(++pauses, node.random().nextDouble());
     context.scheduleOnce(
-        pause.compareTo(least) < 0 ? least : pause, context.getSelf(), new Again());
+        atMost(pause.compareTo(least) < 0 ? least : pause), context.getSelf(), new Again());
     return Behaviors.same();
   }
 
-  private Behavior<Command> end(Message command) {
-    onEnd.accept(command);
+  private static byte[] bytes(Optional<String> body) {
+    return body.orElse("").getBytes(UTF_8);
+  }
+
+  private Behavior<Command> giveUp(String why) {
+    return end(call.onFailure(), Outcome.withoutBody(Outcome.Kind.UNKNOWN, 0, attempts.explain(why)));
+  }
+
+  private Behavior<Command> end(Message command, Outcome outcome) {
+    onEnd.accept(command.with(outcome));
     return Behaviors.stopped();
   }
 }

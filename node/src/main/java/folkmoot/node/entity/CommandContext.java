@@ -1,5 +1,9 @@
 package folkmoot.node.entity;
 
+import folkmoot.protocol.entity.Attachment;
+import java.util.Optional;
+
+import folkmoot.entity.Answer;
 import folkmoot.entity.EntityContext;
 import folkmoot.entity.EntityType;
 import folkmoot.gateway.outgoing.PathRule;
@@ -31,6 +35,8 @@ final class CommandContext<C> implements EntityContext<C> {
   private final SortedMap<String, Message> scheduled = new TreeMap<>();
   private final List<Message> sent = new ArrayList<>();
   private final List<Call> calls = new ArrayList<>();
+  private final SortedMap<String, Long> parkedTimers;
+  private boolean hasReadAnswer;
 
   CommandContext(EntityType<C, ?, ?> type, EntityCode.Invocation invocation) {
     this.type = type;
@@ -38,6 +44,7 @@ final class CommandContext<C> implements EntityContext<C> {
     this.nonces = new SplittableRandom(invocation.seed());
     this.random = nonces.split();
     this.timers = new TreeMap<>(invocation.stored().timers());
+    this.parkedTimers = new TreeMap<>(invocation.stored().parkedTimers());
   }
 
   @Override
@@ -63,6 +70,24 @@ final class CommandContext<C> implements EntityContext<C> {
   }
 
   @Override
+  public <T> void ask(EntityType<T, ?, ?> target, String id, T command, C onReply, C onFailure) {
+    requireName(id, "An id");
+    requireRoom();
+    sent.add(message(target, id, command).with(new Attachment.Question(message(type, id(), onReply), message(type, id(), onFailure))));
+  }
+
+  @Override
+  public Answer answer() {
+    Optional<Attachment.Outcome> outcome = invocation.message().attached(Attachment.Outcome.class);
+    hasReadAnswer = outcome.isPresent();
+    return outcome.<Answer>map(told -> new StoredAnswer(type, told)).orElseGet(EntityContext.super::answer);
+  }
+
+  boolean hasReadAnswer() {
+    return hasReadAnswer;
+  }
+
+  @Override
   public void schedule(String name, Duration delay, C command) {
     requireName(name, "The name of a timer");
     LimitExceeded.check(delay.compareTo(LONGEST_DELAY) <= 0, "A timer is due within 100 years");
@@ -70,6 +95,7 @@ final class CommandContext<C> implements EntityContext<C> {
         timers.size() < EntityLimits.TIMERS || timers.containsKey(name),
         "An entity has at most " + EntityLimits.TIMERS + " timers");
     scheduled.put(name, message(type, id(), command));
+    parkedTimers.remove(name);
     timers.put(
         name,
         invocation.nowMillis() + (delay.isNegative() ? 0 : delay.plusNanos(999_999).toMillis()));
@@ -79,10 +105,21 @@ final class CommandContext<C> implements EntityContext<C> {
   public void cancel(String name) {
     timers.remove(name);
     scheduled.remove(name);
+    parkedTimers.remove(name);
   }
 
   @Override
   public void call(String participant, String path, Object body, C onSuccess, C onFailure) {
+    addCall(participant, path, body, 0, onSuccess, onFailure);
+  }
+
+  @Override
+  public void call(String participant, String path, Object body, Duration deadline, C onSuccess, C onFailure) {
+    LimitExceeded.check(deadline.compareTo(Duration.ZERO) > 0 && deadline.compareTo(LONGEST_DELAY) <= 0, "The deadline of a call is above zero and within 100 years");
+    addCall(participant, path, body, deadline.plusNanos(999_999).toMillis(), onSuccess, onFailure);
+  }
+
+  private void addCall(String participant, String path, Object body, long limitMillis, C onSuccess, C onFailure) {
     LimitExceeded.check(
         invocation.participants().contains(participant),
         "The participant \"" + participant + "\" is missing in folkmoot.participants");
@@ -96,26 +133,26 @@ final class CommandContext<C> implements EntityContext<C> {
         new Call(
             participant,
             path,
-            BoundedJson.write(body, EntityLimits.MESSAGE_BYTES, "The body of a call"),
-            message(type, id(), onSuccess),
-            message(type, id(), onFailure)));
+            BoundedJson.write(body, "The body of a call", type),
+            message(type, id(), onSuccess), message(type, id(), onFailure), limitMillis));
   }
 
   /** Drops all timers, also those of this command. */
   void cancelAll() {
     timers.clear();
     scheduled.clear();
+    parkedTimers.clear();
   }
 
-  Effects accepted(byte[] state, byte[] answer) {
-    return effects(new StoredEntity(type.version(), state, timers), answer);
+  Effects accepted(byte[] state, SortedMap<String, String> indexValues, byte[] answer) {
+    return effects(new StoredEntity(type.version(), state, timers, indexValues, parkedTimers), answer);
   }
 
   /** The stored bytes keep their version, so older code can go on with them. */
   Effects acceptedWithSameState(byte[] answer) {
     StoredEntity stored = invocation.stored();
     int version = stored.isEmpty() ? type.version() : stored.version();
-    return effects(new StoredEntity(version, stored.state(), timers), answer);
+    return effects(new StoredEntity(version, stored.state(), timers, stored.indexValues(), parkedTimers), answer);
   }
 
   private Effects effects(StoredEntity next, byte[] answer) {
@@ -125,8 +162,7 @@ final class CommandContext<C> implements EntityContext<C> {
         List.copyOf(sent),
         List.copyOf(calls),
         Receipt.REPLIED,
-        answer,
-        "");
+        answer, "", false);
   }
 
   private <T> Message message(EntityType<T, ?, ?> target, String id, T command) {

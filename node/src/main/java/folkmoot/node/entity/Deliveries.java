@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  * entity gets further ones only when all earlier ones are done.
  */
 final class Deliveries {
-  private static final int MAX_COMMANDS = 128;
+  static final int MAX_COMMANDS = 128;
   private static final int MAX_BYTES = 256 << 10;
 
   private final Consumer<List<Due>> deliver;
@@ -41,7 +41,7 @@ final class Deliveries {
     this.deliver = deliver;
   }
 
-  private static String keyOf(Due due) {
+  static String keyOf(Due due) {
     return due.version() + due.key();
   }
 

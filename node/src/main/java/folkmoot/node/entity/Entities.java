@@ -1,5 +1,10 @@
 package folkmoot.node.entity;
 
+import folkmoot.protocol.client.CatalogRequest;
+import java.util.concurrent.ConcurrentHashMap;
+import folkmoot.protocol.entity.TypeDetails;
+
+import java.util.concurrent.Semaphore;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.outgoing.ParticipantClient;
 import folkmoot.node.time.Clock;
@@ -59,6 +64,7 @@ public final class Entities implements Consumer<ClientRequest> {
   public record Dependencies(
       StoreClient client,
       ActorRef<Transport.Command> transport,
+ Consumer<CatalogRequest> catalog,
       Participants participants,
       ParticipantClient.Spawner spawner,
       int maxCommands,
@@ -66,6 +72,8 @@ public final class Entities implements Consumer<ClientRequest> {
       Clock clock,
       RandomGenerator random,
       Meters meters) {}
+
+  private static final int MOST_REPORTED = 4;
 
   private final EntityNode node;
   private final ActorRef<EntityPartitions.Command> partitions;
@@ -79,13 +87,12 @@ public final class Entities implements Consumer<ClientRequest> {
         new EntityNode(
             setup,
             new EntityStore(parts.client()),
-            table,
+            table, new FormatGate(parts),
             parts.participants(),
             parts.clock(),
             new Random(parts.random().nextLong()),
             parts.meters(),
-            new ConcurrentSkipListMap<>(),
-            new ConcurrentSkipListMap<>());
+            new ConcurrentSkipListMap<>(), new ConcurrentSkipListMap<>(), new ConcurrentHashMap<>(), new ConcurrentHashMap<>(), new Semaphore(IndexBuilder.MAX_PAGES));
     partitions =
         parts
             .spawner()
@@ -95,7 +102,7 @@ public final class Entities implements Consumer<ClientRequest> {
                 Props.empty());
     for (EntityCode<?, ?, ?> code : setup.types()) {
       table.offer(code.name(), code.version());
-      table.migrates(code.name(), code.lastMigratedVersion());
+      table.describe(code.name(), code.details());
       hosts.put(
           code.name(),
           parts
@@ -117,8 +124,10 @@ public final class Entities implements Consumer<ClientRequest> {
     SortedMap<String, Integer> stuck = table().own();
     stuck.values().removeIf(version -> version != HostRule.STUCK);
     return new NodeReport.Entities(
-        node.parked().values().stream().mapToInt(Integer::intValue).sum(),
-        List.copyOf(stuck.keySet()));
+        node.parked(),
+        List.copyOf(stuck.keySet()),
+        Optional.of(node.allQueues().filter(QueueSurvey.Queue::hasWaitedLong).map(QueueSurvey.Queue::type).distinct().sorted().limit(MOST_REPORTED).toList()),
+        Optional.of(node.unindexed().values().stream().sorted().limit(MOST_REPORTED).toList()));
   }
 
   /** Takes a request with an {@link Operation.Ask}. */
@@ -184,10 +193,10 @@ public final class Entities implements Consumer<ClientRequest> {
     partitions.tell(new EntityPartitions.HostsChanged(Optional.of(group)));
   }
 
-  /** Another node has named the versions of its types, and of their last migrations. */
+  /** Another node has named its types. */
   public void onOffer(
-      String nodeId, SortedMap<String, Integer> versions, SortedMap<String, Integer> migrations) {
-    if (table().heard(nodeId, versions, migrations))
+      String nodeId, SortedMap<String, Integer> versions, SortedMap<String, TypeDetails> details) {
+    if (table().heard(nodeId, versions, details))
       partitions.tell(new EntityPartitions.HostsChanged(Optional.empty()));
   }
 

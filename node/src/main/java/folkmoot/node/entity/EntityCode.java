@@ -1,7 +1,23 @@
 package folkmoot.node.entity;
 
+import folkmoot.protocol.entity.Asked;
+import folkmoot.protocol.entity.Attachment;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import folkmoot.protocol.once.Digest;
+import java.util.function.Function;
+import folkmoot.protocol.entity.IndexKeys;
+import java.util.List;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.Optional;
+import folkmoot.entity.json.SealedTypes;
+import folkmoot.entity.json.SortedJson;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import folkmoot.protocol.entity.TypeDetails;
+import folkmoot.entity.json.TypeJson;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import folkmoot.entity.json.UnfaithfulValue;
-import folkmoot.entity.json.SealedReplies;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import folkmoot.entity.Effect;
 import folkmoot.entity.EntityType;
@@ -36,9 +52,10 @@ public final class EntityCode<C, S, R> {
    *
    * @param seed of its random numbers
    * @param participants those that it may call
+   * @param indexes the names of those that are listed
    */
   public record Invocation(
-      StoredEntity stored, Message message, long nowMillis, long seed, Set<String> participants) {}
+      StoredEntity stored, Message message, long nowMillis, long seed, Set<String> participants, Set<String> indexes) {}
 
   private final EntityType<C, S, R> type;
   private final AtomicLong loggedSecond = new AtomicLong();
@@ -78,8 +95,58 @@ public final class EntityCode<C, S, R> {
     return type.version();
   }
 
-  int lastMigratedVersion() {
-    return type.lastMigratedVersion();
+  TypeDetails details() {
+    return new TypeDetails(type.lastMigratedVersion(), List.copyOf(indexes()));
+  }
+
+  Set<String> indexes() {
+    return type.indexes().keySet();
+  }
+
+  boolean isInternal(String command) {
+    return type.isInternal(command);
+  }
+
+  /** Returns the digest of a client's command with its maps and sets in order, if it has any. */
+  Optional<Digest> sortedDigest(Asked asked) {
+    return type.command(asked.message().command())
+        .flatMap(record -> SortedJson.of(record, asked.message().body()))
+        .map(sorted -> Digest.of(asked.message().command().getBytes(UTF_8), sorted.getBytes(UTF_8)));
+  }
+
+  /**
+   * Returns the values of these indexes for a record.
+   *
+   * @throws LimitExceeded with the cause if the user's code fails
+   */
+  SortedMap<String, String> indexValuesOf(StoredEntity stored, Set<String> names) {
+    try {
+      return stored.hasState() && !names.isEmpty() ? indexValues(state(stored), names) : new TreeMap<>();
+    } catch (Throwable failed) {
+      throw new LimitExceeded(brief(describe(failed)));
+    }
+  }
+
+  private SortedMap<String, String> indexValues(S state, Set<String> names) {
+    SortedMap<String, String> values = new TreeMap<>();
+    type.indexes().forEach((name, function) -> {
+      if (names.contains(name)) indexValue(name, function, state).ifPresent(value -> values.put(name, value));
+    });
+    return values;
+  }
+
+  private Optional<String> indexValue(String name, Function<? super S, String> function, S state) {
+    String index = "The index " + name + " of " + type.name();
+    String value;
+    try {
+      value = function.apply(state);
+    } catch (RuntimeException failed) {
+      LimitExceeded refusal = new LimitExceeded(index + " has failed: " + failed);
+      refusal.initCause(failed);
+      throw refusal;
+    }
+    LimitExceeded.check(value == null || IndexKeys.isValue(value), index + " has a value that is not text of at most " + EntityLimits.INDEX_VALUE_BYTES + " bytes");
+    return Optional.ofNullable(value);
   }
 
   ClassLoader classes() {
@@ -89,6 +156,7 @@ public final class EntityCode<C, S, R> {
   /** Runs a command. Whatever the user's code throws is a failure of that command. */
   public Effects run(Invocation invocation) {
     Message message = invocation.message();
+    CommandContext<C> context = new CommandContext<>(type, invocation);
     try {
       C command;
       try {
@@ -99,78 +167,81 @@ public final class EntityCode<C, S, R> {
             ? Effects.none(invocation.stored(), INVALID, new byte[0], error)
             : failure(invocation.stored(), error);
       }
-      return handle(invocation, command);
+      return handle(invocation, context, command);
     } catch (Throwable failed) {
       // A broken handler fails thousands of times a second.
       long second = invocation.nowMillis() / 1000;
       if (loggedSecond.getAndSet(second) != second)
         LOG.warn(
             "the command {} of the entity {} has failed", message.command(), message.to(), failed);
-      return failure(
-          invocation.stored(),
-          failed instanceof LimitExceeded
-              ? failed.getMessage()
-              : "The handler has failed: " + describe(failed));
+      Effects failure = failure(invocation.stored(), failed instanceof LimitExceeded ? failed.getMessage() : "The handler has failed: " + describe(failed));
+      return context.hasReadAnswer() ? failure.needingAnswer() : failure;
     }
   }
 
   private C command(Message message) throws IOException {
-    Class<? extends C> record = type.commands().get(message.command());
-    if (record == null)
-      throw new LimitExceeded("its commands are " + String.join(", ", type.commands().keySet()));
+    Class<? extends C> record = type.command(message.command())
+            .orElseThrow(() -> new LimitExceeded("its commands are " + String.join(", ", type.commands().keySet())));
+    ObjectMapper mapper = TypeJson.of(type).stored();
     // A stored command may lack the fields that were added since.
     C command =
         message.version() == Message.FROM_CLIENT
-            ? EntityJson.OF_CLIENTS.readValue(message.body(), record)
-            : EntityJson.MAPPER.readValue(message.body(), record);
+            ? mapper.reader(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES).readValue(message.body(), record)
+            : mapper.readValue(message.body(), record);
     LimitExceeded.check(command != null, "a command is a JSON object");
     return command;
   }
 
-  private Effects handle(Invocation invocation, C command) throws IOException {
-    StoredEntity stored = invocation.stored();
-    CommandContext<C> context = new CommandContext<>(type, invocation);
-    Effect<S, R> effect = type.handler().handle(context, state(stored), command);
+  private Effects handle(Invocation invocation, CommandContext<C> context, C command) throws IOException {
+    Effect<S, R> effect = type.handler().handle(context, state(invocation.stored()), command);
     if (effect instanceof Effect.Persist<S, R> persist)
-      return context.accepted(encode(persist.state()), replied(persist.reply()));
+      return replied(invocation, persist.reply(), answer -> context.accepted(encode(persist.state()), indexValues(persist.state(), invocation.indexes()), answer));
     if (effect instanceof Effect.Reply<S, R> reply)
-      return context.acceptedWithSameState(replied(reply.reply()));
+      return replied(invocation, reply.reply(), context::acceptedWithSameState);
     if (effect instanceof Effect.Delete<S, R> delete) {
       context.cancelAll();
-      return context.accepted(new byte[0], replied(delete.reply()));
+      return replied(invocation, delete.reply(), answer -> context.accepted(new byte[0], new TreeMap<>(), answer));
     }
-    Effect.Reject<S, R> reject =
-        (Effect.Reject<S, R>) Objects.requireNonNull(effect, "it has returned no effect");
-    byte[] json =
-        error(reject.text(), "command_rejected").field("reason", reject.reason()).toBytes();
-    LimitExceeded.check(
-        json.length <= EntityLimits.MESSAGE_BYTES, "The rejection has more than 32 KiB as JSON");
-    return Effects.none(stored, Receipt.REJECTED, json, "");
+    return rejected(invocation, (Effect.Reject<S, R>) Objects.requireNonNull(effect, "it has returned no effect"));
+  }
+
+  private Effects replied(Invocation invocation, Object reply, Function<byte[], Effects> effects) {
+    byte[] json = BoundedJson.write(reply, "The reply", type);
+    JsonWriter answer = new JsonWriter(json.length + 16).raw("reply", json);
+    Optional<String> replyType = SealedTypes.nameOf(type.replyClass(), reply);
+    replyType.ifPresent(name -> answer.field("replyType", name));
+    // By this, a client with older code knows that the reply may have more fields.
+    if (type.version() > 1) answer.field("typeVersion", type.version());
+    return answering(invocation, effects.apply(answer.toBytes()),
+        new Attachment.Outcome(Attachment.Outcome.Kind.SUCCEEDED, Receipt.REPLIED, "", replyType.orElse(""), json));
+  }
+
+  private static Effects rejected(Invocation invocation, Effect.Reject<?, ?> reject) {
+    byte[] json = error(reject.text(), "command_rejected").field("reason", reject.reason()).toBytes();
+    LimitExceeded.check(json.length <= EntityLimits.MESSAGE_BYTES, "The rejection has more than 32 KiB as JSON");
+    return answering(invocation, Effects.none(invocation.stored(), Receipt.REJECTED, json, ""),
+        new Attachment.Outcome(Attachment.Outcome.Kind.REJECTED, Receipt.REJECTED, reject.reason(), "", json));
+  }
+
+  private static Effects answering(Invocation invocation, Effects effects, Attachment.Outcome outcome) {
+    return invocation.message().attached(Attachment.Question.class).map(question -> effects.sending(question.answered(outcome))).orElse(effects);
   }
 
   private S state(StoredEntity stored) throws IOException {
-    if (stored.hasState()) return EntityJson.state(type, stored.version(), stored.state());
+    if (stored.hasState()) return TypeJson.state(type, stored.version(), stored.state());
     if (emptyState.length == 0) emptyState = encode(type.emptyState());
-    return EntityJson.MAPPER.readValue(emptyState, type.stateClass());
+    return TypeJson.state(type, type.version(), emptyState);
   }
 
-  private byte[] encode(S state) {
+private byte[] encode(S state) {
     Objects.requireNonNull(state, "the state is null");
     return BoundedJson.writeFaithfully(
         state, type.stateClass(), EntityLimits.STATE_BYTES, "The state", type);
   }
 
-  private byte[] replied(Object reply) {
-    byte[] json = BoundedJson.write(reply, EntityLimits.MESSAGE_BYTES, "The reply");
-    JsonWriter answer = new JsonWriter(json.length + 16).raw("reply", json);
-    SealedReplies.nameOf(type.replyClass(), reply)
-        .ifPresent(name -> answer.field("replyType", name));
-    // By this, a client with older code knows that the reply may have more fields.
-    if (type.version() > 1) answer.field("typeVersion", type.version());
-    return answer.toBytes();
-  }
+  
 
-  static Effects failure(StoredEntity unchanged, String error) {
+static Effects failure(StoredEntity unchanged, String error) {
     return Effects.none(
         unchanged, Receipt.FAILED, error(brief(error), "handler_failed").toBytes(), brief(error));
   }

@@ -39,6 +39,9 @@ final class EntityHost {
       ActorRef<EntityScheduler.Command> replyTo)
       implements Command {}
 
+  /** Runs code of the user that is no command, under the same limits. */
+  record Work(Workers.Job job) implements Command {}
+
   private record TurnEnded(ActiveEntity.Ended ended) implements Command {}
 
   private record Resume(Mailbox.Address address) implements Command {}
@@ -119,6 +122,7 @@ final class EntityHost {
   private Behavior<Command> onMessage(Command command) {
     if (command instanceof Ask ask) proceed(mailboxes.admit(ask.request()));
     else if (command instanceof Deliver deliver) onDeliver(deliver);
+    else if (command instanceof Work work) host.workers().submit(work.job());
     else if (command instanceof TurnEnded turn) onEnded(turn.ended());
     else if (command instanceof Resume resume) resume(mailboxes.of(resume.address()));
     else onTick();
@@ -128,7 +132,7 @@ final class EntityHost {
     if (!timers.isTimerActive(Tick.INSTANCE)
         && (!(command instanceof Tick)
             || mailboxes.size() > 0
-            || host.workers().stuck() > 0
+            || host.workers().isBusy()
             || !isOffered())) timers.startSingleTimer(Tick.INSTANCE, HandlerPool.TICK);
     return Behaviors.same();
   }

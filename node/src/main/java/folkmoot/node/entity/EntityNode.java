@@ -1,5 +1,10 @@
 package folkmoot.node.entity;
 
+import folkmoot.protocol.entity.EntityKeys;
+import java.util.List;
+import java.util.stream.Stream;
+
+import java.util.concurrent.Semaphore;
 import folkmoot.node.time.Clock;
 import folkmoot.protocol.call.Participants;
 import folkmoot.protocol.catalog.Keyspace;
@@ -16,19 +21,18 @@ import org.apache.pekko.actor.typed.ChildFailed;
  * Holds what the actors of entities share.
  *
  * @param full the streams that have reached their limit, by group; {@link Backlogs} writes it
- * @param parked the counts of parked commands, by group; {@link Outboxes} writes it
+ * @param queues the commands that wait, by group; {@link Outboxes} writes it
+ * @param indexLists as they were last read; none for one that is absent
+ * @param unindexed why an index is not finished; {@link IndexBuilder} writes it
+ * @param walks limits the pages that all builders of indexes hold
  */
 record EntityNode(
-    Entities.Setup setup,
-    EntityStore store,
-    HostTable hosts,
-    Participants participants,
-    Clock clock,
-    RandomGenerator random,
-    Meters meters,
-    Map<String, SortedSet<String>> full,
-    Map<String, Integer> parked) {
-  /** Work whose wake was lost is found after this time. */
+    Entities.Setup setup, EntityStore store, HostTable hosts, FormatGate format, Participants participants, Clock clock, RandomGenerator random, Meters meters,
+    Map<String, SortedSet<String>> full, Map<String, List<QueueSurvey.Queue>> queues,
+    Map<TypeInGroup, EntityStore.Value> indexLists, Map<TypeInGroup, String> unindexed, Semaphore walks) {
+  record TypeInGroup(String group, String type) {}
+
+/** Work whose wake was lost is found after this time. */
   static final Duration POLL = Duration.ofSeconds(5);
 
   /** After a request to a partition has failed. */
@@ -47,11 +51,16 @@ record EntityNode(
         .filter(keyspace -> keyspace.group(group).isPresent());
   }
 
-  static int partitionOf(String group) {
-    return Integer.parseInt(group.substring(group.lastIndexOf('.') + 1));
+  /** Returns the queues of all partitions that this node looks after. */
+  Stream<QueueSurvey.Queue> allQueues() {
+    return queues.values().stream().flatMap(List::stream);
   }
 
-  /** Returns the group of another partition of the same keyspace. */
+  int parked() {
+    return allQueues().filter(queue -> queue.name().equals(EntityKeys.PARKED)).mapToInt(QueueSurvey.Queue::length).sum();
+  }
+
+/** Returns the group of another partition of the same keyspace. */
   static String sibling(String group, int partition) {
     return group.substring(0, group.lastIndexOf('.') + 1) + partition;
   }

@@ -51,7 +51,11 @@ final class EntityPartitions {
 
   record Scheduled(String group, String type, long dueMillis) implements Command {}
 
-  record ParkedChanged() implements Command {}
+  record QueuesChanged() implements Command {}
+
+  record IndexTakenOff(String group, String type) implements Command {}
+
+  private record UpdateMeters() implements Command {}
 
   private record Received(Transport.Received received) implements Command {}
 
@@ -62,10 +66,11 @@ final class EntityPartitions {
    * The actors of one partition.
    *
    * @param schedulers by the names of their queues
+   * @param builders by their types
    */
   private record Partition(
       ActorRef<Outboxes.Command> outboxes,
-      SortedMap<String, ActorRef<EntityScheduler.Command>> schedulers) {}
+      SortedMap<String, ActorRef<EntityScheduler.Command>> schedulers, SortedMap<String, ActorRef<IndexBuilder.Command>> builders) {}
 
   /** Tells another node that a queue has a command. */
   private record Wake(String queue, long dueMillis) {}
@@ -74,7 +79,8 @@ final class EntityPartitions {
   private final EntityNode node;
   private final ActorRef<Transport.Command> transport;
   private final ActorRef<Backlogs.Command> backlogs;
-  private final Gauge parked;
+  private final QueueMeters meters;
+  private boolean isUpdateDue;
   private final SortedMap<String, Partition> partitions = new TreeMap<>();
   private SortedMap<String, ActorRef<EntityHost.Command>> hosts = new TreeMap<>();
 
@@ -84,12 +90,9 @@ final class EntityPartitions {
     this.node = node;
     this.transport = transport;
     this.backlogs = watched(Backlogs.create(node));
-    this.parked =
-        MeterFamily.of(node.meters(), EntityMeters.PREFIX)
-            .gauge(
-                "parked_commands",
-                "Messages and timers that wait for an operator in the partitions that this node leads, up to 100 in each.");
-    transport.tell(
+    this.meters = new QueueMeters(node);
+
+transport.tell(
         new Transport.Register(
             EngineMessage.channelOf(ENGINE),
             context.messageAdapter(Transport.Received.class, Received::new)));
@@ -112,8 +115,26 @@ final class EntityPartitions {
     else if (command instanceof Appended appended) onAppended(appended);
     else if (command instanceof Scheduled timer) onScheduled(timer);
     else if (command instanceof Received received) onReceived(received.received());
-    else parked.set(node.parked().values().stream().mapToInt(Integer::intValue).sum());
+    else if (command instanceof IndexTakenOff off) onTakenOff(off);
+    else if (command instanceof QueuesChanged) onQueuesChanged();
+    else updateMeters();
     return Behaviors.same();
+  }
+
+  private void onTakenOff(IndexTakenOff off) {
+    Partition partition = partitions.get(off.group());
+    if (partition != null) partition.builders().get(off.type()).tell(IndexBuilder.Signal.TAKEN_OFF);
+  }
+
+  /** An update reads all partitions, so it is not made for each of them. */
+  private void onQueuesChanged() {
+    if (!isUpdateDue) context.scheduleOnce(EntityNode.PAUSE, context.getSelf(), new UpdateMeters());
+    isUpdateDue = true;
+  }
+
+  private void updateMeters() {
+    isUpdateDue = false;
+    meters.update();
   }
 
   private <T> ActorRef<T> watched(Behavior<T> behavior) {
@@ -128,6 +149,7 @@ final class EntityPartitions {
       Partition dropped = partitions.remove(group);
       context.stop(dropped.outboxes());
       dropped.schedulers().values().forEach(context::stop);
+      dropped.builders().values().forEach(context::stop);
     }
     for (Keyspace keyspace : node.store().client().keyspaces().all())
       if (KeyspaceContent.of(keyspace.settings()) == KeyspaceContent.ENTITIES)
@@ -145,7 +167,10 @@ final class EntityPartitions {
                     EntityScheduler.create(
                         node, new EntityScheduler.Subject(group, type, queue), host)));
         });
-    return new Partition(watched(Outboxes.create(node, group, context.getSelf())), schedulers);
+    SortedMap<String, ActorRef<IndexBuilder.Command>> builders = new TreeMap<>();
+    for (EntityCode<?, ?, ?> code : node.setup().types())
+      builders.put(code.name(), watched(IndexBuilder.create(node, group, code, hosts.get(code.name()))));
+    return new Partition(watched(Outboxes.create(node, group, context.getSelf())), schedulers, builders);
   }
 
   private void onHostsChanged(Optional<String> only) {
@@ -156,6 +181,7 @@ final class EntityPartitions {
           .schedulers()
           .values()
           .forEach(scheduler -> scheduler.tell(EntityScheduler.Signal.HOST_CHANGED));
+      partition.builders().values().forEach(builder -> builder.tell(IndexBuilder.Signal.POLL));
       if (only.isPresent()) partition.outboxes().tell(new Outboxes.Poll());
     }
   }

@@ -1,5 +1,7 @@
 package folkmoot.node.entity;
 
+import folkmoot.protocol.stream.StreamKeys;
+
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.entity.Call;
@@ -49,6 +51,10 @@ final class EntityScheduler {
 
   private record Scanned(Optional<ClientReply.Page> page) implements Command {}
 
+  private record GapScanned(CallLanes.Gap gap, Optional<ClientReply.Page> page) implements Command {}
+
+  private record GapFailed(CallLanes.Gap gap) implements Command {}
+
   private record Probed(Optional<ClientReply.Page> page) implements Command {}
 
   /** Says whose commands a scheduler finds. */
@@ -68,6 +74,9 @@ final class EntityScheduler {
   private final EntityNode node;
   private final Subject subject;
   private final Deliveries deliveries;
+
+  /** They stay empty unless the queue is that of the calls. */
+  private final CallLanes lanes;
   private final Set<String> inherited = new TreeSet<>();
 
   private Optional<String> cursor = Optional.empty();
@@ -96,6 +105,7 @@ final class EntityScheduler {
     this.timers = timers;
     this.node = node;
     this.subject = subject;
+    this.lanes = new CallLanes(node.setup().participants());
     this.deliveries =
         new Deliveries(
             subject.queue() == DueQueue.INBOX,
@@ -128,6 +138,8 @@ final class EntityScheduler {
     else if (command instanceof Done done) onDone(done);
     else if (command instanceof Called called) deliveries.add(called.due());
     else if (command instanceof Scanned scanned) onScanned(scanned.page());
+    else if (command instanceof GapScanned scanned) onGap(scanned.gap(), scanned.page());
+    else if (command instanceof GapFailed failed) lanes.read(failed.gap(), failed.gap().first() - 1);
     else if (command instanceof Probed probed) probed.page().ifPresent(this::onProbed);
     else if (command == Signal.POLL) onPoll();
     else if (command == Signal.HOST_CHANGED) setActive(isHost());
@@ -139,9 +151,19 @@ final class EntityScheduler {
     if (isActive
         && !isScanning
         && (hasMore || isWoken || wantsRestart)
-        && deliveries.room() > 0
+        && room() > 0
         && heldInARow < MOST_HELD) scan();
+    if (isActive && heldInARow < MOST_HELD) lanes.takeGaps().forEach(this::scan);
     return Behaviors.same();
+  }
+
+  private boolean isOfCalls() {
+    return subject.queue() == DueQueue.CALLS;
+  }
+
+  /** Calls are read to the end of their stream, since their lanes limit them. */
+  private int room() {
+    return isOfCalls() ? Deliveries.MAX_COMMANDS : deliveries.room();
   }
 
   private boolean isHost() {
@@ -181,6 +203,7 @@ final class EntityScheduler {
 
   private void onDone(Done done) {
     deliveries.done(done.due(), done.isHeld());
+    if (isOfCalls()) lanes.end(done.due(), done.isHeld());
     heldInARow = done.isHeld() ? heldInARow + 1 : 0;
   }
 
@@ -213,7 +236,7 @@ final class EntityScheduler {
   private void scan() {
     if (wantsRestart && !hasMore) {
       wantsRestart = false;
-      cursor = Optional.empty();
+      if (lanes.restart()) cursor = Optional.empty();
       deliveries.restart();
     }
     if (subject.queue() == DueQueue.TIMERS && earliestWakeMillis != Long.MAX_VALUE)
@@ -228,8 +251,7 @@ final class EntityScheduler {
                 .queue()
                 .range(
                     subject.type(),
-                    cursor,
-                    deliveries.room(),
+                    cursor, room(),
                     node.clock().wallMillis() + HORIZON.toMillis()),
             isWoken || hasMore,
             page -> self.tell(new Scanned(page)));
@@ -257,24 +279,48 @@ final class EntityScheduler {
       cursor = Optional.of(item.key());
       if (due.isEmpty())
         context.getLog().error("passes over a command in {} that cannot be read", subject.group());
-      else if (deliveries.begin(due.get(), item.value().length)) begin(due.get(), item);
+      else if (isOfCalls()) beginCall(due.get(), item, Optional.empty());
+      else if (begin(due.get(), item)) deliveries.add(due.get());
     }
     if (!hasMore) leftToInherit = 0;
   }
 
-  private void begin(Due due, ScanRange.Item item) {
+
+  private void scan(CallLanes.Gap gap) {
+    ActorRef<Command> self = context.getSelf();
+    String before = StreamKeys.event(EntityKeys.calls(subject.type()), gap.first() - 1);
+    node.store().scan(subject.group(), subject.queue().range(subject.type(), Optional.of(before), room(), 0), true,
+        page -> self.tell(new GapScanned(gap, page)));
+  }
+
+  private void onGap(CallLanes.Gap gap, Optional<ClientReply.Page> page) {
+    if (page.isEmpty()) {
+      context.scheduleOnce(EntityNode.PAUSE, context.getSelf(), new GapFailed(gap));
+      return;
+    }
+    long through = gap.last();
+    for (ScanRange.Item item : page.get().items()) {
+      Optional<Due> due = subject.queue().decode(subject.type(), item);
+      due.ifPresent(call -> beginCall(call, item, Optional.of(gap)));
+      if (page.get().more() && due.isPresent()) through = StreamKeys.numberOf(item.key());
+    }
+    lanes.read(gap, through);
+  }
+
+private boolean begin(Due due, ScanRange.Item item) {
+    if (!deliveries.begin(due, item.value().length)) return false;
     if (leftToInherit > 0) {
       leftToInherit--;
       inherited.add(due.key());
     }
-    if (subject.queue() != DueQueue.CALLS) deliveries.add(due);
-    else
-      context.spawnAnonymous(
-          CallAttempts.create(
-              node,
-              subject.group(),
-              due,
-              Call.decode(StreamEvent.of(item).data()),
-              context.getSelf()));
+    return true;
+  }
+
+  /** A call that is read for a gap begins only if it belongs to that. */
+  private void beginCall(Due due, ScanRange.Item item, Optional<CallLanes.Gap> gap) {
+    Call call = Call.decode(StreamEvent.of(item).data());
+    if (gap.filter(read -> !read.lane().equals(lanes.laneOf(call)) || StreamKeys.numberOf(due.key()) > read.last()).isPresent()) return;
+    if (lanes.begin(due, call, item.value().length, gap.isPresent()) && begin(due, item))
+      context.spawnAnonymous(CallAttempts.create(node, subject.group(), due, call, context.getSelf()));
   }
 }

@@ -29,7 +29,9 @@ record EntityStore(StoreClient client) {
    * @param version 0 if it is absent; it has no bytes then
    */
   @SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
-  record Value(long version, byte[] bytes, Point at) {}
+  record Value(long version, byte[] bytes, Point at) {
+    static final Value ABSENT = new Value(0, new byte[0], Point.NONE);
+  }
 
   /** What was asked for, or why it is not there. */
   record Reply<T>(Optional<T> value, Answer answer) {
@@ -71,13 +73,18 @@ record EntityStore(StoreClient client) {
 
   /** Reads each key linearizably, but not all at one instant. */
   void read(String group, List<String> keys, Consumer<Reply<List<Value>>> then) {
+    read(group, keys, true, then);
+  }
+
+  /** Reads keys. Unless they must be fresh, the copy of this node will do. */
+  void read(String group, List<String> keys, boolean isFresh, Consumer<Reply<List<Value>>> then) {
+    boolean isStrong = isFresh || !isMember(group);
     SortedMap<Integer, Answer> answers = new TreeMap<>();
     for (int next = 0; next < keys.size(); next++) {
       int index = next;
       submit(
           group,
-          new Operation.Read(keys.get(index), ReadLevel.STRONG, 0),
-          true,
+          new Operation.Read(keys.get(index), isStrong ? ReadLevel.STRONG : ReadLevel.EVENTUAL, 0), isStrong,
           answer -> {
             answers.put(index, answer);
             if (answers.size() == keys.size()) then.accept(joined(answers.values()));

@@ -133,6 +133,11 @@ public final class HandlerPool implements Workers {
   }
 
   @Override
+  public boolean isBusy() {
+    return !running.isEmpty() || !threads.getQueue().isEmpty();
+  }
+
+  @Override
   public void close() {
     threads.shutdownNow();
   }

@@ -1,5 +1,8 @@
 package folkmoot.node.entity;
 
+import java.util.Set;
+import folkmoot.protocol.entity.TypeDetails;
+
 import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.node.time.Clock;
@@ -21,14 +24,15 @@ import java.util.concurrent.ConcurrentSkipListMap;
  */
 public final class HostTable {
 
-  private record Offer(SortedMap<String, Integer> versions, SortedMap<String, Integer> migrations, long heardNanos) {}
+  private record Offer(SortedMap<String, Integer> versions, SortedMap<String, TypeDetails> details, long heardNanos) {}
 
   private final String self;
   private final KeyspaceCache keyspaces;
   private final Clock clock;
   private final Duration presence;
+  private final long startedNanos;
   private final SortedMap<String, Integer> own = new ConcurrentSkipListMap<>();
-  private final SortedMap<String, Integer> ownMigrations = new ConcurrentSkipListMap<>();
+  private final SortedMap<String, TypeDetails> ownDetails = new ConcurrentSkipListMap<>();
   private final SortedMap<String, Offer> offers = new ConcurrentSkipListMap<>();
   private final SortedMap<String, String> leaders = new ConcurrentSkipListMap<>();
 
@@ -37,6 +41,7 @@ public final class HostTable {
     this.keyspaces = keyspaces;
     this.clock = clock;
     this.presence = presence;
+    this.startedNanos = clock.nanos();
   }
 
   /** Returns the versions of the types of this node, by their names. */
@@ -48,18 +53,17 @@ public final class HostTable {
     own.put(type, version);
   }
 
-  /** Returns the versions of the last migrations of those types. */
-  public SortedMap<String, Integer> ownMigrations() {
-    return new TreeMap<>(ownMigrations);
+  public SortedMap<String, TypeDetails> ownDetails() {
+    return new TreeMap<>(ownDetails);
   }
 
-  void migrates(String type, int lastVersion) {
-    ownMigrations.put(type, lastVersion);
+  void describe(String type, TypeDetails details) {
+    ownDetails.put(type, details);
   }
 
   /** Notes what another node has, and tells whether that is news. */
-  boolean heard(String nodeId, SortedMap<String, Integer> versions, SortedMap<String, Integer> migrations) {
-    Offer before = offers.put(nodeId, new Offer(versions, migrations, clock.nanos()));
+  boolean heard(String nodeId, SortedMap<String, Integer> versions, SortedMap<String, TypeDetails> details) {
+    Offer before = offers.put(nodeId, new Offer(versions, details, clock.nanos()));
     return before == null || !isRecent(before) || !before.versions().equals(versions);
   }
 
@@ -96,11 +100,11 @@ public final class HostTable {
     versions(type)
         .forEach(
             (nodeId, version) -> {
-              Optional<SortedMap<String, Integer>> migrations =
+              Optional<SortedMap<String, TypeDetails>> details =
                   nodeId.equals(self)
-                      ? Optional.of(ownMigrations)
-                      : Optional.ofNullable(offers.get(nodeId)).map(Offer::migrations);
-              code.put(nodeId, new OfferedCode(version, migrations.map(told -> told.get(type))));
+                      ? Optional.of(ownDetails)
+                      : Optional.ofNullable(offers.get(nodeId)).map(Offer::details);
+              code.put(nodeId, new OfferedCode(version, details.map(told -> told.get(type))));
             });
     return code;
   }
@@ -124,8 +128,18 @@ public final class HostTable {
     return versions(type).values().stream().anyMatch(other -> other > version);
   }
 
+  /** Tells whether no node that answers has an older version of a type, or lacks one of its indexes. A node that has just started waits for the others. */
+  boolean isOfferedByAll(String type, int version, Set<String> indexes) {
+    return (clock.nanos() - startedNanos > presence.toNanos() || hasHeardAll())
+        && code(type).values().stream().allMatch(other -> (other.version() >= version || other.version() == HostRule.STUCK) && other.indexes().containsAll(indexes));
+  }
+
   /** Tells whether all nodes were heard, and none has the type. */
   boolean isUnknown(String type) {
+    return versions(type).isEmpty() && hasHeardAll();
+  }
+
+  private boolean hasHeardAll() {
     Optional<Keyspace> everywhere = keyspaces.find(Keyspace.DEFAULT);
     SortedSet<String> nodes = new TreeSet<>();
     everywhere.ifPresent(keyspace -> nodes.addAll(keyspace.groups().get(0).nodes()));
@@ -134,8 +148,7 @@ public final class HostTable {
         .flatMap(Catalog::topology)
         .ifPresent(topology -> nodes.addAll(topology.nodes().keySet()));
     nodes.remove(self);
-    return versions(type).isEmpty()
-        && nodes.stream()
+    return nodes.stream()
             .map(node -> offers.get(node))
             .allMatch(offer -> offer != null && isRecent(offer));
   }

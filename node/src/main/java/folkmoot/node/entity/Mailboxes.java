@@ -1,5 +1,8 @@
 package folkmoot.node.entity;
 
+import folkmoot.protocol.once.Digest;
+import java.util.function.Supplier;
+
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
@@ -82,7 +85,7 @@ final class Mailboxes {
         new Asked(
             new Message(0, entity, Message.FROM_CLIENT, ask.command(), ask.body()),
             EntityKeys.receipt(entity, ask.key().name()),
-            ask.key().request(),
+            ask.key().request(), Optional.empty(),
             ask.rememberMillis(),
             ask.firstSentMillis() + ask.rememberMillis() / 2);
     Mailbox mailbox = of(new Mailbox.Address(request.group(), entity));
@@ -94,16 +97,25 @@ final class Mailboxes {
                 || bytes >= MAX_BYTES
                 || mailbox.ofClients() >= Mailbox.CAPACITY
                 || node.full().containsKey(request.group());
-    if (isBusy) {
+    if (code.isInternal(ask.command())) {
+      request.replyTo().tell(new ClientReply.Refused(request.requestId(), EntityRefusals.INTERNAL_COMMAND,
+          "The command " + ask.command() + " of " + code.name() + " is internal: only timers, messages and answers may carry it"));
+    } else if (isBusy) {
       request.replyTo().tell(busy(request.requestId()));
     } else if (earlier
-        .filter(first -> !((Asked) first.input).request().equals(asked.request()))
+        .map(first -> (Asked) first.input)
+        .filter(first -> !isSame(asked, first.request(), () -> code.sortedDigest(first)))
         .isPresent()) {
       request.replyTo().tell(reused(request.requestId(), mailbox));
     } else {
       earlier.orElseGet(() -> add(mailbox, asked)).await(request, node.clock().nanos());
     }
     return mailbox;
+  }
+
+  /** A map or a set may have another order in each JVM. */
+  private boolean isSame(Asked asked, Digest request, Supplier<Optional<Digest>> sorted) {
+    return asked.request().equals(request) || (sorted.get().isPresent() && sorted.get().equals(code.sortedDigest(asked)));
   }
 
   private Pending add(Mailbox mailbox, Asked asked) {
@@ -128,6 +140,8 @@ final class Mailboxes {
       pending.trust = Pending.Trust.TRUSTED;
     } else if (verdict instanceof Verdict.Held held) {
       hold(mailbox, pending, held.reason());
+    } else if (verdict instanceof Verdict.NeedsFormat needs && pending.scheduler.isPresent()) {
+      hold(mailbox, pending, needs.reason());
     } else if (remove(mailbox, pending)) {
       pending.scheduler.ifPresentOrElse(
           scheduler -> scheduler.tell(new EntityScheduler.Done((Due) pending.input, false)),
@@ -138,7 +152,7 @@ final class Mailboxes {
   private void answer(Mailbox mailbox, Pending pending, Verdict verdict) {
     if (verdict instanceof Verdict.Decided decided) {
       Receipt receipt = decided.receipt();
-      boolean isSame = receipt.request().equals(((Asked) pending.input).request());
+      boolean isSame = isSame((Asked) pending.input, receipt.request(), receipt::sorted);
       pending.answer(
           id ->
               isSame
@@ -150,6 +164,8 @@ final class Mailboxes {
                       decided.at(),
                       served(mailbox))
                   : reused(id, mailbox));
+    } else if (verdict instanceof Verdict.NeedsFormat needs) {
+      refuse(mailbox, pending, id -> new ClientReply.Conflict(id, EntityRefusals.NOT_ALL_UPDATED, needs.reason(), served(mailbox)));
     } else if (!(verdict instanceof Verdict.Invalid invalid)) {
       pending.answer(
           id ->

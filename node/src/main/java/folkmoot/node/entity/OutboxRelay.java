@@ -39,7 +39,7 @@ final class OutboxRelay {
   private final ActorRef<EntityPartitions.Command> partitions;
   private final String source;
   private final String target;
-  private EntityStore.Value watermark = new EntityStore.Value(0, new byte[0], Point.NONE);
+  private EntityStore.Value watermark = EntityStore.Value.ABSENT;
 
   private OutboxRelay(
       ActorContext<Command> context,
@@ -91,7 +91,7 @@ final class OutboxRelay {
     node.store()
         .read(
             target,
-            List.of(EntityKeys.watermark(EntityNode.partitionOf(source)), EntityKeys.PAUSED),
+            List.of(EntityKeys.watermark(EntityKeys.partitionOf(source)), EntityKeys.PAUSED),
             reply -> self.tell(new WatermarkRead(reply.value())));
     return Behaviors.same();
   }
@@ -106,7 +106,7 @@ final class OutboxRelay {
     node.store()
         .scan(
             source,
-            RelayRule.firstPage(EntityNode.partitionOf(target)),
+            RelayRule.firstPage(EntityKeys.partitionOf(target)),
             true,
             page -> self.tell(new Scanned(page)));
     return Behaviors.same();
@@ -123,7 +123,7 @@ final class OutboxRelay {
     if (!copied.isEmpty()) return trim(copied);
     if (Backlogs.isInboxFull(node, target)) return later();
     ActorRef<Command> self = context.getSelf();
-    Transaction copy = rule.copy(EntityNode.partitionOf(source), watermark.version(), page.get());
+    Transaction copy = rule.copy(EntityKeys.partitionOf(source), watermark.version(), page.get());
     node.store()
         .write(target, copy, reply -> self.tell(new Copied(page.get(), copy, reply.value())));
     return Behaviors.same();

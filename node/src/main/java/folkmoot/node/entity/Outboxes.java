@@ -21,7 +21,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * Starts the relays of one partition. The node that has written a message relays it at once. The
- * leader also polls for outboxes that others have left behind, and counts the parked commands. It
+ * leader also polls for outboxes that others have left behind, and for all else that waits. It
  * needs none of the user's code.
  */
 final class Outboxes {
@@ -32,16 +32,11 @@ final class Outboxes {
 
   record Poll() implements Command {}
 
-  private record Found(Optional<ClientReply.Page> page) implements Command {}
+  private record Surveyed(List<QueueSurvey.Queue> queues) implements Command {}
 
-  private record ParkedFound(int before, Optional<ClientReply.Page> page) implements Command {}
+  private static final String SURVEY = "survey";
 
-  /** The count of parked commands stops here. */
-  private static final int MOST_COUNTED = 100;
-
-  private static final String ALL = StreamKeys.events(EntityKeys.OUTBOXES).replace("\1", "");
-
-  private final ActorContext<Command> context;
+private final ActorContext<Command> context;
   private final EntityNode node;
   private final String group;
   private final ActorRef<EntityPartitions.Command> partitions;
@@ -72,11 +67,10 @@ final class Outboxes {
                   return Behaviors.receive(Command.class)
                       .onMessage(Wake.class, wake -> outboxes.onWake(wake.target()))
                       .onMessage(Poll.class, poll -> outboxes.onPoll())
-                      .onMessage(Found.class, found -> outboxes.onFound(found.page()))
-                      .onMessage(ParkedFound.class, outboxes::onParked)
+                      .onMessage(Surveyed.class, surveyed -> outboxes.onSurveyed(surveyed.queues()))
                       .onSignal(ChildFailed.class, EntityNode::escalate)
                       .onSignal(Terminated.class, outboxes::onStopped)
-                      .onSignal(PostStop.class, stopped -> outboxes.count(0))
+                      .onSignal(PostStop.class, stopped -> outboxes.publish(List.of()))
                       .build();
                 }));
   }
@@ -103,56 +97,31 @@ final class Outboxes {
     return wokenAgain.remove(target) ? onWake(target) : Behaviors.same();
   }
 
-  private Behavior<Command> onPoll() {
-    boolean looks =
-        node.hosts().mayLie(group)
+
+  private boolean looks() {
+    return node.hosts().mayLie(group)
             ? node.store().isMember(group)
             : node.hosts().leader(group).filter(node.self()::equals).isPresent();
-    if (!looks) return count(0);
-    findParked(0, Optional.empty());
-    return findNext(Optional.empty());
   }
 
-  private void findParked(int before, Optional<String> after) {
+  private Behavior<Command> onPoll() {
+    if (!looks()) return publish(List.of());
     ActorRef<Command> self = context.getSelf();
-    node.store()
-        .scan(
-            group,
-            EntityStore.keys(StreamKeys.events(EntityKeys.PARKED), after, MOST_COUNTED - before),
-            false,
-            page -> self.tell(new ParkedFound(before, page)));
-  }
-
-  private Behavior<Command> findNext(Optional<String> after) {
-    ActorRef<Command> self = context.getSelf();
-    node.store()
-        .scan(group, EntityStore.keys(ALL, after, 1), false, page -> self.tell(new Found(page)));
+    if (context.getChild(SURVEY).isEmpty())
+      context.spawn(QueueSurvey.create(node, group, queues -> self.tell(new Surveyed(queues))), SURVEY);
     return Behaviors.same();
   }
 
-  private Behavior<Command> onFound(Optional<ClientReply.Page> page) {
-    Optional<String> outbox =
-        page.flatMap(found -> found.items().stream().findFirst())
-            .flatMap(item -> StreamKeys.ownerOf(item.key()));
-    if (outbox.isEmpty()) return Behaviors.same();
-    Stored.read(() -> Integer.valueOf(outbox.get().substring(EntityKeys.OUTBOXES.length())))
-        .ifPresent(this::onWake);
-    return findNext(Optional.of(StreamKeys.events(outbox.get()).replace('\1', '\2')));
+  private Behavior<Command> onSurveyed(List<QueueSurvey.Queue> queues) {
+    for (QueueSurvey.Queue queue : queues)
+      if (queue.name().startsWith(EntityKeys.OUTBOXES))
+        Stored.read(() -> Integer.valueOf(queue.name().substring(EntityKeys.OUTBOXES.length()))).ifPresent(this::onWake);
+    return publish(looks() ? queues : List.of());
   }
 
-  private Behavior<Command> onParked(ParkedFound found) {
-    if (found.page().isEmpty()) return Behaviors.same();
-    List<ScanRange.Item> items = found.page().get().items();
-    int parked = found.before() + items.size();
-    if (parked >= MOST_COUNTED || !found.page().get().more()) return count(parked);
-    findParked(parked, Optional.of(items.get(items.size() - 1).key()));
-    return Behaviors.same();
-  }
-
-  private Behavior<Command> count(int parked) {
-    Integer before = parked == 0 ? node.parked().remove(group) : node.parked().put(group, parked);
-    if (parked != (before == null ? 0 : before))
-      partitions.tell(new EntityPartitions.ParkedChanged());
+  private Behavior<Command> publish(List<QueueSurvey.Queue> queues) {
+    List<QueueSurvey.Queue> before = queues.isEmpty() ? node.queues().remove(group) : node.queues().put(group, queues);
+    if (before != null || !queues.isEmpty()) partitions.tell(new EntityPartitions.QueuesChanged());
     return Behaviors.same();
   }
 }

@@ -1,61 +1,58 @@
 package folkmoot.node.entity;
 
-import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.entity.Asked;
+import folkmoot.protocol.entity.Attachment;
+import java.util.function.Consumer;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.Effects;
+import folkmoot.protocol.entity.EntityFormat;
 import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.entity.Input;
-import folkmoot.protocol.entity.StoredEntity;
-import folkmoot.protocol.entity.Turn;
-import folkmoot.protocol.entity.TurnBuilder;
+import java.util.function.IntPredicate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import folkmoot.protocol.entity.Receipt;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
+import folkmoot.protocol.entity.StoredEntity;
+import folkmoot.protocol.data.Transaction;
 import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.function.IntPredicate;
+import folkmoot.protocol.entity.Turn;
+import folkmoot.protocol.entity.TurnBuilder;
 
 /**
  * Runs the commands of one turn on a worker. It stops early when the turn is full.
  *
  * @param failures the errors of the commands that must not run again, by their keys
+ * @param indexes the names of those that are listed
  * @param seed of the random numbers of all commands
  */
-record TurnRun(
-    ActiveEntity.Host host,
-    String group,
-    TurnBuilder builder,
-    List<Input> inputs,
-    Map<String, String> failures,
-    long seed,
-    Consumer<Result> then)
+record TurnRun(ActiveEntity.Host host, String group, TurnBuilder builder, List<Input> inputs, Map<String, String> failures, Set<String> indexes, long seed, Consumer<Result> then)
     implements Workers.Job {
-
   /**
    * What the commands have come to.
    *
    * @param turn empty if there is nothing to commit
    * @param transaction of the turn
    * @param verdicts of the inputs that need no commit, by their indices
+   * @param awaitsFormat true if there is no turn, because the catalog must be asked first
    */
-  record Result(
-      Optional<Turn> turn,
-      Optional<Transaction> transaction,
-      SortedMap<Integer, Verdict> verdicts) {}
+  record Result(Optional<Turn> turn, Optional<Transaction> transaction, SortedMap<Integer, Verdict> verdicts, boolean awaitsFormat) {}
 
-  private static final String TOO_LARGE =
-      "The effects of the command have more than "
-          + (EntityLimits.TURN_BYTES >> 10)
-          + " KiB together";
+  private enum Added { YES, NO_ROOM, NO_FORMAT }
+
+  private static final String TOO_LARGE = "The effects of the command have more than " + (EntityLimits.TURN_BYTES >> 10) + " KiB together";
 
   @Override
   public void run(IntPredicate mayBegin) {
     SortedMap<Integer, Verdict> verdicts = new TreeMap<>();
     SplittableRandom seeds = new SplittableRandom(seed);
-    for (int index = 0; index < inputs.size() && builder.mayTake(inputs.get(index)); index++) {
+    Optional<FormatGate.Obstacle> obstacle = host.node().format().obstacle();
+    Added added = Added.YES;
+    for (int index = 0; added == Added.YES && index < inputs.size() && builder.mayTake(inputs.get(index)); index++) {
       if (!mayBegin.test(index)) return;
       Input input = inputs.get(index);
       // The job may have waited while others got stuck.
@@ -64,60 +61,84 @@ record TurnRun(
         break;
       }
       Effects effects = effects(input, seeds.nextLong());
-      if (effects.status() == EntityCode.INVALID)
+      if (effects.status() == EntityCode.INVALID) {
         verdicts.put(index, new Verdict.Invalid(effects.error()));
-      else if (!add(input, effects)) {
-        if (builder.isEmpty())
-          verdicts.put(index, new Verdict.Held("The stored entity or command exceeds the limits"));
-        break;
+        continue;
       }
+      added = add(input, effects, obstacle.isPresent());
+      if (added == Added.NO_ROOM && builder.isEmpty())
+        added = add(input, EntityCode.failure(withoutTimerOf(input), TOO_LARGE), obstacle.isPresent());
+      Optional<Verdict> verdict = builder.isEmpty() ? verdict(added, obstacle) : Optional.empty();
+      if (verdict.isPresent()) verdicts.put(index, verdict.get());
     }
     if (!mayBegin.test(Workers.END)) return;
     Optional<Turn> turn = builder.isEmpty() ? Optional.empty() : Optional.of(builder.build());
-    then.accept(
-        new Result(
-            turn,
-            turn.map(built -> host.node().setup().observer().proposed(group, built)),
-            verdicts));
+    then.accept(new Result(turn, turn.map(built -> host.node().setup().observer().proposed(group, built)), verdicts,
+        turn.isEmpty() && added == Added.NO_FORMAT && obstacle.isEmpty()));
+  }
+
+  /** Judges a command that an empty turn has not taken. */
+  private static Optional<Verdict> verdict(Added added, Optional<FormatGate.Obstacle> obstacle) {
+    if (added == Added.NO_ROOM) return Optional.of(new Verdict.Held("The stored entity or command exceeds the limits"));
+    return obstacle.map(known -> known.isRefusal() ? new Verdict.NeedsFormat(known.reason()) : new Verdict.Held(known.reason()));
   }
 
   private Effects effects(Input input, long ownSeed) {
     StoredEntity stored = withoutTimerOf(input);
-    if (failures.containsKey(input.key()))
-      return EntityCode.failure(stored, failures.get(input.key()));
+    boolean isDropped = input.message().attached(Attachment.ParkedTimer.class)
+            .filter(timer -> timer.isDeleted() || !builder.present().hasParked(timer.name(), input.message().nonce()))
+            .isPresent();
+    if (isDropped) return Effects.none(stored, Receipt.REJECTED, new byte[0], "");
+    if (failures.containsKey(input.key())) return EntityCode.failure(stored, failures.get(input.key()));
     EntityCode.Invocation invocation =
-        new EntityCode.Invocation(
-            stored,
-            input.message(),
-            host.node().clock().wallMillis(),
-            ownSeed,
-            host.node().setup().participants());
+        new EntityCode.Invocation(stored, input.message(), host.node().clock().wallMillis(), ownSeed, host.node().setup().participants(), indexes);
     Effects effects = host.code().run(invocation);
     host.node().setup().observer().ran(host.code(), invocation, effects);
     return effects;
   }
 
-  private boolean add(Input input, Effects effects) {
-    return builder.add(input, effects)
-        || (builder.isEmpty()
-            && builder.add(input, EntityCode.failure(withoutTimerOf(input), TOO_LARGE)));
+  /**
+   * Adds a command in the newest format, or else as older releases store it.
+   *
+   * @param isFormatRefused true if the catalog was asked for the newest one lately
+   */
+  private Added add(Input input, Effects effects, boolean isFormatRefused) {
+    Turn.Taken taken = inNewFormat(input, effects);
+    if (!host.node().format().isInUse() && EntityFormat.isNeeded(taken.input(), taken.effects())) {
+      boolean dropsAnswer = !effects.needsAnswer() && input.message().attached(Attachment.Outcome.class).isPresent();
+      taken = new Turn.Taken(dropsAnswer ? ((Due) input).with(input.message().withoutAttachment()) : input, effects);
+      if (!isFormatRefused || EntityFormat.isNeeded(taken.input(), effects)) return Added.NO_FORMAT;
+    }
+    return builder.add(taken.input(), taken.effects()) ? Added.YES : Added.NO_ROOM;
   }
 
-  /** A timer is over when it fires, whatever its handler does. */
+  /** A receipt gets the sorted digest, and a timer that is parked stays in its record. */
+  private Turn.Taken inNewFormat(Input input, Effects effects) {
+    if (input instanceof Asked asked) {
+      boolean mayBeRepeated = !asked.request().equals(Asked.NO_REQUEST);
+      return new Turn.Taken(mayBeRepeated ? asked.withSorted(host.code().sortedDigest(asked)) : asked, effects);
+    }
+    Due due = (Due) input;
+    Optional<String> timer = due.timer().or(() -> due.message().attached(Attachment.ParkedTimer.class).map(Attachment.ParkedTimer::name));
+    if (effects.status() != Receipt.FAILED || timer.isEmpty() || effects.next().parkedTimers().size() >= EntityLimits.TIMERS)
+      return new Turn.Taken(input, effects);
+    return new Turn.Taken(
+        due.with(due.message().with(new Attachment.ParkedTimer(timer.get(), false))),
+        effects.withNext(effects.next().withParked(timer.get(), due.message().nonce())));
+  }
+
+  /** A timer is over when it fires or is retried, whatever its handler does. */
   private StoredEntity withoutTimerOf(Input input) {
     StoredEntity stored = builder.present();
-    if (!(input instanceof Due due) || due.timer().isEmpty()) return stored;
-    SortedMap<String, Long> others = new TreeMap<>(stored.timers());
-    others.remove(due.timer().get(), due.atMillis());
-    return new StoredEntity(stored.version(), stored.state(), others);
+    if (input instanceof Due due && due.timer().isPresent()) return stored.withoutTimer(due.timer().get(), due.atMillis());
+    return input.message().attached(Attachment.ParkedTimer.class)
+        .filter(timer -> stored.hasParked(timer.name(), input.message().nonce()))
+        .map(timer -> stored.withoutParked(timer.name()))
+        .orElse(stored);
   }
 
   @Override
   public void onGivenUp(int index, String error) {
-    then.accept(
-        new Result(
-            Optional.empty(),
-            Optional.empty(),
-            new TreeMap<>(Map.of(index, new Verdict.Failed(error)))));
+    then.accept(new Result(Optional.empty(), Optional.empty(), new TreeMap<>(Map.of(index, new Verdict.Failed(error))), false));
   }
 }

@@ -40,5 +40,10 @@ public interface Workers {
     return 0;
   }
 
+  /** Tells whether a job runs or waits. */
+  default boolean isBusy() {
+    return false;
+  }
+
   default void close() {}
 }

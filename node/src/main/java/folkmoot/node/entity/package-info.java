@@ -10,7 +10,10 @@
  *   <tr><td>{@code EntityPartitions}<td>node<td>starts and wakes the actors below
  *   <tr><td>{@code EntityScheduler}<td>partition, type and queue<td>gives timers, messages and the results of calls to the host
  *   <tr><td>{@code CallAttempts}<td>open call<td>calls a participant
- *   <tr><td>{@code Outboxes}<td>partition<td>starts relays, and counts parked commands
+ *   <tr><td>{@code Outboxes}<td>partition<td>starts relays and surveys
+ *   <tr><td>{@code QueueSurvey}<td>poll of a partition<td>finds all that waits
+ *   <tr><td>{@code IndexBuilder}<td>partition and type<td>lists indexes, and walks the records
+ *   <tr><td>{@code FormatGate}<td>node<td>raises the format
  *   <tr><td>{@code OutboxRelay}<td>outbox with messages<td>moves them to another partition
  *   <tr><td>{@code Backlogs}<td>node<td>finds the partitions that must refuse commands
  * </table>

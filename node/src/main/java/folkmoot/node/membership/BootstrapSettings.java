@@ -1,5 +1,7 @@
 package folkmoot.node.membership;
 
+import folkmoot.protocol.entity.TypeDetails;
+
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.membership.Speaks;
 import java.time.Duration;
@@ -30,7 +32,7 @@ import java.util.function.UnaryOperator;
  * @param joins true if this node must never found a cluster
  * @param plugins the strategies that plug-ins add to this node
  * @param entities gives the versions of the types of entities at this node
- * @param migrations the versions of the last migrations of those types
+ * @param entityDetails of those types
  * @param hold adds to what this node says that it holds the format, if it does
  */
 public record BootstrapSettings(
@@ -48,7 +50,7 @@ public record BootstrapSettings(
     boolean joins,
     List<String> plugins,
     Supplier<SortedMap<String, Integer>> entities,
-    SortedMap<String, Integer> migrations,
+    SortedMap<String, TypeDetails> entityDetails,
     UnaryOperator<Speaks> hold) {
   public BootstrapSettings {
     configured = Collections.unmodifiableSortedSet(new TreeSet<>(configured));

@@ -128,7 +128,7 @@ final class HelloSender {
                 Optional.of(settings.plugins()),
                 Optional.of(settings.entities().get()),
                 Optional.empty(),
-                Optional.of(settings.migrations())));
+                Optional.of(settings.entityDetails())));
   }
 
   private Hello hello(KnownPeers heard, boolean answer) {

@@ -1,5 +1,7 @@
 package folkmoot.node.raft;
 
+import folkmoot.node.raft.RaftReplica.Command;
+
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineContext;
 import folkmoot.node.engine.EngineHost;
@@ -206,7 +208,7 @@ public final class RaftEngine implements Engine, KeepsStates {
 
   private RaftSettings.Memory memoryOf(Keyspace.Group group, EngineContext context) {
     RaftSettings.Memory usual = dependencies.settings().memory();
-    return context.directory().content(group.id()) == KeyspaceContent.KEYS
+    return context.directory().content(group.id()) != KeyspaceContent.STREAMS
         ? usual
         : new RaftSettings.Memory(usual.idempotencyKeys(), usual.sessions(), SHORT_HISTORY);
   }

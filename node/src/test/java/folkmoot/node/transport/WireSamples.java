@@ -1,5 +1,7 @@
 package folkmoot.node.transport;
 
+import folkmoot.protocol.entity.TypeDetails;
+
 import folkmoot.protocol.client.Bound;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.DiskRoom;
@@ -114,7 +116,7 @@ final class WireSamples {
             Optional.of(List.of("mirror")),
             Optional.of(new TreeMap<>(Map.of("account", 2))),
             Optional.of(new Speaks.Hold(6, 12)),
- Optional.of(new TreeMap<>(Map.of("account", 1)))));
+ Optional.of(new TreeMap<>(Map.of("account", new TypeDetails(1, List.of("owner")))))));
     operations().forEach(it -> all.add(request(it)));
     faults().forEach(all::add);
     all.add(nodeReport());

@@ -1,5 +1,13 @@
 package folkmoot.testkit;
 
+import java.util.function.BiFunction;
+import folkmoot.protocol.call.CallResult;
+import folkmoot.client.Clients;
+import java.util.function.Consumer;
+
+import folkmoot.client.transport.Response;
+import folkmoot.client.Versioned;
+import folkmoot.gateway.outgoing.AnswerRule;
 import folkmoot.entity.EntityRef;
 import folkmoot.entity.EntityType;
 import folkmoot.node.entity.EntityCode;
@@ -17,7 +25,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Runs the user's entities on simulated nodes, with the code of real ones. It has no threads,
- * sockets or files, and its time passes only in {@link #await}, {@link #run} and {@link #verify}.
+ * sockets or files, and its time passes only in {@link #await}, {@link #run}, {@link #skip} and {@link #verify}.
  * The same seed and the same calls do the same.
  *
  * <p>Each command runs twice, and both results must be equal. A handler runs on the thread of the
@@ -41,11 +49,14 @@ public final class EntityCluster implements AutoCloseable {
     return new Builder(nodes);
   }
 
+  /** What a simulated participant answers. */
+  public record HttpAnswer(int status, String body) {}
+
   /** Describes a cluster with one keyspace of entities. */
   public static final class Builder {
     private final int nodes;
     private final List<EntityType<?, ?, ?>> types = new ArrayList<>();
-    private final SortedMap<String, BiPredicate<String, String>> participants = new TreeMap<>();
+    private final SortedMap<String, BiFunction<String, String, CallResult>> participants = new TreeMap<>();
     private long seed = 1;
     private String strategy = "raft";
     private int partitions = 1;
@@ -90,7 +101,12 @@ public final class EntityCluster implements AutoCloseable {
      *     exception the call is repeated.
      */
     public Builder participant(String name, BiPredicate<String, String> succeeds) {
-      participants.put(name, succeeds);
+      return httpParticipant(name, (path, json) -> new HttpAnswer(succeeds.test(path, json) ? 200 : 400, ""));
+    }
+
+    /** Adds a participant that answers the path and the JSON of each attempt as a server does. After an exception the call is repeated. */
+    public Builder httpParticipant(String name, BiFunction<String, String, HttpAnswer> server) {
+      participants.put(name, server.andThen(answer -> AnswerRule.result(answer.status(), answer.body())));
       return this;
     }
 
@@ -132,6 +148,28 @@ public final class EntityCluster implements AutoCloseable {
     return new SimulatedEntity<>(cluster, type, new EntityId(type.name(), id));
   }
 
+  /** Lists the entities of a type whose ids have a prefix. The key of each is its id. */
+  public <S> CompletableFuture<List<Versioned<S>>> entities(EntityType<?, S, ?> type, String idPrefix) {
+    return query(type, then -> cluster.list(type.name(), idPrefix, then));
+  }
+
+  /**
+   * Finds the entities whose states have this value in an index.
+   *
+   * @throws IllegalArgumentException if the type has no such index
+   */
+  public <S> CompletableFuture<List<Versioned<S>>> find(EntityType<?, S, ?> type, String index, String value) {
+    if (!type.indexes().containsKey(index))
+      throw new IllegalArgumentException(type + " has no index " + index + ", only " + type.indexes().keySet());
+    return query(type, then -> cluster.find(type.name(), index, value, then));
+  }
+
+  private static <S> CompletableFuture<List<Versioned<S>>> query(EntityType<?, S, ?> type, Consumer<Consumer<Response>> start) {
+    CompletableFuture<List<Versioned<S>>> found = new CompletableFuture<>();
+    start.accept(answer -> SimulatedEntity.complete(found, answer, () -> Clients.entities(type, answer)));
+    return found;
+  }
+
   /**
    * Lets time pass until a future completes, and returns its value.
    *
@@ -144,6 +182,12 @@ public final class EntityCluster implements AutoCloseable {
     } catch (CompletionException failed) {
       throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
     }
+  }
+
+  /** Lets a long time pass quickly. The timers fire in their order, and all that each one causes happens before the clocks jump to the next. */
+  public void skip(Duration span) {
+    cluster.skip(span);
+    requireSound();
   }
 
   public void run(Duration span) {

@@ -1,5 +1,8 @@
 package folkmoot.testkit;
 
+import java.time.Duration;
+import java.util.function.Predicate;
+
 import java.util.function.Supplier;
 import java.nio.charset.StandardCharsets;
 import folkmoot.client.FolkmootException;
@@ -66,7 +69,13 @@ record SimulatedEntity<C, S, R>(ScriptedEntities cluster, EntityType<C, S, R> ty
     return state;
   }
 
-  private static <T> void complete(
+  /** Reads the state every 50 ms of simulated time. */
+  @Override
+  public CompletableFuture<S> await(Predicate<? super S> condition, Duration timeout) {
+    return Clients.poll(this, condition, timeout, task -> cluster.after(50, task), cluster::nanos);
+  }
+
+  static <T> void complete(
       CompletableFuture<T> future, Response answer, Supplier<T> reading) {
     try {
       if (!answer.isOk()) throw Clients.failure(answer);

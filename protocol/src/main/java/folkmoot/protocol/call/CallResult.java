@@ -11,7 +11,11 @@ public sealed interface CallResult {
   /**
    * @param answer its whole body, if the request has asked for it and it is not too long
    */
-  record Succeeded(Optional<String> answer) implements CallResult {
+  record Succeeded(int status, Optional<String> answer) implements CallResult {
+    public Succeeded(Optional<String> answer) {
+      this(200, answer);
+    }
+
     public Succeeded() {
       this(Optional.empty());
     }
@@ -21,8 +25,14 @@ public sealed interface CallResult {
    * It will never succeed.
    *
    * @param isConflict true for status 409, which may also say that an earlier attempt still runs
+   * @param status 0 if nothing was sent
+   * @param answer its whole body, as that of a success, unless it may contain a secret
    */
-  record Rejected(String detail, boolean isConflict) implements CallResult {
+  record Rejected(String detail, boolean isConflict, int status, Optional<String> answer) implements CallResult {
+    public Rejected(String detail, boolean isConflict) {
+      this(detail, isConflict, isConflict ? 409 : 0, Optional.empty());
+    }
+
     public Rejected(String detail) {
       this(detail, false);
     }

@@ -1,5 +1,7 @@
 package folkmoot.protocol.entity;
 
+import java.util.ArrayList;
+
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -11,6 +13,7 @@ import java.util.TreeMap;
  * @param scheduled the commands of the timers that it has set, by their names
  * @param status and {@code json} are its answer, as in a {@link Receipt}
  * @param error why it has failed; empty text if it has not
+ * @param needsAnswer true if it has failed after its handler has read an answer
  */
 @SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
 public record Effects(
@@ -20,9 +23,24 @@ public record Effects(
     List<Call> calls,
     int status,
     byte[] json,
-    String error) {
+    String error, boolean needsAnswer) {
   /** Describes a command that is rejected or has failed. */
   public static Effects none(StoredEntity unchanged, int status, byte[] json, String error) {
-    return new Effects(unchanged, new TreeMap<>(), List.of(), List.of(), status, json, error);
+    return new Effects(unchanged, new TreeMap<>(), List.of(), List.of(), status, json, error, false);
+  }
+
+  public Effects withNext(StoredEntity other) {
+    return new Effects(other, scheduled, sent, calls, status, json, error, needsAnswer);
+  }
+
+  /** Adds a message behind all others. */
+  public Effects sending(Message last) {
+    List<Message> all = new ArrayList<>(sent);
+    all.add(last);
+    return new Effects(next, scheduled, all, calls, status, json, error, needsAnswer);
+  }
+
+  public Effects needingAnswer() {
+    return new Effects(next, scheduled, sent, calls, status, json, error, true);
   }
 }

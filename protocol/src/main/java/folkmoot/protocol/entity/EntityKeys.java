@@ -1,5 +1,8 @@
 package folkmoot.protocol.entity;
 
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.stream.StreamEvent;
+
 import folkmoot.protocol.data.Comparison;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.once.Digest;
@@ -21,6 +24,8 @@ public final class EntityKeys {
 
   public static final String INBOXES = "in/";
   public static final String OUTBOXES = "out/";
+  public static final String CALLS = "call/";
+  public static final String TIMERS = "t/";
 
   private static final int DIGITS = 19;
   private static final byte[] TRUE = "true".getBytes(StandardCharsets.US_ASCII);
@@ -31,13 +36,18 @@ public final class EntityKeys {
     return "n/" + entity;
   }
 
+  /** Returns the prefix of the records of a type. The rest of each key is an id. */
+  public static String records(String type) {
+    return record(new EntityId(type, ""));
+  }
+
   public static String receipt(EntityId entity, Digest commandId) {
     return "r/" + entity + '\1' + text(commandId);
   }
 
   /** Returns the prefix of the timers of a type. They sort by time. */
   public static String timers(String type) {
-    return "t/" + type + "/";
+    return TIMERS + type + "/";
   }
 
   /** Returns the least key of the timers that are due at this time or later. */
@@ -61,7 +71,17 @@ public final class EntityKeys {
   }
 
   public static String calls(String type) {
-    return "call/" + type;
+    return CALLS + type;
+  }
+
+  /** Returns the inbox or the outbox in which a partition puts its messages to an entity. */
+  public static String streamTo(EntityId target, Keyspace keyspace, String from) {
+    String group = keyspace.groupOf(target.toString()).id();
+    return group.equals(from) ? inbox(target.type()) : outbox(partitionOf(group));
+  }
+
+  public static int partitionOf(String group) {
+    return Integer.parseInt(group.substring(group.lastIndexOf('.') + 1));
   }
 
   /** Returns the key that names the last message which was copied from another partition. */
@@ -86,10 +106,14 @@ public final class EntityKeys {
     if (key.startsWith("t/")) return Due.ofTimer(item);
     if (key.startsWith(StreamKeys.events(PARKED)))
       return Due.ofEvent(item, data -> Parked.decode(data).message());
-    if (key.startsWith("e/" + calls("")))
-      return Due.ofEvent(item, data -> Call.decode(data).onFailure());
+    if (key.startsWith("e/" + calls(""))) {
+      Call call = Call.decode(StreamEvent.of(item).data());
+      Due unused = Due.ofEvent(item, data -> call.onFailure());
+      return call;
+    }
+    if (key.startsWith(IndexKeys.list(""))) return IndexList.decode(value);
     if (key.startsWith("e/")) return Due.ofEvent(item, Message::decode);
-    if (key.matches("(?s)[apsw]/.*") || key.equals(PAUSED) || key.equals(StreamKeys.LAST_POSITION))
+    if (key.matches("(?s)[aipswy]/.*") || key.equals(PAUSED) || key.equals(StreamKeys.LAST_POSITION))
       return value;
     throw new IllegalArgumentException("an unknown key");
   }

@@ -12,6 +12,8 @@ public final class EntityLimits {
 
   public static final int TIMERS = 16;
 
+  public static final int INDEX_VALUE_BYTES = 128;
+
   /** Messages and calls of one command. */
   public static final int MESSAGES = 64;
 

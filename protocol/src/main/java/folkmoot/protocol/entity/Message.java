@@ -1,5 +1,7 @@
 package folkmoot.protocol.entity;
 
+import java.util.Optional;
+
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
 
@@ -12,11 +14,36 @@ import folkmoot.protocol.ByteWriter;
  * @param body JSON in UTF-8
  */
 @SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
-public record Message(long nonce, EntityId to, int version, String command, byte[] body) {
+public record Message(long nonce, EntityId to, int version, String command, byte[] body, Optional<Attachment> attachment) {
   public static final int FROM_CLIENT = 0;
 
+  public Message(long nonce, EntityId to, int version, String command, byte[] body) {
+    this(nonce, to, version, command, body, Optional.empty());
+  }
+
+  public Message with(Attachment other) {
+    return new Message(nonce, to, version, command, body, Optional.of(other));
+  }
+
+  public Message withoutAttachment() {
+    return new Message(nonce, to, version, command, body);
+  }
+
+  /** Returns the attachment if it is of this kind. */
+  public <T extends Attachment> Optional<T> attached(Class<T> kind) {
+    return attachment.filter(kind::isInstance).map(kind::cast);
+  }
+
   public byte[] encode() {
-    return write(new ByteWriter()).toBytes();
+    return writeAttachment(write(new ByteWriter())).toBytes();
+  }
+
+  ByteWriter writeAttachment(ByteWriter into) {
+    return attachment.map(present -> present.write(into)).orElse(into);
+  }
+
+  Message withAttachmentOf(ByteReader rest) {
+    return Attachment.readRest(rest).map(this::with).orElse(this);
   }
 
   ByteWriter write(ByteWriter into) {
@@ -24,7 +51,7 @@ public record Message(long nonce, EntityId to, int version, String command, byte
   }
 
   public static Message decode(byte[] bytes) {
-    return ByteReader.readAll(bytes, Message::read);
+    return ByteReader.readAll(bytes, from -> read(from).withAttachmentOf(from));
   }
 
   static Message read(ByteReader from) {

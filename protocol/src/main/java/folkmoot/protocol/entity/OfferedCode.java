@@ -1,5 +1,7 @@
 package folkmoot.protocol.entity;
 
+import java.util.List;
+
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;
@@ -8,19 +10,22 @@ import java.util.Optional;
  * Describes the code that one node has for a type of entities.
  *
  * @param version is {@link HostRule#STUCK} if the node no longer runs it
- * @param lastMigrated the version from which on no migration changes a state; older releases do not
- *     tell it
+ * @param details older releases do not tell them
  */
-public record OfferedCode(int version, Optional<Integer> lastMigrated) {
+public record OfferedCode(int version, Optional<TypeDetails> details) {
+  public List<String> indexes() {
+    return details.map(TypeDetails::indexes).orElse(List.of());
+  }
+
   /**
    * Returns the lowest version of code that may read a state. The node decides whose code is
    * nearest to the one that has stored it.
    */
   public static Optional<Integer> migratedVersion(Collection<OfferedCode> all, int storedVersion) {
     return all.stream()
-        .filter(code -> code.version >= storedVersion && code.lastMigrated.isPresent())
+        .filter(code -> code.version >= storedVersion && code.details.isPresent())
         .min(Comparator.comparingInt(OfferedCode::version))
-        .flatMap(OfferedCode::lastMigrated)
-        .map(last -> Math.min(last, storedVersion));
+        .flatMap(OfferedCode::details)
+        .map(told -> Math.min(told.lastMigrated(), storedVersion));
   }
 }

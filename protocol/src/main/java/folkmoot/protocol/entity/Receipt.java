@@ -1,5 +1,7 @@
 package folkmoot.protocol.entity;
 
+import java.util.Optional;
+
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
 import folkmoot.protocol.once.Digest;
@@ -9,26 +11,24 @@ import folkmoot.protocol.once.Digest;
  *
  * @param request the digest of the command
  * @param status and {@code json} are those of the HTTP API
+ * @param sorted the digest of the command with its maps and sets in order, if it has any
  */
 @SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
-public record Receipt(Digest request, int status, byte[] json) {
+public record Receipt(Digest request, int status, byte[] json, Optional<Digest> sorted) {
   public static final int REPLIED = 200;
   public static final int REJECTED = 409;
   public static final int FAILED = 422;
 
   public byte[] encode() {
-    return new ByteWriter()
-        .bits(request.high())
-        .bits(request.low())
-        .number(status)
-        .block(json)
-        .toBytes();
+    ByteWriter into = new ByteWriter().bits(request.high()).bits(request.low()).number(status).block(json);
+    sorted.ifPresent(digest -> into.bits(digest.high()).bits(digest.low()));
+    return into.toBytes();
   }
 
-  public static Receipt decode(byte[] bytes) {
+public static Receipt decode(byte[] bytes) {
     return ByteReader.readAll(
         bytes,
         from ->
-            new Receipt(new Digest(from.bits(), from.bits()), from.smallNumber(), from.block()));
+            new Receipt(new Digest(from.bits(), from.bits()), from.smallNumber(), from.block(), from.hasMore() ? Optional.of(new Digest(from.bits(), from.bits())) : Optional.empty()));
   }
 }

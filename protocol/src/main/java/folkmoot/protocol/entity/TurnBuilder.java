@@ -18,7 +18,11 @@ public final class TurnBuilder {
   /** What a step or a comparison takes beside its key and its value, at most. */
   private static final int OVERHEAD_BYTES = 24;
 
+  /** What the value of an index takes in the record and as an entry, at most. */
+  private static final int INDEX_BYTES = 850;
+
   private final TurnRule rule;
+  private final IndexRule indexRule;
   private final EntityId entity;
   private final StoredEntity before;
   private final Function<EntityId, String> streamTo;
@@ -31,26 +35,21 @@ public final class TurnBuilder {
   private int bytes;
   private int events;
 
-  /**
-   * @param version of the key of {@code before}; 0 if there is none
-   * @param streamTo gives the inbox or the outbox for the messages to an entity
-   */
-  public TurnBuilder(
-      TurnRule rule,
-      EntityId entity,
-      StoredEntity before,
-      long version,
-      Function<EntityId, String> streamTo) {
-    this.rule = rule;
-    this.entity = entity;
-    this.before = before;
+  /** Begins a turn. {@code streamTo} gives the inbox or the outbox for the messages to an entity. */
+  public TurnBuilder(EntityRules rules, Turn.Basis basis, Function<EntityId, String> streamTo) {
+    this.rule = rules.turn();
+    this.indexRule = rules.index();
+    this.entity = basis.entity();
+    this.before = basis.record();
     this.present = before;
     this.streamTo = streamTo;
     comparisons.add(EntityKeys.notPaused());
-    comparisons.addAll(rule.requiresRecord(entity, version));
+    comparisons.addAll(rule.requiresRecord(entity, basis.version()));
+    comparisons.addAll(indexRule.requiresList(entity.type(), basis.listVersion()));
+    bytes = before.indexValues().size() * INDEX_BYTES;
   }
 
-  /** Returns the record after the commands so far. */
+/** Returns the record after the commands so far. */
   public StoredEntity present() {
     return present;
   }
@@ -91,7 +90,7 @@ public final class TurnBuilder {
   private List<Step> consumption(Input input, Effects effects) {
     if (!(input instanceof Asked asked)) return ((Due) input).deletion();
     if (!rule.keepsReceipt(effects.status())) return List.of();
-    Receipt receipt = new Receipt(asked.request(), effects.status(), effects.json());
+    Receipt receipt = new Receipt(asked.request(), effects.status(), effects.json(), asked.sorted());
     return List.of(new Step.PutFor(asked.key(), receipt.encode(), asked.rememberMillis()));
   }
 
@@ -119,7 +118,7 @@ public final class TurnBuilder {
 
   private List<Step.Append> appends(Input input, Effects effects) {
     List<Step.Append> appended = new ArrayList<>();
-    for (Message message : effects.sent())
+    for (Message message : rule.messages(effects))
       appended.add(append(streamTo.apply(message.to()), message.encode()));
     for (Call call : effects.calls())
       appended.add(append(EntityKeys.calls(entity.type()), call.encode()));
@@ -136,7 +135,8 @@ public final class TurnBuilder {
 
   private static int recordBytes(StoredEntity stored) {
     return stored.state().length
-        + (stored.timers().size() + 8) * (EntityLimits.ID_BYTES + OVERHEAD_BYTES);
+        + (stored.timers().size() + stored.parkedTimers().size() + 8) * (EntityLimits.ID_BYTES + OVERHEAD_BYTES)
+ + stored.indexValues().size() * INDEX_BYTES;
   }
 
   private static int size(String key) {
@@ -160,11 +160,12 @@ public final class TurnBuilder {
     String key = EntityKeys.record(entity);
     if (!present.isSameAs(before))
       all.add(present.isEmpty() ? new Step.Delete(key) : new Step.Put(key, present.encode()));
+    all.addAll(indexRule.entries(entity, before, present));
     all.addAll(steps);
     appends.forEach((stream, some) -> all.add(new Step.Append(stream, some)));
     return new Turn(
         entity,
-        before,
+        before, present,
         List.copyOf(taken),
         new Transaction(comparisons, all, List.of(), 0),
         !all.stream().allMatch(Step.PutFor.class::isInstance));

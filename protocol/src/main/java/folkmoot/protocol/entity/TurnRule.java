@@ -27,6 +27,11 @@ public interface TurnRule {
         Comparison.ofVersion(EntityKeys.record(entity), Comparison.Relation.EQ, version));
   }
 
+  /** The answer to a question is one of the messages, also if the command is rejected. */
+  default List<Message> messages(Effects effects) {
+    return effects.sent();
+  }
+
   /** A message may have been taken, and a timer may have been cancelled or replaced. */
   default List<Comparison> requires(Input input) {
     return List.of(

@@ -1,5 +1,7 @@
 package folkmoot.protocol.membership;
 
+import folkmoot.protocol.entity.TypeDetails;
+
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.wire.WireMessage;
@@ -25,7 +27,7 @@ import java.util.regex.Pattern;
  * @param entities the versions of its types of entities, by their names; 0 for one whose workers
  *     are stuck
  * @param hold is present if the sender holds the format
- * @param migrations for each of its types, the version from which on no migration changes a state
+ * @param entityDetails of its types of entities, by their names
  */
 public record Speaks(
     String diskId,
@@ -39,7 +41,7 @@ public record Speaks(
     Optional<List<String>> plugins,
     Optional<SortedMap<String, Integer>> entities,
     Optional<Hold> hold,
-    Optional<SortedMap<String, Integer>> migrations)
+    Optional<SortedMap<String, TypeDetails>> entityDetails)
     implements WireMessage {
   /** The channel on which a node expects it. */
   public static final String CHANNEL = "speaks";
@@ -129,7 +131,7 @@ public record Speaks(
         plugins,
         entities,
         hold,
-        migrations);
+        entityDetails);
   }
 
   /** Returns this as a node says it that holds the format. */
@@ -146,7 +148,7 @@ public record Speaks(
         plugins,
         entities,
         Optional.of(held),
-        migrations);
+        entityDetails);
   }
 
   /** Returns the level of the messages that the sender reads. A hold does not lower it. */

@@ -332,6 +332,16 @@ final class Diagnosis {
         "Read their errors with moot entity parked. Correct the handler, then retry or delete them.");
   }
 
+  RunbookStep waitingCommands() {
+    return ofAlert("waiting commands", AlertType.ENTITY_WAITING,
+        "See with moot entity types whether a node has the newest version of the type, and start one that has.");
+  }
+
+  RunbookStep failedIndexes() {
+    return ofAlert("indexes", AlertType.ENTITY_INDEX_FAILED,
+        "Correct the function of the index, or the state of that entity. The index is then finished.");
+  }
+
   private Alert alert(AlertType type) {
     return assessment.alerts().get(type);
   }

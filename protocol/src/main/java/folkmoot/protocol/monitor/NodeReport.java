@@ -67,10 +67,17 @@ public record NodeReport(
    *
    * @param parked commands in the partitions that this node looks after
    * @param stuckTypes those that it no longer offers
+   * @param waitingTypes those whose messages or timers have waited for long in these partitions
+   * @param unindexed says for which entities the function of an index has failed
    */
-  public record Entities(int parked, List<String> stuckTypes) {
+  public record Entities(int parked, List<String> stuckTypes, Optional<List<String>> waitingTypes, Optional<List<String>> unindexed) {
     public Entities {
       stuckTypes = List.copyOf(stuckTypes);
+    }
+
+    /** Creates the report of a release that knows only these two. */
+    public Entities(int parked, List<String> stuckTypes) {
+      this(parked, stuckTypes, Optional.empty(), Optional.empty());
     }
   }
 

@@ -32,22 +32,9 @@ import java.io.IOException;
  * Reads strictly: an unknown field or a value of another type is an error, and is never dropped.
  */
 public final class EntityJson {
-  public static final ObjectMapper MAPPER =
-      withoutCoercions(faithful())
-          .addModule(new SimpleModule().addDeserializer(Class.class, new NoClasses()))
-          .polymorphicTypeValidator(BasicPolymorphicTypeValidator.builder().build())
-          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-          .disable(
-              SerializationFeature.WRITE_DATES_AS_TIMESTAMPS,
-              SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
-          .build();
+  public static final ObjectMapper MAPPER = strict().build();
 
-  /** A command of a client must also have all fields of primitive types. */
-  public static final ObjectReader OF_CLIENTS =
-      MAPPER.reader(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
-
-  /** Keeps requests from naming classes. */
+/** Keeps requests from naming classes. */
   private static final class NoClasses extends JsonDeserializer<Class<?>> {
     @Override
     public Class<?> deserialize(JsonParser parser, DeserializationContext context)
@@ -57,6 +44,15 @@ public final class EntityJson {
   }
 
   private EntityJson() {}
+
+  static JsonMapper.Builder strict() {
+    return withoutCoercions(faithful())
+          .addModule(new SimpleModule().addDeserializer(Class.class, new NoClasses()))
+          .polymorphicTypeValidator(BasicPolymorphicTypeValidator.builder().build())
+          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS, SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS);
+  }
 
   /** Begins a mapper that keeps times, digits and the order of sets. */
   static JsonMapper.Builder faithful() {
@@ -86,34 +82,16 @@ public final class EntityJson {
                     .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail));
   }
 
-  /**
-   * Reads the JSON of a value again, and compares the two.
-   *
-   * @param type as which the value will be read
-   * @throws UnfaithfulValue if it does not come back as it is
-   */
-  public static void requireFaithful(Object value, byte[] json, Class<?> type) throws IOException {
-    Object read;
-    try {
-      read = MAPPER.readValue(json, type);
-    } catch (JsonMappingException unreadable) {
-      throw new UnfaithfulValue(
-          type,
-          new Difference(
-              pathOf(unreadable), "cannot be read again: " + unreadable.getOriginalMessage()));
-    }
-    Optional<Difference> difference = Difference.between(value, read);
-    if (difference.isPresent()) throw new UnfaithfulValue(type, difference.get());
-  }
+  
 
-  /** Says what has failed, and at which field. */
+/** Says what has failed, and at which field. */
   public static String describe(JsonProcessingException failure) {
     String path = failure instanceof JsonMappingException mapping ? pathOf(mapping) : "";
     return (path.isEmpty() ? "" : "at " + path.replaceFirst("^\\.", "") + ": ")
         + failure.getOriginalMessage();
   }
 
-  private static String pathOf(JsonMappingException failure) {
+  static String pathOf(JsonMappingException failure) {
     return failure.getPath().stream()
         .map(
             step ->
@@ -123,14 +101,4 @@ public final class EntityJson {
         .collect(Collectors.joining());
   }
 
-  /** Reads a state that this version of the code or an older one has stored. */
-  public static <S> S state(EntityType<?, S, ?> type, int storedVersion, byte[] json)
-      throws IOException {
-    if (storedVersion >= type.version()) return MAPPER.readValue(json, type.stateClass());
-    JsonNode stored =
-        MAPPER.reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).readTree(json);
-    // Read from a tree, each fraction in an Object would become a BigDecimal.
-    return MAPPER.readValue(
-        MAPPER.writeValueAsBytes(type.migration().apply(storedVersion, stored)), type.stateClass());
-  }
 }

@@ -88,7 +88,7 @@ public final class BackupRoutes {
                 request,
                 keyspace ->
                     new ImportRoute(PartitionRequest.of(shared, request, keyspace))
-                        .serve(lines, false)));
+                        .serve(lines, false, gate)));
   }
 
   private CompletionStage<HttpResponse> loadInBulk(
@@ -102,7 +102,7 @@ public final class BackupRoutes {
           if (!route.offersBulk())
             throw BadRequest.bad("mode=bulk needs a Raft keyspace of keys", "not_offered");
           return gate.require(
-              StoreCommand.Load.LEVEL, request, timeout, passed -> route.serve(lines, true));
+              StoreCommand.Load.LEVEL, request, timeout, passed -> route.serve(lines, true, gate));
         });
   }
 

@@ -119,13 +119,18 @@ public final class DataAnswers {
   }
 
   private HttpResponse merged(RequestInfo request, ScanQuery asked, Answer.Merged page) {
+    return responses.json(request, 200, ScanPage.written(asked, page), headersOf(page, asked.level()));
+  }
+
+  /** Returns the headers for a page of several partitions. */
+  public List<HttpHeader> headersOf(Answer.Merged page, ReadLevel level) {
     List<HttpHeader> served = new ArrayList<>();
     served.add(header("X-Served-By", String.join(", ", page.nodes())));
-    served.add(header("X-Effective-Consistency", asked.level().label()));
+    served.add(header("X-Effective-Consistency", level.label()));
     page.stalenessMillis()
         .ifPresent(millis -> served.add(header("X-Staleness-Ms", Long.toString(millis))));
     tokens.header(page.seen()).ifPresent(served::add);
-    return responses.json(request, 200, ScanPage.written(asked, page), served);
+    return served;
   }
 
   private HttpResponse failure(RequestInfo request, String key, Answer answer) {

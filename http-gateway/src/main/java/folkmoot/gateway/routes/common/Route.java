@@ -44,6 +44,7 @@ public enum Route {
       "GET, PUT, DELETE",
       Right.DATA),
 
+  ENTITIES("/v1/keyspaces/{keyspace}/entities/{type}", Subject.ENTITIES, "GET", Right.DATA),
   ENTITY("/v1/keyspaces/{keyspace}/entities/{type}/{id}", Subject.ENTITIES, "GET", Right.DATA),
   ENTITY_COMMAND(
       "/v1/keyspaces/{keyspace}/entities/{type}/{id}/{command}",

@@ -30,12 +30,13 @@ record WatchQuery(String prefix, Optional<WatchId> seen, Duration timeout) {
    * @param groups those that keep the keyspace's data
    */
   static WatchQuery of(
-      RequestInfo request, Set<String> groups, EventIds ids, GatewaySettings settings)
+      RequestInfo request, boolean isOfEntities, Set<String> groups, EventIds ids, GatewaySettings settings)
       throws BadRequest {
     String prefix = "";
     Optional<WatchId> from = Optional.empty();
     Duration timeout = settings.waits().defaultTimeout();
     for (Map.Entry<String, String> parameter : request.target().parameters().entrySet()) {
+      if (isOfEntities && parameter.getKey().equals("entityType")) continue;
       Parameters.requireKnown(parameter.getKey(), KNOWN);
       String value = parameter.getValue();
       switch (parameter.getKey()) {

@@ -1,5 +1,7 @@
 package folkmoot.gateway.routes.data;
 
+import folkmoot.protocol.watch.ChangeEvent;
+
 import static folkmoot.gateway.routes.common.Responses.header;
 
 import folkmoot.gateway.GatewaySettings;
@@ -80,26 +82,38 @@ public final class WatchRoute {
     this.log = log;
   }
 
+  /** The type and the data of the event that tells of a change. */
+  public record Shown(String type, JsonWriter data) {}
+
   public CompletionStage<HttpResponse> serve(RequestInfo exchange) throws BadRequest {
+    return serve(exchange, "", RaftEvents::ofKey);
+  }
+
+  /**
+   * Follows stored keys that clients know in another form.
+   *
+   * @param stored what all those keys have before the prefix of the request
+   */
+  public CompletionStage<HttpResponse> serve(RequestInfo exchange, String stored, Function<ChangeEvent, Shown> shown) throws BadRequest {
     Keyspace keyspace = exchange.keyspace().orElseThrow(WatchRoute::notKnown);
     EventIds ids =
         new EventIds(
             keyspaces.seal().map(SessionTokenSigner::mark).orElseThrow(WatchRoute::notKnown));
     SortedMap<String, SortedSet<String>> groups = new TreeMap<>();
     String prefix = exchange.target().parameters().getOrDefault("prefix", "");
-    keyspace.groupsWith(prefix).forEach(group -> groups.put(group.id(), group.nodes()));
-    WatchQuery query = WatchQuery.of(exchange, groups.keySet(), ids, settings);
+    keyspace.groupsWith(stored + prefix).forEach(group -> groups.put(group.id(), group.nodes()));
+    WatchQuery query = WatchQuery.of(exchange, !stored.isEmpty(), groups.keySet(), ids, settings);
     Idempotency.requireNone(exchange);
     exchange.conditions().requireNone();
     exchange.mayForward();
     return ask(
-            to -> new WatchRequest.Open(groups, query.prefix(), query.seen(), query.timeout(), to),
+            to -> new WatchRequest.Open(groups, stored + query.prefix(), query.seen(), query.timeout(), to),
             query.timeout())
         .thenApply(
             reply ->
                 reply instanceof WatchReply.Opened opened
                     // Each watcher's order is that of the log, and it never goes back.
-                    ? streamed(exchange, opened, new RaftEvents(ids), "sequential")
+                    ? streamed(exchange, opened, new RaftEvents(ids, shown), "sequential")
                     : refused(exchange, reply, ids));
   }
 

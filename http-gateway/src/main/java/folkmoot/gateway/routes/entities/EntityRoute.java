@@ -1,5 +1,13 @@
 package folkmoot.gateway.routes.entities;
 
+import folkmoot.protocol.watch.ChangeEvent;
+import folkmoot.gateway.client.EntityQuery;
+import folkmoot.gateway.client.RequestOptions;
+import folkmoot.protocol.data.ScanRange;
+import folkmoot.gateway.routes.common.StepGate;
+import folkmoot.gateway.routes.data.WatchRoute;
+
+import folkmoot.protocol.entity.Asked;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.json.InvalidJson;
 import folkmoot.gateway.json.JsonReader;
@@ -47,13 +55,17 @@ public final class EntityRoute {
 
   private final RouteDependencies shared;
   private final ParkedRoute parked;
+  private final EntityListRoute lists;
+  private final WatchRoute watches;
 
   /** The ids of this gateway's commands begin with it. */
   private final long idPrefix = new SecureRandom().nextLong();
 
   private final AtomicLong ids = new AtomicLong();
 
-  public EntityRoute(RouteDependencies shared) {
+  public EntityRoute(RouteDependencies shared, StepGate gate, WatchRoute watches) {
+    this.lists = new EntityListRoute(shared, gate);
+    this.watches = watches;
     this.shared = shared;
     this.parked = new ParkedRoute(shared);
   }
@@ -74,6 +86,7 @@ public final class EntityRoute {
       case ENTITY_COMMAND ->
           ask(request, entity(segments), PercentDecoding.decode(segments[2]), body);
       case ENTITY -> read(request, entity(segments));
+      case ENTITIES -> lists.serve(request.reading(), type(PercentDecoding.decode(segments[0])));
       case ENTITY_TYPES -> types(request);
       case PARKED -> parked.list(request);
       case PARKED_COMMAND -> parked.remove(request, segments[0], false);
@@ -82,15 +95,36 @@ public final class EntityRoute {
     };
   }
 
-  private static EntityId entity(String[] segments) throws BadRequest {
-    String type = PercentDecoding.decode(segments[0]);
+  /** Follows the states of one type. A record without a state is told as a deletion. */
+  public CompletionStage<HttpResponse> watch(RequestInfo request) throws BadRequest {
+    String type = type(request.target().parameters().get("entityType"));
+    EntityListRoute.idPrefix(request.target().parameters().getOrDefault("prefix", ""));
+    return watches.serve(request, EntityKeys.records(type), change -> shown(type, change));
+  }
+
+  private WatchRoute.Shown shown(String type, ChangeEvent change) {
+    String id = change.key().substring(EntityKeys.records(type).length());
+    long version = change.position().index();
+    StoredEntity stored = change.kind() == ChangeEvent.Kind.PUT ? StoredEntity.decode(change.value()) : StoredEntity.NONE;
+    String kind = stored.hasState() ? "put" : "delete";
+    JsonWriter data = stored.hasState()
+            ? StateAnswer.of(type, new EntityQuery.Entity(id, stored, version), shared.behind().entityTypes())
+            : new JsonWriter(id.length() + 60).field("id", id).field("version", version);
+    return new WatchRoute.Shown(kind, data.field("type", kind));
+  }
+
+  private static String type(String type) throws BadRequest {
     if (!TYPE.matcher(type).matches())
       throw new BadRequest(
           404,
           "No node has this entity type: a name is 1 to 64 of a-z, 0-9 and -",
           EntityRefusals.UNKNOWN_TYPE);
+    return type;
+  }
+
+  private static EntityId entity(String[] segments) throws BadRequest {
     return new EntityId(
-        type,
+        type(PercentDecoding.decode(segments[0])),
         Names.require(
             PercentDecoding.decode(segments[1]), EntityLimits.ID_BYTES, "An id", "invalid_id"));
   }
@@ -124,7 +158,7 @@ public final class EntityRoute {
             given.orElseGet(
                 () ->
                     new IdempotencyKey(
-                        new Digest(idPrefix, ids.incrementAndGet()), new Digest(0, 0))),
+                        new Digest(idPrefix, ids.incrementAndGet()), Asked.NO_REQUEST)),
             given.isPresent() ? remember : EntityLimits.LEAST_REMEMBER_MILLIS,
             System.currentTimeMillis() - Idempotency.attemptAge(request).orElse(0L));
     return shared
@@ -155,40 +189,43 @@ public final class EntityRoute {
       throws BadRequest {
     Parameters asked = Parameters.of(request.target(), OF_READS, shared.settings().waits());
     ReadLevel level = asked.level().orElse(ReadLevel.STRONG);
-    return shared
-        .submitter()
-        .submit(
-            groupOf(request, entity),
-            new Operation.Read(EntityKeys.record(entity), level, 0, asked.bound(level)),
-            shared.submitter().options(request, asked.timeout()).withRegion(asked.region()))
-        .thenApply(
-            answer ->
-                shared
-                    .answers()
-                    .headersOfSuccess(request, answer)
-                    .map(served -> state(request, entity, answer, served))
+    String key = EntityKeys.record(entity);
+    String group = groupOf(request, entity);
+    RequestOptions options = shared.submitter().options(request, asked.timeout()).withRegion(asked.region());
+    return shared.submitter()
+        .submit(group, new Operation.Read(key, level, 0, asked.bound(level)), options)
+        .thenCompose(answer ->
+            level == ReadLevel.STRONG && answer.clientReply().orElse(null) instanceof ClientReply.Absent
+                ? shared.submitter().submit(group, scanOf(key), options)
+                : CompletableFuture.completedFuture(answer))
+        .thenApply(answer -> shared.answers().headersOfSuccess(request, answer)
+                    .map(served -> state(request, entity, answer.clientReply().orElseThrow(), served))
                     .orElseGet(() -> shared.answers().failure(request, answer)));
   }
 
-  private HttpResponse state(RequestInfo request, EntityId entity, Answer answer, List<HttpHeader> served) {
-    if (answer.clientReply().orElseThrow() instanceof ClientReply.Found found) {
-      StoredEntity stored = StoredEntity.decode(found.value());
-      if (stored.hasState())
-        return shared
-            .responses()
-            .json(
-                request,
-                200,
-                StateAnswer.of(entity.type(), stored, shared.behind().entityTypes())
-                    .field("version", found.version()),
-                served);
-    }
-    return shared
-        .responses()
-        .json(request, 404, Responses.error("Entity not found", "entity_not_found"), served);
+  /** Only a scan tells up to which version a key was absent, and a watcher must know that. */
+  private static Operation scanOf(String key) {
+    ScanRange.Bounds only = new ScanRange.Bounds(key, Optional.of(key + '\0'), false, ScanRange.Content.VALUES);
+    return new Operation.Scan(new ScanRange(key, Optional.empty(), 1, 1).within(only), ReadLevel.STRONG);
   }
 
-  private CompletionStage<HttpResponse> types(RequestInfo request) throws BadRequest {
+  private HttpResponse state(RequestInfo request, EntityId entity, ClientReply reply, List<HttpHeader> served) {
+    Optional<ScanRange.Item> item = Optional.empty();
+    JsonWriter absent = Responses.error("Entity not found", "entity_not_found");
+    if (reply instanceof ClientReply.Found found) {
+      item = Optional.of(new ScanRange.Item("", found.version(), found.value()));
+      absent.field("index", found.version());
+    } else if (reply instanceof ClientReply.Page page) {
+      item = page.items().stream().findFirst();
+      absent.field("index", page.index());
+    }
+    StoredEntity stored = item.map(record -> StoredEntity.decode(record.value())).orElse(StoredEntity.NONE);
+    if (!stored.hasState()) return shared.responses().json(request, 404, absent, served);
+    JsonWriter state = StateAnswer.of(entity.type(), stored, shared.behind().entityTypes());
+    return shared.responses().json(request, 200, state.field("version", item.orElseThrow().version()), served);
+  }
+
+private CompletionStage<HttpResponse> types(RequestInfo request) throws BadRequest {
     new ServiceQuery(request.target().parameters()).allow();
     List<JsonWriter> types = new ArrayList<>();
     shared

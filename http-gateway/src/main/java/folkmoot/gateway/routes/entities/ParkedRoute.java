@@ -1,5 +1,8 @@
 package folkmoot.gateway.routes.entities;
 
+import folkmoot.protocol.entity.Attachment;
+import folkmoot.protocol.entity.StoredEntity;
+
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.json.JsonWriter;
@@ -146,37 +149,48 @@ record ParkedRoute(RouteDependencies shared) {
         .thenCompose(
             read -> {
               ClientReply reply = read.clientReply().orElse(null);
-              if (reply instanceof ClientReply.Absent) return removed(request, false);
+              if (reply instanceof ClientReply.Absent) return removed(request, false, false);
               if (!(reply instanceof ClientReply.Found found)) return failure(request, read);
-              Due due =
-                  Due.ofEvent(
-                      new ScanRange.Item(key, found.version(), found.value()),
-                      data -> Parked.decode(data).message());
-              return shared
-                  .submitter()
-                  .submit(place.group(request), removal(due, isRetry), options)
-                  .thenCompose(
-                      answer ->
-                          answer.clientReply().orElse(null) instanceof ClientReply.Ran ran
-                              ? removed(request, ran.succeeded())
-                              : failure(request, answer));
+Parked parked = Parked.decode(StreamEvent.of(new ScanRange.Item(key, 0, found.value())).data());
+              Due due = Due.ofEvent(new ScanRange.Item(key, found.version(), found.value()), data -> parked.message());
+              Removal removal = new Removal(request, place.group(request), due, options);
+              return isRetry ? retry(removal) : commit(removal, parked.onDeletion(), false);
             });
   }
 
-  private static Operation removal(Due due, boolean isRetry) {
-    List<Step> steps = new ArrayList<>(due.deletion());
-    if (isRetry)
-      steps.add(
-          TurnBuilder.append(EntityKeys.inbox(due.message().to().type()), due.message().encode()));
-    return new Operation.Transact(
-        new Transaction(List.of(due.isThere()), steps, List.of(), 0), new WriteConcern.Majority());
+  private record Removal(RequestInfo request, String group, Due due, RequestOptions options) {}
+
+  /** A timer that was cancelled or replaced is dropped. The host checks that again. */
+  private CompletionStage<HttpResponse> retry(Removal removal) {
+    Message message = removal.due().message();
+    Optional<Attachment.ParkedTimer> timer = message.attached(Attachment.ParkedTimer.class);
+    if (timer.isEmpty()) return commit(removal, Optional.of(message), false);
+    return shared.submitter()
+        .submit(removal.group(), new Operation.Read(EntityKeys.record(message.to()), ReadLevel.STRONG, 0), removal.options())
+        .thenCompose(read -> {
+              ClientReply reply = read.clientReply().orElse(null);
+              if (!(reply instanceof ClientReply.Found) && !(reply instanceof ClientReply.Absent)) return failure(removal.request(), read);
+              boolean isWanted = reply instanceof ClientReply.Found found && StoredEntity.decode(found.value()).hasParked(timer.get().name(), message.nonce());
+              return commit(removal, Optional.of(message).filter(any -> isWanted), !isWanted);
+            });
   }
 
-  private CompletionStage<HttpResponse> removed(RequestInfo request, boolean wasThere) {
-    return CompletableFuture.completedFuture(
-        wasThere
-            ? shared.responses().json(request, 200, new JsonWriter(20).field("success", true))
-            : shared.responses().refusal(request, notFound()));
+  private CompletionStage<HttpResponse> commit(Removal removal, Optional<Message> sent, boolean isDropped) {
+    RequestInfo request = removal.request();
+    List<Step> steps = new ArrayList<>(removal.due().deletion());
+    sent.ifPresent(message -> steps.add(TurnBuilder.append(EntityKeys.streamTo(message.to(), request.keyspace().orElseThrow(), removal.group()), message.encode())));
+    Transaction transaction = new Transaction(List.of(removal.due().isThere()), steps, List.of(), 0);
+    return shared.submitter()
+        .submit(removal.group(), new Operation.Transact(transaction, new WriteConcern.Majority()), removal.options())
+        .thenCompose(answer -> answer.clientReply().orElse(null) instanceof ClientReply.Ran ran
+                    ? removed(request, ran.succeeded(), isDropped)
+                    : failure(request, answer));
+  }
+
+  private CompletionStage<HttpResponse> removed(RequestInfo request, boolean wasThere, boolean isDropped) {
+    JsonWriter body = new JsonWriter(40).field("success", true);
+    if (isDropped) body.field("dropped", true);
+    return CompletableFuture.completedFuture(wasThere ? shared.responses().json(request, 200, body) : shared.responses().refusal(request, notFound()));
   }
 
   private CompletionStage<HttpResponse> failure(RequestInfo request, Answer answer) {

@@ -1,5 +1,8 @@
 package folkmoot.gateway.routes.entities;
 
+import folkmoot.gateway.routes.common.Cursors;
+import folkmoot.gateway.client.EntityQuery;
+
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.protocol.entity.StoredEntity;
@@ -30,4 +33,17 @@ public final class StateAnswer {
           .ifPresent(version -> answer.field("migratedVersion", version.intValue()));
     return answer;
   }
+
+
+  /** Returns the same with the id and the version of an entity. */
+  public static JsonWriter of(String type, EntityQuery.Entity entity, Supplier<SortedMap<String, SortedMap<String, OfferedCode>>> code) {
+    return of(type, entity.stored(), code).field("id", entity.id()).field("version", entity.version());
+  }
+
+  public static JsonWriter of(String type, EntityQuery.Page page, SortedMap<String, SortedMap<String, OfferedCode>> code) {
+    return new JsonWriter(1024)
+        .objects("entities", page.entities().stream().map(entity -> of(type, entity, () -> code)).toList())
+        .field("cursor", page.lastId().map(Cursors::written).orElse(null));
+  }
+
 }

@@ -1,5 +1,9 @@
 package folkmoot.node.simulation;
 
+import folkmoot.protocol.entity.EntityKeys;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
 import folkmoot.node.entity.EntityCode;
 import folkmoot.node.entity.EntityObserver;
 import folkmoot.protocol.ByteWriter;
@@ -33,8 +37,8 @@ import java.util.TreeMap;
 final class EntityJudge {
   static final String WITNESSES = "witness/";
 
-  /** A turn that was sent, and the time of its host. */
-  private record Proposed(Turn turn, long wallMillis) {}
+  /** A turn that was sent, the time of its host, and that of the simulation. */
+  private record Proposed(Turn turn, long wallMillis, long nanos) {}
 
   /**
    * A command of a client, over all its attempts.
@@ -53,11 +57,13 @@ final class EntityJudge {
   private record Commit(Asked asked, Effects effects, long place) {}
 
   private final ViolationLog log;
+  private final LongSupplier nowNanos;
   private final List<Proposed> proposed = new ArrayList<>();
   private final List<Told> told = new ArrayList<>();
   private final Set<String> called = new HashSet<>();
 
-  EntityJudge(ViolationLog log) {
+  EntityJudge(ViolationLog log, LongSupplier nowNanos) {
+    this.nowNanos = nowNanos;
     this.log = log;
   }
 
@@ -82,7 +88,7 @@ final class EntityJudge {
             turn.taken().stream().map(taken -> taken.input().message().command()).toList());
         List<Step> steps = new ArrayList<>(turn.transaction().then());
         steps.add(new Step.Put(WITNESSES + proposed.size(), new byte[] {'0'}));
-        proposed.add(new Proposed(turn, machine.wallMillis()));
+        proposed.add(new Proposed(turn, machine.wallMillis(), nowNanos.getAsLong()));
         return new Transaction(turn.transaction().compare(), steps, List.of(), 0);
       }
     };
@@ -113,15 +119,25 @@ final class EntityJudge {
     called.add(idempotencyKey);
   }
 
-  /** Judges a cluster in which no message and no call waits. */
-  void judge(
-      List<ScanRange.Item> witnesses, List<ScanRange.Item> records, List<ScanRange.Item> timers) {
+  private Proposed turnOf(ScanRange.Item witness) {
+    return proposed.get(Integer.parseInt(witness.key().substring(WITNESSES.length())));
+  }
+
+  /** Tells whether a command that was sent by this time has replaced this version of a record. */
+  boolean mayHaveChanged(List<ScanRange.Item> witnesses, ScanRange.Item record, long byNanos) {
+    return witnesses.stream().filter(witness -> witness.version() > record.version()).map(this::turnOf)
+        .anyMatch(later -> later.nanos() <= byNanos
+                    && EntityKeys.record(later.turn().entity()).equals(record.key())
+                    && !Arrays.equals(later.turn().before().state(), later.turn().after().state()));
+  }
+
+  /** Judges a cluster in which no message and no call waits, by its keys with each prefix. */
+  void judge(Function<String, List<ScanRange.Item>> stored) {
     EntityReplay replay = new EntityReplay(log, called);
     Map<String, List<Commit>> commits = new HashMap<>();
     List<Proposed> committed =
-        witnesses.stream()
-            .sorted(Comparator.comparingLong(ScanRange.Item::version))
-            .map(item -> proposed.get(Integer.parseInt(item.key().substring(WITNESSES.length()))))
+        stored.apply(WITNESSES).stream().sorted(Comparator.comparingLong(ScanRange.Item::version))
+            .map(this::turnOf)
             .toList();
     long place = 0;
     for (Proposed each : committed) {
@@ -132,7 +148,7 @@ final class EntityJudge {
               .computeIfAbsent(asked.key(), first -> new ArrayList<>())
               .add(new Commit(asked, taken.effects(), place++));
     }
-    replay.finish(records, timers);
+    replay.finish(stored);
     SortedMap<String, List<Told>> byKey = new TreeMap<>();
     told.forEach(
         command -> byKey.computeIfAbsent(command.key(), first -> new ArrayList<>()).add(command));

@@ -1,5 +1,12 @@
 package folkmoot.node.simulation;
 
+import java.util.function.BiFunction;
+import folkmoot.protocol.entity.IndexRule;
+import folkmoot.protocol.metrics.Meters;
+import folkmoot.gateway.ParticipantSettings;
+import java.net.URI;
+
+import java.util.OptionalLong;
 import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.gateway.outgoing.ParticipantClient;
 import folkmoot.node.Engines;
@@ -48,14 +55,14 @@ final class EntityNodes extends SimulatedCluster {
   /**
    * Says what the nodes run.
    *
-   * @param participants tell by path and body whether a call succeeds, by their names
+   * @param participants answer the path and the body of a call, by their names
    * @param frames true for the real transport
    */
   record Parts(
       String strategy,
       int partitions,
       List<EntityCode<?, ?, ?>> types,
-      SortedMap<String, BiPredicate<String, String>> participants,
+      SortedMap<String, BiFunction<String, String, CallResult>> participants,
       int maxBacklog,
       EntityRules rules,
       boolean frames) {}
@@ -67,7 +74,7 @@ final class EntityNodes extends SimulatedCluster {
   EntityNodes(Machines.World world, Machines.Settings settings, Parts parts) {
     super(world, settings);
     this.parts = parts;
-    this.judge = new EntityJudge(world.findings());
+    this.judge = new EntityJudge(world.findings(), world.time()::nowNanos);
   }
 
   /** From its next start on, a machine has these types instead of the usual ones. */
@@ -98,9 +105,10 @@ final class EntityNodes extends SimulatedCluster {
       @Override
       public Participants participants(ActorSystem<?> system, ParticipantClient.Spawner spawner) {
         Random chance = machine.lot("calls");
-        return (request, result) ->
-            EntityNodes.this.world.after(
-                1 + chance.nextInt(50), () -> result.accept(answer(request)));
+        Participants network = (request, result) -> EntityNodes.this.world.after(1 + chance.nextInt(50), () -> result.accept(answer(request)));
+        List<ParticipantSettings> settings = parts.participants().keySet().stream()
+                .map(name -> new ParticipantSettings(name, URI.create("http://participant"), 32, new TreeMap<>())).toList();
+        return new ParticipantClient(settings, each -> network, machine::nanos, spawner, Meters.NONE);
       }
     };
   }
@@ -108,18 +116,13 @@ final class EntityNodes extends SimulatedCluster {
   private CallResult answer(CallRequest request) {
     judge.called(request.idempotencyKey());
     try {
-      return parts
-              .participants()
-              .get(request.participant())
-              .test(request.path(), new String(request.body(), StandardCharsets.UTF_8))
-          ? new CallResult.Succeeded()
-          : new CallResult.Rejected("400");
+      return parts.participants().get(request.participant()).apply(request.path(), new String(request.body(), StandardCharsets.UTF_8));
     } catch (RuntimeException failed) {
       return new CallResult.Failed(CallResult.Cause.ERROR, failed.toString(), Duration.ZERO);
     }
   }
 
-  @Override
+@Override
   void onStarted(SimulatedNode node) {
     node.startCatalog(machines().voters());
   }
@@ -239,9 +242,24 @@ final class EntityNodes extends SimulatedCluster {
         .toList();
   }
 
+  IndexRule indexRule() {
+    return parts.rules().index();
+  }
+
+  /** Returns the time of the wall clock that is most behind. */
+  long wallMillis() {
+    return members().stream().mapToLong(SimulatedMachine::wallMillis).min().orElseThrow();
+  }
+
+  /** Returns when the first timer is due that is not due yet. */
+  OptionalLong nextTimerMillis() {
+    long now = wallMillis();
+    return storedInAll(EntityKeys.TIMERS).stream().mapToLong(item -> Due.ofTimer(item).atMillis()).filter(due -> due >= now).min();
+  }
+
   /** Returns the keys of the messages, calls and due timers that wait. */
   List<String> unfinished() {
-    long now = members().stream().mapToLong(SimulatedMachine::wallMillis).min().orElseThrow();
+    long now = wallMillis();
     return Stream.concat(
             storedInAll("e/").stream()
                 .filter(item -> !item.key().startsWith(StreamKeys.events(EntityKeys.PARKED))),
@@ -263,7 +281,7 @@ final class EntityNodes extends SimulatedCluster {
           "liveness: these still wait: %s",
           unfinished().stream().limit(10).toList());
     if (log.none())
-      judge.judge(storedInAll(EntityJudge.WITNESSES), storedInAll("n/"), storedInAll("t/"));
+      judge.judge(this::storedInAll);
   }
 
   /** Returns faults of all kinds that the seed draws. They have not begun. */

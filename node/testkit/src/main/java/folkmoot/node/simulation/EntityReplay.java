@@ -1,5 +1,12 @@
 package folkmoot.node.simulation;
 
+import folkmoot.protocol.entity.Attachment;
+import java.util.function.Function;
+import folkmoot.protocol.entity.IndexKeys;
+import folkmoot.protocol.entity.Receipt;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.entity.Call;
 import folkmoot.protocol.entity.Due;
@@ -61,6 +68,7 @@ final class EntityReplay {
         text(stored));
     for (Turn.Taken taken : turn.taken()) {
       if (taken.input() instanceof Due due) take(due, wallMillis);
+      taken.input().message().attached(Attachment.Question.class).ifPresent(question -> judgeAnswer(question, taken.effects()));
       Effects effects = taken.effects();
       stored
           .timers()
@@ -82,8 +90,18 @@ final class EntityReplay {
       calls.addAll(effects.calls());
       stored = effects.next();
     }
+    stored = turn.after();
     if (stored.isEmpty()) records.remove(EntityKeys.record(entity));
     else records.put(EntityKeys.record(entity), stored);
+  }
+
+  /** A question whose command is parked has no answer yet. */
+  private void judgeAnswer(Attachment.Question question, Effects effects) {
+    List<Long> nonces = List.of(question.onReply().nonce(), question.onFailure().nonce());
+    List<Long> wanted = effects.status() == Receipt.FAILED ? List.of() : List.of(nonces.get(effects.status() == Receipt.REPLIED ? 0 : 1));
+    log.check(
+        effects.sent().stream().map(Message::nonce).filter(nonces::contains).toList().equals(wanted),
+        "answer: the ask of %s has not the one answer of its outcome", question.onReply().to());
   }
 
   private void take(Due due, long wallMillis) {
@@ -105,8 +123,10 @@ final class EntityReplay {
   }
 
   /** Compares the end of the replay with what is stored. */
-  void finish(List<ScanRange.Item> storedRecords, List<ScanRange.Item> storedTimers) {
-    for (ScanRange.Item item : storedRecords) {
+  void finish(Function<String, List<ScanRange.Item>> stored) {
+    judgeEntries(stored.apply(IndexKeys.ENTRIES));
+    List<ScanRange.Item> storedTimers = stored.apply(EntityKeys.TIMERS);
+    for (ScanRange.Item item : stored.apply("n/")) {
       StoredEntity expected =
           Objects.requireNonNullElse(records.remove(item.key()), StoredEntity.NONE);
       log.check(
@@ -124,6 +144,16 @@ final class EntityReplay {
         timers.size(),
         storedTimers.size());
     judgeMessages();
+  }
+
+  private void judgeEntries(List<ScanRange.Item> entries) {
+    SortedSet<String> wanted = new TreeSet<>();
+    records.forEach((key, record) -> {
+      EntityId entity = new EntityId(key.substring(2, key.indexOf('|')), key.substring(key.indexOf('|') + 1));
+      record.indexValues().forEach((name, value) -> wanted.add(IndexKeys.entry(entity, name, value)));
+    });
+    for (ScanRange.Item entry : entries) log.check(wanted.remove(entry.key()), "index: the entry %s has stayed", entry.key());
+    log.check(wanted.isEmpty(), "index: the entries %s are missing", wanted);
   }
 
   private void judgeMessages() {
@@ -152,10 +182,10 @@ final class EntityReplay {
           each.from(),
           each.message().to());
     for (Call call : calls) {
-      boolean hasOneResult =
-          arrived.remove(call.onSuccess().nonce()) != arrived.remove(call.onFailure().nonce());
+      boolean hasFailed = arrived.remove(call.onFailure().nonce());
+      boolean hasOneResult = arrived.remove(call.onSuccess().nonce()) != hasFailed;
       log.check(
-          hasOneResult && called.contains(call.idempotencyKey()),
+          hasOneResult && (called.contains(call.idempotencyKey()) || (hasFailed && call.hasDeadline())),
           "call: that of %s was not sent, or has not one result",
           call.onSuccess().to());
     }

@@ -1,5 +1,12 @@
 package folkmoot.node.simulation;
 
+import java.util.function.BiFunction;
+import folkmoot.protocol.call.CallResult;
+import folkmoot.gateway.client.EntityQuery;
+import java.util.Set;
+import org.apache.pekko.actor.setup.Setup;
+
+import folkmoot.gateway.outgoing.AnswerRule;
 import folkmoot.entity.json.EntityJson;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.services.ServiceClient;
@@ -30,8 +37,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 
 /**
- * Simulates a bank of entities on Raft or PBFT. Some seeds have a node without the code, a rolling
- * upgrade, short backlogs, or outboxes that use their numbers again.
+ * Simulates a bank of entities on Raft or PBFT. Some seeds have a node without the code, a rolling upgrade that adds or replaces an index, a way back from it, short backlogs, or outboxes that use their numbers again.
  */
 public final class EntitySimulation extends SimulationDriver {
   private static final Duration FAULTY = Duration.ofSeconds(12);
@@ -47,9 +53,16 @@ public final class EntitySimulation extends SimulationDriver {
   private final Faults faults;
   private final int accounts;
   private final int partitions;
+  private final int firstVersion;
   private final boolean upgrades;
+  private final boolean goesBack;
+  private final EntityQueries queries;
+  private final IndexJudge indexJudge;
   private final boolean lacksCode;
   private final String conditions;
+
+  /** The versions that were installed after the start, by their nodes. */
+  private final SortedMap<String, Integer> installed = new TreeMap<>();
 
   /** What clients have paid in for certain, and what they may have paid in besides. */
   private long deposited;
@@ -64,15 +77,17 @@ public final class EntitySimulation extends SimulationDriver {
         Machines.Settings.draw(isPbft ? 4 : chance.nextInt(4) == 0 ? 5 : 3, 3000, chance);
     partitions = isPbft ? 1 : 1 + chance.nextInt(3);
     accounts = 2 + chance.nextInt(5);
-    upgrades = chance.nextInt(3) == 0;
+    firstVersion = 1 + chance.nextInt(2);
+    upgrades = chance.nextInt(2) == 0;
+    goesBack = upgrades && chance.nextInt(3) == 0;
     lacksCode = chance.nextInt(3) == 0;
-    SortedMap<String, BiPredicate<String, String>> participants =
+    SortedMap<String, BiFunction<String, String, CallResult>> participants =
         new TreeMap<>(Map.of(SimulatedBank.PARTICIPANT, (path, body) -> audit()));
     EntityNodes.Parts parts =
         new EntityNodes.Parts(
             isPbft ? "pbft" : "raft",
             partitions,
-            List.of(new EntityCode<>(SimulatedBank.FIRST)),
+            List.of(new EntityCode<>(SimulatedBank.type(firstVersion))),
             participants,
             chance.nextInt(4) == 0 ? 30 : 100_000,
             plan.rules(),
@@ -80,6 +95,8 @@ public final class EntitySimulation extends SimulationDriver {
     nodes = new EntityNodes(world, machines, parts);
     if (lacksCode) nodes.install(nodes.members().get(0), List.of());
     calls = new EntityCalls(nodes);
+    queries = new EntityQueries(nodes, 3, Duration.ZERO);
+    indexJudge = new IndexJudge(nodes);
     int pause = new int[] {400, 1500, 4000}[chance.nextInt(3)];
     faults = nodes.faults(plan.selection(), pause);
     conditions =
@@ -90,8 +107,7 @@ public final class EntitySimulation extends SimulationDriver {
             + partitions
             + ", accounts="
             + accounts
-            + ", upgrades="
-            + upgrades
+            + ", firstVersion=" + firstVersion + ", upgrades=" + upgrades + ", goesBack=" + goesBack
             + ", lacksCode="
             + lacksCode
             + ", maxBacklog="
@@ -108,9 +124,8 @@ public final class EntitySimulation extends SimulationDriver {
     return new EntitySimulation(seed, plan, trace).runSeed();
   }
 
-  private boolean audit() {
-    if (chance.nextInt(3) == 0) throw new IllegalStateException("503");
-    return chance.nextBoolean();
+  private CallResult audit() {
+    return AnswerRule.result(new int[] {200, 400, 500, 503}[chance.nextInt(4)], "{}");
   }
 
   @Override
@@ -121,24 +136,59 @@ public final class EntitySimulation extends SimulationDriver {
   @Override
   void disturb() {
     for (int client = 1; client <= 5; client++) start(new Customer("customer-" + client));
+    start(new Finder());
     faults.begin();
-    if (upgrades)
-      nodes.members().stream()
-          .skip(lacksCode ? 1 : 0)
-          .forEach(
-              machine ->
-                  faults.later(chance.nextInt((int) FAULTY.toMillis()), () -> upgrade(machine)));
+    int millis = (int) FAULTY.toMillis();
+    for (SimulatedMachine machine : upgrades ? withCode() : List.<SimulatedMachine>of()) {
+      faults.later(chance.nextInt(goesBack ? millis / 3 : millis * 2 / 3), () -> install(machine, lastVersion()));
+      if (goesBack) faults.later(millis * 2 / 3 + chance.nextInt(1000), () -> install(machine, firstVersion));
+    }
     if (partitions > 1) faults.later(1000, this::rewindOutbox);
     go(FAULTY);
   }
 
-  private void upgrade(SimulatedMachine machine) {
-    faults.count("upgrade");
-    nodes.install(machine, List.of(new EntityCode<>(SimulatedBank.SECOND)));
+  private List<SimulatedMachine> withCode() {
+    return nodes.members().stream().skip(lacksCode ? 1 : 0).toList();
+  }
+
+  private int lastVersion() {
+    return upgrades ? firstVersion + 1 : firstVersion;
+  }
+
+  private void install(SimulatedMachine machine, int version) {
+    if (installed.getOrDefault(machine.voter.nodeId(), firstVersion) == version) return;
+    installed.put(machine.voter.nodeId(), version);
+    faults.count(version > firstVersion ? "upgrade" : "downgrade");
+    nodes.install(machine, List.of(new EntityCode<>(SimulatedBank.type(version))));
     nodes.machines().stop(machine);
   }
 
-  /** Lets an empty outbox use its last numbers again, as the restore of an older backup does. */
+  /** Uses the index of each version, and at the end that of the last one. */
+  private final class Finder extends ClientLoop {
+    Finder() {
+      super(nodes, "finder", 60);
+    }
+
+    @Override
+    void act() {
+      if (lastVersion() == 1) {
+        queries.list(SimulatedBank.NAME, "", result -> end(result instanceof EntityQuery.Page));
+        return;
+      }
+      int version = isFinishing || random.nextBoolean() ? lastVersion() : 2;
+      String value = Integer.toString(random.nextInt(version));
+      Consumer<List<EntityQuery.Entity>> judged = indexJudge.begin(SimulatedBank.indexOf(version), value);
+      queries.find(SimulatedBank.NAME, SimulatedBank.indexOf(version), value, result -> {
+        if (result instanceof EntityQuery.Page page) {
+          faults.count("found");
+          judged.accept(page.entities());
+        }
+        end(result instanceof EntityQuery.Page);
+      });
+    }
+  }
+
+/** Lets an empty outbox use its last numbers again, as the restore of an older backup does. */
   private void rewindOutbox() {
     faults.later(500 + chance.nextInt(2000), this::rewindOutbox);
     String outbox = EntityKeys.outbox(chance.nextInt(partitions));
@@ -182,10 +232,12 @@ public final class EntitySimulation extends SimulationDriver {
 
     @Override
     void act() {
-      SimulatedBank.Command command =
+      // Nobody comes back to a new account, so no later turn mends its entry of an index.
+      boolean isNew = random.nextInt(10) == 0;
+      SimulatedBank.Command command = isNew ? new SimulatedBank.Deposit(1 + random.nextInt(10)) :
           SimulatedBank.draw(random, Integer.toString(random.nextInt(accounts)));
       calls.ask(
-          new EntityId(SimulatedBank.FIRST.name(), Integer.toString(random.nextInt(accounts))),
+          new EntityId(SimulatedBank.NAME, isNew ? name + "-" + number : Integer.toString(random.nextInt(accounts))),
           command.getClass().getSimpleName(),
           EntityJson.MAPPER.valueToTree(command).toString().getBytes(StandardCharsets.UTF_8),
           Optional.empty(),
@@ -206,27 +258,31 @@ public final class EntitySimulation extends SimulationDriver {
 
   @Override
   void settle() {
+    if (upgrades) withCode().forEach(machine -> install(machine, lastVersion()));
     goUntil(() -> unserved().isEmpty(), Duration.ofMillis(500), 120);
   }
 
   @Override
   void judge() {
-    nodes.drainAndJudge(this::go);
+    Set<String> indexes = SimulatedBank.type(lastVersion()).indexes().keySet();
+    goUntil(() -> indexJudge.areBuilt(indexes), Duration.ofMillis(500), 120);
+    if (log.none()) nodes.drainAndJudge(this::go);
+    if (log.none()) indexJudge.judge(indexes);
     if (!log.none()) return;
     long money = 0;
     for (ScanRange.Item item : nodes.storedInAll("n/")) {
       StoredEntity stored = StoredEntity.decode(item.value());
       if (!stored.hasState()) continue;
-      money += field(stored.state(), "balance");
+      money += SimulatedBank.field(stored.state(), "balance");
       log.check(
-          field(stored.state(), "migrations") == stored.version() - 1,
+          SimulatedBank.field(stored.state(), "migrations") == stored.version() - 1,
           "migration: %s was not migrated once",
           item.key());
     }
     for (Parked parked : nodes.parked()) {
       faults.count(parked.message().command().equals("Break") ? "parked" : "parked_as_suspect");
-      if (parked.message().command().equals("Deposit"))
-        money += field(parked.message().body(), "amount");
+      if (List.of("Deposit", "Lent").contains(parked.message().command()))
+        money += SimulatedBank.field(parked.message().body(), "amount");
     }
     log.check(
         deposited <= money && money <= deposited + doubtful,
@@ -236,15 +292,9 @@ public final class EntitySimulation extends SimulationDriver {
         doubtful);
   }
 
-  private static long field(byte[] json, String name) {
-    try {
-      return EntityJson.MAPPER.readTree(json).path(name).asLong();
-    } catch (IOException malformed) {
-      throw new UncheckedIOException(malformed);
-    }
-  }
+  
 
-  @Override
+@Override
   Totals totals() {
     List<EntityJudge.Told> told = nodes.judge.told();
     return new Totals(

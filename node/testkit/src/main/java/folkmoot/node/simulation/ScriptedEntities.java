@@ -1,5 +1,9 @@
 package folkmoot.node.simulation;
 
+import java.util.function.BiFunction;
+import folkmoot.protocol.call.CallResult;
+import folkmoot.gateway.client.EntityQuery;
+
 import folkmoot.gateway.routes.entities.StateAnswer;
 import folkmoot.client.transport.Response;
 import folkmoot.gateway.Answer;
@@ -28,7 +32,7 @@ public final class ScriptedEntities implements AutoCloseable {
   /**
    * Says what is simulated.
    *
-   * @param participants tell by path and body whether a call succeeds, by their names
+   * @param participants answer the path and the body of a call, by their names
    */
   public record Settings(
       long seed,
@@ -36,14 +40,20 @@ public final class ScriptedEntities implements AutoCloseable {
       String strategy,
       int partitions,
       List<EntityCode<?, ?, ?>> types,
-      SortedMap<String, BiPredicate<String, String>> participants,
+      SortedMap<String, BiFunction<String, String, CallResult>> participants,
       int maxBacklog) {}
 
   private static final int FAULT_PAUSE_MILLIS = 1500;
 
+  /** The clocks jump to so long before a timer, since the nodes look for timers every 5 s. */
+  private static final long LEAD_MILLIS = 6500;
+
+  private static final Duration STEP = Duration.ofMillis(100);
+
   private final Machines.World world;
   private final EntityNodes nodes;
   private final EntityCalls calls;
+  private final EntityQueries queries;
   private final LivelockInvariant livelock;
   private Optional<Faults> faults = Optional.empty();
   private int openCalls;
@@ -64,6 +74,7 @@ public final class ScriptedEntities implements AutoCloseable {
                 EntityRules.STANDARD,
                 false));
     calls = new EntityCalls(nodes);
+    queries = new EntityQueries(nodes, 1000, Duration.ofSeconds(20));
     livelock = new LivelockInvariant(world.time(), world.findings());
     nodes.startAll();
   }
@@ -107,6 +118,49 @@ public final class ScriptedEntities implements AutoCloseable {
             then.accept(state(entity, StoredEntity.NONE));
           else then.accept(failure(new EntityCalls.Result(result.last(), false)));
         });
+  }
+
+  /** Lists entities, and tells all of them as the HTTP API would tell one page. */
+  public void list(String type, String idPrefix, Consumer<Response> then) {
+    queries.list(type, idPrefix, result -> then.accept(page(type, result)));
+  }
+
+  /** Does the same by an index. */
+  public void find(String type, String index, String value, Consumer<Response> then) {
+    queries.find(type, index, value, result -> then.accept(page(type, result)));
+  }
+
+  private Response page(String type, EntityQuery.Result result) {
+    if (result instanceof EntityQuery.Page page) return response(200, StateAnswer.of(type, page, nodes.offeredCode()).toBytes());
+    return result instanceof EntityQuery.Failed failed
+        ? failure(new EntityCalls.Result(failed.answer(), false))
+        : error(503, "index_building", "The index of " + type + " is not complete yet");
+  }
+
+  public void after(int millis, Runnable task) {
+    world.after(millis, task);
+  }
+
+  /** Returns the time that has passed, with all that was skipped. */
+  public long nanos() {
+    return nodes.wallMillis() * 1_000_000;
+  }
+
+  /** Lets time pass while anything is under way, and moves the wall clocks over the rest. */
+  public void skip(Duration span) {
+    long end = nodes.wallMillis() + span.toMillis();
+    while (world.findings().none() && nodes.wallMillis() < end) {
+      // What waits for ten minutes waits for a node or a participant that does not come back.
+      for (int step = 0; step < 6000 && isBusy() && nodes.wallMillis() < end && world.findings().none(); step++) runUntil(() -> false, STEP);
+      long next = Math.min(end, nodes.nextTimerMillis().orElse(end));
+      long jump = Math.max(0, next - LEAD_MILLIS - nodes.wallMillis());
+      nodes.members().forEach(machine -> machine.skip(jump));
+      runUntil(() -> false, Duration.ofMillis(Math.max(0, next - nodes.wallMillis())).plus(STEP));
+    }
+  }
+
+  private boolean isBusy() {
+    return openCalls > 0 || !nodes.unfinished().isEmpty();
   }
 
   private Response state(EntityId entity, StoredEntity stored) {

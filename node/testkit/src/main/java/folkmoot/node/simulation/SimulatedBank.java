@@ -1,5 +1,10 @@
 package folkmoot.node.simulation;
 
+import folkmoot.entity.json.EntityJson;
+import java.io.IOException;
+import java.util.List;
+import java.io.UncheckedIOException;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.entity.Effect;
 import folkmoot.entity.EntityContext;
@@ -8,10 +13,10 @@ import java.time.Duration;
 import java.util.Random;
 
 /**
- * The entities of the simulation: accounts that use messages, timers, calls and chance, in two
- * versions.
+ * The entities of the simulation: accounts that use messages, asks, timers, calls and chance, in three versions. The second adds an index, and the third replaces it.
  */
 final class SimulatedBank {
+  static final String NAME = "account";
   static final String PARTICIPANT = "auditor";
 
   sealed interface Command {}
@@ -30,7 +35,15 @@ final class SimulatedBank {
 
   record CancelOrder() implements Command {}
 
-  record Audit() implements Command {}
+  /** Has a deadline unless that is 0. */
+  record Audit(long deadlineMillis) implements Command {}
+
+  /** Asks another account for money, which travels in the answer. */
+  record Borrow(String from, long amount) implements Command {}
+
+  record Lend(long amount) implements Command {}
+
+  record Lent(long amount) implements Command {}
 
   /** Sends all money away, and deletes the account. */
   record Close(String to) implements Command {}
@@ -45,27 +58,47 @@ final class SimulatedBank {
    */
   record Account(long balance, int migrations) {}
 
-  static final EntityType<Command, Account, Long> FIRST = type(1);
-  static final EntityType<Command, Account, Long> SECOND = type(2);
+  private static final List<EntityType<Command, Account, Long>> VERSIONS = List.of(define(1), define(2), define(3));
 
   private SimulatedBank() {}
 
-  private static EntityType<Command, Account, Long> type(int version) {
-    return EntityType.of(
-            "account",
-            Command.class,
-            Account.class,
-            Long.class,
-            new Account(0, version - 1),
-            (context, state, command) ->
-                handle(version == 1 ? FIRST : SECOND, context, state, command))
-        .version(version)
-        .migrate(
-            (stored, state) ->
-                ((ObjectNode) state).put("migrations", state.path("migrations").asInt() + 1));
+  static EntityType<Command, Account, Long> type(int version) {
+    return VERSIONS.get(version - 1);
   }
 
-  private static Effect<Account, Long> handle(
+  private static EntityType<Command, Account, Long> define(int version) {
+    EntityType<Command, Account, Long> type =
+        EntityType.of(NAME, Command.class, Account.class, Long.class, new Account(0, version - 1),
+            (context, state, command) -> handle(type(version), context, state, command));
+    for (int next = 2; next <= version; next++)
+      type = type.version(next).migrate((stored, state) -> ((ObjectNode) state).put("migrations", state.path("migrations").asInt() + 1));
+    String index = indexOf(version);
+    return version == 1 ? type : type.index(index, state -> indexValue(index, state.balance()));
+  }
+
+  /** The index of a version has the rest of the balance by that version. */
+  static String indexOf(int version) {
+    return "rest-" + version;
+  }
+
+  private static String indexValue(String index, long balance) {
+    return balance == 0 ? null : Long.toString(balance % Integer.parseInt(index.substring("rest-".length())));
+  }
+
+  /** Returns null for a state that is not in the index. */
+  static String indexValue(String index, byte[] state) {
+    return indexValue(index, field(state, "balance"));
+  }
+
+  static long field(byte[] json, String name) {
+    try {
+      return EntityJson.MAPPER.readTree(json).path(name).asLong();
+    } catch (IOException malformed) {
+      throw new UncheckedIOException(malformed);
+    }
+  }
+
+private static Effect<Account, Long> handle(
       EntityType<Command, Account, Long> type,
       EntityContext<Command> context,
       Account state,
@@ -82,14 +115,23 @@ final class SimulatedBank {
       context.send(type, close.to(), new Deposit(state.balance()));
       return Effect.delete(0L);
     }
+    if (command instanceof Borrow borrow)
+      context.ask(type, borrow.from(), new Lend(borrow.amount()), new Lent(borrow.amount()), new Balance());
+    if (command instanceof Lend lend)
+      return state.balance() < lend.amount()
+          ? Effect.reject("no_funds", "The balance is too low")
+          : Effect.persist(new Account(state.balance() - lend.amount(), state.migrations()), lend.amount());
+    if (command instanceof Lent) return change(state, context.answer().as(Long.class));
     if (command instanceof Apply && context.random().nextBoolean())
       return Effect.reject("declined", "Not today");
     if (command instanceof StandingOrder order)
       context.schedule(
           "order", Duration.ofMillis(order.delayMillis()), new Transfer(order.to(), 1));
     if (command instanceof CancelOrder) context.cancel("order");
-    if (command instanceof Audit)
+    if (command instanceof Audit audit && audit.deadlineMillis() == 0)
       context.call(PARTICIPANT, "/audits", state, new Balance(), new Apply());
+    else if (command instanceof Audit audit)
+      context.call(PARTICIPANT, "/audits", state, Duration.ofMillis(audit.deadlineMillis()), new Balance(), new Apply());
     if (command instanceof Break broken) {
       if (!broken.isLater()) throw new IllegalStateException("broken");
       context.schedule("break", Duration.ofMillis(100), new Break(false));
@@ -103,7 +145,7 @@ final class SimulatedBank {
   }
 
   static Command draw(Random chance, String other) {
-    return switch (chance.nextInt(20)) {
+    return switch (chance.nextInt(24)) {
       case 0, 1, 2 -> new Deposit(1 + chance.nextInt(10));
       case 3, 4, 5, 6, 7 -> new Transfer(other, 1 + chance.nextInt(3));
       case 8, 9 -> new Balance();
@@ -111,7 +153,8 @@ final class SimulatedBank {
       case 12, 13, 14, 15 ->
           new StandingOrder(other, chance.nextInt(chance.nextBoolean() ? 100 : 2000));
       case 16, 17 -> new CancelOrder();
-      case 18 -> new Audit();
+      case 18, 19 -> new Audit(chance.nextBoolean() ? 0 : 1 + chance.nextInt(1000));
+      case 20, 21, 22 -> new Borrow(other, 1 + chance.nextInt(5));
       default -> chance.nextBoolean() ? new Close(other) : new Break(chance.nextInt(4) == 0);
     };
   }

@@ -21,7 +21,7 @@ final class SimulatedMachine implements Clock {
   private final ViolationLog log;
   private final SeededRandom seededRandom;
   private final Machines machines;
-  private final long wallAheadMillis;
+  private long wallAheadMillis;
   private double pace;
   private long incarnation;
   private long startsOnLostDisks;
@@ -139,6 +139,11 @@ final class SimulatedMachine implements Clock {
 
   void staysDown() {
     lost = true;
+  }
+
+  /** Its wall clock jumps forward. Its timers do not. */
+  void skip(long millis) {
+    wallAheadMillis += millis;
   }
 
   /** From now on its clock runs at this pace; 1 is right. */

@@ -119,7 +119,7 @@ final class SimulatedNode implements NodeActors.Guardian {
         Optional.of(environment.pluginStrategies()),
         actors.entities().map(entities -> entities.table().own()),
         Optional.empty(),
-        actors.entities().map(entities -> entities.table().ownMigrations()));
+        actors.entities().map(entities -> entities.table().ownDetails()));
   }
 
   @Override

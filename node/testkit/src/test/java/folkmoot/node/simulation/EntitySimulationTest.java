@@ -1,5 +1,13 @@
 package folkmoot.node.simulation;
 
+import folkmoot.protocol.entity.Attachment;
+import folkmoot.protocol.entity.Effects;
+import folkmoot.protocol.entity.IndexList;
+import folkmoot.protocol.entity.IndexRule;
+import folkmoot.protocol.entity.Message;
+import java.util.Set;
+import folkmoot.protocol.entity.StoredEntity;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.protocol.data.Comparison;
@@ -49,7 +57,7 @@ class EntitySimulationTest {
             report -> assertThat(report.violations()).as("seed %d", report.seed()).isEmpty());
     assertThat(reports)
         .flatMap(report -> report.faults().keySet())
-        .contains("crash", "upgrade", "outbox_rewound", "parked");
+        .contains("crash", "upgrade", "outbox_rewound", "parked", "found");
     assertThat(run(1)).as("the same seed").isEqualTo(reports.get(0));
   }
 
@@ -57,6 +65,8 @@ class EntitySimulationTest {
     Map<String, Object> all = new LinkedHashMap<>();
     turns(all);
     relays(all);
+    answers(all);
+    indexes(all);
     return all.entrySet().stream()
         .map(each -> SIMULATION.hunt("entities: " + each.getKey(), each.getValue()));
   }
@@ -110,6 +120,55 @@ class EntitySimulationTest {
         return isTrusted.test(input) ? List.of() : STANDARD.requires(input);
       }
     };
+  }
+
+  private static void answers(Map<String, Object> all) {
+    all.put("the answer to a rejected ask is lost", new TurnRule() {
+          @Override
+          public List<Message> messages(Effects effects) {
+            return effects.status() == Receipt.REJECTED ? List.of() : effects.sent();
+          }
+        });
+    all.put("an answer is sent twice", new TurnRule() {
+          @Override
+          public List<Message> messages(Effects effects) {
+            Stream<Message> answers = effects.sent().stream().filter(message -> message.attached(Attachment.Outcome.class).isPresent());
+            return Stream.concat(effects.sent().stream(), answers).toList();
+          }
+        });
+  }
+
+  private static void indexes(Map<String, Object> all) {
+    all.put("the entry of an old value stays", new IndexRule() {
+          @Override
+          public List<Step> entries(EntityId entity, StoredEntity before, StoredEntity after) {
+            return STANDARD.entries(entity, before, after).stream().filter(Step.Put.class::isInstance).toList();
+          }
+        });
+    all.put("an index serves before the walk has ended", new IndexRule() {
+          @Override
+          public boolean isComplete(IndexList list, String name, long pausedVersion) {
+            return list.names().contains(name);
+          }
+        });
+    all.put("the walk overwrites a command", new IndexRule() {
+          @Override
+          public List<Comparison> requiresWalkedRecord(EntityId entity, long version) {
+            return List.of();
+          }
+        });
+    all.put("older code adds a record behind the walk", new IndexRule() {
+          @Override
+          public boolean mayRun(IndexList list, Set<String> ofCode) {
+            return true;
+          }
+        });
+    all.put("the list of indexes is not compared", new IndexRule() {
+          @Override
+          public List<Comparison> requiresList(String type, long version) {
+            return List.of();
+          }
+        });
   }
 
   private static void relays(Map<String, Object> all) {

@@ -1,5 +1,7 @@
 package folkmoot.entity.json;
 
+import java.util.Map;
+
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
@@ -7,19 +9,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Names the class of a sealed reply, which its JSON does not tell. */
-public final class SealedReplies {
+/** Names the members of sealed types, which their JSON does not tell apart. */
+public final class SealedTypes {
   private static final ClassValue<List<Class<?>>> MEMBERS =
       new ClassValue<>() {
         @Override
         protected List<Class<?>> computeValue(Class<?> root) {
           return isFamily(root) && !readsItself(root)
-              ? members(root).distinct().toList()
+              ? withMembers(root).distinct().toList()
               : List.of();
         }
       };
 
-  private SealedReplies() {}
+  private SealedTypes() {}
 
   /** An enum whose constants have bodies is sealed, too. */
   private static boolean isFamily(Class<?> type) {
@@ -33,27 +35,34 @@ public final class SealedReplies {
             .anyMatch(method -> method.isAnnotationPresent(JsonCreator.class));
   }
 
-  private static Stream<Class<?>> members(Class<?> type) {
+  private static Stream<Class<?>> withMembers(Class<?> type) {
     return Stream.concat(
         Stream.of(type),
         isFamily(type)
-            ? Stream.of(type.getPermittedSubclasses()).flatMap(SealedReplies::members)
+            ? Stream.of(type.getPermittedSubclasses()).flatMap(SealedTypes::withMembers)
             : Stream.empty());
+  }
+
+
+  /** Returns none for a type that is not sealed, or that tells Jackson how to read it. */
+  static List<Class<?>> members(Class<?> root) {
+    return MEMBERS.get(root);
+  }
+
+  static String nameOf(Object value) {
+    return (value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass()).getSimpleName();
   }
 
   /** Returns the simple name of the class of a reply, if a reader needs it. */
   public static Optional<String> nameOf(Class<?> root, Object reply) {
-    if (reply == null || MEMBERS.get(root).isEmpty()) return Optional.empty();
-    Class<?> type =
-        reply instanceof Enum<?> constant ? constant.getDeclaringClass() : reply.getClass();
-    return Optional.of(type.getSimpleName());
+    return reply == null || members(root).isEmpty() ? Optional.empty() : Optional.of(nameOf(reply));
   }
 
   /** Returns the class to read. There is none if the family has no member of that name, or two. */
-  public static <R> Optional<Class<? extends R>> named(Class<R> root, String name) {
-    List<Class<?>> members = MEMBERS.get(root);
+  public static <R> Optional<Class<? extends R>> named(Class<R> root, String name, Map<String, Class<?>> aliases) {
+    List<Class<?>> members = members(root);
     if (name.isEmpty() || members.isEmpty()) return Optional.of(root);
-    List<Class<?>> found = members.stream().filter(it -> it.getSimpleName().equals(name)).toList();
+    List<Class<?>> found = members.stream().filter(it -> it.getSimpleName().equals(name) || it.equals(aliases.get(name))).toList();
     return found.size() == 1 ? Optional.of(found.get(0).asSubclass(root)) : Optional.empty();
   }
 }

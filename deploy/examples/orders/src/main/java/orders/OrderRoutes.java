@@ -1,0 +1,52 @@
+package orders;
+
+import java.util.concurrent.CompletableFuture;
+import java.time.Duration;
+import folkmoot.client.FolkmootException;
+import java.util.Map;
+
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.http.ResponseEntity;
+import folkmoot.client.KeyspaceClient;
+
+@RestController
+class OrderRoutes {
+  private final KeyspaceClient shop;
+
+  OrderRoutes(KeyspaceClient shop) {
+    this.shop = shop;
+  }
+
+  @PostMapping("/stock/{sku}")
+  CompletableFuture<Stock.Article> add(@PathVariable String sku, @RequestBody Stock.Add add) {
+    return shop.entity(Stock.TYPE, sku).ask(add);
+  }
+
+  @GetMapping("/stock/{sku}")
+  CompletableFuture<ResponseEntity<Stock.Article>> article(@PathVariable String sku) {
+    return shop.entity(Stock.TYPE, sku).state().thenApply(ResponseEntity::of);
+  }
+
+  /** The customer chooses the id, and so can repeat the request. The order goes on after the answer. */
+  @PutMapping("/orders/{id}")
+  CompletableFuture<Orders.Order> place(@PathVariable String id, @RequestBody Orders.Place place) {
+    return shop.entity(Orders.TYPE, id).ask(place);
+  }
+
+  /** Waits until the order is paid or cancelled. */
+  @GetMapping("/orders/{id}/result")
+  CompletableFuture<Orders.Order> result(@PathVariable String id) {
+    return shop.entity(Orders.TYPE, id).await(Orders.Order::finished, Duration.ofSeconds(25));
+  }
+
+  @ExceptionHandler
+  ResponseEntity<Map<String, String>> failed(FolkmootException failure) {
+    return ResponseEntity.status(failure.status() == 0 ? 504 : failure.status()).body(Map.of("error", failure.getMessage()));
+  }
+}

@@ -1,0 +1,38 @@
+package orders;
+
+import folkmoot.entity.Effect;
+import folkmoot.entity.EntityContext;
+import folkmoot.entity.EntityType;
+
+/** The pieces of one article. The id of the entity is its SKU. */
+public final class Stock {
+  public sealed interface Command {}
+
+  /** Adds pieces, and sets the price of one. */
+  public record Add(int count, long cents) implements Command {}
+
+  public record Reserve(int count) implements Command {}
+
+  public record Release(int count) implements Command {}
+
+  public record Article(int available, long cents) {}
+
+  public static final EntityType<Command, Article, Article> TYPE =
+      EntityType.of("stock", Command.class, Article.class, Article.class, new Article(0, 0), Stock::handle)
+          .internal(Reserve.class, Release.class);
+
+  private Stock() {}
+
+  private static Effect<Article, Article> handle(EntityContext<Command> context, Article article, Command command) {
+    if (command instanceof Add add)
+      return add.count() < 0 || add.cents() < 0 ? Effect.reject("negative", "Count and price cannot be negative") : change(article, add.count(), add.cents());
+    if (command instanceof Release release) return change(article, release.count(), article.cents());
+    int count = ((Reserve) command).count();
+    return count > article.available() ? Effect.reject("out_of_stock", "Too few pieces are left") : change(article, -count, article.cents());
+  }
+
+  private static Effect<Article, Article> change(Article article, int count, long cents) {
+    Article next = new Article(Math.addExact(article.available(), count), cents);
+    return Effect.persist(next, next);
+  }
+}

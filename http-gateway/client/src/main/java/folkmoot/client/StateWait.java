@@ -1,0 +1,114 @@
+package folkmoot.client;
+
+import java.util.concurrent.CompletableFuture;
+import java.time.Duration;
+import folkmoot.entity.EntityType;
+import java.util.concurrent.Future;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import folkmoot.client.transport.Response;
+import java.util.function.Supplier;
+
+/** Waits for one state of an entity. Its first read says which changes of the watch are too old. */
+@SuppressWarnings("FutureReturnValueIgnored") // Each callback goes on or completes the result.
+final class StateWait<S> implements Cluster.Open {
+  static final Duration PAUSE = Duration.ofMillis(250);
+
+  private static final long UNKNOWN = Long.MAX_VALUE;
+
+  private final Calls calls;
+  private final EntityType<?, S, ?> type;
+  private final Supplier<Call> read;
+  private final Predicate<? super S> condition;
+  private final CompletableFuture<S> result = new CompletableFuture<>();
+
+  /** All states above this version have come after the wait began. */
+  private long readVersion = UNKNOWN;
+
+  /** The latest state that has met the condition before the first read has ended. */
+  private Optional<Versioned<S>> early = Optional.empty();
+
+  StateWait(Calls calls, EntityType<?, S, ?> type, Supplier<Call> read, Predicate<? super S> condition) {
+    this.calls = calls;
+    this.type = type;
+    this.read = read;
+    this.condition = Objects.requireNonNull(condition, "condition");
+  }
+
+  static FolkmootException timedOut(Duration timeout) {
+    return FolkmootException.refused("timeout", "The state has not met the condition within " + timeout, null);
+  }
+
+  CompletableFuture<S> result() {
+    return result;
+  }
+
+  CompletableFuture<S> within(Duration timeout) {
+    Cluster cluster = calls.cluster();
+    Duration longest = Duration.ofDays(36_500);
+    Future<?> timer = cluster.threads().timer(timeout.compareTo(longest) > 0 ? longest : timeout, () -> fail(timedOut(timeout)));
+    cluster.begin(this);
+    result.whenComplete(
+        (state, failure) -> {
+          timer.cancel(false);
+          cluster.end(this);
+        });
+    return result;
+  }
+
+  /** Reads the state until a node answers. The future completes after the first attempt. */
+  CompletableFuture<?> read() {
+    if (result.isDone()) return CompletableFuture.completedFuture(null);
+    return calls
+        .toUser(calls.run(read), this::onRead)
+        .whenComplete(
+            (nothing, failure) -> {
+              if (failure instanceof FolkmootException refusal && mayPass(refusal)) calls.cluster().threads().after(PAUSE, this::read);
+              else if (failure != null) result.completeExceptionally(failure);
+            });
+  }
+
+  private static boolean mayPass(FolkmootException refusal) {
+    return Backoff.mayPass(refusal.status()) || refusal.code().equals("no_answer") || refusal.code().equals("too_many_calls");
+  }
+
+  private Void onRead(Response response) {
+    Fields found = Fields.of(response.body());
+    Optional<Versioned<S>> matching = response.isOk() ? matching(found) : Optional.empty();
+    synchronized (this) {
+      if (readVersion == UNKNOWN) readVersion = found.number(response.isOk() ? "version" : "index");
+      matching = matching.or(() -> early.filter(state -> state.version() > readVersion));
+    }
+    matching.ifPresent(state -> result.complete(state.value()));
+    return null;
+  }
+
+  /** Takes a state that the watch has told. It runs code of the user. */
+  void onChange(Fields change) {
+    try {
+      matching(change).filter(this::isNew).ifPresent(state -> result.complete(state.value()));
+    } catch (RuntimeException | Error failed) {
+      result.completeExceptionally(failed);
+    }
+  }
+
+  private synchronized boolean isNew(Versioned<S> state) {
+    if (readVersion == UNKNOWN) early = Optional.of(state);
+    return state.version() > readVersion;
+  }
+
+  private Optional<Versioned<S>> matching(Fields found) {
+    S state = EntityValues.state(type, found);
+    return condition.test(state) ? Optional.of(new Versioned<>("", state, found.number("version"))) : Optional.empty();
+  }
+
+  private void fail(FolkmootException reason) {
+    calls.cluster().threads().callBack(() -> result.completeExceptionally(reason));
+  }
+
+  @Override
+  public void onClose() {
+    fail(FolkmootException.closed());
+  }
+}

@@ -1,0 +1,100 @@
+package folkmoot.entity.json;
+
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.io.IOException;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+import com.fasterxml.jackson.databind.node.TextNode;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+
+/** Writes a command with its maps and sets in one order. Only the class tells a set from a list. It runs none of the user's code. */
+public final class SortedJson {
+  private static final JavaType UNKNOWN = EntityJson.MAPPER.constructType(Object.class);
+
+  private static final ClassValue<Map<String, JavaType>> FIELDS =
+      new ClassValue<>() {
+        @Override
+        protected Map<String, JavaType> computeValue(Class<?> type) {
+          return fieldsOf(EntityJson.MAPPER.constructType(type));
+        }
+      };
+
+  private static final ClassValue<Boolean> MAY_DIFFER =
+      new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+          return mayBeUnordered(EntityJson.MAPPER.constructType(type), new HashSet<>());
+        }
+      };
+
+  private boolean isUnordered;
+
+  private SortedJson() {}
+
+  /** Returns nothing if the command has no map or set with several elements, or is no JSON. */
+  public static Optional<String> of(Class<?> command, byte[] json) {
+    try {
+      if (!MAY_DIFFER.get(command)) return Optional.empty();
+      SortedJson sorting = new SortedJson();
+      String text = sorting.text(EntityJson.MAPPER.readTree(json), EntityJson.MAPPER.constructType(command));
+      return sorting.isUnordered ? Optional.of(text) : Optional.empty();
+    } catch (IOException | IllegalArgumentException invalid) {
+      return Optional.empty();
+    }
+  }
+
+  private static boolean isOpen(JavaType type) {
+    return type.isJavaLangObject() || type.isTypeOrSubTypeOf(JsonNode.class);
+  }
+
+  private static boolean mayBeUnordered(JavaType type, Set<JavaType> seen) {
+    if (type.isMapLikeType() || type.isTypeOrSubTypeOf(Set.class) || isOpen(type)) return true;
+    if (type.hasContentType() && type.getContentType() != null) return mayBeUnordered(type.getContentType(), seen);
+    // A generic class may contain itself with ever longer arguments.
+    return seen.size() > 1000 || (seen.add(type) && fields(type).values().stream().anyMatch(field -> mayBeUnordered(field, seen)));
+  }
+
+  private static Map<String, JavaType> fields(JavaType type) {
+    return type.hasGenericTypes() ? fieldsOf(type) : FIELDS.get(type.getRawClass());
+  }
+
+  /** A sealed type has the fields of all its members. One on which they disagree has no known type. */
+  private static Map<String, JavaType> fieldsOf(JavaType type) {
+    Map<String, JavaType> fields = new HashMap<>();
+    Class<?> raw = type.getRawClass();
+    if (Shape.isOfTheJdk(raw) || raw.isEnum()) return fields;
+    for (BeanPropertyDefinition property : EntityJson.MAPPER.getDeserializationConfig().introspect(type).findProperties())
+      fields.put(property.getName(), property.getPrimaryType());
+    if (raw.isSealed())
+      for (Class<?> member : raw.getPermittedSubclasses())
+        FIELDS.get(member).forEach((name, field) -> fields.merge(name, field, (one, other) -> one.equals(other) ? one : UNKNOWN));
+    return fields;
+  }
+
+  private String text(JsonNode node, JavaType type) {
+    if (type.isReferenceType()) return text(node, type.getContentType());
+    JavaType content = type.isContainerType() ? type.getContentType() : UNKNOWN;
+    List<String> parts = new ArrayList<>();
+    if (node.isArray()) {
+      node.forEach(element -> parts.add(text(element, content)));
+      if (!type.isTypeOrSubTypeOf(Set.class)) return parts.toString();
+      isUnordered |= parts.size() > 1;
+      return parts.stream().sorted().toList().toString();
+    }
+    if (!node.isObject()) return node.toString();
+    boolean isMap = type.isMapLikeType() || isOpen(type);
+    Map<String, JavaType> fields = isMap ? Map.of() : fields(type);
+    for (Map.Entry<String, JsonNode> field : node.properties())
+      parts.add(TextNode.valueOf(field.getKey()) + ":" + text(field.getValue(), fields.getOrDefault(field.getKey(), content)));
+    isUnordered |= isMap && parts.size() > 1;
+    return parts.stream().sorted().collect(Collectors.joining(",", "{", "}"));
+  }
+}

@@ -1,0 +1,85 @@
+package folkmoot.entity.json;
+
+import java.util.Collections;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import folkmoot.entity.EntityType;
+import java.io.IOException;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Map;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.Optional;
+
+import java.util.WeakHashMap;
+import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.Module;
+
+/** Holds the mappers of one type of entities. Types without modules and aliases share them. */
+public final class TypeJson {
+  public static final TypeJson DEFAULT = new TypeJson(List.of(), Map.of());
+
+  private static final Map<EntityType<?, ?, ?>, TypeJson> OWN = Collections.synchronizedMap(new WeakHashMap<>());
+
+  private final ObjectMapper stored;
+  private final ObjectMapper plain;
+  private final ObjectMapper growing;
+
+  private TypeJson(List<Module> modules, Map<String, Class<?>> aliases) {
+    stored = EntityJson.strict().addModule(new SealedNames(aliases)).addModules(modules).build();
+    plain = EntityJson.strict().addModules(modules).build();
+    growing = plain.copy().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+  }
+
+  public static TypeJson of(EntityType<?, ?, ?> type) {
+    return type.jacksonModules().isEmpty() && type.aliases().isEmpty()
+        ? DEFAULT
+        : OWN.computeIfAbsent(type, first -> new TypeJson(type.jacksonModules(), type.aliases()));
+  }
+
+  /** Returns the mapper of states and commands, which names the members of sealed types. */
+  public ObjectMapper stored() {
+    return stored;
+  }
+
+  /** Returns the mapper of replies and of the bodies of calls, which other programs read. */
+  public ObjectMapper plain() {
+    return plain;
+  }
+
+  /** Returns a mapper like {@link #plain} that skips unknown fields. */
+  public ObjectMapper growing() {
+    return growing;
+  }
+
+  /** Returns the writer of a state or a command that will be read as this class. */
+  public ObjectWriter writerFor(Class<?> type) {
+    return SealedNames.needsName(type) ? stored.writerFor(type) : stored.writer();
+  }
+
+  /**
+   * Reads the JSON of a value again, and compares the two.
+   *
+   * @param type as which the value will be read
+   * @throws UnfaithfulValue if it does not come back as it is
+   */
+  public void requireFaithful(Object value, byte[] json, Class<?> type) throws IOException {
+    Object read;
+    try {
+      read = stored.readValue(json, type);
+    } catch (JsonMappingException unreadable) {
+      throw new UnfaithfulValue(type, new Difference(EntityJson.pathOf(unreadable), "cannot be read again: " + unreadable.getOriginalMessage()));
+    }
+    Optional<Difference> difference = Difference.between(value, read);
+    if (difference.isPresent()) throw new UnfaithfulValue(type, difference.get());
+  }
+
+  /** Reads a state that this version of the code or an older one has stored. */
+  public static <S> S state(EntityType<?, S, ?> type, int storedVersion, byte[] json) throws IOException {
+    ObjectMapper mapper = of(type).stored;
+    if (storedVersion >= type.version()) return mapper.readValue(json, type.stateClass());
+    JsonNode old = mapper.reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).readTree(json);
+    // Read from a tree, each fraction in an Object would become a BigDecimal.
+    return mapper.readValue(mapper.writeValueAsBytes(type.migration().apply(storedVersion, old)), type.stateClass());
+  }
+}

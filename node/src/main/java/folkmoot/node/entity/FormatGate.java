@@ -1,0 +1,89 @@
+package folkmoot.node.entity;
+
+import org.apache.pekko.actor.typed.ActorRef;
+import java.util.ArrayList;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import folkmoot.protocol.client.CatalogReply;
+import folkmoot.protocol.client.CatalogRequest;
+import folkmoot.node.time.Clock;
+import java.util.function.Consumer;
+import java.time.Duration;
+import folkmoot.protocol.entity.EntityFormat;
+import folkmoot.gateway.KeyspaceCache;
+import java.util.List;
+import java.util.Optional;
+import org.apache.pekko.actor.typed.Props;
+
+/** Raises the format of the cluster before an entity first stores what older releases cannot read. Any thread may use it. */
+final class FormatGate {
+  /**
+   * Says why the format cannot be used now.
+   *
+   * @param isRefusal true if a node is older or holds the format; false if the catalog is silent
+   */
+  record Obstacle(String reason, boolean isRefusal, long sinceNanos) {}
+
+  private sealed interface Command {}
+
+  private record Raise(Runnable then) implements Command {}
+
+  private record Replied(CatalogReply reply) implements Command {}
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+  /** So long an obstacle is believed, and commands do not wait for the catalog. */
+  private static final Duration ASK_AGAIN = Duration.ofSeconds(5);
+
+  private final KeyspaceCache keyspaces;
+  private final Clock clock;
+  private final ActorRef<Command> actor;
+  private volatile Optional<Obstacle> obstacle = Optional.empty();
+
+  FormatGate(Entities.Dependencies parts) {
+    keyspaces = parts.client().keyspaces();
+    clock = parts.clock();
+    actor = parts.spawner().spawn(asking(parts.catalog()), "entity-format", Props.empty());
+  }
+
+  boolean isInUse() {
+    return keyspaces.level() >= EntityFormat.LEVEL;
+  }
+
+  Optional<Obstacle> obstacle() {
+    return obstacle.filter(known -> clock.nanos() - known.sinceNanos() < ASK_AGAIN.toNanos());
+  }
+
+  /** Goes on when the format is in use, or an obstacle is known. */
+  void raise(Runnable then) {
+    actor.tell(new Raise(then));
+  }
+
+  private Behavior<Command> asking(Consumer<CatalogRequest> catalog) {
+    return Behaviors.setup(
+        context -> {
+          List<Runnable> waiting = new ArrayList<>();
+          ActorRef<CatalogReply> replies = context.messageAdapter(CatalogReply.class, Replied::new);
+          return Behaviors.receiveMessage(
+              command -> {
+                if (command instanceof Raise raise) {
+                  if (waiting.isEmpty()) catalog.accept(new CatalogRequest.RaiseLevel(EntityFormat.LEVEL, TIMEOUT, replies));
+                  waiting.add(raise.then());
+                } else {
+                  obstacle = Optional.of(obstacleIn(((Replied) command).reply()));
+                  waiting.forEach(Runnable::run);
+                  waiting.clear();
+                }
+                return Behaviors.same();
+              });
+        });
+  }
+
+  /** Nobody looks at it if the format was raised. */
+  private Obstacle obstacleIn(CatalogReply reply) {
+    if (!(reply instanceof CatalogReply.NotAllUpdated behind))
+      return new Obstacle("The command needs format " + EntityFormat.LEVEL + ", and the catalog has not answered", false, clock.nanos());
+    return new Obstacle(
+        behind.hold().orElse("This command needs a newer release on " + String.join(", ", behind.nodes()) + ": update them first"), true, clock.nanos());
+  }
+}

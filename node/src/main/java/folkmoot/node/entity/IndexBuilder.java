@@ -1,0 +1,236 @@
+package folkmoot.node.entity;
+
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.ActorRef;
+import java.util.ArrayList;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import folkmoot.protocol.ByteReader;
+import folkmoot.protocol.ByteWriter;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.data.Comparison;
+import java.util.function.Consumer;
+import java.time.Duration;
+import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.IndexKeys;
+import folkmoot.protocol.entity.IndexList;
+import folkmoot.protocol.entity.IndexRule;
+import folkmoot.protocol.catalog.Keyspace;
+import java.util.List;
+import java.util.Optional;
+import org.apache.pekko.actor.typed.PostStop;
+import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.data.Transaction.Step;
+import folkmoot.protocol.entity.Stored;
+import folkmoot.protocol.data.Transaction;
+
+/**
+ * Lists the indexes of one type in one partition, and then walks its records, a page at a time. That of the partition's host is active. Two that are active do no harm.
+ */
+final class IndexBuilder {
+  sealed interface Command {}
+
+  enum Signal implements Command {
+    /** The host looks whether anything is to be done. */
+    POLL,
+    /** This node has taken a name off the list, so it removes the entries. */
+    TAKEN_OFF
+  }
+
+  /** Goes on with the work that is under way. */
+  private record Next(Runnable step) implements Command {}
+
+  /** So many pages are under way at one node. */
+  static final int MAX_PAGES = 4;
+
+  private static final int PAGE_RECORDS = 64;
+  private static final int PAGE_BYTES = 256 << 10;
+
+  /** The walk leaves room for commands. */
+  private static final Duration BETWEEN_PAGES = Duration.ofMillis(20);
+
+  /** Holds the list, and the versions of the keys that must not change during a walk. */
+  private record Walk(IndexList list, long listVersion, long pausedVersion) {
+    byte[] mark(String lastKey) {
+      return new ByteWriter().number(listVersion).number(pausedVersion).text(lastKey).toBytes();
+    }
+
+    /** Returns the last key that this walk has stored as done. */
+    Optional<String> resumed(byte[] mark) {
+      return Stored.read(() -> ByteReader.readAll(mark, from -> {
+                    boolean isOwn = List.of(from.number(), from.number()).equals(List.of(listVersion, pausedVersion));
+                    return Optional.of(from.text()).filter(key -> isOwn);
+                  }))
+          .flatMap(key -> key);
+    }
+  }
+
+  private final ActorContext<Command> context;
+  private final ActorRef<Command> self;
+  private final EntityNode node;
+  private final EntityNode.TypeInGroup subject;
+  private final String group;
+  private final EntityCode<?, ?, ?> code;
+  private final ActorRef<EntityHost.Command> host;
+
+  private boolean isBusy;
+  private boolean hasTakenOff;
+  private boolean holdsPage;
+
+  /** It is not tried again until it changes, since it may have cost a thread. */
+  private Optional<IndexRun.Failure> failure = Optional.empty();
+
+  private IndexBuilder(ActorContext<Command> context, EntityNode node, String group, EntityCode<?, ?, ?> code, ActorRef<EntityHost.Command> host) {
+    this.context = context;
+    this.self = context.getSelf();
+    this.node = node;
+    this.subject = new EntityNode.TypeInGroup(group, code.name());
+    this.group = group;
+    this.code = code;
+    this.host = host;
+  }
+
+  static Behavior<Command> create(EntityNode node, String group, EntityCode<?, ?, ?> code, ActorRef<EntityHost.Command> host) {
+    return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
+      if (!code.indexes().isEmpty()) timers.startTimerWithFixedDelay(Signal.POLL, Signal.POLL, Duration.ZERO, EntityNode.POLL);
+      IndexBuilder builder = new IndexBuilder(context, node, group, code, host);
+      return Behaviors.receive(Command.class).onAnyMessage(builder::onMessage).onSignal(PostStop.class, stopped -> builder.onStop()).build();
+    }));
+  }
+
+  private Behavior<Command> onMessage(Command command) {
+    hasTakenOff |= command == Signal.TAKEN_OFF;
+    if (command instanceof Next next) next.step().run();
+    else if (!isBusy && (hasTakenOff || !code.indexes().isEmpty())) look(hasTakenOff);
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onStop() {
+    releasePage();
+    node.unindexed().remove(subject);
+    node.indexLists().remove(subject);
+    return Behaviors.same();
+  }
+
+  private <T> Consumer<T> then(Consumer<T> step) {
+    return value -> self.tell(new Next(() -> step.accept(value)));
+  }
+
+  private void after(Duration pause, Runnable step) {
+    context.scheduleOnce(pause, self, new Next(step));
+  }
+
+  private boolean isActive() {
+    return node.hosts().runsHere(code.name())
+        && (hasTakenOff || node.hosts().host(group, code.name()).filter(node.self()::equals).isPresent());
+  }
+
+  private void look(boolean isFresh) {
+    isBusy = isActive();
+    if (!isBusy) {
+      node.unindexed().remove(subject);
+      return;
+    }
+    List<String> keys = List.of(IndexKeys.list(code.name()), EntityKeys.PAUSED, IndexKeys.walk(code.name()));
+    node.store().read(group, keys, isFresh, then(reply -> reply.value().ifPresentOrElse(values -> onList(values, isFresh), this::again)));
+  }
+
+  private void again() {
+    releasePage();
+    after(EntityNode.PAUSE, () -> look(true));
+  }
+
+  private void rest() {
+    releasePage();
+    isBusy = false;
+    hasTakenOff = false;
+  }
+
+  private void onList(List<EntityStore.Value> values, boolean isFresh) {
+    IndexList list = Stored.read(() -> IndexList.decode(values.get(0).bytes())).orElse(IndexList.NONE);
+    Walk walk = new Walk(list, values.get(0).version(), values.get(1).version());
+    boolean hasAll = code.indexes().containsAll(list.names());
+    boolean lists = !list.names().containsAll(code.indexes())
+            && (hasAll ? code.version() >= list.version() : code.version() > list.version())
+            && node.hosts().isOfferedByAll(code.name(), code.version(), code.indexes())
+            && (node.format().isInUse() || node.format().obstacle().isEmpty());
+    if (EntityKeys.isPaused(values.get(1).bytes()) || !(lists || (hasAll && list.needsWalk(walk.pausedVersion())))) {
+      node.unindexed().remove(subject);
+      rest();
+    } else if (!isFresh) look(true);
+    else if (!lists) scan(walk, walk.resumed(values.get(2).bytes()).filter(key -> key.startsWith(EntityKeys.records(code.name()))));
+    else if (!node.format().isInUse()) node.format().raise(() -> self.tell(new Next(() -> look(true))));
+    else write(IndexRule.replace(code.name(), walk.listVersion(), list.with(code.version(), code.indexes())), () -> look(true));
+  }
+
+  private void write(Transaction transaction, Runnable onSuccess) {
+    node.store().write(group, transaction, then(reply -> {
+      if (hasSucceeded(reply)) onSuccess.run();
+      else again();
+    }));
+  }
+
+  private static boolean hasSucceeded(EntityStore.Reply<ClientReply.Ran> reply) {
+    return reply.value().filter(ClientReply.Ran::succeeded).isPresent();
+  }
+
+  private void scan(Walk walk, Optional<String> after) {
+    if (!isActive()) {
+      rest();
+      return;
+    }
+    holdsPage = node.walks().tryAcquire();
+    if (!holdsPage) after(BETWEEN_PAGES.multipliedBy(1 + node.random().nextInt(10)), () -> scan(walk, after));
+    else
+      node.store().scan(group, new ScanRange(EntityKeys.records(code.name()), after, PAGE_RECORDS, PAGE_BYTES), true,
+          then(page -> page.ifPresentOrElse(found -> onPage(walk, found), this::again)));
+  }
+
+  private void releasePage() {
+    if (holdsPage) node.walks().release();
+    holdsPage = false;
+  }
+
+  private void onPage(Walk walk, ClientReply.Page page) {
+    if (failure.filter(known -> page.items().contains(known.record())).isPresent() && !walk.list().names().isEmpty()) onFailure(failure.get());
+    else if (page.items().isEmpty()) onPageDone(walk, page);
+    else
+      host.tell(new EntityHost.Work(new IndexRun(node, code, group, walk.list().names(), walk.listVersion(), page.items(), then(result -> onRan(walk, page, result)))));
+  }
+
+  private void onRan(Walk walk, ClientReply.Page page, IndexRun.Result result) {
+    Runnable onWritten = () -> result.failure().ifPresentOrElse(this::onFailure, () -> onPageDone(walk, page));
+    List<Boolean> outcomes = new ArrayList<>();
+    if (result.changes().isEmpty()) onWritten.run();
+    for (Transaction change : result.changes())
+      node.store().write(group, change, then(reply -> {
+        outcomes.add(hasSucceeded(reply));
+        if (outcomes.size() < result.changes().size()) return;
+        if (outcomes.contains(false)) again();
+        else onWritten.run();
+      }));
+  }
+
+  private void onFailure(IndexRun.Failure found) {
+    String id = found.record().key().substring(EntityKeys.records(code.name()).length());
+    String finding = "the entity " + id + " of " + code.name() + " in " + Keyspace.nameOf(group) + " (" + found.error() + ")";
+    if (!finding.equals(node.unindexed().put(subject, finding))) context.getLog().warn("an index cannot be finished, because of {}", finding);
+    failure = Optional.of(found);
+    rest();
+  }
+
+  private void onPageDone(Walk walk, ClientReply.Page page) {
+    releasePage();
+    node.unindexed().remove(subject);
+    List<Comparison> unchanged = new ArrayList<>(IndexRule.STANDARD.requiresList(code.name(), walk.listVersion()));
+    unchanged.add(Comparison.ofVersion(EntityKeys.PAUSED, Comparison.Relation.EQ, walk.pausedVersion()));
+    if (page.more()) {
+      String last = page.items().get(page.items().size() - 1).key();
+      List<Step> mark = List.of(new Step.Put(IndexKeys.walk(code.name()), walk.mark(last)));
+      write(new Transaction(unchanged, mark, List.of(), 0), () -> after(BETWEEN_PAGES, () -> scan(walk, Optional.of(last))));
+    } else {
+      List<Step> end = IndexRule.replace(code.name(), walk.listVersion(), walk.list().walked(walk.pausedVersion())).then();
+      write(new Transaction(unchanged, end, List.of(), 0), () -> look(true));
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package folkmoot.node.entity;
+
+import java.util.ArrayList;
+import java.util.function.Consumer;
+import folkmoot.protocol.entity.EntityId;
+import folkmoot.protocol.entity.EntityKeys;
+import java.util.function.IntPredicate;
+import java.util.List;
+import java.util.Optional;
+import folkmoot.protocol.data.ScanRange;
+import java.util.Set;
+import java.util.SortedMap;
+import folkmoot.protocol.entity.Stored;
+import folkmoot.protocol.entity.StoredEntity;
+import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.entity.Turn;
+
+/** Finds the values of the indexes for one page of records, on a worker. It stops at the first record that fails. */
+record IndexRun(EntityNode node, EntityCode<?, ?, ?> code, String group, Set<String> names, long listVersion, List<ScanRange.Item> records, Consumer<Result> then) implements Workers.Job {
+  /** A record whose values cannot be found. */
+  record Failure(ScanRange.Item record, String error) {}
+
+  /** Has the transactions for the records whose stored values are not the right ones. */
+  record Result(List<Transaction> changes, Optional<Failure> failure) {}
+
+  @Override
+  public void run(IntPredicate mayBegin) {
+    List<Turn> turns = new ArrayList<>();
+    Optional<Failure> failure = Optional.empty();
+    for (int index = 0; index < records.size() && failure.isEmpty(); index++) {
+      if (!mayBegin.test(index)) return;
+      try {
+        turnOf(records.get(index)).ifPresent(turns::add);
+      } catch (LimitExceeded failed) {
+        failure = Optional.of(new Failure(records.get(index), failed.getMessage()));
+      }
+    }
+    if (mayBegin.test(Workers.END))
+      then.accept(new Result(turns.stream().map(turn -> node.setup().observer().proposed(group, turn)).toList(), failure));
+  }
+
+  private Optional<Turn> turnOf(ScanRange.Item item) {
+    StoredEntity stored = Stored.read(() -> StoredEntity.decode(item.value())).orElse(StoredEntity.NONE);
+    LimitExceeded.check(stored.version() <= code.version(), "no node has version " + stored.version());
+    SortedMap<String, String> values = code.indexValuesOf(stored, names);
+    if (values.equals(stored.indexValues())) return Optional.empty();
+    EntityId entity = new EntityId(code.name(), item.key().substring(EntityKeys.records(code.name()).length()));
+    return Optional.of(Turn.ofWalk(node.setup().rules().index(), new Turn.Basis(entity, stored, item.version(), listVersion), values));
+  }
+
+  @Override
+  public void onGivenUp(int index, String error) {
+    then.accept(new Result(List.of(), Optional.of(new Failure(records.get(index), error))));
+  }
+}

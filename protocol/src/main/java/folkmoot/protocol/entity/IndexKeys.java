@@ -1,0 +1,44 @@
+package folkmoot.protocol.entity;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/** Names the keys of the indexes in a partition of entities. */
+public final class IndexKeys {
+  public static final String ENTRIES = "i/";
+
+  private IndexKeys() {}
+
+  /** Returns the prefix of the entries of one value. Its length keeps "a" apart from "a|b". */
+  public static String entries(String type, String index, String value) {
+    return ENTRIES + type + '|' + index + '|' + value.getBytes(UTF_8).length + '|' + value + '|';
+  }
+
+  /** Returns the key whose value is the key of the record. */
+  public static String entry(EntityId entity, String index, String value) {
+    return entries(entity.type(), index, value) + entity.id();
+  }
+
+  /** Returns the key of the {@link IndexList} of a type. */
+  public static String list(String type) {
+    return "x/" + type;
+  }
+
+  /** Returns the key that says how far the walk over the records of a type has come. */
+  public static String walk(String type) {
+    return "y/" + type;
+  }
+
+  static boolean isEntry(String key) {
+    return key.startsWith(ENTRIES);
+  }
+
+  /** Tells whether a key says how far indexes are built. A restore builds them again. */
+  public static boolean isProgress(String key) {
+    return key.startsWith(list("")) || key.startsWith(walk(""));
+  }
+
+  /** Tells whether a text can be the value of an index. */
+  public static boolean isValue(String text) {
+    return text.getBytes(UTF_8).length <= EntityLimits.INDEX_VALUE_BYTES && UTF_8.newEncoder().canEncode(text);
+  }
+}

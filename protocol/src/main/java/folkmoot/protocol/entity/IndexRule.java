@@ -1,0 +1,58 @@
+package folkmoot.protocol.entity;
+
+import java.util.ArrayList;
+import folkmoot.protocol.data.Comparison;
+import java.util.List;
+import java.util.Set;
+import folkmoot.protocol.data.Transaction.Step;
+import folkmoot.protocol.data.Transaction;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/**
+ * Decides what makes an index complete and exact. The simulation breaks each of these decisions.
+ *
+ * <p>From the moment at which a name is listed, every turn that stores a state writes its entry. A walk then adds the entries of the older records.
+ */
+public interface IndexRule {
+  IndexRule STANDARD = new IndexRule() {};
+
+  /** Code that lacks a listed index would store a state without its entry. */
+  default boolean mayRun(IndexList list, Set<String> ofCode) {
+    return ofCode.containsAll(list.names());
+  }
+
+  /** A host may not have seen that a name was listed. */
+  default List<Comparison> requiresList(String type, long version) {
+    return List.of(Comparison.ofVersion(IndexKeys.list(type), Comparison.Relation.EQ, version));
+  }
+
+  /** A command may have changed the record since the walk has read it. */
+  default List<Comparison> requiresWalkedRecord(EntityId entity, long version) {
+    return TurnRule.STANDARD.requiresRecord(entity, version);
+  }
+
+  /** Returns the steps that turn the entries of one record into those of another. */
+  default List<Step> entries(EntityId entity, StoredEntity before, StoredEntity after) {
+    List<Step> steps = new ArrayList<>();
+    before.indexValues().forEach((name, value) -> {
+      if (!value.equals(after.indexValues().get(name))) steps.add(new Step.Delete(IndexKeys.entry(entity, name, value)));
+    });
+    after.indexValues().forEach((name, value) -> {
+      if (!value.equals(before.indexValues().get(name)))
+        steps.add(new Step.Put(IndexKeys.entry(entity, name, value), EntityKeys.record(entity).getBytes(UTF_8)));
+    });
+    return steps;
+  }
+
+  /** Tells whether a partition has all entries of an index. */
+  default boolean isComplete(IndexList list, String name, long pausedVersion) {
+    return list.built().contains(name) && list.restoreVersion() == pausedVersion;
+  }
+
+  /** Replaces the list, unless it has changed. */
+  static Transaction replace(String type, long version, IndexList next) {
+    List<Comparison> comparisons = new ArrayList<>(STANDARD.requiresList(type, version));
+    comparisons.add(EntityKeys.notPaused());
+    return new Transaction(comparisons, List.of(new Step.Put(IndexKeys.list(type), next.encode()), new Step.Delete(IndexKeys.walk(type))), List.of(), 0);
+  }
+}
