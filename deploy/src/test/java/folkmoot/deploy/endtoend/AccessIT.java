@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AccessIT {
   @RegisterExtension
   static final LocalClusterExtension ground =
-      LocalClusterExtension.forNodes(
+      LocalClusterExtension.unhurried(
           3,
           "-Dfolkmoot.gateway.access.reload=100ms",
           "-Dfolkmoot.monitor.hot-key-writes=1",

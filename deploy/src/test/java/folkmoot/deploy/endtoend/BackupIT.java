@@ -33,7 +33,7 @@ class BackupIT {
 
   @RegisterExtension
   static final LocalClusterExtension ground =
-      LocalClusterExtension.forNodes(
+      LocalClusterExtension.unhurried(
           5, "-Dfolkmoot.participants.bank.url=http://127.0.0.1:" + BANK.port());
 
   private static BackupSample sample;
@@ -85,7 +85,12 @@ class BackupIT {
   void aBackupRunsWhileClientsWrite() {
     sample.transfer();
     LocalClusterExtension.Command backup = ground.start(Map.of(), "backup", file);
-    while (backup.process().isAlive()) sample.transfer();
+    Poll.until(
+        "the backup has ended",
+        () -> {
+          sample.transfer();
+          return !backup.process().isAlive();
+        });
 
     Said said = LocalClusterExtension.await(backup);
     assertThat(said.code()).as(said.toString()).isZero();

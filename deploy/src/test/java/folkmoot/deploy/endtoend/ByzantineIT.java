@@ -20,7 +20,7 @@ class ByzantineIT {
   private static final String KEYS = KEYSPACE + "/keys";
   private static final List<String> NAMES = List.of("a", "b", "c");
 
-  @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(4);
+  @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.unhurried(4);
 
   /** Of all modes: what was acknowledged in one must still be there in the next. */
   private static final WriteLedger WRITES = new WriteLedger();

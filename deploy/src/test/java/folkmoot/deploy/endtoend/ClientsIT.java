@@ -35,7 +35,7 @@ class ClientsIT {
   private static final int ROUNDS = 2;
   private static final int INCREMENTS_PER_ROUND = 200;
 
-  @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(3);
+  @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.unhurried(3);
 
   private static String token;
   private static String ca;

@@ -40,7 +40,7 @@ class DamagedDiskIT {
   /** The log is let go of soon, so that a lost state is not to be had from it. */
   @RegisterExtension
   static final LocalClusterExtension ground =
-      LocalClusterExtension.forNodes(
+      LocalClusterExtension.unhurried(
           3,
           "-Dfolkmoot.raft.log-retained-entries=20",
           "-Dfolkmoot.raft.log-spare-bytes=64KiB",

@@ -38,7 +38,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long")
 @Tag("alone")
 class DashboardIT {
-  @RegisterExtension static final LocalClusterExtension cluster = LocalClusterExtension.forNodes(5);
+  @RegisterExtension
+  static final LocalClusterExtension cluster = LocalClusterExtension.unhurried(5);
 
   private static final String MARKUP = "<img src=x onerror='alert(1)'>";
   private static final String CART =

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class DataIT {
   private static final String KEYS = "/v1/keyspaces/default/keys";
 
-  @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(3);
+  @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.unhurried(3);
 
   private static final HttpClient CLIENT =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

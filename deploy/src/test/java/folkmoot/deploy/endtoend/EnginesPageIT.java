@@ -34,7 +34,7 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 /** Builds and runs the code and the commands of {@code docs/engines.md} as they are written. */
 @Tag("long")
 class EnginesPageIT {
-  @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(3);
+  @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.unhurried(3);
 
   @TempDir Path folder;
 

@@ -23,7 +23,7 @@ class EntitiesIT {
 
   @RegisterExtension
   static final LocalClusterExtension ground =
-      LocalClusterExtension.forNodes(
+      LocalClusterExtension.unhurried(
           4, LocalClusterExtension.PATIENT, "-Dfolkmoot.entities.example-jar=");
 
   @BeforeAll

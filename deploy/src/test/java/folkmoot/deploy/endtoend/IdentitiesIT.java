@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class IdentitiesIT {
-  @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(3);
+  @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.unhurried(3);
 
   private static List<RawNode> nodes;
   private static RawNode founder;

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class KeyspacesIT {
   private static final String KEYSPACES = "/v1/keyspaces";
 
-  @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(3);
+  @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.unhurried(3);
 
   private static List<RawNode> nodes;
 

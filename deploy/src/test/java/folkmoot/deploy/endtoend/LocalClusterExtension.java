@@ -66,6 +66,23 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
     return new LocalClusterExtension(nodes, nodeOptions);
   }
 
+  /**
+   * Room for nodes whose heartbeats and elections are three times as slow as shipped. On few cores,
+   * many nodes with many groups spend much of their time on those. It is for tests that are not
+   * about timing.
+   */
+  static LocalClusterExtension unhurried(int nodes, String... nodeOptions) {
+    Stream<String> slower =
+        Stream.of(
+            "-Dfolkmoot.raft.heartbeat-interval=150ms",
+            "-Dfolkmoot.raft.election-timeout-min=450ms",
+            "-Dfolkmoot.raft.election-timeout-max=900ms",
+            "-Dfolkmoot.raft.check-quorum-window=1800ms",
+            "-Dfolkmoot.raft.disk-patience=3600ms",
+            "-Dpekko.scheduler.tick-duration=20ms");
+    return forNodes(nodes, Stream.concat(slower, Stream.of(nodeOptions)).toArray(String[]::new));
+  }
+
   /** Room for nodes whose leaders stay, unless they stop or are silent for so many seconds. */
   static LocalClusterExtension withElectionTimeout(int nodes, int seconds) {
     return forNodes(

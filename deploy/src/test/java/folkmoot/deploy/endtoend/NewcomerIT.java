@@ -110,7 +110,7 @@ class NewcomerIT {
             .skip(1)
             .map(word -> word.replace("FILE.jsonl", file.toString()))
             .toArray(String[]::new);
-    assertThat(ground.launch(typed)).as(line).returns(0, LocalClusterExtension.Said::code);
+    assertThat(ground.moot(typed)).as(line).returns(0, LocalClusterExtension.Said::code);
   }
 
   @Test

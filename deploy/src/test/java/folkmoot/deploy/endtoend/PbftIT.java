@@ -29,7 +29,7 @@ class PbftIT {
   private static final String KEYSPACES = "/v1/keyspaces/";
   private static final String LEDGER = KEYSPACES + "ledger";
 
-  @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(5);
+  @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.unhurried(5);
 
   private static List<ClusterNode> nodes;
 

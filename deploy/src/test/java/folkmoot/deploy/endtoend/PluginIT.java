@@ -24,7 +24,7 @@ class PluginIT {
   private static final String JAR = "folkmoot-proof-of-work.jar";
   private static final String CHAIN = "/v1/keyspaces/chain";
 
-  @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(3);
+  @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.unhurried(3);
 
   @BeforeAll
   static void start() throws IOException {

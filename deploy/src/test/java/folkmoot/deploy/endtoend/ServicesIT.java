@@ -58,7 +58,7 @@ class ServicesIT {
 
   @RegisterExtension
   static final LocalClusterExtension ground =
-      LocalClusterExtension.forNodes(3, "-Dfolkmoot.placement.balance-after=off");
+      LocalClusterExtension.unhurried(3, "-Dfolkmoot.placement.balance-after=off");
 
   private static ExampleParticipant payments;
 

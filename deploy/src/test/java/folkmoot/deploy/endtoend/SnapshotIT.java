@@ -23,7 +23,7 @@ class SnapshotIT {
   /** They keep next to nothing for others, so that little has to be written. */
   @RegisterExtension
   static final LocalClusterExtension ground =
-      LocalClusterExtension.forNodes(
+      LocalClusterExtension.unhurried(
           3,
           "-Dfolkmoot.raft.log-retained-entries=5",
           "-Dfolkmoot.raft.log-spare-bytes=64KiB",

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.KeyPath;
 import folkmoot.deploy.cluster.Folders;
+import folkmoot.deploy.cluster.NodeProcess;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +35,8 @@ import org.rocksdb.RocksDBException;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("alone")
 class StoreIT {
-  @RegisterExtension static final LocalClusterExtension cluster = LocalClusterExtension.forNodes(5);
+  @RegisterExtension
+  static final LocalClusterExtension cluster = LocalClusterExtension.unhurried(5);
 
   private static final int KEYS = 2500;
 
@@ -192,9 +194,10 @@ class StoreIT {
     assertThat(moot("verify").lines())
         .contains("default: all copies are equal", "ledger: all copies are equal");
     assertThat(cluster.moot("verify", "likes").code()).isEqualTo(2);
-    moot("down");
+    NodeProcess second = new NodeProcess(cluster.cluster().node("n2"));
+    assertThat(second.signal("TERM") && second.awaitDeath(PATIENCE)).isTrue();
     changeLastDigit(cluster.cluster().node("n2").data().resolve("state"), "balance");
-    moot("up --timeout 120");
+    moot("restart n2 --timeout 120");
     String local = "/key/balance?consistency=eventual";
     Poll.untilAsserted(
         () ->

@@ -39,7 +39,7 @@ class TlsIT {
 
   @RegisterExtension
   static LocalClusterExtension ground =
-      LocalClusterExtension.forNodes(3, "-Dfolkmoot.tls.reload-interval=200ms");
+      LocalClusterExtension.unhurried(3, "-Dfolkmoot.tls.reload-interval=200ms");
 
   private static SecureFolder files;
 

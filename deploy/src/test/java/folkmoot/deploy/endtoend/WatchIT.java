@@ -28,7 +28,7 @@ class WatchIT {
   /** Little is kept of the log and of changes, and heartbeats are quick. */
   @RegisterExtension
   static final LocalClusterExtension ground =
-      LocalClusterExtension.forNodes(
+      LocalClusterExtension.unhurried(
           3,
           "-Dfolkmoot.raft.log-retained-entries=5",
           "-Dfolkmoot.raft.log-spare-bytes=64KiB",

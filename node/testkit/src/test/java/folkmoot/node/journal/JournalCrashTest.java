@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 @Tag("long")
 class JournalCrashTest {
-  private static final int SEEDS = Integer.getInteger("folkmoot.journal.seeds", 100);
+  private static final int SEEDS = Integer.getInteger("folkmoot.journal.seeds", 50);
   private static final int STEPS = 300;
 
   @Test

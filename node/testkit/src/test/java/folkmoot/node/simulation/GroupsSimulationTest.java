@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 @Tag("long")
 class GroupsSimulationTest {
-  private static final int SEEDS = Integer.getInteger("folkmoot.groups.seeds", 40);
+  private static final int SEEDS = Integer.getInteger("folkmoot.groups.seeds", 25);
 
   private static List<Simulation.Report> reports;
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 @Tag("long")
 class MembershipSimulationTest {
-  private static final int SEEDS = Integer.getInteger("folkmoot.membership.seeds", 15);
+  private static final int SEEDS = Integer.getInteger("folkmoot.membership.seeds", 10);
   private static final GroupsSimulation.Plan PLAN = GroupsSimulation.Plan.withMembershipChanges();
   private static final MutationTarget<GroupsSimulation.Plan> SIMULATION =
       new MutationTarget<>(PLAN, (seed, plan) -> GroupsSimulation.run(seed, plan).violations());

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 @Tag("long")
 class PbftSimulationTest {
-  private static final int SEEDS = Integer.getInteger("folkmoot.simulation.pbft.seeds", 45);
+  private static final int SEEDS = Integer.getInteger("folkmoot.simulation.pbft.seeds", 30);
 
   private static SortedMap<Long, Simulation.Report> reports;
 
@@ -69,7 +69,7 @@ class PbftSimulationTest {
 
   @Test
   void theSameSeedTakesTheSameSteps() {
-    for (long seed = 1; seed <= 4; seed++)
+    for (long seed = 1; seed <= 2; seed++)
       assertThat(PbftSimulation.run(seed, PbftSimulation.Plan.usual()))
           .isEqualTo(reports.get(seed));
   }

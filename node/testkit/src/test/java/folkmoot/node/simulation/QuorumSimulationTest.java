@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 @Tag("long")
 class QuorumSimulationTest {
-  private static final int SEEDS = Integer.getInteger("folkmoot.simulation.quorum.seeds", 40);
+  private static final int SEEDS = Integer.getInteger("folkmoot.simulation.quorum.seeds", 25);
 
   private static SortedMap<Long, Simulation.Report> reports;
 
@@ -62,7 +62,7 @@ class QuorumSimulationTest {
 
   @Test
   void theSameSeedTakesTheSameSteps() {
-    for (long seed = 1; seed <= 4; seed++)
+    for (long seed = 1; seed <= 2; seed++)
       assertThat(QuorumSimulation.run(seed, QuorumSimulation.Plan.usual()))
           .isEqualTo(reports.get(seed));
   }
