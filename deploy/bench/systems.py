@@ -10,6 +10,7 @@ import subprocess
 import tempfile
 import time
 import uuid
+from pathlib import Path
 
 import processes
 
@@ -155,6 +156,7 @@ class Folkmoot(Cluster):
     put_template = ("PUT", "/key/{key}", '"{value}"')
     get_template = ("GET", "/key/{key}?consistency=strong", "")
     base64 = False
+    launcher: Path | None = None  # That of another checkout.
     up_options = ("--no-faults",)
     node_options = ""
 
@@ -173,7 +175,7 @@ class Folkmoot(Cluster):
 
     def moot(self, *arguments):
         done = subprocess.run(
-            [MOOT, *arguments], env=self.environment(), check=False,
+            [self.launcher or MOOT, *arguments], env=self.environment(), check=False,
             stdin=subprocess.DEVNULL, capture_output=True, text=True, start_new_session=True)
         if done.returncode != 0:
             raise NotStarted(f"moot {' '.join(arguments)}: {done.stderr.strip()[-2000:]}")

@@ -1,12 +1,12 @@
 package folkmoot.embedded;
 
-import folkmoot.entity.json.ValueJson;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import folkmoot.client.Clients;
 import folkmoot.client.FolkmootClient;
 import folkmoot.entity.EntityType;
+import folkmoot.entity.json.ValueJson;
 import folkmoot.node.ExitReason;
 import folkmoot.node.NodeSupervisor;
 import folkmoot.node.RunningNode;

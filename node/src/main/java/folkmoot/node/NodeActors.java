@@ -377,8 +377,9 @@ public final class NodeActors {
     entities.ifPresent(
         hosts ->
             hosts.onOffer(
-                hello.self().nodeId(), speaks.flatMap(Speaks::entities).orElseGet(TreeMap::new),
- speaks.flatMap(Speaks::entityDetails).orElseGet(TreeMap::new)));
+                hello.self().nodeId(),
+                speaks.flatMap(Speaks::entities).orElseGet(TreeMap::new),
+                speaks.flatMap(Speaks::entityDetails).orElseGet(TreeMap::new)));
     onDiskSeen(hello, speaks);
   }
 

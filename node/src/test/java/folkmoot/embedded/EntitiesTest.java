@@ -5,10 +5,9 @@ import static folkmoot.embedded.Nodes.within;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.stream.Stream;
-import folkmoot.client.FolkmootClient;
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.client.Consistency;
+import folkmoot.client.FolkmootClient;
 import folkmoot.client.FolkmootException;
 import folkmoot.client.KeyspaceClient;
 import folkmoot.entity.Effect;
@@ -28,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -404,7 +404,7 @@ class EntitiesTest {
   void aTypeThatCannotWorkIsRefusedAtOnce(@TempDir Path folder) {
     record Odd(Object count) {}
 
-assertThatThrownBy(
+    assertThatThrownBy(
             () ->
                 EmbeddedNode.builder(folder)
                     .entities(
@@ -459,9 +459,14 @@ assertThatThrownBy(
         .forEach(ensured -> within(ensured));
     within(client.ensureKeyspace("ensured", settings));
     within(client.ensureKeyspace("ensured", Map.of("strategy", "raft", "partitions", "2")));
-    assertThat(client.ensureKeyspace("ensured", Map.of("partitions", 3)).handle((none, failure) -> failure.getCause()).join())
+    assertThat(
+            client
+                .ensureKeyspace("ensured", Map.of("partitions", 3))
+                .handle((none, failure) -> failure.getCause())
+                .join())
         .hasMessageContaining("partitions is 2, not 3")
         .isInstanceOfSatisfying(
-            FolkmootException.class, differs -> assertThat(differs.code()).isEqualTo("keyspace_exists"));
+            FolkmootException.class,
+            differs -> assertThat(differs.code()).isEqualTo("keyspace_exists"));
   }
 }

@@ -1,38 +1,37 @@
 package folkmoot.embedded;
 
-import org.junit.jupiter.api.AfterAll;
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.BeforeAll;
-import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.time.Duration;
+import static folkmoot.embedded.Nodes.failure;
+import static folkmoot.embedded.Nodes.within;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import folkmoot.client.Change;
+import folkmoot.client.FolkmootException;
+import folkmoot.client.KeyspaceClient;
+import folkmoot.client.Versioned;
 import folkmoot.entity.Effect;
 import folkmoot.entity.EntityContext;
 import folkmoot.entity.EntityType;
-import folkmoot.client.FolkmootException;
+import folkmoot.node.Await;
 import java.net.http.HttpResponse;
-import java.util.stream.IntStream;
-import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import java.util.function.Predicate;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import java.util.TreeMap;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import static folkmoot.embedded.Nodes.failure;
-import static folkmoot.embedded.Nodes.within;
-
-import folkmoot.node.Await;
-import folkmoot.client.Change;
-import folkmoot.client.KeyspaceClient;
-import folkmoot.client.Versioned;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Lists, finds and follows entities on a real node, and sees what waits there. */
 @Tag("slow")
@@ -45,18 +44,27 @@ class EntityQueriesTest {
   record Label(Set<String> labels) {}
 
   private static final AtomicBoolean IS_BROKEN = new AtomicBoolean(true);
-  private static final Map<String, Object> SETTINGS = Map.of("content", "entities", "partitions", 4);
+  private static final Map<String, Object> SETTINGS =
+      Map.of("content", "entities", "partitions", 4);
   private static final EntityType<Act, Ticket, String> PLAIN = type("plain");
   private static final EntityType<Act, Ticket, String> ABSENT = type("absent");
-  private static final EntityType<Act, Ticket, String> TICKET = type("ticket").index("status", Ticket::status);
+  private static final EntityType<Act, Ticket, String> TICKET =
+      type("ticket").index("status", Ticket::status);
   private static final EntityType<Label, Integer, Integer> LABELS =
-      EntityType.of("labels", Label.class, Integer.class, Integer.class, 0, (context, count, label) -> Effect.persist(count + 1, count));
+      EntityType.of(
+          "labels",
+          Label.class,
+          Integer.class,
+          Integer.class,
+          0,
+          (context, count, label) -> Effect.persist(count + 1, count));
 
   private static EmbeddedNode node;
   private static KeyspaceClient desk;
 
   private static EntityType<Act, Ticket, String> type(String name) {
-    return EntityType.of(name, Act.class, Ticket.class, String.class, new Ticket("new"), EntityQueriesTest::handle);
+    return EntityType.of(
+        name, Act.class, Ticket.class, String.class, new Ticket("new"), EntityQueriesTest::handle);
   }
 
   private static Effect<Ticket, String> handle(EntityContext<Act> context, Ticket state, Act act) {
@@ -70,9 +78,11 @@ class EntityQueriesTest {
         if (IS_BROKEN.get()) throw new IllegalStateException("not yet");
       }
       case "broken" -> throw new IllegalStateException("never");
-      case "ask" -> context.ask(PLAIN, "other", new Act("broken"), new Act("answered"), new Act("answered"));
+      case "ask" ->
+          context.ask(PLAIN, "other", new Act("broken"), new Act("answered"), new Act("answered"));
       case "answered" -> {
-        return Effect.persist(new Ticket(context.answer().kind() + " " + context.answer().reason()), "");
+        return Effect.persist(
+            new Ticket(context.answer().kind() + " " + context.answer().reason()), "");
       }
       case "send" -> context.send(ABSENT, "1", act);
       default -> {}
@@ -106,17 +116,30 @@ class EntityQueriesTest {
   void pagesHaveEachEntityOnceInTheOrderOfTheIds() {
     List<String> ids = IntStream.range(0, 2500).mapToObj(id -> "ä/" + (10_000 + id)).toList();
     for (int first = 0; first < ids.size(); first += 100)
-      ids.subList(first, first + 100).stream().map(id -> desk.entity(TICKET, id).ask(new Act(id.endsWith("0") ? "{a} b&" : "open"))).toList().forEach(Nodes::within);
-    assertThat(Collector.all(desk.entities(TICKET, "ä/"))).extracting(Versioned::key).isEqualTo(ids);
-    assertThat(Collector.all(desk.find(TICKET, "status", "open"))).hasSize(2250).extracting(Versioned::key).isSorted();
+      ids.subList(first, first + 100).stream()
+          .map(id -> desk.entity(TICKET, id).ask(new Act(id.endsWith("0") ? "{a} b&" : "open")))
+          .toList()
+          .forEach(Nodes::within);
+    assertThat(Collector.all(desk.entities(TICKET, "ä/")))
+        .extracting(Versioned::key)
+        .isEqualTo(ids);
+    assertThat(Collector.all(desk.find(TICKET, "status", "open")))
+        .hasSize(2250)
+        .extracting(Versioned::key)
+        .isSorted();
     assertThat(Collector.all(desk.find(TICKET, "status", "{a} b&"))).hasSize(250);
     JsonNode page = call(node, "GET", "~/entities/ticket?index=status&value=open&limit=2");
     assertThat(page.get("entities").findValuesAsText("id")).containsExactly("ä/10001", "ä/10002");
-    assertThat(page.at("/entities/0").fieldNames()).toIterable().containsExactlyInAnyOrder("id", "state", "stateVersion", "version");
+    assertThat(page.at("/entities/0").fieldNames())
+        .toIterable()
+        .containsExactlyInAnyOrder("id", "state", "stateVersion", "version");
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', textBlock = """
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
       entities/ticket?index=owner&value=a         | 400 | offered: status
       entities/plain?index=status&value=a         | 400 | unknown_index
       entities/ticket?index=status                | 400 | needs the parameter value
@@ -151,26 +174,45 @@ class EntityQueriesTest {
     }
   }
 
-@Test
+  @Test
   void tenThousandWaitsShareAWatch() {
-    List<CompletableFuture<Ticket>> waits = IntStream.range(0, 10_000)
-            .mapToObj(wait -> desk.entity(PLAIN, "awaited " + wait % 100).await(ticket -> ticket.status().equals("done"), Await.PATIENCE)).toList();
+    List<CompletableFuture<Ticket>> waits =
+        IntStream.range(0, 10_000)
+            .mapToObj(
+                wait ->
+                    desk.entity(PLAIN, "awaited " + wait % 100)
+                        .await(ticket -> ticket.status().equals("done"), Await.PATIENCE))
+            .toList();
     for (int id = 0; id < 100; id++) act(PLAIN, "awaited " + id, "done");
     waits.forEach(wait -> assertThat(within(wait)).isEqualTo(new Ticket("done")));
-    assertThat(failure(desk.entity(PLAIN, "awaited 1").await(ticket -> false, Duration.ofMillis(50))).code()).isEqualTo("timeout");
-    assertThat(failure(node.client().keyspace("nothing").entity(PLAIN, "1").await(ticket -> true, Await.PATIENCE)).code()).isEqualTo("keyspace_not_found");
+    assertThat(
+            failure(desk.entity(PLAIN, "awaited 1").await(ticket -> false, Duration.ofMillis(50)))
+                .code())
+        .isEqualTo("timeout");
+    assertThat(
+            failure(
+                    node.client()
+                        .keyspace("nothing")
+                        .entity(PLAIN, "1")
+                        .await(ticket -> true, Await.PATIENCE))
+                .code())
+        .isEqualTo("keyspace_not_found");
   }
 
   private static String parkedOf(EmbeddedNode at, String entity) {
     List<String> found = new ArrayList<>();
-    Await.until("a parked command of " + entity, () -> {
-      for (String cursor = "0-0"; cursor != null; ) {
-        JsonNode page = call(at, "GET", "~/parked?cursor=" + cursor);
-        for (JsonNode parked : page.get("parked")) if (parked.get("entity").asText().equals(entity)) found.add(parked.get("id").asText());
-        cursor = page.get("cursor").textValue();
-      }
-      return !found.isEmpty();
-    });
+    Await.until(
+        "a parked command of " + entity,
+        () -> {
+          for (String cursor = "0-0"; cursor != null; ) {
+            JsonNode page = call(at, "GET", "~/parked?cursor=" + cursor);
+            for (JsonNode parked : page.get("parked"))
+              if (parked.get("entity").asText().equals(entity))
+                found.add(parked.get("id").asText());
+            cursor = page.get("cursor").textValue();
+          }
+          return !found.isEmpty();
+        });
     return "~/parked/" + found.get(0);
   }
 
@@ -184,8 +226,14 @@ class EntityQueriesTest {
       act(PLAIN, id, id);
     }
     IS_BROKEN.set(false);
-    parked.forEach((id, path) -> assertThat(call(node, "POST", path + "/retry").has("dropped")).as(id).isEqualTo(!id.equals("kept")));
-    within(desk.entity(PLAIN, "kept").await(ticket -> ticket.status().equals("fragile"), Await.PATIENCE));
+    parked.forEach(
+        (id, path) ->
+            assertThat(call(node, "POST", path + "/retry").has("dropped"))
+                .as(id)
+                .isEqualTo(!id.equals("kept")));
+    within(
+        desk.entity(PLAIN, "kept")
+            .await(ticket -> ticket.status().equals("fragile"), Await.PATIENCE));
     assertThat(within(desk.entity(PLAIN, "cancel").state())).contains(new Ticket("cancel"));
     assertThat(within(desk.entity(PLAIN, "delete").state())).isEmpty();
   }
@@ -194,12 +242,21 @@ class EntityQueriesTest {
   void theDeletionOfAParkedAskAnswersIt() {
     act(PLAIN, "asker", "ask");
     call(node, "DELETE", parkedOf(node, "other"));
-    assertThat(within(desk.entity(PLAIN, "asker").await(ticket -> !ticket.status().equals("ask"), Await.PATIENCE))).isEqualTo(new Ticket("REJECTED handler_failed"));
+    assertThat(
+            within(
+                desk.entity(PLAIN, "asker")
+                    .await(ticket -> !ticket.status().equals("ask"), Await.PATIENCE)))
+        .isEqualTo(new Ticket("REJECTED handler_failed"));
   }
 
   @Test
   void aMessageToATypeThatNoNodeHasIsShown() {
-    Await.until("the alert", () -> call(node, "GET", "/v1/alerts").toString().contains("for these types of entities: absent"));
+    Await.until(
+        "the alert",
+        () ->
+            call(node, "GET", "/v1/alerts")
+                .toString()
+                .contains("for these types of entities: absent"));
     String labels = "queue=\"inbox\",type=\"absent\"";
     assertThat(Nodes.metric(node, "folkmoot_entities_queue_length", labels)).isOne();
     assertThat(Nodes.metric(node, "folkmoot_entities_queue_age_seconds", labels)).isGreaterThan(5);
@@ -208,7 +265,8 @@ class EntityQueriesTest {
   @Test
   void underAHeldFormatAllOldThingsWorkAndNewOnesAreRefusedWithoutAReceipt(@TempDir Path folder) {
     IS_BROKEN.set(true);
-    try (EmbeddedNode held = Nodes.builder(folder, "folkmoot.max-format = 12").entities(TICKET, PLAIN, LABELS).start()) {
+    try (EmbeddedNode held =
+        Nodes.builder(folder, "folkmoot.max-format = 12").entities(TICKET, PLAIN, LABELS).start()) {
       within(held.ready());
       within(held.client().createKeyspace("desk", SETTINGS));
       KeyspaceClient keys = held.client().keyspace("desk");
@@ -218,7 +276,11 @@ class EntityQueriesTest {
       assertThat(failure(keys.entity(PLAIN, "1").ask(new Act("ask"), "key")))
           .returns("not_all_updated", FolkmootException::code)
           .hasMessageContaining("format 13");
-      assertThat(Nodes.send(held, "GET", "/v1/keyspaces/desk/entities/ticket?index=status&value=set", "").body()).contains("not_all_updated");
+      assertThat(
+              Nodes.send(
+                      held, "GET", "/v1/keyspaces/desk/entities/ticket?index=status&value=set", "")
+                  .body())
+          .contains("not_all_updated");
       assertThat(Collector.all(keys.entities(TICKET, ""))).hasSize(1);
       assertThat(call(held, "GET", "/status").at("/format/inUse").asInt()).isLessThan(13);
     }

@@ -1,12 +1,11 @@
 package folkmoot.deploy.backup;
 
-import folkmoot.protocol.entity.IndexKeys;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.IndexKeys;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -21,7 +21,7 @@ final class EntityCommand extends MootCommand {
         new EntityAskCommand(dependencies),
         new EntityGetCommand(dependencies),
         new EntityListCommand(dependencies),
- new EntityTypesCommand(dependencies),
+        new EntityTypesCommand(dependencies),
         new EntityParkedCommand(dependencies));
   }
 

@@ -1,20 +1,19 @@
 package folkmoot.deploy.command;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import folkmoot.deploy.terminal.ExitCode;
-import folkmoot.deploy.terminal.Failure;
-import folkmoot.deploy.client.HttpAnswer;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import folkmoot.deploy.client.KeyPath;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.deploy.client.ClusterClient.Reply;
+import folkmoot.deploy.client.HttpAnswer;
+import folkmoot.deploy.client.KeyPath;
+import folkmoot.deploy.terminal.ExitCode;
+import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
 import java.io.UncheckedIOException;
-
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -29,13 +28,19 @@ final class EntityListCommand extends EntitySubcommand {
   @Option(names = "--prefix", paramLabel = "TEXT", description = "Only those whose ids begin so.")
   String prefix;
 
-  @Option(names = "--index", paramLabel = "NAME", description = "Only those that have --value in this index.")
+  @Option(
+      names = "--index",
+      paramLabel = "NAME",
+      description = "Only those that have --value in this index.")
   String index;
 
   @Option(names = "--value", paramLabel = "TEXT", description = "The value of --index.")
   String value;
 
-  @Option(names = "--limit", paramLabel = "N", description = "Lists at most so many: 1 to 10000 (100).")
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "Lists at most so many: 1 to 10000 (100).")
   int limit = 100;
 
   EntityListCommand(Dependencies dependencies) {
@@ -45,19 +50,28 @@ final class EntityListCommand extends EntitySubcommand {
   @Override
   ExitCode run(Terminal terminal) {
     requireBetween("--limit", limit, 1, 10_000);
-    if ((index == null) != (value == null)) throw Failure.usage("--index, --value: both or neither");
+    if ((index == null) != (value == null))
+      throw Failure.usage("--index, --value: both or neither");
     if (index != null && prefix != null) throw Failure.usage("--index, --prefix: one or the other");
-    String query = index == null ? KeyPath.query("prefix", prefix == null ? "" : prefix) : KeyPath.query("index", index) + "&" + KeyPath.query("value", value);
+    String query =
+        index == null
+            ? KeyPath.query("prefix", prefix == null ? "" : prefix)
+            : KeyPath.query("index", index) + "&" + KeyPath.query("value", value);
     ObjectNode result = object().put("more", false);
     ArrayNode found = result.putArray("entities");
     for (String after = ""; after != null && found.size() < limit; ) {
-      String target = path("entities", type) + "?" + query + "&limit=" + Math.min(PAGE, limit - found.size());
-      Reply reply = client().read(after.isEmpty() ? target : target + "&" + KeyPath.query("cursor", after));
+      String target =
+          path("entities", type) + "?" + query + "&limit=" + Math.min(PAGE, limit - found.size());
+      Reply reply =
+          client().read(after.isEmpty() ? target : target + "&" + KeyPath.query("cursor", after));
       if (!reply.answer().ok()) return tell(reply, false, body -> {}, terminal);
       JsonNode page = exact(reply.answer());
       for (JsonNode entity : page.path("entities")) {
         found.add(entity);
-        terminal.say(Terminal.plain(entity.path("id").asText()) + "\t" + Terminal.plain(entity.path("state").toString()));
+        terminal.say(
+            Terminal.plain(entity.path("id").asText())
+                + "\t"
+                + Terminal.plain(entity.path("state").toString()));
       }
       after = page.path("cursor").textValue();
       result.put("more", after != null);
@@ -70,7 +84,11 @@ final class EntityListCommand extends EntitySubcommand {
   /** A state keeps all its digits. */
   private static JsonNode exact(HttpAnswer answer) {
     try {
-      return JsonMapper.builder().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES).build().readTree(answer.text());
+      return JsonMapper.builder()
+          .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+          .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+          .build()
+          .readTree(answer.text());
     } catch (JsonProcessingException malformed) {
       throw new UncheckedIOException(malformed);
     }

@@ -42,7 +42,11 @@ final class EntityParkedCommand extends EntitySubcommand {
       return tell(
           client().write("POST", path("parked", retry, "retry"), new byte[0]),
           true,
-          body -> terminal.say(body.has("dropped") ? "it is dropped: its entity has cancelled or replaced this timer" : "it is in the inbox again"),
+          body ->
+              terminal.say(
+                  body.has("dropped")
+                      ? "it is dropped: its entity has cancelled or replaced this timer"
+                      : "it is in the inbox again"),
           terminal);
     if (delete != null)
       return tell(

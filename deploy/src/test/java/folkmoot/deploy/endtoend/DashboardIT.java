@@ -253,6 +253,15 @@ class DashboardIT {
     click(page, "Entities");
     click(page, "List");
     shows(page, "Entities", "#entity-lists", "node-1: 1");
+    String account = CART.replace("carts/keys", "bank/entities/bank-account");
+    Poll.until(
+        "a deposit",
+        () -> Http.send(cluster.port(1), "POST", account + "/Deposit", "{\"amount\":1}").ok());
+    choose(page, "Kind", "entities");
+    page.fill("[name=type]", "bank-account");
+    click(page, "List");
+    shows(page, "Entities", "#entity-lists", MARKUP);
+    expect(page, "#entity-lists").containsText("\"balance\":");
     shows(page, "Conflicts", "#conflict-rates", MARKUP);
     shows(page, "Latency", "#levels", "carts");
     click(page, "Logs");

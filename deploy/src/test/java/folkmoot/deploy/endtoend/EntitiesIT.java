@@ -3,11 +3,14 @@ package folkmoot.deploy.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import folkmoot.client.FolkmootClient;
+import folkmoot.client.KeyspaceClient;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -15,6 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the example bank from {@code PLUGINS_DIR} on real nodes, of which the first lacks it. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -31,6 +36,7 @@ class EntitiesIT {
     Files.copy(
         ground.installation().exampleBank(),
         Files.createDirectories(ground.file("plugins")).resolve("bank.jar"));
+    PluginJar.install(Tickets.class, ground.file("plugins"));
     moot("up -n 4 --timeout 120");
     moot("keyspace create bank --content entities --partitions 2");
   }
@@ -123,5 +129,34 @@ class EntitiesIT {
     assertThat(ground.moot("restore", file, "--keyspace", "bank=copy").code())
         .as("the copy has changed")
         .isEqualTo(4);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"bank", "ledger"})
+  @Order(4)
+  void asksAndIndexesWorkAndSurviveARestore(String keyspace) {
+    try (FolkmootClient client =
+        FolkmootClient.builder(GrowingData.url(ground.port(2))).timeout(Poll.PATIENCE).build()) {
+      KeyspaceClient desk = client.keyspace(keyspace);
+      CompletableFuture<String> absorbed =
+          desk.entity(Tickets.TYPE, "b").await("open"::equals, Poll.PATIENCE);
+      for (String id : List.of("a", "c"))
+        desk.entity(Tickets.TYPE, id).ask(new Tickets.Mark("open")).join();
+      desk.entity(Tickets.TYPE, "b").ask(new Tickets.Absorb("a")).join();
+      assertThat(absorbed.join()).isEqualTo("open");
+    }
+    String file = ground.file(keyspace + "-tickets.backup").toString();
+    moot("backup " + file + " --keyspace " + keyspace);
+    moot("restore " + file + " --keyspace " + keyspace + "=restored-" + keyspace);
+
+    for (String each : List.of(keyspace, "restored-" + keyspace)) {
+      String list = "entity list " + each + " ticket --retry-for 60";
+      assertThat(moot(list + " --index status --value open").out().lines())
+          .containsExactly("b\t\"open\"", "c\t\"open\"");
+      assertThat(moot(list + " --prefix a").out().lines()).containsExactly("a\t\"closed\"");
+      assertThat(moot(list + " --limit 2 --json").json().get("more").asBoolean()).isTrue();
+    }
+    assertThat(Http.get(ground.port(2), "/v1/keyspaces/ledger/watch?entityType=ticket").text())
+        .contains("not_offered");
   }
 }

@@ -1,19 +1,11 @@
 package folkmoot.deploy.endtoend;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import folkmoot.entity.Effect;
 import folkmoot.entity.EntityContext;
 import folkmoot.entity.EntityProvider;
 import folkmoot.entity.EntityType;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
 
 /** This plug-in makes large states, replies, messages and timers. */
 public final class LargeEntities implements EntityProvider {
@@ -55,21 +47,5 @@ public final class LargeEntities implements EntityProvider {
   @Override
   public List<EntityType<?, ?, ?>> types() {
     return List.of(TYPE);
-  }
-
-  /** Writes its jar into a folder of plug-ins. */
-  static void install(Path folder) throws IOException {
-    Path file = Files.createDirectories(folder).resolve("large.jar");
-    try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(file))) {
-      jar.putNextEntry(new JarEntry("META-INF/services/" + EntityProvider.class.getName()));
-      jar.write(LargeEntities.class.getName().getBytes(UTF_8));
-      for (Class<?> member : LargeEntities.class.getNestMembers()) {
-        String name = member.getName().replace('.', '/') + ".class";
-        jar.putNextEntry(new JarEntry(name));
-        try (InputStream code = member.getResourceAsStream("/" + name)) {
-          code.transferTo(jar);
-        }
-      }
-    }
   }
 }

@@ -86,7 +86,7 @@ class LimitsIT {
 
   @Test
   void theLargestRequestsEndNoNode() throws IOException {
-    LargeEntities.install(ground.file("plugins"));
+    PluginJar.install(LargeEntities.class, ground.file("plugins"));
     start();
     prepare(requests.preparations());
     assertThat(served("POST", PLAIN + "/txn", requests.denseComparison()).text())

@@ -1,19 +1,18 @@
 package folkmoot.client;
 
-import folkmoot.entity.EntityRef;
-import java.util.concurrent.Executor;
-import java.util.List;
-import java.util.function.LongSupplier;
-import java.util.function.Predicate;
-import java.util.concurrent.TimeUnit;
-
-import folkmoot.entity.EntityType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import folkmoot.client.transport.Response;
 import folkmoot.client.transport.Transport;
+import folkmoot.entity.EntityRef;
+import folkmoot.entity.EntityType;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /** Lets the embedded node and the test kit make clients. It is no published API. */
 public final class Clients {
@@ -50,29 +49,40 @@ public final class Clients {
 
   /** Reads the answer that has a page of entities. */
   public static <S> List<Versioned<S>> entities(EntityType<?, S, ?> type, Response answer) {
-    return Fields.of(answer.body()).objects("entities").stream().map(item -> EntityValues.versioned(type, item, "")).toList();
+    return Fields.of(answer.body()).objects("entities").stream()
+        .map(item -> EntityValues.versioned(type, item, ""))
+        .toList();
   }
 
   /** Waits for a state of an entity that has no watch, by reading it again and again. */
-  public static <S> CompletableFuture<S> poll(EntityRef<?, S, ?> entity, Predicate<? super S> condition, Duration timeout) {
-    Executor later = CompletableFuture.delayedExecutor(StateWait.PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+  public static <S> CompletableFuture<S> poll(
+      EntityRef<?, S, ?> entity, Predicate<? super S> condition, Duration timeout) {
+    Executor later =
+        CompletableFuture.delayedExecutor(StateWait.PAUSE.toMillis(), TimeUnit.MILLISECONDS);
     return poll(entity, condition, timeout, later, System::nanoTime);
   }
 
   /** Does the same by another clock. {@code later} runs each further read after a pause. */
-  public static <S> CompletableFuture<S> poll(EntityRef<?, S, ?> entity, Predicate<? super S> condition, Duration timeout, Executor later, LongSupplier nanos) {
+  public static <S> CompletableFuture<S> poll(
+      EntityRef<?, S, ?> entity,
+      Predicate<? super S> condition,
+      Duration timeout,
+      Executor later,
+      LongSupplier nanos) {
     CompletableFuture<S> result = new CompletableFuture<>();
     long began = nanos.getAsLong();
     new Runnable() {
       @Override
       public void run() {
-        var unused = entity.state().thenApply(state -> state.filter(condition)).whenComplete(this::onRead);
+        var unused =
+            entity.state().thenApply(state -> state.filter(condition)).whenComplete(this::onRead);
       }
 
       private void onRead(Optional<S> state, Throwable failure) {
         if (failure != null) result.completeExceptionally(Calls.cause(failure));
         else if (state.isPresent()) result.complete(state.get());
-        else if (Duration.ofNanos(nanos.getAsLong() - began).compareTo(timeout) >= 0) result.completeExceptionally(StateWait.timedOut(timeout));
+        else if (Duration.ofNanos(nanos.getAsLong() - began).compareTo(timeout) >= 0)
+          result.completeExceptionally(StateWait.timedOut(timeout));
         else if (!result.isDone()) later.execute(this);
       }
     }.run();

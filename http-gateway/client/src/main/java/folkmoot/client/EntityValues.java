@@ -1,12 +1,10 @@
 package folkmoot.client;
 
-import folkmoot.entity.json.SealedTypes;
-import folkmoot.entity.json.TypeJson;
-
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import folkmoot.entity.EntityType;
 import folkmoot.entity.json.EntityJson;
+import folkmoot.entity.json.SealedTypes;
+import folkmoot.entity.json.TypeJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
@@ -15,16 +13,14 @@ import java.nio.charset.StandardCharsets;
  * user's mapper is not used.
  */
 final class EntityValues {
-  
 
-private EntityValues() {}
+  private EntityValues() {}
 
   static String command(EntityType<?, ?, ?> type, Object command) {
     TypeJson mappers = TypeJson.of(type);
     String json = new Values(mappers.stored()).write(command);
     try {
-      mappers.requireFaithful(
-          command, json.getBytes(StandardCharsets.UTF_8), command.getClass());
+      mappers.requireFaithful(command, json.getBytes(StandardCharsets.UTF_8), command.getClass());
       return json;
     } catch (IOException unfit) {
       throw invalid("The command of " + type + " does not survive JSON", unfit);
@@ -36,10 +32,13 @@ private EntityValues() {}
     Class<? extends R> as =
         SealedTypes.named(type.replyClass(), name, type.aliases())
             .orElseThrow(
-                () -> invalid("The reply is a " + name + ", and " + type + " has no such class, or two"));
+                () ->
+                    invalid(
+                        "The reply is a " + name + ", and " + type + " has no such class, or two"));
     boolean mayHaveGrown = answer.number("typeVersion") > type.version();
     TypeJson mappers = TypeJson.of(type);
-    return new Values(mayHaveGrown ? mappers.growing() : mappers.plain()).read(answer.json("reply"), as);
+    return new Values(mayHaveGrown ? mappers.growing() : mappers.plain())
+        .read(answer.json("reply"), as);
   }
 
   static <S> S state(EntityType<?, S, ?> type, Fields found) {

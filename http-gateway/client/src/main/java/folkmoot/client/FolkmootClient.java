@@ -1,9 +1,9 @@
 package folkmoot.client;
 
-import folkmoot.entity.json.ValueJson;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import folkmoot.client.transport.Transport;
+import folkmoot.entity.json.ValueJson;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -109,7 +109,8 @@ public final class FolkmootException extends RuntimeException {
 
   /**
    * Returns the {@code code} of the last answer. The client's own are {@code no_answer}, {@code
-   * closed}, {@code too_many_calls}, {@code invalid_value}, {@code invalid_call}, {@code invalid_answer}, {@code conflict} and {@code timeout}.
+   * closed}, {@code too_many_calls}, {@code invalid_value}, {@code invalid_call}, {@code
+   * invalid_answer}, {@code conflict} and {@code timeout}.
    */
   public String code() {
     return code;

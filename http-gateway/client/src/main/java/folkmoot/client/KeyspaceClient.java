@@ -1,7 +1,5 @@
 package folkmoot.client;
 
-import java.util.function.UnaryOperator;
-
 import com.fasterxml.jackson.core.type.TypeReference;
 import folkmoot.client.transport.Response;
 import folkmoot.entity.EntityRef;
@@ -12,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
-import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Calls one keyspace. A call that its strategy does not have fails with {@code not_offered}.
@@ -157,7 +155,10 @@ public final class KeyspaceClient {
   }
 
   private Pages<Fields> pages(Supplier<Call> first, String field) {
-    return calls.pages(first, field, page ->
+    return calls.pages(
+        first,
+        field,
+        page ->
             Optional.of(page.text("cursor"))
                 .filter(cursor -> !cursor.isEmpty())
                 .map(cursor -> first.get().withParameter("cursor", Text.escaped(cursor))));
@@ -288,33 +289,64 @@ public final class KeyspaceClient {
     return new RemoteEntity<>(calls, name, type, Objects.requireNonNull(id, "id"));
   }
 
-  /** Publishes the entities of a type whose ids have a prefix, in the order of the ids. The key of each is its id. Those without a state are left out. */
+  /**
+   * Publishes the entities of a type whose ids have a prefix, in the order of the ids. The key of
+   * each is its id. Those without a state are left out.
+   */
   public <S> Flow.Publisher<Versioned<S>> entities(EntityType<?, S, ?> type, String idPrefix) {
     return entities(type, call -> call.withParameter("prefix", Text.escaped(idPrefix)));
   }
 
-  /** Publishes the entities whose states have this value in an index of their type. It sees every command that was answered before it began. It fails with {@code index_building} if the index is not complete within the timeout. */
-  public <S> Flow.Publisher<Versioned<S>> find(EntityType<?, S, ?> type, String index, String value) {
-    return entities(type, call -> call.withParameter("index", Text.escaped(index)).withParameter("value", Text.escaped(value)));
+  /**
+   * Publishes the entities whose states have this value in an index of their type. It sees every
+   * command that was answered before it began. It fails with {@code index_building} if the index is
+   * not complete within the timeout.
+   */
+  public <S> Flow.Publisher<Versioned<S>> find(
+      EntityType<?, S, ?> type, String index, String value) {
+    return entities(
+        type,
+        call ->
+            call.withParameter("index", Text.escaped(index))
+                .withParameter("value", Text.escaped(value)));
   }
 
-  private <S> Flow.Publisher<Versioned<S>> entities(EntityType<?, S, ?> type, UnaryOperator<Call> selection) {
-    Supplier<Call> first = () -> selection.apply(Call.of("GET", path() + "/entities/" + type.name(), "", place(Optional.empty()))).withParameter("limit", PAGE_KEYS);
-    return calls.publish(() -> pages(first, "entities"), item -> EntityValues.versioned(type, item, ""));
+  private <S> Flow.Publisher<Versioned<S>> entities(
+      EntityType<?, S, ?> type, UnaryOperator<Call> selection) {
+    Supplier<Call> first =
+        () ->
+            selection
+                .apply(
+                    Call.of(
+                        "GET", path() + "/entities/" + type.name(), "", place(Optional.empty())))
+                .withParameter("limit", PAGE_KEYS);
+    return calls.publish(
+        () -> pages(first, "entities"), item -> EntityValues.versioned(type, item, ""));
   }
 
-  /** Publishes the states of the entities of a type whose ids have a prefix, as {@link #watch(String, Class)} does for keys. Several commands may make one change, and a change may repeat a state. */
+  /**
+   * Publishes the states of the entities of a type whose ids have a prefix, as {@link
+   * #watch(String, Class)} does for keys. Several commands may make one change, and a change may
+   * repeat a state.
+   */
   public <S> Flow.Publisher<Change<S>> watch(EntityType<?, S, ?> type, String idPrefix) {
     return watch(type, idPrefix, Optional.empty());
   }
 
-  public <S> Flow.Publisher<Change<S>> watch(EntityType<?, S, ?> type, String idPrefix, String afterId) {
+  public <S> Flow.Publisher<Change<S>> watch(
+      EntityType<?, S, ?> type, String idPrefix, String afterId) {
     return watch(type, idPrefix, Optional.of(afterId));
   }
 
-  private <S> Flow.Publisher<Change<S>> watch(EntityType<?, S, ?> type, String idPrefix, Optional<String> after) {
+  private <S> Flow.Publisher<Change<S>> watch(
+      EntityType<?, S, ?> type, String idPrefix, Optional<String> after) {
     return calls.publish(
-        () -> new EventFeed(calls.cluster(), RemoteEntity.watchPath(name, type) + "&prefix=" + Text.escaped(idPrefix), after, CHANGES),
+        () ->
+            new EventFeed(
+                calls.cluster(),
+                RemoteEntity.watchPath(name, type) + "&prefix=" + Text.escaped(idPrefix),
+                after,
+                CHANGES),
         event -> EntityValues.change(type, event));
   }
 

@@ -1,15 +1,11 @@
 package folkmoot.client;
 
-import java.time.Duration;
-import java.util.function.Predicate;
-
 import folkmoot.entity.EntityRef;
 import folkmoot.entity.EntityType;
-import folkmoot.entity.json.EntityJson;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** Asks an entity through the HTTP API. */
@@ -31,13 +27,16 @@ record RemoteEntity<C, S, R>(Calls calls, String keyspace, EntityType<C, S, R> t
   private CompletableFuture<R> run(C command, UnaryOperator<Call> keyed) {
     String name = command.getClass().getSimpleName();
     return calls.ask(
-        () -> keyed.apply(call("POST", "/" + Text.escaped(name), EntityValues.command(type, command))),
+        () ->
+            keyed.apply(
+                call("POST", "/" + Text.escaped(name), EntityValues.command(type, command))),
         response -> EntityValues.reply(type, Fields.of(response.body())));
   }
 
   @Override
   public CompletableFuture<Optional<S>> state(Consistency level) {
-    return calls.find(() -> level.addTo(call("GET", "", "")), found -> EntityValues.state(type, found));
+    return calls.find(
+        () -> level.addTo(call("GET", "", "")), found -> EntityValues.state(type, found));
   }
 
   @Override

@@ -1,6 +1,5 @@
 package folkmoot.client;
 
-import java.util.concurrent.CompletableFuture;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -8,11 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Follows one type of entities for all who wait for a state, because a node has few watches.
  *
- * <p>All read their states whenever the watch begins or fails, so nothing falls between a read and the watch. Where there are no watches, as with PBFT, that makes them poll.
+ * <p>All read their states whenever the watch begins or fails, so nothing falls between a read and
+ * the watch. Where there are no watches, as with PBFT, that makes them poll.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Each callback goes on, or ends the watch.
 final class SharedWatch {
@@ -43,7 +44,8 @@ final class SharedWatch {
   }
 
   private synchronized void remove(String id, StateWait<?> wait) {
-    waits.computeIfPresent(id, (same, others) -> others.remove(wait) && others.isEmpty() ? null : others);
+    waits.computeIfPresent(
+        id, (same, others) -> others.remove(wait) && others.isEmpty() ? null : others);
     if (!waits.isEmpty() || lingers) return;
     lingers = true;
     cluster.threads().after(LINGER, this::closeIfIdle);
@@ -72,10 +74,13 @@ final class SharedWatch {
     open.next()
         .whenComplete(
             (page, failure) ->
-                cluster.threads().callBack(() -> {
-                  if (failure != null || page.isEmpty()) onEnd(open);
-                  else onEvents(open, hasBegun, page.get());
-                }));
+                cluster
+                    .threads()
+                    .callBack(
+                        () -> {
+                          if (failure != null || page.isEmpty()) onEnd(open);
+                          else onEvents(open, hasBegun, page.get());
+                        }));
   }
 
   private void onEvents(EventFeed open, boolean hadBegun, List<EventFeed.Event> events) {
@@ -90,7 +95,8 @@ final class SharedWatch {
 
   private void onEnd(EventFeed ended) {
     ended.close();
-    readAll().whenComplete((nothing, failure) -> cluster.threads().after(StateWait.PAUSE, this::reopen));
+    readAll()
+        .whenComplete((nothing, failure) -> cluster.threads().after(StateWait.PAUSE, this::reopen));
   }
 
   private void reopen() {
@@ -109,6 +115,7 @@ final class SharedWatch {
     synchronized (this) {
       all = waits.values().stream().flatMap(Set::stream).toList();
     }
-    return CompletableFuture.allOf(all.stream().map(StateWait::read).toArray(CompletableFuture<?>[]::new));
+    return CompletableFuture.allOf(
+        all.stream().map(StateWait::read).toArray(CompletableFuture<?>[]::new));
   }
 }

@@ -1,13 +1,13 @@
 package folkmoot.client;
 
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
+import folkmoot.client.transport.Response;
 import folkmoot.entity.EntityType;
-import java.util.concurrent.Future;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.Predicate;
-import folkmoot.client.transport.Response;
 import java.util.function.Supplier;
 
 /** Waits for one state of an entity. Its first read says which changes of the watch are too old. */
@@ -29,7 +29,8 @@ final class StateWait<S> implements Cluster.Open {
   /** The latest state that has met the condition before the first read has ended. */
   private Optional<Versioned<S>> early = Optional.empty();
 
-  StateWait(Calls calls, EntityType<?, S, ?> type, Supplier<Call> read, Predicate<? super S> condition) {
+  StateWait(
+      Calls calls, EntityType<?, S, ?> type, Supplier<Call> read, Predicate<? super S> condition) {
     this.calls = calls;
     this.type = type;
     this.read = read;
@@ -37,7 +38,8 @@ final class StateWait<S> implements Cluster.Open {
   }
 
   static FolkmootException timedOut(Duration timeout) {
-    return FolkmootException.refused("timeout", "The state has not met the condition within " + timeout, null);
+    return FolkmootException.refused(
+        "timeout", "The state has not met the condition within " + timeout, null);
   }
 
   CompletableFuture<S> result() {
@@ -47,7 +49,11 @@ final class StateWait<S> implements Cluster.Open {
   CompletableFuture<S> within(Duration timeout) {
     Cluster cluster = calls.cluster();
     Duration longest = Duration.ofDays(36_500);
-    Future<?> timer = cluster.threads().timer(timeout.compareTo(longest) > 0 ? longest : timeout, () -> fail(timedOut(timeout)));
+    Future<?> timer =
+        cluster
+            .threads()
+            .timer(
+                timeout.compareTo(longest) > 0 ? longest : timeout, () -> fail(timedOut(timeout)));
     cluster.begin(this);
     result.whenComplete(
         (state, failure) -> {
@@ -64,13 +70,16 @@ final class StateWait<S> implements Cluster.Open {
         .toUser(calls.run(read), this::onRead)
         .whenComplete(
             (nothing, failure) -> {
-              if (failure instanceof FolkmootException refusal && mayPass(refusal)) calls.cluster().threads().after(PAUSE, this::read);
+              if (failure instanceof FolkmootException refusal && mayPass(refusal))
+                calls.cluster().threads().after(PAUSE, this::read);
               else if (failure != null) result.completeExceptionally(failure);
             });
   }
 
   private static boolean mayPass(FolkmootException refusal) {
-    return Backoff.mayPass(refusal.status()) || refusal.code().equals("no_answer") || refusal.code().equals("too_many_calls");
+    return Backoff.mayPass(refusal.status())
+        || refusal.code().equals("no_answer")
+        || refusal.code().equals("too_many_calls");
   }
 
   private Void onRead(Response response) {
@@ -100,7 +109,9 @@ final class StateWait<S> implements Cluster.Open {
 
   private Optional<Versioned<S>> matching(Fields found) {
     S state = EntityValues.state(type, found);
-    return condition.test(state) ? Optional.of(new Versioned<>("", state, found.number("version"))) : Optional.empty();
+    return condition.test(state)
+        ? Optional.of(new Versioned<>("", state, found.number("version")))
+        : Optional.empty();
   }
 
   private void fail(FolkmootException reason) {

@@ -1,7 +1,5 @@
 package folkmoot.client;
 
-import folkmoot.entity.json.ValueJson;
-import folkmoot.entity.json.EntityJson;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
@@ -9,6 +7,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.util.RawValue;
+import folkmoot.entity.json.EntityJson;
+import folkmoot.entity.json.ValueJson;
 import java.nio.charset.StandardCharsets;
 
 /** Maps the values of users with their mapper. The bodies around them are none of its business. */

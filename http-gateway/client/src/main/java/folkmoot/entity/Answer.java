@@ -13,14 +13,21 @@ public interface Answer {
 
   Kind kind();
 
-  /** Returns the HTTP status; 0 for {@link Kind#UNKNOWN}. An entity replies with 200 and rejects with 409. */
+  /**
+   * Returns the HTTP status; 0 for {@link Kind#UNKNOWN}. An entity replies with 200 and rejects
+   * with 409.
+   */
   int status();
 
-  /** Returns the reason of an entity's rejection, or why a call has failed; empty text after a success. */
+  /**
+   * Returns the reason of an entity's rejection, or why a call has failed; empty text after a
+   * success.
+   */
   String reason();
 
   /**
-   * Reads the reply of an entity, or the JSON that a participant has sent. Fields that the class does not have are skipped.
+   * Reads the reply of an entity, or the JSON that a participant has sent. Fields that the class
+   * does not have are skipped.
    *
    * @throws IllegalArgumentException if it does not fit, is no JSON, or was too large to be kept
    */

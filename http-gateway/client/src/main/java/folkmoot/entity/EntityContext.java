@@ -38,12 +38,19 @@ public interface EntityContext<C> {
    */
   void call(String participant, String path, Object body, C onSuccess, C onFailure);
 
-  /** Calls a participant, and gives up after a time: then {@code onFailure} comes with {@link Answer.Kind#UNKNOWN}, also if nothing could be sent. */
-  default void call(String participant, String path, Object body, Duration deadline, C onSuccess, C onFailure) {
+  /**
+   * Calls a participant, and gives up after a time: then {@code onFailure} comes with {@link
+   * Answer.Kind#UNKNOWN}, also if nothing could be sent.
+   */
+  default void call(
+      String participant, String path, Object body, Duration deadline, C onSuccess, C onFailure) {
     throw new UnsupportedOperationException("this context has no calls with a deadline");
   }
 
-  /** Sends a command as {@link #send} does. Then this entity gets {@code onReply}, or {@code onFailure} after a rejection, once. It takes other commands meanwhile. */
+  /**
+   * Sends a command as {@link #send} does. Then this entity gets {@code onReply}, or {@code
+   * onFailure} after a rejection, once. It takes other commands meanwhile.
+   */
   default <T> void ask(EntityType<T, ?, ?> type, String id, T command, C onReply, C onFailure) {
     throw new UnsupportedOperationException("this context has no asks");
   }

@@ -1,12 +1,11 @@
 package folkmoot.entity;
 
 import folkmoot.client.Clients;
-import java.time.Duration;
-import java.util.function.Predicate;
-
 import folkmoot.client.Consistency;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /**
  * Names one entity. A call that fails has a {@link folkmoot.client.FolkmootException} as its cause;
@@ -31,7 +30,9 @@ public interface EntityRef<C, S, R> {
   CompletableFuture<Optional<S>> state(Consistency level);
 
   /**
-   * Waits until the entity has a state that meets a condition, and returns that state. It fails with {@code timeout} if none has come in time. Several commands may be committed together, so choose a condition that stays true.
+   * Waits until the entity has a state that meets a condition, and returns that state. It fails
+   * with {@code timeout} if none has come in time. Several commands may be committed together, so
+   * choose a condition that stays true.
    */
   default CompletableFuture<S> await(Predicate<? super S> condition, Duration timeout) {
     return Clients.poll(this, condition, timeout);

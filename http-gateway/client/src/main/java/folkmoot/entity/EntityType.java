@@ -1,17 +1,16 @@
 package folkmoot.entity;
 
-import java.util.ArrayList;
-import java.util.function.Function;
-import java.util.List;
-import java.util.Optional;
-
-import com.fasterxml.jackson.databind.Module;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.Module;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * Describes a kind of entities. It is immutable. Commands, states and replies are stored as JSON.
@@ -37,7 +36,11 @@ public final class EntityType<C, S, R> {
       S emptyState,
       Handler<C, S, R> handler) {}
 
-  private record Options<S>(SortedMap<String, Function<? super S, String>> indexes, List<Class<?>> internal, SortedMap<String, Class<?>> aliases, List<Module> modules) {}
+  private record Options<S>(
+      SortedMap<String, Function<? super S, String>> indexes,
+      List<Class<?>> internal,
+      SortedMap<String, Class<?>> aliases,
+      List<Module> modules) {}
 
   /** Each index is written with each state. */
   private static final int MAX_INDEXES = 4;
@@ -81,7 +84,8 @@ public final class EntityType<C, S, R> {
             Objects.requireNonNull(emptyState, "emptyState"),
             Objects.requireNonNull(handler, "handler")),
         Migrations.NONE,
- new Options<S>(Collections.emptySortedMap(), List.of(), Collections.emptySortedMap(), List.of()));
+        new Options<S>(
+            Collections.emptySortedMap(), List.of(), Collections.emptySortedMap(), List.of()));
   }
 
   private static <C> void collect(
@@ -116,7 +120,8 @@ public final class EntityType<C, S, R> {
    * single one runs on all states below the version of the type, unless the type has an index.
    */
   public EntityType<C, S, R> migrate(BiFunction<Integer, JsonNode, JsonNode> migration) {
-    return new EntityType<>(definition, migrations.with(Objects.requireNonNull(migration, "migration")), options);
+    return new EntityType<>(
+        definition, migrations.with(Objects.requireNonNull(migration, "migration")), options);
   }
 
   /** Returns all migrations as one function. */
@@ -130,21 +135,31 @@ public final class EntityType<C, S, R> {
   }
 
   /**
-   * Returns this type with an index, by which {@link folkmoot.client.KeyspaceClient#find} finds entities. A new index needs a higher version, and one whose values change needs a new name.
+   * Returns this type with an index, by which {@link folkmoot.client.KeyspaceClient#find} finds
+   * entities. A new index needs a higher version, and one whose values change needs a new name.
    *
    * @param name 1 to 64 letters, digits or {@code -}
    * @param value gives at most 128 bytes of text for a state, or null to leave it out
-   * @throws IllegalArgumentException if the name is not allowed or taken, or if the type has 4 indexes
+   * @throws IllegalArgumentException if the name is not allowed or taken, or if the type has 4
+   *     indexes
    */
   public EntityType<C, S, R> index(String name, Function<? super S, String> value) {
     if (!name.matches("[A-Za-z0-9-]{1,64}"))
-      throw new IllegalArgumentException("the name of an index is 1 to 64 of A-Z, a-z, 0-9 and -, not \"" + name + "\"");
+      throw new IllegalArgumentException(
+          "the name of an index is 1 to 64 of A-Z, a-z, 0-9 and -, not \"" + name + "\"");
     SortedMap<String, Function<? super S, String>> indexes = new TreeMap<>(options.indexes());
     if (indexes.put(name, Objects.requireNonNull(value, "value")) != null)
       throw new IllegalArgumentException(this + " has two indexes named " + name);
     if (indexes.size() > MAX_INDEXES)
       throw new IllegalArgumentException(this + " has more than " + MAX_INDEXES + " indexes");
-    return new EntityType<>(definition, migrations.exact(), new Options<S>(Collections.unmodifiableSortedMap(indexes), options.internal(), options.aliases(), options.modules()));
+    return new EntityType<>(
+        definition,
+        migrations.exact(),
+        new Options<S>(
+            Collections.unmodifiableSortedMap(indexes),
+            options.internal(),
+            options.aliases(),
+            options.modules()));
   }
 
   /** Returns the functions of the indexes, by their names. */
@@ -152,29 +167,48 @@ public final class EntityType<C, S, R> {
     return options.indexes();
   }
 
-  /** Returns this type with commands that only timers, messages and answers may carry. A client gets {@code internal_command}. A sealed interface stands for all its records. */
+  /**
+   * Returns this type with commands that only timers, messages and answers may carry. A client gets
+   * {@code internal_command}. A sealed interface stands for all its records.
+   */
   @SafeVarargs
   public final EntityType<C, S, R> internal(Class<? extends C>... commands) {
     List<Class<?>> internal = new ArrayList<>(options.internal());
-    for (Class<? extends C> command : commands) internal.add(Objects.requireNonNull(command, "command"));
-    return new EntityType<>(definition, migrations, new Options<S>(options.indexes(), List.copyOf(internal), options.aliases(), options.modules()));
+    for (Class<? extends C> command : commands)
+      internal.add(Objects.requireNonNull(command, "command"));
+    return new EntityType<>(
+        definition,
+        migrations,
+        new Options<S>(
+            options.indexes(), List.copyOf(internal), options.aliases(), options.modules()));
   }
 
   /** Tells whether the command of this name or alias is refused to clients. */
   public boolean isInternal(String name) {
-    return command(name).filter(record -> options.internal().stream().anyMatch(it -> it.isAssignableFrom(record))).isPresent();
+    return command(name)
+        .filter(record -> options.internal().stream().anyMatch(it -> it.isAssignableFrom(record)))
+        .isPresent();
   }
 
   /**
-   * Returns this type with the earlier name of a class: of a command, or of a member of a sealed state or reply. What was stored under that name is read as this class.
+   * Returns this type with the earlier name of a class: of a command, or of a member of a sealed
+   * state or reply. What was stored under that name is read as this class.
    *
    * @throws IllegalArgumentException if a command or another alias has the name
    */
   public EntityType<C, S, R> alias(String oldName, Class<?> type) {
     SortedMap<String, Class<?>> aliases = new TreeMap<>(options.aliases());
-    if (commands().containsKey(oldName) || aliases.put(oldName, Objects.requireNonNull(type, "type")) != null)
+    if (commands().containsKey(oldName)
+        || aliases.put(oldName, Objects.requireNonNull(type, "type")) != null)
       throw new IllegalArgumentException(this + " has the name " + oldName + " already");
-    return new EntityType<>(definition, migrations, new Options<S>(options.indexes(), options.internal(), Collections.unmodifiableSortedMap(aliases), options.modules()));
+    return new EntityType<>(
+        definition,
+        migrations,
+        new Options<S>(
+            options.indexes(),
+            options.internal(),
+            Collections.unmodifiableSortedMap(aliases),
+            options.modules()));
   }
 
   public SortedMap<String, Class<?>> aliases() {
@@ -185,7 +219,11 @@ public final class EntityType<C, S, R> {
   public EntityType<C, S, R> modules(Module... more) {
     List<Module> modules = new ArrayList<>(options.modules());
     modules.addAll(List.of(more));
-    return new EntityType<>(definition, migrations, new Options<S>(options.indexes(), options.internal(), options.aliases(), List.copyOf(modules)));
+    return new EntityType<>(
+        definition,
+        migrations,
+        new Options<S>(
+            options.indexes(), options.internal(), options.aliases(), List.copyOf(modules)));
   }
 
   public List<Module> jacksonModules() {

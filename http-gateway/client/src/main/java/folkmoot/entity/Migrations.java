@@ -20,7 +20,10 @@ final class Migrations {
 
   private final boolean isExact;
 
-  private Migrations(int named, NavigableMap<Integer, BiFunction<Integer, JsonNode, JsonNode>> steps, boolean isExact) {
+  private Migrations(
+      int named,
+      NavigableMap<Integer, BiFunction<Integer, JsonNode, JsonNode>> steps,
+      boolean isExact) {
     this.isExact = isExact;
     this.named = named;
     this.steps = steps;

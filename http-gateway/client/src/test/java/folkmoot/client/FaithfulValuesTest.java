@@ -1,7 +1,5 @@
 package folkmoot.client;
 
-import folkmoot.entity.json.TypeJson;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,7 +9,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import folkmoot.entity.json.EntityJson;
+import folkmoot.entity.json.TypeJson;
 import folkmoot.entity.json.UnfaithfulValue;
 import folkmoot.entity.json.ValueJson;
 import java.io.IOException;
@@ -130,7 +128,9 @@ class FaithfulValuesTest {
     Twice twice = new Twice();
     twice.getItems().add("a");
     return Stream.of(
-        new Stock(Map.of(new Sku("a"), 1, new Sku("Sku[text=b]"), 2), Map.of(new Code("Code[text=c]"), 3)),
+        new Stock(
+            Map.of(new Sku("a"), 1, new Sku("Sku[text=b]"), 2),
+            Map.of(new Code("Code[text=c]"), 3)),
         twice,
         new Any(LONG_FRACTION),
         new Any(List.of(1.5, -0.0, 1e300, 7, Map.of("a", LONG_FRACTION))),
@@ -162,7 +162,8 @@ class FaithfulValuesTest {
         Arguments.of(new Sorted(reversed), "Sorted.ranks comes back without its comparator"),
         Arguments.of(new Zoo(List.of(new Animal(), new Dog()), null), "Zoo.animals[1] is a "),
         Arguments.of(new Bag(Set.of("a")), "Bag.items is a "),
-        Arguments.of(new Any(Map.of("n", 5L)), "Any.value[n] is a java.lang.Long and comes back as"),
+        Arguments.of(
+            new Any(Map.of("n", 5L)), "Any.value[n] is a java.lang.Long and comes back as"),
         Arguments.of(new Any(Map.of(1, "a")), "Any.value has a key that is a java.lang.Integer"),
         Arguments.of(new Any(new Sku("a")), "Any.value is a "));
   }
@@ -219,7 +220,8 @@ class FaithfulValuesTest {
     return new Mixed(
         new Stock(counts, Map.of()),
         new Tags(tags),
-        Optional.of(new Step(random.nextInt(5), List.copyOf(tags))).filter(step -> step.number() > 0),
+        Optional.of(new Step(random.nextInt(5), List.copyOf(tags)))
+            .filter(step -> step.number() > 0),
         new Any(scalars.get(random.nextInt(scalars.size()))),
         Stream.generate(() -> mixed(random, depth - 1)).limit(random.nextInt(depth + 1)).toList());
   }
@@ -234,7 +236,8 @@ class FaithfulValuesTest {
 
   @Test
   void aFractionKeepsItsDigits() {
-    assertThat(KEYS.read("1.923456789012345678", JsonNode.class)).hasToString("1.923456789012345678");
+    assertThat(KEYS.read("1.923456789012345678", JsonNode.class))
+        .hasToString("1.923456789012345678");
     assertThat(KEYS.read("1e999", Object.class)).isEqualTo(new BigDecimal("1e999"));
     assertThat(KEYS.read("1.50", Object.class)).isEqualTo(1.5);
   }

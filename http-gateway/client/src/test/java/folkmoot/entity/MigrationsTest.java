@@ -12,7 +12,12 @@ class MigrationsTest {
 
   private static final EntityType<Act, String, String> TYPE =
       EntityType.of(
-          "t", Act.class, String.class, String.class, "", (context, state, act) -> Effect.reply(""));
+          "t",
+          Act.class,
+          String.class,
+          String.class,
+          "",
+          (context, state, act) -> Effect.reply(""));
 
   /** Appends its name and the version that it was given. */
   private static BiFunction<Integer, JsonNode, JsonNode> step(String name) {

@@ -86,7 +86,10 @@ final class PartitionedScan {
   }
 
   private void add(ClientReply.Page page) {
-    items.addAll(scan.range().content() == ScanRange.Content.VALUES_AND_TARGETS ? joined(page.items()) : page.items());
+    items.addAll(
+        scan.range().content() == ScanRange.Content.VALUES_AND_TARGETS
+            ? joined(page.items())
+            : page.items());
     nodes.add(page.served().nodeId());
     if (page.more()) ends.add(items.get(items.size() - 1).key());
     stalenessMillis =
@@ -94,12 +97,19 @@ final class PartitionedScan {
             oldest -> page.given().stalenessMillis().map(age -> Math.max(oldest, age)));
   }
 
-  /** Gives each key the version and the value of its target, so that no page ends between the two. One without a target gets no bytes. */
+  /**
+   * Gives each key the version and the value of its target, so that no page ends between the two.
+   * One without a target gets no bytes.
+   */
   private List<ScanRange.Item> joined(List<ScanRange.Item> pairs) {
     List<ScanRange.Item> joined = new ArrayList<>();
     for (ScanRange.Item item : pairs) {
-      if (item.key().startsWith(scan.range().prefix())) joined.add(new ScanRange.Item(item.key(), 0, new byte[0]));
-      else if (!joined.isEmpty()) joined.add(new ScanRange.Item(joined.remove(joined.size() - 1).key(), item.version(), item.value()));
+      if (item.key().startsWith(scan.range().prefix()))
+        joined.add(new ScanRange.Item(item.key(), 0, new byte[0]));
+      else if (!joined.isEmpty())
+        joined.add(
+            new ScanRange.Item(
+                joined.remove(joined.size() - 1).key(), item.version(), item.value()));
     }
     return joined;
   }

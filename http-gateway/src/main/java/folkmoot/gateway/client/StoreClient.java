@@ -45,13 +45,17 @@ public record StoreClient(
       return;
     }
 
-if (groups.size() == 1)
+    if (groups.size() == 1)
       submit(groups.get(0).id(), fitted(operation, groups.get(0)), options, answer);
     else answer.accept(new Answer.Replied(GroupLookup.refusal(keyspace, groups)));
   }
 
   /** Scans these groups. A success is always {@link Answer.Merged}. */
-  void scan(List<Keyspace.Group> groups, Operation.Scan scan, RequestOptions options, Consumer<Answer> answer) {
+  void scan(
+      List<Keyspace.Group> groups,
+      Operation.Scan scan,
+      RequestOptions options,
+      Consumer<Answer> answer) {
     if (!fanOut.tryEnter(groups.size())) {
       answer.accept(FanOutBudget.TOO_MANY);
       return;

@@ -57,16 +57,24 @@ public final class AnswerRule {
 
   /** Adds the whole body. That of a rejection may repeat the request, and so a secret. */
   static CallResult withBody(CallResult result, Optional<String> body, Collection<String> secrets) {
-    if (result instanceof CallResult.Succeeded succeeded) return new CallResult.Succeeded(succeeded.status(), body);
-    if (!(result instanceof CallResult.Rejected rejected) || rejected.status() == 401 || rejected.status() == 403) return result;
-    return new CallResult.Rejected(rejected.detail(), rejected.isConflict(), rejected.status(), body.filter(text -> secrets.stream().noneMatch(secret -> reveals(text, secret))));
+    if (result instanceof CallResult.Succeeded succeeded)
+      return new CallResult.Succeeded(succeeded.status(), body);
+    if (!(result instanceof CallResult.Rejected rejected)
+        || rejected.status() == 401
+        || rejected.status() == 403) return result;
+    return new CallResult.Rejected(
+        rejected.detail(),
+        rejected.isConflict(),
+        rejected.status(),
+        body.filter(text -> secrets.stream().noneMatch(secret -> reveals(text, secret))));
   }
 
   /** Interprets the answer of a simulated participant. */
   public static CallResult result(int status, String body) {
     return withBody(
         result(new AnswerReader.Answer(status, Map.of(), body), List.of(), Instant.EPOCH),
-        Optional.of(body).filter(text -> text.getBytes(UTF_8).length <= CallResult.MAX_ANSWER_BYTES),
+        Optional.of(body)
+            .filter(text -> text.getBytes(UTF_8).length <= CallResult.MAX_ANSWER_BYTES),
         List.of());
   }
 

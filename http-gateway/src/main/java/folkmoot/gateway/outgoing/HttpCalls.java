@@ -1,7 +1,5 @@
 package folkmoot.gateway.outgoing;
 
-import java.util.Collection;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import folkmoot.gateway.ParticipantSettings;
@@ -22,6 +20,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -219,12 +218,14 @@ final class HttpCalls implements Participants {
       result.accept(
           reader
               .answer()
-              .map(answer -> {
-                CallResult told = AnswerRule.result(answer, secrets, Instant.now());
-                return call.keepsAnswer() ? AnswerRule.withBody(told, reader.wholeBody(), secrets) : told;
-              })
-
-.orElse(new CallResult.Failed(cause, whyUnanswered, Duration.ZERO)));
+              .map(
+                  answer -> {
+                    CallResult told = AnswerRule.result(answer, secrets, Instant.now());
+                    return call.keepsAnswer()
+                        ? AnswerRule.withBody(told, reader.wholeBody(), secrets)
+                        : told;
+                  })
+              .orElse(new CallResult.Failed(cause, whyUnanswered, Duration.ZERO)));
     }
 
     /** The message of a failure may have addresses and parts of the answer, so it is not used. */

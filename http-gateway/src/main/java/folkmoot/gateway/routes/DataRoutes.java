@@ -134,7 +134,9 @@ final class DataRoutes {
             .keyspace()
             .map(known -> KeyspaceContent.of(known.settings()))
             .orElse(KeyspaceContent.KEYS);
-    if (route == Route.WATCH && content == KeyspaceContent.ENTITIES && request.target().parameters().containsKey("entityType")) {
+    if (route == Route.WATCH
+        && content == KeyspaceContent.ENTITIES
+        && request.target().parameters().containsKey("entityType")) {
       Offers.require(offers.type(request.keyspace().orElseThrow()), route, request.method());
       return entities.watch(request.reading());
     }

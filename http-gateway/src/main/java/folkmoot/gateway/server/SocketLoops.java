@@ -1,9 +1,7 @@
 package folkmoot.gateway.server;
 
-import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -24,8 +22,7 @@ record SocketLoops(EventLoopGroup acceptor, EventLoopGroup connections) {
   static SocketLoops of(ActorSystem<?> system, int count) {
     EventLoopGroup acceptor = EventLoop.of(system).sockets();
     if (count == 1) return new SocketLoops(acceptor, acceptor);
-    EventLoopGroup own =
-threads(count, "socket-loop");
+    EventLoopGroup own = threads(count, "socket-loop");
     system
         .getWhenTerminated()
         .thenRun(

@@ -1,9 +1,5 @@
 package folkmoot.node.entity;
 
-import folkmoot.protocol.entity.IndexKeys;
-import folkmoot.protocol.entity.IndexList;
-import folkmoot.protocol.entity.IndexRule;
-
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.data.Counters;
@@ -16,6 +12,9 @@ import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.EntityRefusals;
+import folkmoot.protocol.entity.IndexKeys;
+import folkmoot.protocol.entity.IndexList;
+import folkmoot.protocol.entity.IndexRule;
 import folkmoot.protocol.entity.Input;
 import folkmoot.protocol.entity.Receipt;
 import folkmoot.protocol.entity.Stored;
@@ -80,7 +79,8 @@ final class ActiveEntity {
   private record Committed(Turn turn, EntityStore.Reply<ClientReply.Ran> reply)
       implements Command {}
 
-  private record Checked(Optional<Turn> doubtful, long ranOnVersion, EntityStore.Reply<List<EntityStore.Value>> reply)
+  private record Checked(
+      Optional<Turn> doubtful, long ranOnVersion, EntityStore.Reply<List<EntityStore.Value>> reply)
       implements Command {}
 
   private record AttemptsRead(EntityStore.Reply<List<EntityStore.Value>> reply)
@@ -209,14 +209,39 @@ final class ActiveEntity {
     IndexList list = Stored.read(() -> IndexList.decode(listed.bytes())).orElse(IndexList.NONE);
     EntityCode<?, ?, ?> code = host.code();
     if (node.setup().rules().index().mayRun(list, code.indexes())) {
-      Turn.Basis basis = new Turn.Basis(entity, stored, known.orElseThrow().version(), listed.version());
-      TurnBuilder builder = new TurnBuilder(node.setup().rules(), basis, target -> EntityKeys.streamTo(target, keyspace, group));
-      host.workers().submit(new TurnRun(host, group, builder, inputs, take.failures(), list.names(), node.random().nextLong(), result -> self.tell(new Ran(result))));
+      Turn.Basis basis =
+          new Turn.Basis(entity, stored, known.orElseThrow().version(), listed.version());
+      TurnBuilder builder =
+          new TurnBuilder(
+              node.setup().rules(), basis, target -> EntityKeys.streamTo(target, keyspace, group));
+      host.workers()
+          .submit(
+              new TurnRun(
+                  host,
+                  group,
+                  builder,
+                  inputs,
+                  take.failures(),
+                  list.names(),
+                  node.random().nextLong(),
+                  result -> self.tell(new Ran(result))));
     } else if (code.version() > list.version()) {
-      node.store().write(group, IndexRule.replace(entity.type(), listed.version(), list.within(code.version(), code.indexes())), reply -> self.tell(Signal.LIST_WRITTEN));
+      node.store()
+          .write(
+              group,
+              IndexRule.replace(
+                  entity.type(), listed.version(), list.within(code.version(), code.indexes())),
+              reply -> self.tell(Signal.LIST_WRITTEN));
     } else {
       node.indexLists().remove(ofType);
-      end(new Verdict.Held(EntityRefusals.noHost(entity.type() + " needs the indexes " + String.join(", ", list.names()) + ", or a version above " + list.version())));
+      end(
+          new Verdict.Held(
+              EntityRefusals.noHost(
+                  entity.type()
+                      + " needs the indexes "
+                      + String.join(", ", list.names())
+                      + ", or a version above "
+                      + list.version())));
     }
   }
 
@@ -237,7 +262,7 @@ final class ActiveEntity {
       return;
     }
 
-long now = node.clock().wallMillis();
+    long now = node.clock().wallMillis();
     if (result.turn().isEmpty()
         || take.inputs().stream()
             .anyMatch(input -> input instanceof Asked asked && now > asked.lastRunMillis())) {
@@ -304,7 +329,10 @@ long now = node.clock().wallMillis();
       verdicts.put(
           index,
           new Verdict.Decided(
-              new Receipt(request, taken.effects().status(), taken.effects().json(), Optional.empty()), false, at));
+              new Receipt(
+                  request, taken.effects().status(), taken.effects().json(), Optional.empty()),
+              false,
+              at));
     }
     end(Optional.empty());
   }
@@ -313,14 +341,17 @@ long now = node.clock().wallMillis();
   private void check(Optional<Turn> doubtful) {
     long ranOn = known.map(EntityStore.Value::version).orElse(0L);
     known = Optional.empty();
-    List<String> keys = new ArrayList<>(List.of(EntityKeys.record(entity), EntityKeys.PAUSED, IndexKeys.list(entity.type())));
+    List<String> keys =
+        new ArrayList<>(
+            List.of(EntityKeys.record(entity), EntityKeys.PAUSED, IndexKeys.list(entity.type())));
     take.inputs().forEach(input -> keys.add(input.key()));
     node.store().read(group, keys, reply -> self.tell(new Checked(doubtful, ranOn, reply)));
   }
 
   private void onChecked(Checked checked, List<EntityStore.Value> values) {
     known = Optional.of(values.get(0));
-    if (values.get(0).version() != checked.ranOnVersion()) verdicts.values().removeIf(Verdict.NeedsFormat.class::isInstance);
+    if (values.get(0).version() != checked.ranOnVersion())
+      verdicts.values().removeIf(Verdict.NeedsFormat.class::isInstance);
     if (values.get(2).version() == 0) node.indexLists().remove(ofType);
     else node.indexLists().put(ofType, values.get(2));
     checked.doubtful().ifPresent(turn -> announce(turn, List.of()));

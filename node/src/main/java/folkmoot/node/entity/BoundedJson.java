@@ -1,12 +1,10 @@
 package folkmoot.node.entity;
 
-import folkmoot.protocol.entity.EntityLimits;
 import com.fasterxml.jackson.databind.ObjectWriter;
-import folkmoot.entity.json.TypeJson;
-
-import folkmoot.entity.json.UnfaithfulValue;
 import folkmoot.entity.EntityType;
-import folkmoot.entity.json.EntityJson;
+import folkmoot.entity.json.TypeJson;
+import folkmoot.entity.json.UnfaithfulValue;
+import folkmoot.protocol.entity.EntityLimits;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -44,16 +42,22 @@ final class BoundedJson extends OutputStream {
   }
 
   /** Returns the JSON of a value that an entity of this type will read again, as this class. */
-  static byte[] writeFaithfully(Object value, Class<?> as, int mostBytes, String what, EntityType<?, ?, ?> type) {
+  static byte[] writeFaithfully(
+      Object value, Class<?> as, int mostBytes, String what, EntityType<?, ?, ?> type) {
     TypeJson mappers = TypeJson.of(type);
     byte[] json = write(mappers.writerFor(as), value, mostBytes, what);
 
-try {
+    try {
       mappers.requireFaithful(value, json, as);
       return json;
     } catch (UnfaithfulValue unfit) {
-      LimitExceeded refusal = new LimitExceeded(
-          what + " of " + type.name() + " does not survive JSON: " + unfit.getOriginalMessage());
+      LimitExceeded refusal =
+          new LimitExceeded(
+              what
+                  + " of "
+                  + type.name()
+                  + " does not survive JSON: "
+                  + unfit.getOriginalMessage());
       refusal.initCause(unfit);
       throw refusal;
     } catch (IOException failed) {

@@ -2,10 +2,10 @@ package folkmoot.node.entity;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import folkmoot.protocol.entity.Attachment.Outcome;
 import folkmoot.protocol.call.Backoff;
 import folkmoot.protocol.call.CallRequest;
 import folkmoot.protocol.call.CallResult;
+import folkmoot.protocol.entity.Attachment.Outcome;
 import folkmoot.protocol.entity.Call;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.EntityKeys;
@@ -46,7 +46,8 @@ final class CallAttempts {
       ActorContext<Command> context,
       EntityNode node,
       String group,
-      Call call, long storedMillis,
+      Call call,
+      long storedMillis,
       Consumer<Message> onEnd) {
     this.deadlineMillis = call.hasDeadline() ? storedMillis + call.limitMillis() : Long.MAX_VALUE;
     this.group = group;
@@ -69,8 +70,9 @@ final class CallAttempts {
                   context,
                   node,
                   group,
-                  call, due.atMillis(),
- command -> scheduler.tell(new EntityScheduler.Called(due.with(command))));
+                  call,
+                  due.atMillis(),
+                  command -> scheduler.tell(new EntityScheduler.Called(due.with(command))));
           context.getSelf().tell(new Again());
           return Behaviors.receive(Command.class)
               .onMessage(Again.class, again -> attempts.check())
@@ -115,19 +117,31 @@ final class CallAttempts {
                 call.body(),
                 call.idempotencyKey(),
                 call.idempotencyKey(),
-                timeout, attempts.failures() > 1, true),
+                timeout,
+                attempts.failures() > 1,
+                true),
             result -> self.tell(new Answered(result)));
     return Behaviors.same();
   }
 
   private Behavior<Command> onResult(CallResult result) {
     if (result instanceof CallResult.Succeeded succeeded)
-      return end(call.onSuccess(), new Outcome(Outcome.Kind.SUCCEEDED, succeeded.status(), "", "", bytes(succeeded.answer())));
+      return end(
+          call.onSuccess(),
+          new Outcome(
+              Outcome.Kind.SUCCEEDED, succeeded.status(), "", "", bytes(succeeded.answer())));
     Duration least = Duration.ZERO;
     if (result instanceof CallResult.Rejected rejected) {
       // A conflict may mean that an earlier attempt, perhaps of another host, still runs.
       if (!rejected.isConflict())
-        return end(call.onFailure(), new Outcome(Outcome.Kind.REJECTED, rejected.status(), rejected.detail(), "", bytes(rejected.answer())));
+        return end(
+            call.onFailure(),
+            new Outcome(
+                Outcome.Kind.REJECTED,
+                rejected.status(),
+                rejected.detail(),
+                "",
+                bytes(rejected.answer())));
       attempts =
           attempts.after(new CallResult.Failed(CallResult.Cause.ERROR, rejected.detail(), least));
     } else {
@@ -149,7 +163,8 @@ final class CallAttempts {
   }
 
   private Behavior<Command> giveUp(String why) {
-    return end(call.onFailure(), Outcome.withoutBody(Outcome.Kind.UNKNOWN, 0, attempts.explain(why)));
+    return end(
+        call.onFailure(), Outcome.withoutBody(Outcome.Kind.UNKNOWN, 0, attempts.explain(why)));
   }
 
   private Behavior<Command> end(Message command, Outcome outcome) {

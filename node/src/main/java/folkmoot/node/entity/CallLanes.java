@@ -1,21 +1,24 @@
 package folkmoot.node.entity;
 
-import java.util.ArrayList;
 import folkmoot.protocol.entity.Call;
 import folkmoot.protocol.entity.Due;
+import folkmoot.protocol.stream.StreamKeys;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import folkmoot.protocol.stream.StreamKeys;
 import java.util.TreeMap;
 
 /**
- * Limits the open calls of one queue for each participant, so that one which is down holds back no other. The calls that find their lane full stay in the stream, and are read again when it has room.
+ * Limits the open calls of one queue for each participant, so that one which is down holds back no
+ * other. The calls that find their lane full stay in the stream, and are read again when it has
+ * room.
  *
- * <p>Calls with deadlines of a like length have a lane of their own, so none waits behind calls that may take much longer.
+ * <p>Calls with deadlines of a like length have a lane of their own, so none waits behind calls
+ * that may take much longer.
  */
 final class CallLanes {
   private static final int MAX_OPEN = 128;
@@ -38,7 +41,13 @@ final class CallLanes {
     }
 
     void skip(long first, long last) {
-      skipped = Optional.of(skipped.map(gap -> new Gap(name, Math.min(first, gap.first()), Math.max(last, gap.last()))).orElse(new Gap(name, first, last)));
+      skipped =
+          Optional.of(
+              skipped
+                  .map(
+                      gap ->
+                          new Gap(name, Math.min(first, gap.first()), Math.max(last, gap.last())))
+                  .orElse(new Gap(name, first, last)));
     }
 
     boolean isBehind() {
@@ -62,7 +71,9 @@ final class CallLanes {
   }
 
   String laneOf(Call call) {
-    return (participants.contains(call.participant()) ? call.participant() : "") + "/" + Long.numberOfLeadingZeros(call.limitMillis());
+    return (participants.contains(call.participant()) ? call.participant() : "")
+        + "/"
+        + Long.numberOfLeadingZeros(call.limitMillis());
   }
 
   /**
@@ -110,11 +121,17 @@ final class CallLanes {
     if (through < gap.last()) lane.skip(through + 1, gap.last());
   }
 
-  /** Lets the held calls be tried again. Returns true if the stream is so short that it may be read from its first call. */
+  /**
+   * Lets the held calls be tried again. Returns true if the stream is so short that it may be read
+   * from its first call.
+   */
   boolean restart() {
     boolean isShort = lanes.values().stream().noneMatch(Lane::isBehind);
     if (!isShort)
-      held.forEach((name, calls) -> calls.skipped.ifPresent(gap -> lanes.computeIfAbsent(name, Lane::new).skip(gap.first(), gap.last())));
+      held.forEach(
+          (name, calls) ->
+              calls.skipped.ifPresent(
+                  gap -> lanes.computeIfAbsent(name, Lane::new).skip(gap.first(), gap.last())));
     held.clear();
     return isShort;
   }

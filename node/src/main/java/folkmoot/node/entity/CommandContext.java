@@ -1,12 +1,10 @@
 package folkmoot.node.entity;
 
-import folkmoot.protocol.entity.Attachment;
-import java.util.Optional;
-
 import folkmoot.entity.Answer;
 import folkmoot.entity.EntityContext;
 import folkmoot.entity.EntityType;
 import folkmoot.gateway.outgoing.PathRule;
+import folkmoot.protocol.entity.Attachment;
 import folkmoot.protocol.entity.Call;
 import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityId;
@@ -18,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -73,14 +72,20 @@ final class CommandContext<C> implements EntityContext<C> {
   public <T> void ask(EntityType<T, ?, ?> target, String id, T command, C onReply, C onFailure) {
     requireName(id, "An id");
     requireRoom();
-    sent.add(message(target, id, command).with(new Attachment.Question(message(type, id(), onReply), message(type, id(), onFailure))));
+    sent.add(
+        message(target, id, command)
+            .with(
+                new Attachment.Question(
+                    message(type, id(), onReply), message(type, id(), onFailure))));
   }
 
   @Override
   public Answer answer() {
     Optional<Attachment.Outcome> outcome = invocation.message().attached(Attachment.Outcome.class);
     hasReadAnswer = outcome.isPresent();
-    return outcome.<Answer>map(told -> new StoredAnswer(type, told)).orElseGet(EntityContext.super::answer);
+    return outcome
+        .<Answer>map(told -> new StoredAnswer(type, told))
+        .orElseGet(EntityContext.super::answer);
   }
 
   boolean hasReadAnswer() {
@@ -114,12 +119,16 @@ final class CommandContext<C> implements EntityContext<C> {
   }
 
   @Override
-  public void call(String participant, String path, Object body, Duration deadline, C onSuccess, C onFailure) {
-    LimitExceeded.check(deadline.compareTo(Duration.ZERO) > 0 && deadline.compareTo(LONGEST_DELAY) <= 0, "The deadline of a call is above zero and within 100 years");
+  public void call(
+      String participant, String path, Object body, Duration deadline, C onSuccess, C onFailure) {
+    LimitExceeded.check(
+        deadline.compareTo(Duration.ZERO) > 0 && deadline.compareTo(LONGEST_DELAY) <= 0,
+        "The deadline of a call is above zero and within 100 years");
     addCall(participant, path, body, deadline.plusNanos(999_999).toMillis(), onSuccess, onFailure);
   }
 
-  private void addCall(String participant, String path, Object body, long limitMillis, C onSuccess, C onFailure) {
+  private void addCall(
+      String participant, String path, Object body, long limitMillis, C onSuccess, C onFailure) {
     LimitExceeded.check(
         invocation.participants().contains(participant),
         "The participant \"" + participant + "\" is missing in folkmoot.participants");
@@ -134,7 +143,9 @@ final class CommandContext<C> implements EntityContext<C> {
             participant,
             path,
             BoundedJson.write(body, "The body of a call", type),
-            message(type, id(), onSuccess), message(type, id(), onFailure), limitMillis));
+            message(type, id(), onSuccess),
+            message(type, id(), onFailure),
+            limitMillis));
   }
 
   /** Drops all timers, also those of this command. */
@@ -145,14 +156,17 @@ final class CommandContext<C> implements EntityContext<C> {
   }
 
   Effects accepted(byte[] state, SortedMap<String, String> indexValues, byte[] answer) {
-    return effects(new StoredEntity(type.version(), state, timers, indexValues, parkedTimers), answer);
+    return effects(
+        new StoredEntity(type.version(), state, timers, indexValues, parkedTimers), answer);
   }
 
   /** The stored bytes keep their version, so older code can go on with them. */
   Effects acceptedWithSameState(byte[] answer) {
     StoredEntity stored = invocation.stored();
     int version = stored.isEmpty() ? type.version() : stored.version();
-    return effects(new StoredEntity(version, stored.state(), timers, stored.indexValues(), parkedTimers), answer);
+    return effects(
+        new StoredEntity(version, stored.state(), timers, stored.indexValues(), parkedTimers),
+        answer);
   }
 
   private Effects effects(StoredEntity next, byte[] answer) {
@@ -162,7 +176,9 @@ final class CommandContext<C> implements EntityContext<C> {
         List.copyOf(sent),
         List.copyOf(calls),
         Receipt.REPLIED,
-        answer, "", false);
+        answer,
+        "",
+        false);
   }
 
   private <T> Message message(EntityType<T, ?, ?> target, String id, T command) {

@@ -62,7 +62,7 @@ enum DueQueue {
                   case INBOX -> Due.ofEvent(item, Message::decode);
                   case CALLS -> Due.ofEvent(item, data -> Call.decode(data).onFailure());
                 })
- .filter(due -> this == TIMERS || StreamKeys.isEvent(due.key(), nameFor(type)))
+        .filter(due -> this == TIMERS || StreamKeys.isEvent(due.key(), nameFor(type)))
         .filter(
             due ->
                 due.message().to().type().equals(type)

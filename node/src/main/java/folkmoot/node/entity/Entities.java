@@ -1,16 +1,12 @@
 package folkmoot.node.entity;
 
-import folkmoot.protocol.client.CatalogRequest;
-import java.util.concurrent.ConcurrentHashMap;
-import folkmoot.protocol.entity.TypeDetails;
-
-import java.util.concurrent.Semaphore;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.outgoing.ParticipantClient;
 import folkmoot.node.time.Clock;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.call.Participants;
 import folkmoot.protocol.catalog.KeyspaceContent;
+import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
@@ -19,6 +15,7 @@ import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.entity.HostRule;
+import folkmoot.protocol.entity.TypeDetails;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.monitor.NodeReport;
 import java.time.Duration;
@@ -28,7 +25,9 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -64,7 +63,7 @@ public final class Entities implements Consumer<ClientRequest> {
   public record Dependencies(
       StoreClient client,
       ActorRef<Transport.Command> transport,
- Consumer<CatalogRequest> catalog,
+      Consumer<CatalogRequest> catalog,
       Participants participants,
       ParticipantClient.Spawner spawner,
       int maxCommands,
@@ -87,12 +86,17 @@ public final class Entities implements Consumer<ClientRequest> {
         new EntityNode(
             setup,
             new EntityStore(parts.client()),
-            table, new FormatGate(parts),
+            table,
+            new FormatGate(parts),
             parts.participants(),
             parts.clock(),
             new Random(parts.random().nextLong()),
             parts.meters(),
-            new ConcurrentSkipListMap<>(), new ConcurrentSkipListMap<>(), new ConcurrentHashMap<>(), new ConcurrentHashMap<>(), new Semaphore(IndexBuilder.MAX_PAGES));
+            new ConcurrentSkipListMap<>(),
+            new ConcurrentSkipListMap<>(),
+            new ConcurrentHashMap<>(),
+            new ConcurrentHashMap<>(),
+            new Semaphore(IndexBuilder.MAX_PAGES));
     partitions =
         parts
             .spawner()
@@ -126,7 +130,14 @@ public final class Entities implements Consumer<ClientRequest> {
     return new NodeReport.Entities(
         node.parked(),
         List.copyOf(stuck.keySet()),
-        Optional.of(node.allQueues().filter(QueueSurvey.Queue::hasWaitedLong).map(QueueSurvey.Queue::type).distinct().sorted().limit(MOST_REPORTED).toList()),
+        Optional.of(
+            node.allQueues()
+                .filter(QueueSurvey.Queue::hasWaitedLong)
+                .map(QueueSurvey.Queue::type)
+                .distinct()
+                .sorted()
+                .limit(MOST_REPORTED)
+                .toList()),
         Optional.of(node.unindexed().values().stream().sorted().limit(MOST_REPORTED).toList()));
   }
 

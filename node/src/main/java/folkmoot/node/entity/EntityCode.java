@@ -1,38 +1,38 @@
 package folkmoot.node.entity;
 
-import folkmoot.protocol.entity.Asked;
-import folkmoot.protocol.entity.Attachment;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import folkmoot.protocol.once.Digest;
-import java.util.function.Function;
-import folkmoot.protocol.entity.IndexKeys;
-import java.util.List;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.util.Optional;
-import folkmoot.entity.json.SealedTypes;
-import folkmoot.entity.json.SortedJson;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import folkmoot.protocol.entity.TypeDetails;
-import folkmoot.entity.json.TypeJson;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import folkmoot.entity.json.UnfaithfulValue;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import folkmoot.entity.Effect;
 import folkmoot.entity.EntityType;
 import folkmoot.entity.json.EntityJson;
+import folkmoot.entity.json.SealedTypes;
+import folkmoot.entity.json.SortedJson;
+import folkmoot.entity.json.TypeJson;
+import folkmoot.entity.json.UnfaithfulValue;
 import folkmoot.gateway.json.JsonWriter;
+import folkmoot.protocol.entity.Asked;
+import folkmoot.protocol.entity.Attachment;
 import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityLimits;
+import folkmoot.protocol.entity.IndexKeys;
 import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.Receipt;
 import folkmoot.protocol.entity.StoredEntity;
+import folkmoot.protocol.entity.TypeDetails;
+import folkmoot.protocol.once.Digest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,7 +55,12 @@ public final class EntityCode<C, S, R> {
    * @param indexes the names of those that are listed
    */
   public record Invocation(
-      StoredEntity stored, Message message, long nowMillis, long seed, Set<String> participants, Set<String> indexes) {}
+      StoredEntity stored,
+      Message message,
+      long nowMillis,
+      long seed,
+      Set<String> participants,
+      Set<String> indexes) {}
 
   private final EntityType<C, S, R> type;
   private final AtomicLong loggedSecond = new AtomicLong();
@@ -111,7 +116,8 @@ public final class EntityCode<C, S, R> {
   Optional<Digest> sortedDigest(Asked asked) {
     return type.command(asked.message().command())
         .flatMap(record -> SortedJson.of(record, asked.message().body()))
-        .map(sorted -> Digest.of(asked.message().command().getBytes(UTF_8), sorted.getBytes(UTF_8)));
+        .map(
+            sorted -> Digest.of(asked.message().command().getBytes(UTF_8), sorted.getBytes(UTF_8)));
   }
 
   /**
@@ -121,7 +127,9 @@ public final class EntityCode<C, S, R> {
    */
   SortedMap<String, String> indexValuesOf(StoredEntity stored, Set<String> names) {
     try {
-      return stored.hasState() && !names.isEmpty() ? indexValues(state(stored), names) : new TreeMap<>();
+      return stored.hasState() && !names.isEmpty()
+          ? indexValues(state(stored), names)
+          : new TreeMap<>();
     } catch (Throwable failed) {
       throw new LimitExceeded(brief(describe(failed)));
     }
@@ -129,9 +137,12 @@ public final class EntityCode<C, S, R> {
 
   private SortedMap<String, String> indexValues(S state, Set<String> names) {
     SortedMap<String, String> values = new TreeMap<>();
-    type.indexes().forEach((name, function) -> {
-      if (names.contains(name)) indexValue(name, function, state).ifPresent(value -> values.put(name, value));
-    });
+    type.indexes()
+        .forEach(
+            (name, function) -> {
+              if (names.contains(name))
+                indexValue(name, function, state).ifPresent(value -> values.put(name, value));
+            });
     return values;
   }
 
@@ -145,7 +156,12 @@ public final class EntityCode<C, S, R> {
       refusal.initCause(failed);
       throw refusal;
     }
-    LimitExceeded.check(value == null || IndexKeys.isValue(value), index + " has a value that is not text of at most " + EntityLimits.INDEX_VALUE_BYTES + " bytes");
+    LimitExceeded.check(
+        value == null || IndexKeys.isValue(value),
+        index
+            + " has a value that is not text of at most "
+            + EntityLimits.INDEX_VALUE_BYTES
+            + " bytes");
     return Optional.ofNullable(value);
   }
 
@@ -174,35 +190,59 @@ public final class EntityCode<C, S, R> {
       if (loggedSecond.getAndSet(second) != second)
         LOG.warn(
             "the command {} of the entity {} has failed", message.command(), message.to(), failed);
-      Effects failure = failure(invocation.stored(), failed instanceof LimitExceeded ? failed.getMessage() : "The handler has failed: " + describe(failed));
+      Effects failure =
+          failure(
+              invocation.stored(),
+              failed instanceof LimitExceeded
+                  ? failed.getMessage()
+                  : "The handler has failed: " + describe(failed));
       return context.hasReadAnswer() ? failure.needingAnswer() : failure;
     }
   }
 
   private C command(Message message) throws IOException {
-    Class<? extends C> record = type.command(message.command())
-            .orElseThrow(() -> new LimitExceeded("its commands are " + String.join(", ", type.commands().keySet())));
+    Class<? extends C> record =
+        type.command(message.command())
+            .orElseThrow(
+                () ->
+                    new LimitExceeded(
+                        "its commands are " + String.join(", ", type.commands().keySet())));
     ObjectMapper mapper = TypeJson.of(type).stored();
     // A stored command may lack the fields that were added since.
     C command =
         message.version() == Message.FROM_CLIENT
-            ? mapper.reader(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES).readValue(message.body(), record)
+            ? mapper
+                .reader(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+                .readValue(message.body(), record)
             : mapper.readValue(message.body(), record);
     LimitExceeded.check(command != null, "a command is a JSON object");
     return command;
   }
 
-  private Effects handle(Invocation invocation, CommandContext<C> context, C command) throws IOException {
+  private Effects handle(Invocation invocation, CommandContext<C> context, C command)
+      throws IOException {
     Effect<S, R> effect = type.handler().handle(context, state(invocation.stored()), command);
     if (effect instanceof Effect.Persist<S, R> persist)
-      return replied(invocation, persist.reply(), answer -> context.accepted(encode(persist.state()), indexValues(persist.state(), invocation.indexes()), answer));
+      return replied(
+          invocation,
+          persist.reply(),
+          answer ->
+              context.accepted(
+                  encode(persist.state()),
+                  indexValues(persist.state(), invocation.indexes()),
+                  answer));
     if (effect instanceof Effect.Reply<S, R> reply)
       return replied(invocation, reply.reply(), context::acceptedWithSameState);
     if (effect instanceof Effect.Delete<S, R> delete) {
       context.cancelAll();
-      return replied(invocation, delete.reply(), answer -> context.accepted(new byte[0], new TreeMap<>(), answer));
+      return replied(
+          invocation,
+          delete.reply(),
+          answer -> context.accepted(new byte[0], new TreeMap<>(), answer));
     }
-    return rejected(invocation, (Effect.Reject<S, R>) Objects.requireNonNull(effect, "it has returned no effect"));
+    return rejected(
+        invocation,
+        (Effect.Reject<S, R>) Objects.requireNonNull(effect, "it has returned no effect"));
   }
 
   private Effects replied(Invocation invocation, Object reply, Function<byte[], Effects> effects) {
@@ -212,19 +252,32 @@ public final class EntityCode<C, S, R> {
     replyType.ifPresent(name -> answer.field("replyType", name));
     // By this, a client with older code knows that the reply may have more fields.
     if (type.version() > 1) answer.field("typeVersion", type.version());
-    return answering(invocation, effects.apply(answer.toBytes()),
-        new Attachment.Outcome(Attachment.Outcome.Kind.SUCCEEDED, Receipt.REPLIED, "", replyType.orElse(""), json));
+    return answering(
+        invocation,
+        effects.apply(answer.toBytes()),
+        new Attachment.Outcome(
+            Attachment.Outcome.Kind.SUCCEEDED, Receipt.REPLIED, "", replyType.orElse(""), json));
   }
 
   private static Effects rejected(Invocation invocation, Effect.Reject<?, ?> reject) {
-    byte[] json = error(reject.text(), "command_rejected").field("reason", reject.reason()).toBytes();
-    LimitExceeded.check(json.length <= EntityLimits.MESSAGE_BYTES, "The rejection has more than 32 KiB as JSON");
-    return answering(invocation, Effects.none(invocation.stored(), Receipt.REJECTED, json, ""),
-        new Attachment.Outcome(Attachment.Outcome.Kind.REJECTED, Receipt.REJECTED, reject.reason(), "", json));
+    byte[] json =
+        error(reject.text(), "command_rejected").field("reason", reject.reason()).toBytes();
+    LimitExceeded.check(
+        json.length <= EntityLimits.MESSAGE_BYTES, "The rejection has more than 32 KiB as JSON");
+    return answering(
+        invocation,
+        Effects.none(invocation.stored(), Receipt.REJECTED, json, ""),
+        new Attachment.Outcome(
+            Attachment.Outcome.Kind.REJECTED, Receipt.REJECTED, reject.reason(), "", json));
   }
 
-  private static Effects answering(Invocation invocation, Effects effects, Attachment.Outcome outcome) {
-    return invocation.message().attached(Attachment.Question.class).map(question -> effects.sending(question.answered(outcome))).orElse(effects);
+  private static Effects answering(
+      Invocation invocation, Effects effects, Attachment.Outcome outcome) {
+    return invocation
+        .message()
+        .attached(Attachment.Question.class)
+        .map(question -> effects.sending(question.answered(outcome)))
+        .orElse(effects);
   }
 
   private S state(StoredEntity stored) throws IOException {
@@ -233,15 +286,13 @@ public final class EntityCode<C, S, R> {
     return TypeJson.state(type, type.version(), emptyState);
   }
 
-private byte[] encode(S state) {
+  private byte[] encode(S state) {
     Objects.requireNonNull(state, "the state is null");
     return BoundedJson.writeFaithfully(
         state, type.stateClass(), EntityLimits.STATE_BYTES, "The state", type);
   }
 
-  
-
-static Effects failure(StoredEntity unchanged, String error) {
+  static Effects failure(StoredEntity unchanged, String error) {
     return Effects.none(
         unchanged, Receipt.FAILED, error(brief(error), "handler_failed").toBytes(), brief(error));
   }

@@ -1,19 +1,18 @@
 package folkmoot.node.entity;
 
-import folkmoot.protocol.entity.EntityKeys;
-import java.util.List;
-import java.util.stream.Stream;
-
-import java.util.concurrent.Semaphore;
 import folkmoot.node.time.Clock;
 import folkmoot.protocol.call.Participants;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.metrics.Meters;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.concurrent.Semaphore;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
 
@@ -27,12 +26,22 @@ import org.apache.pekko.actor.typed.ChildFailed;
  * @param walks limits the pages that all builders of indexes hold
  */
 record EntityNode(
-    Entities.Setup setup, EntityStore store, HostTable hosts, FormatGate format, Participants participants, Clock clock, RandomGenerator random, Meters meters,
-    Map<String, SortedSet<String>> full, Map<String, List<QueueSurvey.Queue>> queues,
-    Map<TypeInGroup, EntityStore.Value> indexLists, Map<TypeInGroup, String> unindexed, Semaphore walks) {
+    Entities.Setup setup,
+    EntityStore store,
+    HostTable hosts,
+    FormatGate format,
+    Participants participants,
+    Clock clock,
+    RandomGenerator random,
+    Meters meters,
+    Map<String, SortedSet<String>> full,
+    Map<String, List<QueueSurvey.Queue>> queues,
+    Map<TypeInGroup, EntityStore.Value> indexLists,
+    Map<TypeInGroup, String> unindexed,
+    Semaphore walks) {
   record TypeInGroup(String group, String type) {}
 
-/** Work whose wake was lost is found after this time. */
+  /** Work whose wake was lost is found after this time. */
   static final Duration POLL = Duration.ofSeconds(5);
 
   /** After a request to a partition has failed. */
@@ -57,10 +66,13 @@ record EntityNode(
   }
 
   int parked() {
-    return allQueues().filter(queue -> queue.name().equals(EntityKeys.PARKED)).mapToInt(QueueSurvey.Queue::length).sum();
+    return allQueues()
+        .filter(queue -> queue.name().equals(EntityKeys.PARKED))
+        .mapToInt(QueueSurvey.Queue::length)
+        .sum();
   }
 
-/** Returns the group of another partition of the same keyspace. */
+  /** Returns the group of another partition of the same keyspace. */
   static String sibling(String group, int partition) {
     return group.substring(0, group.lastIndexOf('.') + 1) + partition;
   }

@@ -11,8 +11,6 @@ import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.Stored;
-import folkmoot.protocol.metrics.Gauge;
-import folkmoot.protocol.metrics.MeterFamily;
 import folkmoot.protocol.wire.EngineMessage;
 import java.util.Collection;
 import java.util.List;
@@ -70,7 +68,8 @@ final class EntityPartitions {
    */
   private record Partition(
       ActorRef<Outboxes.Command> outboxes,
-      SortedMap<String, ActorRef<EntityScheduler.Command>> schedulers, SortedMap<String, ActorRef<IndexBuilder.Command>> builders) {}
+      SortedMap<String, ActorRef<EntityScheduler.Command>> schedulers,
+      SortedMap<String, ActorRef<IndexBuilder.Command>> builders) {}
 
   /** Tells another node that a queue has a command. */
   private record Wake(String queue, long dueMillis) {}
@@ -92,7 +91,7 @@ final class EntityPartitions {
     this.backlogs = watched(Backlogs.create(node));
     this.meters = new QueueMeters(node);
 
-transport.tell(
+    transport.tell(
         new Transport.Register(
             EngineMessage.channelOf(ENGINE),
             context.messageAdapter(Transport.Received.class, Received::new)));
@@ -169,8 +168,10 @@ transport.tell(
         });
     SortedMap<String, ActorRef<IndexBuilder.Command>> builders = new TreeMap<>();
     for (EntityCode<?, ?, ?> code : node.setup().types())
-      builders.put(code.name(), watched(IndexBuilder.create(node, group, code, hosts.get(code.name()))));
-    return new Partition(watched(Outboxes.create(node, group, context.getSelf())), schedulers, builders);
+      builders.put(
+          code.name(), watched(IndexBuilder.create(node, group, code, hosts.get(code.name()))));
+    return new Partition(
+        watched(Outboxes.create(node, group, context.getSelf())), schedulers, builders);
   }
 
   private void onHostsChanged(Optional<String> only) {

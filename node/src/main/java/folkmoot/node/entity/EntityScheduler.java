@@ -1,13 +1,12 @@
 package folkmoot.node.entity;
 
-import folkmoot.protocol.stream.StreamKeys;
-
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.entity.Call;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.stream.StreamEvent;
+import folkmoot.protocol.stream.StreamKeys;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -51,7 +50,8 @@ final class EntityScheduler {
 
   private record Scanned(Optional<ClientReply.Page> page) implements Command {}
 
-  private record GapScanned(CallLanes.Gap gap, Optional<ClientReply.Page> page) implements Command {}
+  private record GapScanned(CallLanes.Gap gap, Optional<ClientReply.Page> page)
+      implements Command {}
 
   private record GapFailed(CallLanes.Gap gap) implements Command {}
 
@@ -77,6 +77,7 @@ final class EntityScheduler {
 
   /** They stay empty unless the queue is that of the calls. */
   private final CallLanes lanes;
+
   private final Set<String> inherited = new TreeSet<>();
 
   private Optional<String> cursor = Optional.empty();
@@ -139,7 +140,8 @@ final class EntityScheduler {
     else if (command instanceof Called called) deliveries.add(called.due());
     else if (command instanceof Scanned scanned) onScanned(scanned.page());
     else if (command instanceof GapScanned scanned) onGap(scanned.gap(), scanned.page());
-    else if (command instanceof GapFailed failed) lanes.read(failed.gap(), failed.gap().first() - 1);
+    else if (command instanceof GapFailed failed)
+      lanes.read(failed.gap(), failed.gap().first() - 1);
     else if (command instanceof Probed probed) probed.page().ifPresent(this::onProbed);
     else if (command == Signal.POLL) onPoll();
     else if (command == Signal.HOST_CHANGED) setActive(isHost());
@@ -250,9 +252,7 @@ final class EntityScheduler {
             subject
                 .queue()
                 .range(
-                    subject.type(),
-                    cursor, room(),
-                    node.clock().wallMillis() + HORIZON.toMillis()),
+                    subject.type(), cursor, room(), node.clock().wallMillis() + HORIZON.toMillis()),
             isWoken || hasMore,
             page -> self.tell(new Scanned(page)));
     isScanning = true;
@@ -285,12 +285,15 @@ final class EntityScheduler {
     if (!hasMore) leftToInherit = 0;
   }
 
-
   private void scan(CallLanes.Gap gap) {
     ActorRef<Command> self = context.getSelf();
     String before = StreamKeys.event(EntityKeys.calls(subject.type()), gap.first() - 1);
-    node.store().scan(subject.group(), subject.queue().range(subject.type(), Optional.of(before), room(), 0), true,
-        page -> self.tell(new GapScanned(gap, page)));
+    node.store()
+        .scan(
+            subject.group(),
+            subject.queue().range(subject.type(), Optional.of(before), room(), 0),
+            true,
+            page -> self.tell(new GapScanned(gap, page)));
   }
 
   private void onGap(CallLanes.Gap gap, Optional<ClientReply.Page> page) {
@@ -307,7 +310,7 @@ final class EntityScheduler {
     lanes.read(gap, through);
   }
 
-private boolean begin(Due due, ScanRange.Item item) {
+  private boolean begin(Due due, ScanRange.Item item) {
     if (!deliveries.begin(due, item.value().length)) return false;
     if (leftToInherit > 0) {
       leftToInherit--;
@@ -319,8 +322,13 @@ private boolean begin(Due due, ScanRange.Item item) {
   /** A call that is read for a gap begins only if it belongs to that. */
   private void beginCall(Due due, ScanRange.Item item, Optional<CallLanes.Gap> gap) {
     Call call = Call.decode(StreamEvent.of(item).data());
-    if (gap.filter(read -> !read.lane().equals(lanes.laneOf(call)) || StreamKeys.numberOf(due.key()) > read.last()).isPresent()) return;
+    if (gap.filter(
+            read ->
+                !read.lane().equals(lanes.laneOf(call))
+                    || StreamKeys.numberOf(due.key()) > read.last())
+        .isPresent()) return;
     if (lanes.begin(due, call, item.value().length, gap.isPresent()) && begin(due, item))
-      context.spawnAnonymous(CallAttempts.create(node, subject.group(), due, call, context.getSelf()));
+      context.spawnAnonymous(
+          CallAttempts.create(node, subject.group(), due, call, context.getSelf()));
   }
 }

@@ -84,7 +84,8 @@ record EntityStore(StoreClient client) {
       int index = next;
       submit(
           group,
-          new Operation.Read(keys.get(index), isStrong ? ReadLevel.STRONG : ReadLevel.EVENTUAL, 0), isStrong,
+          new Operation.Read(keys.get(index), isStrong ? ReadLevel.STRONG : ReadLevel.EVENTUAL, 0),
+          isStrong,
           answer -> {
             answers.put(index, answer);
             if (answers.size() == keys.size()) then.accept(joined(answers.values()));

@@ -1,21 +1,24 @@
 package folkmoot.node.entity;
 
-import org.apache.pekko.actor.typed.ActorRef;
-import java.util.ArrayList;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import folkmoot.gateway.KeyspaceCache;
+import folkmoot.node.time.Clock;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
-import folkmoot.node.time.Clock;
-import java.util.function.Consumer;
-import java.time.Duration;
 import folkmoot.protocol.entity.EntityFormat;
-import folkmoot.gateway.KeyspaceCache;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** Raises the format of the cluster before an entity first stores what older releases cannot read. Any thread may use it. */
+/**
+ * Raises the format of the cluster before an entity first stores what older releases cannot read.
+ * Any thread may use it.
+ */
 final class FormatGate {
   /**
    * Says why the format cannot be used now.
@@ -67,7 +70,9 @@ final class FormatGate {
           return Behaviors.receiveMessage(
               command -> {
                 if (command instanceof Raise raise) {
-                  if (waiting.isEmpty()) catalog.accept(new CatalogRequest.RaiseLevel(EntityFormat.LEVEL, TIMEOUT, replies));
+                  if (waiting.isEmpty())
+                    catalog.accept(
+                        new CatalogRequest.RaiseLevel(EntityFormat.LEVEL, TIMEOUT, replies));
                   waiting.add(raise.then());
                 } else {
                   obstacle = Optional.of(obstacleIn(((Replied) command).reply()));
@@ -82,8 +87,18 @@ final class FormatGate {
   /** Nobody looks at it if the format was raised. */
   private Obstacle obstacleIn(CatalogReply reply) {
     if (!(reply instanceof CatalogReply.NotAllUpdated behind))
-      return new Obstacle("The command needs format " + EntityFormat.LEVEL + ", and the catalog has not answered", false, clock.nanos());
+      return new Obstacle(
+          "The command needs format " + EntityFormat.LEVEL + ", and the catalog has not answered",
+          false,
+          clock.nanos());
     return new Obstacle(
-        behind.hold().orElse("This command needs a newer release on " + String.join(", ", behind.nodes()) + ": update them first"), true, clock.nanos());
+        behind
+            .hold()
+            .orElse(
+                "This command needs a newer release on "
+                    + String.join(", ", behind.nodes())
+                    + ": update them first"),
+        true,
+        clock.nanos());
   }
 }

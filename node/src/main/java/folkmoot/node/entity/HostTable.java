@@ -1,17 +1,16 @@
 package folkmoot.node.entity;
 
-import java.util.Set;
-import folkmoot.protocol.entity.TypeDetails;
-
-import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.node.time.Clock;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.entity.HostRule;
+import folkmoot.protocol.entity.OfferedCode;
+import folkmoot.protocol.entity.TypeDetails;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -24,7 +23,10 @@ import java.util.concurrent.ConcurrentSkipListMap;
  */
 public final class HostTable {
 
-  private record Offer(SortedMap<String, Integer> versions, SortedMap<String, TypeDetails> details, long heardNanos) {}
+  private record Offer(
+      SortedMap<String, Integer> versions,
+      SortedMap<String, TypeDetails> details,
+      long heardNanos) {}
 
   private final String self;
   private final KeyspaceCache keyspaces;
@@ -62,7 +64,8 @@ public final class HostTable {
   }
 
   /** Notes what another node has, and tells whether that is news. */
-  boolean heard(String nodeId, SortedMap<String, Integer> versions, SortedMap<String, TypeDetails> details) {
+  boolean heard(
+      String nodeId, SortedMap<String, Integer> versions, SortedMap<String, TypeDetails> details) {
     Offer before = offers.put(nodeId, new Offer(versions, details, clock.nanos()));
     return before == null || !isRecent(before) || !before.versions().equals(versions);
   }
@@ -128,10 +131,17 @@ public final class HostTable {
     return versions(type).values().stream().anyMatch(other -> other > version);
   }
 
-  /** Tells whether no node that answers has an older version of a type, or lacks one of its indexes. A node that has just started waits for the others. */
+  /**
+   * Tells whether no node that answers has an older version of a type, or lacks one of its indexes.
+   * A node that has just started waits for the others.
+   */
   boolean isOfferedByAll(String type, int version, Set<String> indexes) {
     return (clock.nanos() - startedNanos > presence.toNanos() || hasHeardAll())
-        && code(type).values().stream().allMatch(other -> (other.version() >= version || other.version() == HostRule.STUCK) && other.indexes().containsAll(indexes));
+        && code(type).values().stream()
+            .allMatch(
+                other ->
+                    (other.version() >= version || other.version() == HostRule.STUCK)
+                        && other.indexes().containsAll(indexes));
   }
 
   /** Tells whether all nodes were heard, and none has the type. */
@@ -149,8 +159,8 @@ public final class HostTable {
         .ifPresent(topology -> nodes.addAll(topology.nodes().keySet()));
     nodes.remove(self);
     return nodes.stream()
-            .map(node -> offers.get(node))
-            .allMatch(offer -> offer != null && isRecent(offer));
+        .map(node -> offers.get(node))
+        .allMatch(offer -> offer != null && isRecent(offer));
   }
 
   /** Returns the nodes that are fit to run a type in a group. */

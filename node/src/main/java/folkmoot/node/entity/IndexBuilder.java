@@ -1,31 +1,32 @@
 package folkmoot.node.entity;
 
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.ActorRef;
-import java.util.ArrayList;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
+import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.data.Comparison;
-import java.util.function.Consumer;
-import java.time.Duration;
+import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.IndexKeys;
 import folkmoot.protocol.entity.IndexList;
 import folkmoot.protocol.entity.IndexRule;
-import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.entity.Stored;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
-import folkmoot.protocol.data.ScanRange;
-import folkmoot.protocol.data.Transaction.Step;
-import folkmoot.protocol.entity.Stored;
-import folkmoot.protocol.data.Transaction;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * Lists the indexes of one type in one partition, and then walks its records, a page at a time. That of the partition's host is active. Two that are active do no harm.
+ * Lists the indexes of one type in one partition, and then walks its records, a page at a time.
+ * That of the partition's host is active. Two that are active do no harm.
  */
 final class IndexBuilder {
   sealed interface Command {}
@@ -57,10 +58,16 @@ final class IndexBuilder {
 
     /** Returns the last key that this walk has stored as done. */
     Optional<String> resumed(byte[] mark) {
-      return Stored.read(() -> ByteReader.readAll(mark, from -> {
-                    boolean isOwn = List.of(from.number(), from.number()).equals(List.of(listVersion, pausedVersion));
-                    return Optional.of(from.text()).filter(key -> isOwn);
-                  }))
+      return Stored.read(
+              () ->
+                  ByteReader.readAll(
+                      mark,
+                      from -> {
+                        boolean isOwn =
+                            List.of(from.number(), from.number())
+                                .equals(List.of(listVersion, pausedVersion));
+                        return Optional.of(from.text()).filter(key -> isOwn);
+                      }))
           .flatMap(key -> key);
     }
   }
@@ -80,7 +87,12 @@ final class IndexBuilder {
   /** It is not tried again until it changes, since it may have cost a thread. */
   private Optional<IndexRun.Failure> failure = Optional.empty();
 
-  private IndexBuilder(ActorContext<Command> context, EntityNode node, String group, EntityCode<?, ?, ?> code, ActorRef<EntityHost.Command> host) {
+  private IndexBuilder(
+      ActorContext<Command> context,
+      EntityNode node,
+      String group,
+      EntityCode<?, ?, ?> code,
+      ActorRef<EntityHost.Command> host) {
     this.context = context;
     this.self = context.getSelf();
     this.node = node;
@@ -90,12 +102,21 @@ final class IndexBuilder {
     this.host = host;
   }
 
-  static Behavior<Command> create(EntityNode node, String group, EntityCode<?, ?, ?> code, ActorRef<EntityHost.Command> host) {
-    return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-      if (!code.indexes().isEmpty()) timers.startTimerWithFixedDelay(Signal.POLL, Signal.POLL, Duration.ZERO, EntityNode.POLL);
-      IndexBuilder builder = new IndexBuilder(context, node, group, code, host);
-      return Behaviors.receive(Command.class).onAnyMessage(builder::onMessage).onSignal(PostStop.class, stopped -> builder.onStop()).build();
-    }));
+  static Behavior<Command> create(
+      EntityNode node, String group, EntityCode<?, ?, ?> code, ActorRef<EntityHost.Command> host) {
+    return Behaviors.setup(
+        context ->
+            Behaviors.withTimers(
+                timers -> {
+                  if (!code.indexes().isEmpty())
+                    timers.startTimerWithFixedDelay(
+                        Signal.POLL, Signal.POLL, Duration.ZERO, EntityNode.POLL);
+                  IndexBuilder builder = new IndexBuilder(context, node, group, code, host);
+                  return Behaviors.receive(Command.class)
+                      .onAnyMessage(builder::onMessage)
+                      .onSignal(PostStop.class, stopped -> builder.onStop())
+                      .build();
+                }));
   }
 
   private Behavior<Command> onMessage(Command command) {
@@ -122,7 +143,8 @@ final class IndexBuilder {
 
   private boolean isActive() {
     return node.hosts().runsHere(code.name())
-        && (hasTakenOff || node.hosts().host(group, code.name()).filter(node.self()::equals).isPresent());
+        && (hasTakenOff
+            || node.hosts().host(group, code.name()).filter(node.self()::equals).isPresent());
   }
 
   private void look(boolean isFresh) {
@@ -131,8 +153,16 @@ final class IndexBuilder {
       node.unindexed().remove(subject);
       return;
     }
-    List<String> keys = List.of(IndexKeys.list(code.name()), EntityKeys.PAUSED, IndexKeys.walk(code.name()));
-    node.store().read(group, keys, isFresh, then(reply -> reply.value().ifPresentOrElse(values -> onList(values, isFresh), this::again)));
+    List<String> keys =
+        List.of(IndexKeys.list(code.name()), EntityKeys.PAUSED, IndexKeys.walk(code.name()));
+    node.store()
+        .read(
+            group,
+            keys,
+            isFresh,
+            then(
+                reply ->
+                    reply.value().ifPresentOrElse(values -> onList(values, isFresh), this::again)));
   }
 
   private void again() {
@@ -147,27 +177,44 @@ final class IndexBuilder {
   }
 
   private void onList(List<EntityStore.Value> values, boolean isFresh) {
-    IndexList list = Stored.read(() -> IndexList.decode(values.get(0).bytes())).orElse(IndexList.NONE);
+    IndexList list =
+        Stored.read(() -> IndexList.decode(values.get(0).bytes())).orElse(IndexList.NONE);
     Walk walk = new Walk(list, values.get(0).version(), values.get(1).version());
     boolean hasAll = code.indexes().containsAll(list.names());
-    boolean lists = !list.names().containsAll(code.indexes())
+    boolean lists =
+        !list.names().containsAll(code.indexes())
             && (hasAll ? code.version() >= list.version() : code.version() > list.version())
             && node.hosts().isOfferedByAll(code.name(), code.version(), code.indexes())
             && (node.format().isInUse() || node.format().obstacle().isEmpty());
-    if (EntityKeys.isPaused(values.get(1).bytes()) || !(lists || (hasAll && list.needsWalk(walk.pausedVersion())))) {
+    if (EntityKeys.isPaused(values.get(1).bytes())
+        || !(lists || (hasAll && list.needsWalk(walk.pausedVersion())))) {
       node.unindexed().remove(subject);
       rest();
     } else if (!isFresh) look(true);
-    else if (!lists) scan(walk, walk.resumed(values.get(2).bytes()).filter(key -> key.startsWith(EntityKeys.records(code.name()))));
-    else if (!node.format().isInUse()) node.format().raise(() -> self.tell(new Next(() -> look(true))));
-    else write(IndexRule.replace(code.name(), walk.listVersion(), list.with(code.version(), code.indexes())), () -> look(true));
+    else if (!lists)
+      scan(
+          walk,
+          walk.resumed(values.get(2).bytes())
+              .filter(key -> key.startsWith(EntityKeys.records(code.name()))));
+    else if (!node.format().isInUse())
+      node.format().raise(() -> self.tell(new Next(() -> look(true))));
+    else
+      write(
+          IndexRule.replace(
+              code.name(), walk.listVersion(), list.with(code.version(), code.indexes())),
+          () -> look(true));
   }
 
   private void write(Transaction transaction, Runnable onSuccess) {
-    node.store().write(group, transaction, then(reply -> {
-      if (hasSucceeded(reply)) onSuccess.run();
-      else again();
-    }));
+    node.store()
+        .write(
+            group,
+            transaction,
+            then(
+                reply -> {
+                  if (hasSucceeded(reply)) onSuccess.run();
+                  else again();
+                }));
   }
 
   private static boolean hasSucceeded(EntityStore.Reply<ClientReply.Ran> reply) {
@@ -180,10 +227,15 @@ final class IndexBuilder {
       return;
     }
     holdsPage = node.walks().tryAcquire();
-    if (!holdsPage) after(BETWEEN_PAGES.multipliedBy(1 + node.random().nextInt(10)), () -> scan(walk, after));
+    if (!holdsPage)
+      after(BETWEEN_PAGES.multipliedBy(1 + node.random().nextInt(10)), () -> scan(walk, after));
     else
-      node.store().scan(group, new ScanRange(EntityKeys.records(code.name()), after, PAGE_RECORDS, PAGE_BYTES), true,
-          then(page -> page.ifPresentOrElse(found -> onPage(walk, found), this::again)));
+      node.store()
+          .scan(
+              group,
+              new ScanRange(EntityKeys.records(code.name()), after, PAGE_RECORDS, PAGE_BYTES),
+              true,
+              then(page -> page.ifPresentOrElse(found -> onPage(walk, found), this::again)));
   }
 
   private void releasePage() {
@@ -192,29 +244,55 @@ final class IndexBuilder {
   }
 
   private void onPage(Walk walk, ClientReply.Page page) {
-    if (failure.filter(known -> page.items().contains(known.record())).isPresent() && !walk.list().names().isEmpty()) onFailure(failure.get());
+    if (failure.filter(known -> page.items().contains(known.record())).isPresent()
+        && !walk.list().names().isEmpty()) onFailure(failure.get());
     else if (page.items().isEmpty()) onPageDone(walk, page);
     else
-      host.tell(new EntityHost.Work(new IndexRun(node, code, group, walk.list().names(), walk.listVersion(), page.items(), then(result -> onRan(walk, page, result)))));
+      host.tell(
+          new EntityHost.Work(
+              new IndexRun(
+                  node,
+                  code,
+                  group,
+                  walk.list().names(),
+                  walk.listVersion(),
+                  page.items(),
+                  then(result -> onRan(walk, page, result)))));
   }
 
   private void onRan(Walk walk, ClientReply.Page page, IndexRun.Result result) {
-    Runnable onWritten = () -> result.failure().ifPresentOrElse(this::onFailure, () -> onPageDone(walk, page));
+    Runnable onWritten =
+        () -> result.failure().ifPresentOrElse(this::onFailure, () -> onPageDone(walk, page));
     List<Boolean> outcomes = new ArrayList<>();
     if (result.changes().isEmpty()) onWritten.run();
     for (Transaction change : result.changes())
-      node.store().write(group, change, then(reply -> {
-        outcomes.add(hasSucceeded(reply));
-        if (outcomes.size() < result.changes().size()) return;
-        if (outcomes.contains(false)) again();
-        else onWritten.run();
-      }));
+      node.store()
+          .write(
+              group,
+              change,
+              then(
+                  reply -> {
+                    outcomes.add(hasSucceeded(reply));
+                    if (outcomes.size() < result.changes().size()) return;
+                    if (outcomes.contains(false)) again();
+                    else onWritten.run();
+                  }));
   }
 
   private void onFailure(IndexRun.Failure found) {
     String id = found.record().key().substring(EntityKeys.records(code.name()).length());
-    String finding = "the entity " + id + " of " + code.name() + " in " + Keyspace.nameOf(group) + " (" + found.error() + ")";
-    if (!finding.equals(node.unindexed().put(subject, finding))) context.getLog().warn("an index cannot be finished, because of {}", finding);
+    String finding =
+        "the entity "
+            + id
+            + " of "
+            + code.name()
+            + " in "
+            + Keyspace.nameOf(group)
+            + " ("
+            + found.error()
+            + ")";
+    if (!finding.equals(node.unindexed().put(subject, finding)))
+      context.getLog().warn("an index cannot be finished, because of {}", finding);
     failure = Optional.of(found);
     rest();
   }
@@ -222,14 +300,21 @@ final class IndexBuilder {
   private void onPageDone(Walk walk, ClientReply.Page page) {
     releasePage();
     node.unindexed().remove(subject);
-    List<Comparison> unchanged = new ArrayList<>(IndexRule.STANDARD.requiresList(code.name(), walk.listVersion()));
-    unchanged.add(Comparison.ofVersion(EntityKeys.PAUSED, Comparison.Relation.EQ, walk.pausedVersion()));
+    List<Comparison> unchanged =
+        new ArrayList<>(IndexRule.STANDARD.requiresList(code.name(), walk.listVersion()));
+    unchanged.add(
+        Comparison.ofVersion(EntityKeys.PAUSED, Comparison.Relation.EQ, walk.pausedVersion()));
     if (page.more()) {
       String last = page.items().get(page.items().size() - 1).key();
       List<Step> mark = List.of(new Step.Put(IndexKeys.walk(code.name()), walk.mark(last)));
-      write(new Transaction(unchanged, mark, List.of(), 0), () -> after(BETWEEN_PAGES, () -> scan(walk, Optional.of(last))));
+      write(
+          new Transaction(unchanged, mark, List.of(), 0),
+          () -> after(BETWEEN_PAGES, () -> scan(walk, Optional.of(last))));
     } else {
-      List<Step> end = IndexRule.replace(code.name(), walk.listVersion(), walk.list().walked(walk.pausedVersion())).then();
+      List<Step> end =
+          IndexRule.replace(
+                  code.name(), walk.listVersion(), walk.list().walked(walk.pausedVersion()))
+              .then();
       write(new Transaction(unchanged, end, List.of(), 0), () -> look(true));
     }
   }

@@ -1,22 +1,33 @@
 package folkmoot.node.entity;
 
-import java.util.ArrayList;
-import java.util.function.Consumer;
+import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
-import java.util.function.IntPredicate;
-import java.util.List;
-import java.util.Optional;
-import folkmoot.protocol.data.ScanRange;
-import java.util.Set;
-import java.util.SortedMap;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.entity.StoredEntity;
-import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.entity.Turn;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 
-/** Finds the values of the indexes for one page of records, on a worker. It stops at the first record that fails. */
-record IndexRun(EntityNode node, EntityCode<?, ?, ?> code, String group, Set<String> names, long listVersion, List<ScanRange.Item> records, Consumer<Result> then) implements Workers.Job {
+/**
+ * Finds the values of the indexes for one page of records, on a worker. It stops at the first
+ * record that fails.
+ */
+record IndexRun(
+    EntityNode node,
+    EntityCode<?, ?, ?> code,
+    String group,
+    Set<String> names,
+    long listVersion,
+    List<ScanRange.Item> records,
+    Consumer<Result> then)
+    implements Workers.Job {
   /** A record whose values cannot be found. */
   record Failure(ScanRange.Item record, String error) {}
 
@@ -36,16 +47,26 @@ record IndexRun(EntityNode node, EntityCode<?, ?, ?> code, String group, Set<Str
       }
     }
     if (mayBegin.test(Workers.END))
-      then.accept(new Result(turns.stream().map(turn -> node.setup().observer().proposed(group, turn)).toList(), failure));
+      then.accept(
+          new Result(
+              turns.stream().map(turn -> node.setup().observer().proposed(group, turn)).toList(),
+              failure));
   }
 
   private Optional<Turn> turnOf(ScanRange.Item item) {
-    StoredEntity stored = Stored.read(() -> StoredEntity.decode(item.value())).orElse(StoredEntity.NONE);
-    LimitExceeded.check(stored.version() <= code.version(), "no node has version " + stored.version());
+    StoredEntity stored =
+        Stored.read(() -> StoredEntity.decode(item.value())).orElse(StoredEntity.NONE);
+    LimitExceeded.check(
+        stored.version() <= code.version(), "no node has version " + stored.version());
     SortedMap<String, String> values = code.indexValuesOf(stored, names);
     if (values.equals(stored.indexValues())) return Optional.empty();
-    EntityId entity = new EntityId(code.name(), item.key().substring(EntityKeys.records(code.name()).length()));
-    return Optional.of(Turn.ofWalk(node.setup().rules().index(), new Turn.Basis(entity, stored, item.version(), listVersion), values));
+    EntityId entity =
+        new EntityId(code.name(), item.key().substring(EntityKeys.records(code.name()).length()));
+    return Optional.of(
+        Turn.ofWalk(
+            node.setup().rules().index(),
+            new Turn.Basis(entity, stored, item.version(), listVersion),
+            values));
   }
 
   @Override

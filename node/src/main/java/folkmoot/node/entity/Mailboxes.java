@@ -1,8 +1,5 @@
 package folkmoot.node.entity;
 
-import folkmoot.protocol.once.Digest;
-import java.util.function.Supplier;
-
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
@@ -14,12 +11,14 @@ import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.Receipt;
+import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.once.Keyed;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -85,7 +84,8 @@ final class Mailboxes {
         new Asked(
             new Message(0, entity, Message.FROM_CLIENT, ask.command(), ask.body()),
             EntityKeys.receipt(entity, ask.key().name()),
-            ask.key().request(), Optional.empty(),
+            ask.key().request(),
+            Optional.empty(),
             ask.rememberMillis(),
             ask.firstSentMillis() + ask.rememberMillis() / 2);
     Mailbox mailbox = of(new Mailbox.Address(request.group(), entity));
@@ -98,8 +98,17 @@ final class Mailboxes {
                 || mailbox.ofClients() >= Mailbox.CAPACITY
                 || node.full().containsKey(request.group());
     if (code.isInternal(ask.command())) {
-      request.replyTo().tell(new ClientReply.Refused(request.requestId(), EntityRefusals.INTERNAL_COMMAND,
-          "The command " + ask.command() + " of " + code.name() + " is internal: only timers, messages and answers may carry it"));
+      request
+          .replyTo()
+          .tell(
+              new ClientReply.Refused(
+                  request.requestId(),
+                  EntityRefusals.INTERNAL_COMMAND,
+                  "The command "
+                      + ask.command()
+                      + " of "
+                      + code.name()
+                      + " is internal: only timers, messages and answers may carry it"));
     } else if (isBusy) {
       request.replyTo().tell(busy(request.requestId()));
     } else if (earlier
@@ -115,7 +124,8 @@ final class Mailboxes {
 
   /** A map or a set may have another order in each JVM. */
   private boolean isSame(Asked asked, Digest request, Supplier<Optional<Digest>> sorted) {
-    return asked.request().equals(request) || (sorted.get().isPresent() && sorted.get().equals(code.sortedDigest(asked)));
+    return asked.request().equals(request)
+        || (sorted.get().isPresent() && sorted.get().equals(code.sortedDigest(asked)));
   }
 
   private Pending add(Mailbox mailbox, Asked asked) {
@@ -165,7 +175,12 @@ final class Mailboxes {
                       served(mailbox))
                   : reused(id, mailbox));
     } else if (verdict instanceof Verdict.NeedsFormat needs) {
-      refuse(mailbox, pending, id -> new ClientReply.Conflict(id, EntityRefusals.NOT_ALL_UPDATED, needs.reason(), served(mailbox)));
+      refuse(
+          mailbox,
+          pending,
+          id ->
+              new ClientReply.Conflict(
+                  id, EntityRefusals.NOT_ALL_UPDATED, needs.reason(), served(mailbox)));
     } else if (!(verdict instanceof Verdict.Invalid invalid)) {
       pending.answer(
           id ->

@@ -1,12 +1,8 @@
 package folkmoot.node.entity;
 
-import folkmoot.protocol.client.ClientReply;
-import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.Stored;
-import folkmoot.protocol.stream.StreamKeys;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -36,7 +32,7 @@ final class Outboxes {
 
   private static final String SURVEY = "survey";
 
-private final ActorContext<Command> context;
+  private final ActorContext<Command> context;
   private final EntityNode node;
   private final String group;
   private final ActorRef<EntityPartitions.Command> partitions;
@@ -97,30 +93,32 @@ private final ActorContext<Command> context;
     return wokenAgain.remove(target) ? onWake(target) : Behaviors.same();
   }
 
-
   private boolean looks() {
     return node.hosts().mayLie(group)
-            ? node.store().isMember(group)
-            : node.hosts().leader(group).filter(node.self()::equals).isPresent();
+        ? node.store().isMember(group)
+        : node.hosts().leader(group).filter(node.self()::equals).isPresent();
   }
 
   private Behavior<Command> onPoll() {
     if (!looks()) return publish(List.of());
     ActorRef<Command> self = context.getSelf();
     if (context.getChild(SURVEY).isEmpty())
-      context.spawn(QueueSurvey.create(node, group, queues -> self.tell(new Surveyed(queues))), SURVEY);
+      context.spawn(
+          QueueSurvey.create(node, group, queues -> self.tell(new Surveyed(queues))), SURVEY);
     return Behaviors.same();
   }
 
   private Behavior<Command> onSurveyed(List<QueueSurvey.Queue> queues) {
     for (QueueSurvey.Queue queue : queues)
       if (queue.name().startsWith(EntityKeys.OUTBOXES))
-        Stored.read(() -> Integer.valueOf(queue.name().substring(EntityKeys.OUTBOXES.length()))).ifPresent(this::onWake);
+        Stored.read(() -> Integer.valueOf(queue.name().substring(EntityKeys.OUTBOXES.length())))
+            .ifPresent(this::onWake);
     return publish(looks() ? queues : List.of());
   }
 
   private Behavior<Command> publish(List<QueueSurvey.Queue> queues) {
-    List<QueueSurvey.Queue> before = queues.isEmpty() ? node.queues().remove(group) : node.queues().put(group, queues);
+    List<QueueSurvey.Queue> before =
+        queues.isEmpty() ? node.queues().remove(group) : node.queues().put(group, queues);
     if (before != null || !queues.isEmpty()) partitions.tell(new EntityPartitions.QueuesChanged());
     return Behaviors.same();
   }

@@ -1,21 +1,24 @@
 package folkmoot.node.entity;
 
-import org.apache.pekko.actor.typed.ActorRef;
-import java.util.ArrayList;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import folkmoot.protocol.client.ClientReply;
-import java.util.function.Consumer;
+import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.EntityKeys;
-import java.util.List;
-import java.util.Optional;
-import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.stream.StreamEvent;
 import folkmoot.protocol.stream.StreamKeys;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** Finds all streams of a partition that have events, and all types that have due timers. It needs none of the user's code, and stops when it has told what it found. */
+/**
+ * Finds all streams of a partition that have events, and all types that have due timers. It needs
+ * none of the user's code, and stops when it has told what it found.
+ */
 final class QueueSurvey {
   sealed interface Command {}
 
@@ -64,7 +67,8 @@ final class QueueSurvey {
   private final List<Queue> queues = new ArrayList<>();
   private final long nowMillis;
 
-  private QueueSurvey(ActorRef<Command> self, EntityNode node, String group, Consumer<List<Queue>> then) {
+  private QueueSurvey(
+      ActorRef<Command> self, EntityNode node, String group, Consumer<List<Queue>> then) {
     this.self = self;
     this.node = node;
     this.group = group;
@@ -79,23 +83,44 @@ final class QueueSurvey {
           QueueSurvey survey = new QueueSurvey(context.getSelf(), node, group, then);
           survey.find(EVENTS, Optional.empty());
           return Behaviors.receive(Command.class)
-              .onMessage(Found.class, found -> found.page().map(page -> survey.onFound(found.prefix(), page)).orElseGet(Behaviors::stopped))
-              .onMessage(Counted.class, counted -> counted.page().map(page -> survey.onCounted(counted.queue(), page)).orElseGet(Behaviors::stopped))
+              .onMessage(
+                  Found.class,
+                  found ->
+                      found
+                          .page()
+                          .map(page -> survey.onFound(found.prefix(), page))
+                          .orElseGet(Behaviors::stopped))
+              .onMessage(
+                  Counted.class,
+                  counted ->
+                      counted
+                          .page()
+                          .map(page -> survey.onCounted(counted.queue(), page))
+                          .orElseGet(Behaviors::stopped))
               .build();
         });
   }
 
   private Behavior<Command> find(String prefix, Optional<String> after) {
-    node.store().scan(group, new ScanRange(prefix, after, 1, 1), false, page -> self.tell(new Found(prefix, page)));
+    node.store()
+        .scan(
+            group,
+            new ScanRange(prefix, after, 1, 1),
+            false,
+            page -> self.tell(new Found(prefix, page)));
     return Behaviors.same();
   }
 
   private Behavior<Command> onFound(String prefix, ClientReply.Page page) {
-    Optional<Queue> first = page.items().stream().findFirst().flatMap(item -> Stored.read(() -> queueOf(item)));
+    Optional<Queue> first =
+        page.items().stream().findFirst().flatMap(item -> Stored.read(() -> queueOf(item)));
     if (first.isPresent() && queues.size() < MOST_QUEUES) {
       Queue queue = first.get();
       if (queue.name().startsWith(EntityKeys.OUTBOXES)) queues.add(queue);
-      return queue.name().startsWith(EntityKeys.OUTBOXES) || (isOfTimers(queue) && queue.ageMillis() <= 0) ? findAfter(queue) : count(queue, Optional.empty());
+      return queue.name().startsWith(EntityKeys.OUTBOXES)
+              || (isOfTimers(queue) && queue.ageMillis() <= 0)
+          ? findAfter(queue)
+          : count(queue, Optional.empty());
     }
     if (prefix.equals(EVENTS)) return find(EntityKeys.TIMERS, Optional.empty());
     then.accept(List.copyOf(queues));
@@ -104,8 +129,12 @@ final class QueueSurvey {
 
   private Queue queueOf(ScanRange.Item first) {
     String key = first.key();
-    if (key.startsWith(EVENTS)) return new Queue(StreamKeys.streamOf(key), 0, nowMillis - StreamEvent.of(first).atMillis());
-    return new Queue(key.substring(0, key.indexOf('/', EntityKeys.TIMERS.length()) + 1), 0, nowMillis - Due.ofTimer(first).atMillis());
+    if (key.startsWith(EVENTS))
+      return new Queue(StreamKeys.streamOf(key), 0, nowMillis - StreamEvent.of(first).atMillis());
+    return new Queue(
+        key.substring(0, key.indexOf('/', EntityKeys.TIMERS.length()) + 1),
+        0,
+        nowMillis - Due.ofTimer(first).atMillis());
   }
 
   private static boolean isOfTimers(Queue queue) {
@@ -126,9 +155,17 @@ final class QueueSurvey {
   }
 
   private Behavior<Command> count(Queue queue, Optional<String> after) {
-    ScanRange keys = EntityStore.keys(prefixOf(queue), after, Math.min(PAGE_KEYS, mostOf(queue) - queue.length()));
-    ScanRange range = isOfTimers(queue)
-            ? keys.within(new ScanRange.Bounds("", Optional.of(EntityKeys.timersFrom(queue.type(), nowMillis)), false, ScanRange.Content.KEYS))
+    ScanRange keys =
+        EntityStore.keys(
+            prefixOf(queue), after, Math.min(PAGE_KEYS, mostOf(queue) - queue.length()));
+    ScanRange range =
+        isOfTimers(queue)
+            ? keys.within(
+                new ScanRange.Bounds(
+                    "",
+                    Optional.of(EntityKeys.timersFrom(queue.type(), nowMillis)),
+                    false,
+                    ScanRange.Content.KEYS))
             : keys;
     node.store().scan(group, range, false, page -> self.tell(new Counted(queue, page)));
     return Behaviors.same();
@@ -137,7 +174,8 @@ final class QueueSurvey {
   private Behavior<Command> onCounted(Queue before, ClientReply.Page page) {
     List<ScanRange.Item> items = page.items();
     Queue queue = new Queue(before.name(), before.length() + items.size(), before.ageMillis());
-    if (page.more() && queue.length() < mostOf(queue)) return count(queue, Optional.of(items.get(items.size() - 1).key()));
+    if (page.more() && queue.length() < mostOf(queue))
+      return count(queue, Optional.of(items.get(items.size() - 1).key()));
     queues.add(queue);
     return findAfter(queue);
   }

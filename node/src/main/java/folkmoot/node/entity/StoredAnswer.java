@@ -1,16 +1,15 @@
 package folkmoot.node.entity;
 
-import folkmoot.protocol.entity.Attachment;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import folkmoot.entity.json.EntityJson;
-import folkmoot.entity.EntityType;
-import java.io.IOException;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import folkmoot.entity.Answer;
+import folkmoot.entity.EntityType;
+import folkmoot.entity.json.EntityJson;
 import folkmoot.entity.json.SealedTypes;
 import folkmoot.entity.json.TypeJson;
+import folkmoot.protocol.entity.Attachment;
+import java.io.IOException;
 import java.io.UncheckedIOException;
-
-import folkmoot.entity.Answer;
 
 /** Shows the outcome that a command carries to its handler. */
 record StoredAnswer(EntityType<?, ?, ?> type, Attachment.Outcome outcome) implements Answer {
@@ -31,13 +30,19 @@ record StoredAnswer(EntityType<?, ?, ?> type, Attachment.Outcome outcome) implem
 
   @Override
   public <T> T as(Class<T> wanted) {
-    String unfit = "The answer to " + type.name() + " does not fit " + wanted.getSimpleName() + ": ";
+    String unfit =
+        "The answer to " + type.name() + " does not fit " + wanted.getSimpleName() + ": ";
     if (outcome.body().length == 0)
       throw new IllegalArgumentException(unfit + "it has no body, or one that was not kept");
-    Class<? extends T> as = SealedTypes.named(wanted, outcome.replyType(), type.aliases())
-            .orElseThrow(() -> new IllegalArgumentException(unfit + "it is a " + outcome.replyType()));
+    Class<? extends T> as =
+        SealedTypes.named(wanted, outcome.replyType(), type.aliases())
+            .orElseThrow(
+                () -> new IllegalArgumentException(unfit + "it is a " + outcome.replyType()));
     try {
-      return TypeJson.of(type).growing().reader(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES).readValue(outcome.body(), as);
+      return TypeJson.of(type)
+          .growing()
+          .reader(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+          .readValue(outcome.body(), as);
     } catch (JsonProcessingException unreadable) {
       throw new IllegalArgumentException(unfit + EntityJson.describe(unreadable), unreadable);
     } catch (IOException impossible) {

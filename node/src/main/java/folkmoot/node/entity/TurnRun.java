@@ -1,27 +1,27 @@
 package folkmoot.node.entity;
 
+import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.entity.Asked;
 import folkmoot.protocol.entity.Attachment;
-import java.util.function.Consumer;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityFormat;
 import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.entity.Input;
-import java.util.function.IntPredicate;
+import folkmoot.protocol.entity.Receipt;
+import folkmoot.protocol.entity.StoredEntity;
+import folkmoot.protocol.entity.Turn;
+import folkmoot.protocol.entity.TurnBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import folkmoot.protocol.entity.Receipt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
-import folkmoot.protocol.entity.StoredEntity;
-import folkmoot.protocol.data.Transaction;
 import java.util.TreeMap;
-import folkmoot.protocol.entity.Turn;
-import folkmoot.protocol.entity.TurnBuilder;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 
 /**
  * Runs the commands of one turn on a worker. It stops early when the turn is full.
@@ -30,7 +30,15 @@ import folkmoot.protocol.entity.TurnBuilder;
  * @param indexes the names of those that are listed
  * @param seed of the random numbers of all commands
  */
-record TurnRun(ActiveEntity.Host host, String group, TurnBuilder builder, List<Input> inputs, Map<String, String> failures, Set<String> indexes, long seed, Consumer<Result> then)
+record TurnRun(
+    ActiveEntity.Host host,
+    String group,
+    TurnBuilder builder,
+    List<Input> inputs,
+    Map<String, String> failures,
+    Set<String> indexes,
+    long seed,
+    Consumer<Result> then)
     implements Workers.Job {
   /**
    * What the commands have come to.
@@ -40,11 +48,22 @@ record TurnRun(ActiveEntity.Host host, String group, TurnBuilder builder, List<I
    * @param verdicts of the inputs that need no commit, by their indices
    * @param awaitsFormat true if there is no turn, because the catalog must be asked first
    */
-  record Result(Optional<Turn> turn, Optional<Transaction> transaction, SortedMap<Integer, Verdict> verdicts, boolean awaitsFormat) {}
+  record Result(
+      Optional<Turn> turn,
+      Optional<Transaction> transaction,
+      SortedMap<Integer, Verdict> verdicts,
+      boolean awaitsFormat) {}
 
-  private enum Added { YES, NO_ROOM, NO_FORMAT }
+  private enum Added {
+    YES,
+    NO_ROOM,
+    NO_FORMAT
+  }
 
-  private static final String TOO_LARGE = "The effects of the command have more than " + (EntityLimits.TURN_BYTES >> 10) + " KiB together";
+  private static final String TOO_LARGE =
+      "The effects of the command have more than "
+          + (EntityLimits.TURN_BYTES >> 10)
+          + " KiB together";
 
   @Override
   public void run(IntPredicate mayBegin) {
@@ -52,7 +71,9 @@ record TurnRun(ActiveEntity.Host host, String group, TurnBuilder builder, List<I
     SplittableRandom seeds = new SplittableRandom(seed);
     Optional<FormatGate.Obstacle> obstacle = host.node().format().obstacle();
     Added added = Added.YES;
-    for (int index = 0; added == Added.YES && index < inputs.size() && builder.mayTake(inputs.get(index)); index++) {
+    for (int index = 0;
+        added == Added.YES && index < inputs.size() && builder.mayTake(inputs.get(index));
+        index++) {
       if (!mayBegin.test(index)) return;
       Input input = inputs.get(index);
       // The job may have waited while others got stuck.
@@ -67,31 +88,54 @@ record TurnRun(ActiveEntity.Host host, String group, TurnBuilder builder, List<I
       }
       added = add(input, effects, obstacle.isPresent());
       if (added == Added.NO_ROOM && builder.isEmpty())
-        added = add(input, EntityCode.failure(withoutTimerOf(input), TOO_LARGE), obstacle.isPresent());
+        added =
+            add(input, EntityCode.failure(withoutTimerOf(input), TOO_LARGE), obstacle.isPresent());
       Optional<Verdict> verdict = builder.isEmpty() ? verdict(added, obstacle) : Optional.empty();
       if (verdict.isPresent()) verdicts.put(index, verdict.get());
     }
     if (!mayBegin.test(Workers.END)) return;
     Optional<Turn> turn = builder.isEmpty() ? Optional.empty() : Optional.of(builder.build());
-    then.accept(new Result(turn, turn.map(built -> host.node().setup().observer().proposed(group, built)), verdicts,
-        turn.isEmpty() && added == Added.NO_FORMAT && obstacle.isEmpty()));
+    then.accept(
+        new Result(
+            turn,
+            turn.map(built -> host.node().setup().observer().proposed(group, built)),
+            verdicts,
+            turn.isEmpty() && added == Added.NO_FORMAT && obstacle.isEmpty()));
   }
 
   /** Judges a command that an empty turn has not taken. */
   private static Optional<Verdict> verdict(Added added, Optional<FormatGate.Obstacle> obstacle) {
-    if (added == Added.NO_ROOM) return Optional.of(new Verdict.Held("The stored entity or command exceeds the limits"));
-    return obstacle.map(known -> known.isRefusal() ? new Verdict.NeedsFormat(known.reason()) : new Verdict.Held(known.reason()));
+    if (added == Added.NO_ROOM)
+      return Optional.of(new Verdict.Held("The stored entity or command exceeds the limits"));
+    return obstacle.map(
+        known ->
+            known.isRefusal()
+                ? new Verdict.NeedsFormat(known.reason())
+                : new Verdict.Held(known.reason()));
   }
 
   private Effects effects(Input input, long ownSeed) {
     StoredEntity stored = withoutTimerOf(input);
-    boolean isDropped = input.message().attached(Attachment.ParkedTimer.class)
-            .filter(timer -> timer.isDeleted() || !builder.present().hasParked(timer.name(), input.message().nonce()))
+    boolean isDropped =
+        input
+            .message()
+            .attached(Attachment.ParkedTimer.class)
+            .filter(
+                timer ->
+                    timer.isDeleted()
+                        || !builder.present().hasParked(timer.name(), input.message().nonce()))
             .isPresent();
     if (isDropped) return Effects.none(stored, Receipt.REJECTED, new byte[0], "");
-    if (failures.containsKey(input.key())) return EntityCode.failure(stored, failures.get(input.key()));
+    if (failures.containsKey(input.key()))
+      return EntityCode.failure(stored, failures.get(input.key()));
     EntityCode.Invocation invocation =
-        new EntityCode.Invocation(stored, input.message(), host.node().clock().wallMillis(), ownSeed, host.node().setup().participants(), indexes);
+        new EntityCode.Invocation(
+            stored,
+            input.message(),
+            host.node().clock().wallMillis(),
+            ownSeed,
+            host.node().setup().participants(),
+            indexes);
     Effects effects = host.code().run(invocation);
     host.node().setup().observer().ran(host.code(), invocation, effects);
     return effects;
@@ -105,8 +149,12 @@ record TurnRun(ActiveEntity.Host host, String group, TurnBuilder builder, List<I
   private Added add(Input input, Effects effects, boolean isFormatRefused) {
     Turn.Taken taken = inNewFormat(input, effects);
     if (!host.node().format().isInUse() && EntityFormat.isNeeded(taken.input(), taken.effects())) {
-      boolean dropsAnswer = !effects.needsAnswer() && input.message().attached(Attachment.Outcome.class).isPresent();
-      taken = new Turn.Taken(dropsAnswer ? ((Due) input).with(input.message().withoutAttachment()) : input, effects);
+      boolean dropsAnswer =
+          !effects.needsAnswer() && input.message().attached(Attachment.Outcome.class).isPresent();
+      taken =
+          new Turn.Taken(
+              dropsAnswer ? ((Due) input).with(input.message().withoutAttachment()) : input,
+              effects);
       if (!isFormatRefused || EntityFormat.isNeeded(taken.input(), effects)) return Added.NO_FORMAT;
     }
     return builder.add(taken.input(), taken.effects()) ? Added.YES : Added.NO_ROOM;
@@ -116,11 +164,20 @@ record TurnRun(ActiveEntity.Host host, String group, TurnBuilder builder, List<I
   private Turn.Taken inNewFormat(Input input, Effects effects) {
     if (input instanceof Asked asked) {
       boolean mayBeRepeated = !asked.request().equals(Asked.NO_REQUEST);
-      return new Turn.Taken(mayBeRepeated ? asked.withSorted(host.code().sortedDigest(asked)) : asked, effects);
+      return new Turn.Taken(
+          mayBeRepeated ? asked.withSorted(host.code().sortedDigest(asked)) : asked, effects);
     }
     Due due = (Due) input;
-    Optional<String> timer = due.timer().or(() -> due.message().attached(Attachment.ParkedTimer.class).map(Attachment.ParkedTimer::name));
-    if (effects.status() != Receipt.FAILED || timer.isEmpty() || effects.next().parkedTimers().size() >= EntityLimits.TIMERS)
+    Optional<String> timer =
+        due.timer()
+            .or(
+                () ->
+                    due.message()
+                        .attached(Attachment.ParkedTimer.class)
+                        .map(Attachment.ParkedTimer::name));
+    if (effects.status() != Receipt.FAILED
+        || timer.isEmpty()
+        || effects.next().parkedTimers().size() >= EntityLimits.TIMERS)
       return new Turn.Taken(input, effects);
     return new Turn.Taken(
         due.with(due.message().with(new Attachment.ParkedTimer(timer.get(), false))),
@@ -130,8 +187,11 @@ record TurnRun(ActiveEntity.Host host, String group, TurnBuilder builder, List<I
   /** A timer is over when it fires or is retried, whatever its handler does. */
   private StoredEntity withoutTimerOf(Input input) {
     StoredEntity stored = builder.present();
-    if (input instanceof Due due && due.timer().isPresent()) return stored.withoutTimer(due.timer().get(), due.atMillis());
-    return input.message().attached(Attachment.ParkedTimer.class)
+    if (input instanceof Due due && due.timer().isPresent())
+      return stored.withoutTimer(due.timer().get(), due.atMillis());
+    return input
+        .message()
+        .attached(Attachment.ParkedTimer.class)
         .filter(timer -> stored.hasParked(timer.name(), input.message().nonce()))
         .map(timer -> stored.withoutParked(timer.name()))
         .orElse(stored);
@@ -139,6 +199,11 @@ record TurnRun(ActiveEntity.Host host, String group, TurnBuilder builder, List<I
 
   @Override
   public void onGivenUp(int index, String error) {
-    then.accept(new Result(Optional.empty(), Optional.empty(), new TreeMap<>(Map.of(index, new Verdict.Failed(error))), false));
+    then.accept(
+        new Result(
+            Optional.empty(),
+            Optional.empty(),
+            new TreeMap<>(Map.of(index, new Verdict.Failed(error))),
+            false));
   }
 }

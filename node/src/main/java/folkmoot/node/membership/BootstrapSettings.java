@@ -1,7 +1,6 @@
 package folkmoot.node.membership;
 
 import folkmoot.protocol.entity.TypeDetails;
-
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.membership.Speaks;
 import java.time.Duration;

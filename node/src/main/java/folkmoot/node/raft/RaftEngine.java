@@ -1,13 +1,12 @@
 package folkmoot.node.raft;
 
-import folkmoot.node.raft.RaftReplica.Command;
-
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineContext;
 import folkmoot.node.engine.EngineHost;
 import folkmoot.node.engine.GroupRedirector;
 import folkmoot.node.engine.KeepsStates;
 import folkmoot.node.engine.UnavailableEngine;
+import folkmoot.node.raft.RaftReplica.Command;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.statemachine.StateMachineSettings;
 import folkmoot.node.store.CacheBudget;

@@ -1,7 +1,5 @@
 package folkmoot.node.transport;
 
-import folkmoot.protocol.entity.TypeDetails;
-
 import folkmoot.protocol.client.Bound;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.DiskRoom;
@@ -24,6 +22,7 @@ import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.StepResult;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
+import folkmoot.protocol.entity.TypeDetails;
 import folkmoot.protocol.faults.Fault;
 import folkmoot.protocol.faults.FaultKind;
 import folkmoot.protocol.faults.FaultMessage;
@@ -116,7 +115,7 @@ final class WireSamples {
             Optional.of(List.of("mirror")),
             Optional.of(new TreeMap<>(Map.of("account", 2))),
             Optional.of(new Speaks.Hold(6, 12)),
- Optional.of(new TreeMap<>(Map.of("account", new TypeDetails(1, List.of("owner")))))));
+            Optional.of(new TreeMap<>(Map.of("account", new TypeDetails(1, List.of("owner")))))));
     operations().forEach(it -> all.add(request(it)));
     faults().forEach(all::add);
     all.add(nodeReport());

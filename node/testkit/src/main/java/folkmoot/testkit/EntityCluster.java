@@ -1,17 +1,14 @@
 package folkmoot.testkit;
 
-import java.util.function.BiFunction;
-import folkmoot.protocol.call.CallResult;
 import folkmoot.client.Clients;
-import java.util.function.Consumer;
-
-import folkmoot.client.transport.Response;
 import folkmoot.client.Versioned;
-import folkmoot.gateway.outgoing.AnswerRule;
+import folkmoot.client.transport.Response;
 import folkmoot.entity.EntityRef;
 import folkmoot.entity.EntityType;
+import folkmoot.gateway.outgoing.AnswerRule;
 import folkmoot.node.entity.EntityCode;
 import folkmoot.node.simulation.ScriptedEntities;
+import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.entity.EntityId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,13 +17,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * Runs the user's entities on simulated nodes, with the code of real ones. It has no threads,
- * sockets or files, and its time passes only in {@link #await}, {@link #run}, {@link #skip} and {@link #verify}.
- * The same seed and the same calls do the same.
+ * sockets or files, and its time passes only in {@link #await}, {@link #run}, {@link #skip} and
+ * {@link #verify}. The same seed and the same calls do the same.
  *
  * <p>Each command runs twice, and both results must be equal. A handler runs on the thread of the
  * test, so no time limit stops it.
@@ -56,7 +55,8 @@ public final class EntityCluster implements AutoCloseable {
   public static final class Builder {
     private final int nodes;
     private final List<EntityType<?, ?, ?>> types = new ArrayList<>();
-    private final SortedMap<String, BiFunction<String, String, CallResult>> participants = new TreeMap<>();
+    private final SortedMap<String, BiFunction<String, String, CallResult>> participants =
+        new TreeMap<>();
     private long seed = 1;
     private String strategy = "raft";
     private int partitions = 1;
@@ -101,12 +101,17 @@ public final class EntityCluster implements AutoCloseable {
      *     exception the call is repeated.
      */
     public Builder participant(String name, BiPredicate<String, String> succeeds) {
-      return httpParticipant(name, (path, json) -> new HttpAnswer(succeeds.test(path, json) ? 200 : 400, ""));
+      return httpParticipant(
+          name, (path, json) -> new HttpAnswer(succeeds.test(path, json) ? 200 : 400, ""));
     }
 
-    /** Adds a participant that answers the path and the JSON of each attempt as a server does. After an exception the call is repeated. */
+    /**
+     * Adds a participant that answers the path and the JSON of each attempt as a server does. After
+     * an exception the call is repeated.
+     */
     public Builder httpParticipant(String name, BiFunction<String, String, HttpAnswer> server) {
-      participants.put(name, server.andThen(answer -> AnswerRule.result(answer.status(), answer.body())));
+      participants.put(
+          name, server.andThen(answer -> AnswerRule.result(answer.status(), answer.body())));
       return this;
     }
 
@@ -149,7 +154,8 @@ public final class EntityCluster implements AutoCloseable {
   }
 
   /** Lists the entities of a type whose ids have a prefix. The key of each is its id. */
-  public <S> CompletableFuture<List<Versioned<S>>> entities(EntityType<?, S, ?> type, String idPrefix) {
+  public <S> CompletableFuture<List<Versioned<S>>> entities(
+      EntityType<?, S, ?> type, String idPrefix) {
     return query(type, then -> cluster.list(type.name(), idPrefix, then));
   }
 
@@ -158,15 +164,19 @@ public final class EntityCluster implements AutoCloseable {
    *
    * @throws IllegalArgumentException if the type has no such index
    */
-  public <S> CompletableFuture<List<Versioned<S>>> find(EntityType<?, S, ?> type, String index, String value) {
+  public <S> CompletableFuture<List<Versioned<S>>> find(
+      EntityType<?, S, ?> type, String index, String value) {
     if (!type.indexes().containsKey(index))
-      throw new IllegalArgumentException(type + " has no index " + index + ", only " + type.indexes().keySet());
+      throw new IllegalArgumentException(
+          type + " has no index " + index + ", only " + type.indexes().keySet());
     return query(type, then -> cluster.find(type.name(), index, value, then));
   }
 
-  private static <S> CompletableFuture<List<Versioned<S>>> query(EntityType<?, S, ?> type, Consumer<Consumer<Response>> start) {
+  private static <S> CompletableFuture<List<Versioned<S>>> query(
+      EntityType<?, S, ?> type, Consumer<Consumer<Response>> start) {
     CompletableFuture<List<Versioned<S>>> found = new CompletableFuture<>();
-    start.accept(answer -> SimulatedEntity.complete(found, answer, () -> Clients.entities(type, answer)));
+    start.accept(
+        answer -> SimulatedEntity.complete(found, answer, () -> Clients.entities(type, answer)));
     return found;
   }
 
@@ -184,7 +194,10 @@ public final class EntityCluster implements AutoCloseable {
     }
   }
 
-  /** Lets a long time pass quickly. The timers fire in their order, and all that each one causes happens before the clocks jump to the next. */
+  /**
+   * Lets a long time pass quickly. The timers fire in their order, and all that each one causes
+   * happens before the clocks jump to the next.
+   */
   public void skip(Duration span) {
     cluster.skip(span);
     requireSound();

@@ -1,27 +1,23 @@
 package folkmoot.testkit;
 
-import java.time.Duration;
-import java.util.function.Predicate;
-
-import java.util.function.Supplier;
-import java.nio.charset.StandardCharsets;
-import folkmoot.client.FolkmootException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import folkmoot.client.Clients;
 import folkmoot.client.Consistency;
+import folkmoot.client.FolkmootException;
 import folkmoot.client.transport.Response;
 import folkmoot.entity.EntityRef;
 import folkmoot.entity.EntityType;
-import folkmoot.entity.json.EntityJson;
 import folkmoot.node.simulation.ScriptedEntities;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityLimits;
-import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** An entity of an {@link EntityCluster}. Its futures complete while that cluster runs. */
 record SimulatedEntity<C, S, R>(ScriptedEntities cluster, EntityType<C, S, R> type, EntityId id)
@@ -75,8 +71,7 @@ record SimulatedEntity<C, S, R>(ScriptedEntities cluster, EntityType<C, S, R> ty
     return Clients.poll(this, condition, timeout, task -> cluster.after(50, task), cluster::nanos);
   }
 
-  static <T> void complete(
-      CompletableFuture<T> future, Response answer, Supplier<T> reading) {
+  static <T> void complete(CompletableFuture<T> future, Response answer, Supplier<T> reading) {
     try {
       if (!answer.isOk()) throw Clients.failure(answer);
       future.complete(reading.get());

@@ -28,7 +28,8 @@ public sealed interface CallResult {
    * @param status 0 if nothing was sent
    * @param answer its whole body, as that of a success, unless it may contain a secret
    */
-  record Rejected(String detail, boolean isConflict, int status, Optional<String> answer) implements CallResult {
+  record Rejected(String detail, boolean isConflict, int status, Optional<String> answer)
+      implements CallResult {
     public Rejected(String detail, boolean isConflict) {
       this(detail, isConflict, isConflict ? 409 : 0, Optional.empty());
     }

@@ -1,8 +1,7 @@
 package folkmoot.protocol.entity;
 
-import java.util.Optional;
-
 import folkmoot.protocol.once.Digest;
+import java.util.Optional;
 
 /**
  * A command of a client.
@@ -14,7 +13,12 @@ import folkmoot.protocol.once.Digest;
  * @param lastRunMillis after this time an earlier receipt may be gone, so it must not run
  */
 public record Asked(
-    Message message, String key, Digest request, Optional<Digest> sorted, long rememberMillis, long lastRunMillis)
+    Message message,
+    String key,
+    Digest request,
+    Optional<Digest> sorted,
+    long rememberMillis,
+    long lastRunMillis)
     implements Input {
   /** The digest of a command without an idempotency key, and of a stored one. */
   public static final Digest NO_REQUEST = new Digest(0, 0);

@@ -25,7 +25,11 @@ public sealed interface Attachment {
   record Outcome(Kind kind, int status, String reason, String replyType, byte[] body)
       implements Attachment {
     /** The position of a constant is stored. */
-    public enum Kind { SUCCEEDED, REJECTED, UNKNOWN }
+    public enum Kind {
+      SUCCEEDED,
+      REJECTED,
+      UNKNOWN
+    }
 
     public static Outcome withoutBody(Kind kind, int status, String reason) {
       return new Outcome(kind, status, reason, "", new byte[0]);
@@ -46,7 +50,12 @@ public sealed interface Attachment {
     if (this instanceof ParkedTimer timer)
       return into.code(2).text(timer.name()).flag(timer.isDeleted());
     Outcome outcome = (Outcome) this;
-    return into.code(3).code(outcome.kind().ordinal()).number(outcome.status()).text(outcome.reason()).text(outcome.replyType()).block(outcome.body());
+    return into.code(3)
+        .code(outcome.kind().ordinal())
+        .number(outcome.status())
+        .text(outcome.reason())
+        .text(outcome.replyType())
+        .block(outcome.body());
   }
 
   /** Reads the one that the rest of the bytes has. */
@@ -56,7 +65,13 @@ public sealed interface Attachment {
         switch (from.code()) {
           case 1 -> new Question(Message.read(from), Message.read(from));
           case 2 -> new ParkedTimer(from.text(), from.flag());
-          case 3 -> new Outcome(from.oneOf(Outcome.Kind.values()), from.smallNumber(), from.text(), from.text(), from.block());
+          case 3 ->
+              new Outcome(
+                  from.oneOf(Outcome.Kind.values()),
+                  from.smallNumber(),
+                  from.text(),
+                  from.text(),
+                  from.block());
           default -> throw new IllegalArgumentException("an unknown attachment");
         });
   }

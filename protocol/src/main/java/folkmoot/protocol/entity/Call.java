@@ -12,7 +12,12 @@ import java.util.HexFormat;
  */
 @SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
 public record Call(
-    String participant, String path, byte[] body, Message onSuccess, Message onFailure, long limitMillis) {
+    String participant,
+    String path,
+    byte[] body,
+    Message onSuccess,
+    Message onFailure,
+    long limitMillis) {
   public boolean hasDeadline() {
     return limitMillis > 0;
   }
@@ -23,7 +28,8 @@ public record Call(
   }
 
   public byte[] encode() {
-    ByteWriter into = onFailure.write(onSuccess.write(new ByteWriter().text(participant).text(path).block(body)));
+    ByteWriter into =
+        onFailure.write(onSuccess.write(new ByteWriter().text(participant).text(path).block(body)));
     return (hasDeadline() ? into.number(limitMillis) : into).toBytes();
   }
 
@@ -32,6 +38,11 @@ public record Call(
         bytes,
         from ->
             new Call(
-                from.text(), from.text(), from.block(), Message.read(from), Message.read(from), from.hasMore() ? from.number() : 0));
+                from.text(),
+                from.text(),
+                from.block(),
+                Message.read(from),
+                Message.read(from),
+                from.hasMore() ? from.number() : 0));
   }
 }

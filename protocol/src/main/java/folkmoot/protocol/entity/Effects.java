@@ -1,7 +1,6 @@
 package folkmoot.protocol.entity;
 
 import java.util.ArrayList;
-
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,10 +22,12 @@ public record Effects(
     List<Call> calls,
     int status,
     byte[] json,
-    String error, boolean needsAnswer) {
+    String error,
+    boolean needsAnswer) {
   /** Describes a command that is rejected or has failed. */
   public static Effects none(StoredEntity unchanged, int status, byte[] json, String error) {
-    return new Effects(unchanged, new TreeMap<>(), List.of(), List.of(), status, json, error, false);
+    return new Effects(
+        unchanged, new TreeMap<>(), List.of(), List.of(), status, json, error, false);
   }
 
   public Effects withNext(StoredEntity other) {

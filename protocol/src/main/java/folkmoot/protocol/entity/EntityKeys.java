@@ -1,11 +1,10 @@
 package folkmoot.protocol.entity;
 
 import folkmoot.protocol.catalog.Keyspace;
-import folkmoot.protocol.stream.StreamEvent;
-
 import folkmoot.protocol.data.Comparison;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.once.Digest;
+import folkmoot.protocol.stream.StreamEvent;
 import folkmoot.protocol.stream.StreamKeys;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -113,8 +112,9 @@ public final class EntityKeys {
     }
     if (key.startsWith(IndexKeys.list(""))) return IndexList.decode(value);
     if (key.startsWith("e/")) return Due.ofEvent(item, Message::decode);
-    if (key.matches("(?s)[aipswy]/.*") || key.equals(PAUSED) || key.equals(StreamKeys.LAST_POSITION))
-      return value;
+    if (key.matches("(?s)[aipswy]/.*")
+        || key.equals(PAUSED)
+        || key.equals(StreamKeys.LAST_POSITION)) return value;
     throw new IllegalArgumentException("an unknown key");
   }
 

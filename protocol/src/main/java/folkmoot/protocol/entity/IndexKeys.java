@@ -39,6 +39,7 @@ public final class IndexKeys {
 
   /** Tells whether a text can be the value of an index. */
   public static boolean isValue(String text) {
-    return text.getBytes(UTF_8).length <= EntityLimits.INDEX_VALUE_BYTES && UTF_8.newEncoder().canEncode(text);
+    return text.getBytes(UTF_8).length <= EntityLimits.INDEX_VALUE_BYTES
+        && UTF_8.newEncoder().canEncode(text);
   }
 }

@@ -13,9 +13,15 @@ import java.util.TreeSet;
  * @param version of the code that has last added a name or taken one off
  * @param built the names whose entries are complete
  * @param isWalked true if a walk has seen all records since the names have changed
- * @param restoreVersion that of {@link EntityKeys#PAUSED} at the end of that walk. A restore changes it, and may bring records without entries
+ * @param restoreVersion that of {@link EntityKeys#PAUSED} at the end of that walk. A restore
+ *     changes it, and may bring records without entries
  */
-public record IndexList(int version, SortedSet<String> names, SortedSet<String> built, boolean isWalked, long restoreVersion) {
+public record IndexList(
+    int version,
+    SortedSet<String> names,
+    SortedSet<String> built,
+    boolean isWalked,
+    long restoreVersion) {
   public static final IndexList NONE = new IndexList(0, new TreeSet<>(), new TreeSet<>(), true, 0);
 
   public IndexList {
@@ -59,6 +65,12 @@ public record IndexList(int version, SortedSet<String> names, SortedSet<String> 
         ? NONE
         : ByteReader.readAll(
             bytes,
-            from -> new IndexList(from.smallNumber(), new TreeSet<>(from.list(from::text)), new TreeSet<>(from.list(from::text)), from.flag(), from.number()));
+            from ->
+                new IndexList(
+                    from.smallNumber(),
+                    new TreeSet<>(from.list(from::text)),
+                    new TreeSet<>(from.list(from::text)),
+                    from.flag(),
+                    from.number()));
   }
 }

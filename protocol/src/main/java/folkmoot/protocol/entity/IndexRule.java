@@ -1,17 +1,19 @@
 package folkmoot.protocol.entity;
 
-import java.util.ArrayList;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import folkmoot.protocol.data.Comparison;
+import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.data.Transaction.Step;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import folkmoot.protocol.data.Transaction.Step;
-import folkmoot.protocol.data.Transaction;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * Decides what makes an index complete and exact. The simulation breaks each of these decisions.
  *
- * <p>From the moment at which a name is listed, every turn that stores a state writes its entry. A walk then adds the entries of the older records.
+ * <p>From the moment at which a name is listed, every turn that stores a state writes its entry. A
+ * walk then adds the entries of the older records.
  */
 public interface IndexRule {
   IndexRule STANDARD = new IndexRule() {};
@@ -34,13 +36,23 @@ public interface IndexRule {
   /** Returns the steps that turn the entries of one record into those of another. */
   default List<Step> entries(EntityId entity, StoredEntity before, StoredEntity after) {
     List<Step> steps = new ArrayList<>();
-    before.indexValues().forEach((name, value) -> {
-      if (!value.equals(after.indexValues().get(name))) steps.add(new Step.Delete(IndexKeys.entry(entity, name, value)));
-    });
-    after.indexValues().forEach((name, value) -> {
-      if (!value.equals(before.indexValues().get(name)))
-        steps.add(new Step.Put(IndexKeys.entry(entity, name, value), EntityKeys.record(entity).getBytes(UTF_8)));
-    });
+    before
+        .indexValues()
+        .forEach(
+            (name, value) -> {
+              if (!value.equals(after.indexValues().get(name)))
+                steps.add(new Step.Delete(IndexKeys.entry(entity, name, value)));
+            });
+    after
+        .indexValues()
+        .forEach(
+            (name, value) -> {
+              if (!value.equals(before.indexValues().get(name)))
+                steps.add(
+                    new Step.Put(
+                        IndexKeys.entry(entity, name, value),
+                        EntityKeys.record(entity).getBytes(UTF_8)));
+            });
     return steps;
   }
 
@@ -53,6 +65,12 @@ public interface IndexRule {
   static Transaction replace(String type, long version, IndexList next) {
     List<Comparison> comparisons = new ArrayList<>(STANDARD.requiresList(type, version));
     comparisons.add(EntityKeys.notPaused());
-    return new Transaction(comparisons, List.of(new Step.Put(IndexKeys.list(type), next.encode()), new Step.Delete(IndexKeys.walk(type))), List.of(), 0);
+    return new Transaction(
+        comparisons,
+        List.of(
+            new Step.Put(IndexKeys.list(type), next.encode()),
+            new Step.Delete(IndexKeys.walk(type))),
+        List.of(),
+        0);
   }
 }

@@ -1,9 +1,8 @@
 package folkmoot.protocol.entity;
 
-import java.util.Optional;
-
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
+import java.util.Optional;
 
 /**
  * A command for an entity, from a client, a timer or another entity.
@@ -14,7 +13,13 @@ import folkmoot.protocol.ByteWriter;
  * @param body JSON in UTF-8
  */
 @SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
-public record Message(long nonce, EntityId to, int version, String command, byte[] body, Optional<Attachment> attachment) {
+public record Message(
+    long nonce,
+    EntityId to,
+    int version,
+    String command,
+    byte[] body,
+    Optional<Attachment> attachment) {
   public static final int FROM_CLIENT = 0;
 
   public Message(long nonce, EntityId to, int version, String command, byte[] body) {

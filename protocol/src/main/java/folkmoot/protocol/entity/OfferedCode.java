@@ -1,9 +1,8 @@
 package folkmoot.protocol.entity;
 
-import java.util.List;
-
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /**

@@ -23,11 +23,15 @@ public record Parked(Message message, String error) {
   /** Returns the message that its deletion sends: to the one who asked, or to a timer's entity. */
   public Optional<Message> onDeletion() {
     Attachment.Outcome failure =
-        Attachment.Outcome.withoutBody(Attachment.Outcome.Kind.REJECTED, Receipt.FAILED, "handler_failed");
+        Attachment.Outcome.withoutBody(
+            Attachment.Outcome.Kind.REJECTED, Receipt.FAILED, "handler_failed");
     return message
         .attached(Attachment.Question.class)
         .map(question -> question.answered(failure))
-        .or(() -> message.attached(Attachment.ParkedTimer.class)
+        .or(
+            () ->
+                message
+                    .attached(Attachment.ParkedTimer.class)
                     .map(timer -> message.with(new Attachment.ParkedTimer(timer.name(), true))));
   }
 }

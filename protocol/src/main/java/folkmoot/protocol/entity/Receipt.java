@@ -1,10 +1,9 @@
 package folkmoot.protocol.entity;
 
-import java.util.Optional;
-
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
 import folkmoot.protocol.once.Digest;
+import java.util.Optional;
 
 /**
  * The answer to a command that was committed. It is told again to whoever repeats the command.
@@ -20,15 +19,22 @@ public record Receipt(Digest request, int status, byte[] json, Optional<Digest> 
   public static final int FAILED = 422;
 
   public byte[] encode() {
-    ByteWriter into = new ByteWriter().bits(request.high()).bits(request.low()).number(status).block(json);
+    ByteWriter into =
+        new ByteWriter().bits(request.high()).bits(request.low()).number(status).block(json);
     sorted.ifPresent(digest -> into.bits(digest.high()).bits(digest.low()));
     return into.toBytes();
   }
 
-public static Receipt decode(byte[] bytes) {
+  public static Receipt decode(byte[] bytes) {
     return ByteReader.readAll(
         bytes,
         from ->
-            new Receipt(new Digest(from.bits(), from.bits()), from.smallNumber(), from.block(), from.hasMore() ? Optional.of(new Digest(from.bits(), from.bits())) : Optional.empty()));
+            new Receipt(
+                new Digest(from.bits(), from.bits()),
+                from.smallNumber(),
+                from.block(),
+                from.hasMore()
+                    ? Optional.of(new Digest(from.bits(), from.bits()))
+                    : Optional.empty()));
   }
 }

@@ -1,12 +1,12 @@
 package folkmoot.protocol.entity;
 
-import java.util.Arrays;
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.SortedMap;
-import java.util.function.Supplier;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * The record of an entity.
@@ -18,8 +18,14 @@ import java.util.TreeMap;
  * @param parkedTimers the nonces of those that are neither cancelled nor replaced, by their names
  */
 @SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
-public record StoredEntity(int version, byte[] state, SortedMap<String, Long> timers, SortedMap<String, String> indexValues, SortedMap<String, Long> parkedTimers) {
-  public static final StoredEntity NONE = new StoredEntity(0, new byte[0], new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+public record StoredEntity(
+    int version,
+    byte[] state,
+    SortedMap<String, Long> timers,
+    SortedMap<String, String> indexValues,
+    SortedMap<String, Long> parkedTimers) {
+  public static final StoredEntity NONE =
+      new StoredEntity(0, new byte[0], new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
 
   private static final int PLAIN = 1;
   private static final int EXTENDED = 2;
@@ -31,7 +37,9 @@ public record StoredEntity(int version, byte[] state, SortedMap<String, Long> ti
   }
 
   private static <V> SortedMap<String, V> frozen(SortedMap<String, V> map) {
-    return map.isEmpty() ? Collections.emptySortedMap() : Collections.unmodifiableSortedMap(new TreeMap<>(map));
+    return map.isEmpty()
+        ? Collections.emptySortedMap()
+        : Collections.unmodifiableSortedMap(new TreeMap<>(map));
   }
 
   public boolean hasState() {
@@ -83,7 +91,12 @@ public record StoredEntity(int version, byte[] state, SortedMap<String, Long> ti
   }
 
   public byte[] encode() {
-    ByteWriter into = new ByteWriter().code(isExtended() ? EXTENDED : PLAIN).number(version).block(state).number(timers.size());
+    ByteWriter into =
+        new ByteWriter()
+            .code(isExtended() ? EXTENDED : PLAIN)
+            .number(version)
+            .block(state)
+            .number(timers.size());
     timers.forEach((name, dueMillis) -> into.text(name).number(dueMillis));
     if (!isExtended()) return into.toBytes();
     into.number(indexValues.size());

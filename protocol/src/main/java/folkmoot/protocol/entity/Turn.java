@@ -1,19 +1,26 @@
 package folkmoot.protocol.entity;
 
-import java.util.ArrayList;
 import folkmoot.protocol.data.Comparison;
+import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.data.Transaction.Step;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
-import folkmoot.protocol.data.Transaction.Step;
-import folkmoot.protocol.data.Transaction;
 
 /**
- * Some commands of one entity that have run, and the transaction that commits them. A turn without commands changes only the entries of indexes.
+ * Some commands of one entity that have run, and the transaction that commits them. A turn without
+ * commands changes only the entries of indexes.
  *
  * @param before the record on which the first one has run
  * @param changesAnything false if it stores nothing but receipts
  */
-public record Turn(EntityId entity, StoredEntity before, StoredEntity after, List<Taken> taken, Transaction transaction, boolean changesAnything) {
+public record Turn(
+    EntityId entity,
+    StoredEntity before,
+    StoredEntity after,
+    List<Taken> taken,
+    Transaction transaction,
+    boolean changesAnything) {
   /** One command, and what it has come to. */
   public record Taken(Input input, Effects effects) {}
 
@@ -32,8 +39,15 @@ public record Turn(EntityId entity, StoredEntity before, StoredEntity after, Lis
     List<Comparison> comparisons = new ArrayList<>(List.of(EntityKeys.notPaused()));
     comparisons.addAll(rule.requiresList(entity.type(), basis.listVersion()));
     comparisons.addAll(rule.requiresWalkedRecord(entity, basis.version()));
-    List<Step> steps = new ArrayList<>(List.of(new Step.Put(EntityKeys.record(entity), after.encode())));
+    List<Step> steps =
+        new ArrayList<>(List.of(new Step.Put(EntityKeys.record(entity), after.encode())));
     steps.addAll(rule.entries(entity, basis.record(), after));
-    return new Turn(entity, basis.record(), after, List.of(), new Transaction(comparisons, steps, List.of(), 0), true);
+    return new Turn(
+        entity,
+        basis.record(),
+        after,
+        List.of(),
+        new Transaction(comparisons, steps, List.of(), 0),
+        true);
   }
 }

@@ -35,7 +35,9 @@ public final class TurnBuilder {
   private int bytes;
   private int events;
 
-  /** Begins a turn. {@code streamTo} gives the inbox or the outbox for the messages to an entity. */
+  /**
+   * Begins a turn. {@code streamTo} gives the inbox or the outbox for the messages to an entity.
+   */
   public TurnBuilder(EntityRules rules, Turn.Basis basis, Function<EntityId, String> streamTo) {
     this.rule = rules.turn();
     this.indexRule = rules.index();
@@ -49,7 +51,7 @@ public final class TurnBuilder {
     bytes = before.indexValues().size() * INDEX_BYTES;
   }
 
-/** Returns the record after the commands so far. */
+  /** Returns the record after the commands so far. */
   public StoredEntity present() {
     return present;
   }
@@ -90,7 +92,8 @@ public final class TurnBuilder {
   private List<Step> consumption(Input input, Effects effects) {
     if (!(input instanceof Asked asked)) return ((Due) input).deletion();
     if (!rule.keepsReceipt(effects.status())) return List.of();
-    Receipt receipt = new Receipt(asked.request(), effects.status(), effects.json(), asked.sorted());
+    Receipt receipt =
+        new Receipt(asked.request(), effects.status(), effects.json(), asked.sorted());
     return List.of(new Step.PutFor(asked.key(), receipt.encode(), asked.rememberMillis()));
   }
 
@@ -135,8 +138,9 @@ public final class TurnBuilder {
 
   private static int recordBytes(StoredEntity stored) {
     return stored.state().length
-        + (stored.timers().size() + stored.parkedTimers().size() + 8) * (EntityLimits.ID_BYTES + OVERHEAD_BYTES)
- + stored.indexValues().size() * INDEX_BYTES;
+        + (stored.timers().size() + stored.parkedTimers().size() + 8)
+            * (EntityLimits.ID_BYTES + OVERHEAD_BYTES)
+        + stored.indexValues().size() * INDEX_BYTES;
   }
 
   private static int size(String key) {
@@ -165,7 +169,8 @@ public final class TurnBuilder {
     appends.forEach((stream, some) -> all.add(new Step.Append(stream, some)));
     return new Turn(
         entity,
-        before, present,
+        before,
+        present,
         List.copyOf(taken),
         new Transaction(comparisons, all, List.of(), 0),
         !all.stream().allMatch(Step.PutFor.class::isInstance));

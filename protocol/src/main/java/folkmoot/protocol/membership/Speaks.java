@@ -1,9 +1,8 @@
 package folkmoot.protocol.membership;
 
-import folkmoot.protocol.entity.TypeDetails;
-
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import folkmoot.protocol.Release;
+import folkmoot.protocol.entity.TypeDetails;
 import folkmoot.protocol.wire.WireMessage;
 import java.util.List;
 import java.util.Optional;

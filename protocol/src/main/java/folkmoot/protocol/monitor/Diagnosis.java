@@ -333,12 +333,16 @@ final class Diagnosis {
   }
 
   RunbookStep waitingCommands() {
-    return ofAlert("waiting commands", AlertType.ENTITY_WAITING,
+    return ofAlert(
+        "waiting commands",
+        AlertType.ENTITY_WAITING,
         "See with moot entity types whether a node has the newest version of the type, and start one that has.");
   }
 
   RunbookStep failedIndexes() {
-    return ofAlert("indexes", AlertType.ENTITY_INDEX_FAILED,
+    return ofAlert(
+        "indexes",
+        AlertType.ENTITY_INDEX_FAILED,
         "Correct the function of the index, or the state of that entity. The index is then finished.");
   }
 

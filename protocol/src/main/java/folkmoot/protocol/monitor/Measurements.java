@@ -74,8 +74,16 @@ final class Measurements {
       case SAGA_STUCK -> stuckSagas();
       case ENTITY_HOST_STUCK -> stuckEntityHosts();
       case ENTITY_PARKED -> parkedCommands();
-      case ENTITY_WAITING -> ofEntities(NodeReport.Entities::waitingTypes, "No message or timer of an entity has waited for long.", "Messages or timers have waited for more than 15 s for these types of entities: ");
-      case ENTITY_INDEX_FAILED -> ofEntities(NodeReport.Entities::unindexed, "No index of entities has failed.", "An index cannot be finished: ");
+      case ENTITY_WAITING ->
+          ofEntities(
+              NodeReport.Entities::waitingTypes,
+              "No message or timer of an entity has waited for long.",
+              "Messages or timers have waited for more than 15 s for these types of entities: ");
+      case ENTITY_INDEX_FAILED ->
+          ofEntities(
+              NodeReport.Entities::unindexed,
+              "No index of entities has failed.",
+              "An index cannot be finished: ");
       case HOT_KEY -> hotKey();
     };
   }
@@ -180,10 +188,15 @@ final class Measurements {
             : "Handlers do not end, so these types no longer run: " + Phrases.list(stuck) + ".");
   }
 
-  private Measurement ofEntities(Function<NodeReport.Entities, Optional<List<String>>> findings, String none, String some) {
-    List<String> found = reports.values().stream()
+  private Measurement ofEntities(
+      Function<NodeReport.Entities, Optional<List<String>>> findings, String none, String some) {
+    List<String> found =
+        reports.values().stream()
             .flatMap(report -> report.host().entities().flatMap(findings).stream())
-            .flatMap(List::stream).distinct().sorted().toList();
+            .flatMap(List::stream)
+            .distinct()
+            .sorted()
+            .toList();
     return new Measurement(found.size(), found.isEmpty() ? none : some + Phrases.list(found) + ".");
   }
 

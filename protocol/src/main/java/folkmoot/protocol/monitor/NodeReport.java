@@ -70,7 +70,11 @@ public record NodeReport(
    * @param waitingTypes those whose messages or timers have waited for long in these partitions
    * @param unindexed says for which entities the function of an index has failed
    */
-  public record Entities(int parked, List<String> stuckTypes, Optional<List<String>> waitingTypes, Optional<List<String>> unindexed) {
+  public record Entities(
+      int parked,
+      List<String> stuckTypes,
+      Optional<List<String>> waitingTypes,
+      Optional<List<String>> unindexed) {
     public Entities {
       stuckTypes = List.copyOf(stuckTypes);
     }

@@ -12,7 +12,8 @@ public enum Runbook {
   CONSISTENCY("Compares the copies of keys, and shows what happened before they differed."),
   CONTENTION("Finds the keys that clients compete for, and says what to use instead."),
   STUCK_SAGAS("Finds the sagas that wait for an operator."),
-  ENTITIES("Finds commands of entities that are parked or wait, stuck handlers, and failed indexes."),
+  ENTITIES(
+      "Finds commands of entities that are parked or wait, stuck handlers, and failed indexes."),
   CAPACITY("Finds the nodes that run out of memory for CRDT values, or of disk space.");
 
   private final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -72,7 +73,12 @@ public enum Runbook {
           List.of(check.order(), copies.step(), check.votes(), check.history(), check.damage());
       case CONTENTION -> List.of(check.conflicts(), check.hotKeys());
       case STUCK_SAGAS -> List.of(check.stuckSagas());
-      case ENTITIES -> List.of(check.stuckEntityHosts(), check.parkedCommands(), check.waitingCommands(), check.failedIndexes());
+      case ENTITIES ->
+          List.of(
+              check.stuckEntityHosts(),
+              check.parkedCommands(),
+              check.waitingCommands(),
+              check.failedIndexes());
       case CAPACITY -> List.of(check.crdtMemory(), check.diskSpace());
     };
   }

@@ -19,7 +19,13 @@ public record Thresholds(
       case SLOW_CONSENSUS -> consensus.toMillis();
       case CONFLICTS -> conflictPercent;
       case STALE_READS -> stalePercent;
-      case SAGA_STUCK, ENTITY_HOST_STUCK, ENTITY_PARKED, ENTITY_WAITING, ENTITY_INDEX_FAILED, CRDT_MEMORY -> 0;
+      case SAGA_STUCK,
+          ENTITY_HOST_STUCK,
+          ENTITY_PARKED,
+          ENTITY_WAITING,
+          ENTITY_INDEX_FAILED,
+          CRDT_MEMORY ->
+          0;
       case HOT_KEY -> keyWritesPerSecond;
       case SPLIT_BRAIN,
           ORDER_VIOLATION,

@@ -51,8 +51,16 @@ class AlertsTest {
           cluster.node(2).entities = Optional.of(new NodeReport.Entities(0, List.of("account")));
       case ENTITY_PARKED ->
           cluster.node(3).entities = Optional.of(new NodeReport.Entities(1, List.of()));
-      case ENTITY_WAITING -> cluster.node(3).entities = Optional.of(new NodeReport.Entities(0, List.of(), Optional.of(List.of("stock")), Optional.empty()));
-      case ENTITY_INDEX_FAILED -> cluster.node(3).entities = Optional.of(new NodeReport.Entities(0, List.of(), Optional.empty(), Optional.of(List.of("order|7"))));
+      case ENTITY_WAITING ->
+          cluster.node(3).entities =
+              Optional.of(
+                  new NodeReport.Entities(
+                      0, List.of(), Optional.of(List.of("stock")), Optional.empty()));
+      case ENTITY_INDEX_FAILED ->
+          cluster.node(3).entities =
+              Optional.of(
+                  new NodeReport.Entities(
+                      0, List.of(), Optional.empty(), Optional.of(List.of("order|7"))));
       case CRDT_MEMORY -> cluster.node(2).crdtPercent = Optional.of(80);
       case DISK_LOW -> cluster.node(2).room = DiskRoom.LOW;
       case NO_REDUNDANCY -> cluster.cut(4, 5);

@@ -1,20 +1,14 @@
 package folkmoot.entity.json;
 
-import java.util.stream.Collectors;
-import java.util.Optional;
-import java.util.LinkedHashSet;
-import java.util.Set;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.cfg.CoercionAction;
 import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
@@ -25,8 +19,10 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.LogicalType;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
-import folkmoot.entity.EntityType;
 import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Reads strictly: an unknown field or a value of another type is an error, and is never dropped.
@@ -34,7 +30,7 @@ import java.io.IOException;
 public final class EntityJson {
   public static final ObjectMapper MAPPER = strict().build();
 
-/** Keeps requests from naming classes. */
+  /** Keeps requests from naming classes. */
   private static final class NoClasses extends JsonDeserializer<Class<?>> {
     @Override
     public Class<?> deserialize(JsonParser parser, DeserializationContext context)
@@ -47,11 +43,13 @@ public final class EntityJson {
 
   static JsonMapper.Builder strict() {
     return withoutCoercions(faithful())
-          .addModule(new SimpleModule().addDeserializer(Class.class, new NoClasses()))
-          .polymorphicTypeValidator(BasicPolymorphicTypeValidator.builder().build())
-          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-          .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS, SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS);
+        .addModule(new SimpleModule().addDeserializer(Class.class, new NoClasses()))
+        .polymorphicTypeValidator(BasicPolymorphicTypeValidator.builder().build())
+        .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+        .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+        .disable(
+            SerializationFeature.WRITE_DATES_AS_TIMESTAMPS,
+            SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS);
   }
 
   /** Begins a mapper that keeps times, digits and the order of sets. */
@@ -82,9 +80,7 @@ public final class EntityJson {
                     .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail));
   }
 
-  
-
-/** Says what has failed, and at which field. */
+  /** Says what has failed, and at which field. */
   public static String describe(JsonProcessingException failure) {
     String path = failure instanceof JsonMappingException mapping ? pathOf(mapping) : "";
     return (path.isEmpty() ? "" : "at " + path.replaceFirst("^\\.", "") + ": ")
@@ -100,5 +96,4 @@ public final class EntityJson {
                     : "." + step.getFieldName())
         .collect(Collectors.joining());
   }
-
 }

@@ -1,10 +1,6 @@
 package folkmoot.entity.json;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import java.util.Map;
-import java.lang.reflect.Modifier;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-
 import com.fasterxml.jackson.databind.DatabindContext;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
@@ -15,8 +11,14 @@ import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
 import com.fasterxml.jackson.databind.jsontype.TypeResolverBuilder;
 import com.fasterxml.jackson.databind.jsontype.impl.StdTypeResolverBuilder;
 import com.fasterxml.jackson.databind.jsontype.impl.TypeIdResolverBase;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import java.lang.reflect.Modifier;
+import java.util.Map;
 
-/** Writes the simple name of a member of a sealed type as its field {@code @type}. Only members are ever read, so no request can name another class. */
+/**
+ * Writes the simple name of a member of a sealed type as its field {@code @type}. Only members are
+ * ever read, so no request can name another class.
+ */
 final class SealedNames extends SimpleModule {
   private static final long serialVersionUID = 1;
 
@@ -45,7 +47,8 @@ final class SealedNames extends SimpleModule {
     }
 
     @Override
-    public TypeResolverBuilder<?> findTypeResolver(MapperConfig<?> config, AnnotatedClass type, JavaType base) {
+    public TypeResolverBuilder<?> findTypeResolver(
+        MapperConfig<?> config, AnnotatedClass type, JavaType base) {
       if (!needsName(type.getRawType())) return null;
       return new StdTypeResolverBuilder()
           .init(JsonTypeInfo.Id.CUSTOM, new Names(base, aliases))
@@ -55,14 +58,16 @@ final class SealedNames extends SimpleModule {
 
     /** A field that says how it is read was stored without a name by earlier releases. */
     @Override
-    public TypeResolverBuilder<?> findPropertyTypeResolver(MapperConfig<?> config, AnnotatedMember field, JavaType base) {
+    public TypeResolverBuilder<?> findPropertyTypeResolver(
+        MapperConfig<?> config, AnnotatedMember field, JavaType base) {
       return field.hasAnnotation(JsonDeserialize.class) && needsName(base.getRawClass())
           ? StdTypeResolverBuilder.noTypeInfoBuilder()
           : null;
     }
 
     @Override
-    public TypeResolverBuilder<?> findPropertyContentTypeResolver(MapperConfig<?> config, AnnotatedMember field, JavaType container) {
+    public TypeResolverBuilder<?> findPropertyContentTypeResolver(
+        MapperConfig<?> config, AnnotatedMember field, JavaType container) {
       return findPropertyTypeResolver(config, field, container.getContentType());
     }
   }

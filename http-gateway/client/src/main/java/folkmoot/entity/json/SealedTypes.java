@@ -1,11 +1,10 @@
 package folkmoot.entity.json;
 
-import java.util.Map;
-
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -43,14 +42,14 @@ public final class SealedTypes {
             : Stream.empty());
   }
 
-
   /** Returns none for a type that is not sealed, or that tells Jackson how to read it. */
   static List<Class<?>> members(Class<?> root) {
     return MEMBERS.get(root);
   }
 
   static String nameOf(Object value) {
-    return (value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass()).getSimpleName();
+    return (value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass())
+        .getSimpleName();
   }
 
   /** Returns the simple name of the class of a reply, if a reader needs it. */
@@ -59,10 +58,14 @@ public final class SealedTypes {
   }
 
   /** Returns the class to read. There is none if the family has no member of that name, or two. */
-  public static <R> Optional<Class<? extends R>> named(Class<R> root, String name, Map<String, Class<?>> aliases) {
+  public static <R> Optional<Class<? extends R>> named(
+      Class<R> root, String name, Map<String, Class<?>> aliases) {
     List<Class<?>> members = members(root);
     if (name.isEmpty() || members.isEmpty()) return Optional.of(root);
-    List<Class<?>> found = members.stream().filter(it -> it.getSimpleName().equals(name) || it.equals(aliases.get(name))).toList();
+    List<Class<?>> found =
+        members.stream()
+            .filter(it -> it.getSimpleName().equals(name) || it.equals(aliases.get(name)))
+            .toList();
     return found.size() == 1 ? Optional.of(found.get(0).asSubclass(root)) : Optional.empty();
   }
 }

@@ -74,7 +74,8 @@ final class Shape {
   boolean isReadWithoutGetters(BeanDescription reader) {
     Set<String> set = new HashSet<>();
     for (BeanPropertyDefinition property : reader.findProperties())
-      if (property.hasSetter() || property.hasField() || property.hasConstructorParameter()) set.add(property.getInternalName());
+      if (property.hasSetter() || property.hasField() || property.hasConstructorParameter())
+        set.add(property.getInternalName());
     return reader.getType().isRecordType()
         || (!fields.isEmpty() && fields.stream().allMatch(field -> set.contains(field.getName())));
   }

@@ -1,21 +1,23 @@
 package folkmoot.entity.json;
 
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.io.IOException;
 import java.util.ArrayList;
-import java.util.stream.Collectors;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.io.IOException;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
-import com.fasterxml.jackson.databind.node.TextNode;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
-
-/** Writes a command with its maps and sets in one order. Only the class tells a set from a list. It runs none of the user's code. */
+/**
+ * Writes a command with its maps and sets in one order. Only the class tells a set from a list. It
+ * runs none of the user's code.
+ */
 public final class SortedJson {
   private static final JavaType UNKNOWN = EntityJson.MAPPER.constructType(Object.class);
 
@@ -44,7 +46,8 @@ public final class SortedJson {
     try {
       if (!MAY_DIFFER.get(command)) return Optional.empty();
       SortedJson sorting = new SortedJson();
-      String text = sorting.text(EntityJson.MAPPER.readTree(json), EntityJson.MAPPER.constructType(command));
+      String text =
+          sorting.text(EntityJson.MAPPER.readTree(json), EntityJson.MAPPER.constructType(command));
       return sorting.isUnordered ? Optional.of(text) : Optional.empty();
     } catch (IOException | IllegalArgumentException invalid) {
       return Optional.empty();
@@ -57,25 +60,35 @@ public final class SortedJson {
 
   private static boolean mayBeUnordered(JavaType type, Set<JavaType> seen) {
     if (type.isMapLikeType() || type.isTypeOrSubTypeOf(Set.class) || isOpen(type)) return true;
-    if (type.hasContentType() && type.getContentType() != null) return mayBeUnordered(type.getContentType(), seen);
+    if (type.hasContentType() && type.getContentType() != null)
+      return mayBeUnordered(type.getContentType(), seen);
     // A generic class may contain itself with ever longer arguments.
-    return seen.size() > 1000 || (seen.add(type) && fields(type).values().stream().anyMatch(field -> mayBeUnordered(field, seen)));
+    return seen.size() > 1000
+        || (seen.add(type)
+            && fields(type).values().stream().anyMatch(field -> mayBeUnordered(field, seen)));
   }
 
   private static Map<String, JavaType> fields(JavaType type) {
     return type.hasGenericTypes() ? fieldsOf(type) : FIELDS.get(type.getRawClass());
   }
 
-  /** A sealed type has the fields of all its members. One on which they disagree has no known type. */
+  /**
+   * A sealed type has the fields of all its members. One on which they disagree has no known type.
+   */
   private static Map<String, JavaType> fieldsOf(JavaType type) {
     Map<String, JavaType> fields = new HashMap<>();
     Class<?> raw = type.getRawClass();
     if (Shape.isOfTheJdk(raw) || raw.isEnum()) return fields;
-    for (BeanPropertyDefinition property : EntityJson.MAPPER.getDeserializationConfig().introspect(type).findProperties())
+    for (BeanPropertyDefinition property :
+        EntityJson.MAPPER.getDeserializationConfig().introspect(type).findProperties())
       fields.put(property.getName(), property.getPrimaryType());
     if (raw.isSealed())
       for (Class<?> member : raw.getPermittedSubclasses())
-        FIELDS.get(member).forEach((name, field) -> fields.merge(name, field, (one, other) -> one.equals(other) ? one : UNKNOWN));
+        FIELDS
+            .get(member)
+            .forEach(
+                (name, field) ->
+                    fields.merge(name, field, (one, other) -> one.equals(other) ? one : UNKNOWN));
     return fields;
   }
 
@@ -93,7 +106,10 @@ public final class SortedJson {
     boolean isMap = type.isMapLikeType() || isOpen(type);
     Map<String, JavaType> fields = isMap ? Map.of() : fields(type);
     for (Map.Entry<String, JsonNode> field : node.properties())
-      parts.add(TextNode.valueOf(field.getKey()) + ":" + text(field.getValue(), fields.getOrDefault(field.getKey(), content)));
+      parts.add(
+          TextNode.valueOf(field.getKey())
+              + ":"
+              + text(field.getValue(), fields.getOrDefault(field.getKey(), content)));
     isUnordered |= isMap && parts.size() > 1;
     return parts.stream().sorted().collect(Collectors.joining(",", "{", "}"));
   }

@@ -1,25 +1,25 @@
 package folkmoot.entity.json;
 
-import java.util.Collections;
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import folkmoot.entity.EntityType;
-import java.io.IOException;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.Module;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectWriter;
+import folkmoot.entity.EntityType;
+import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.Optional;
-
 import java.util.WeakHashMap;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.Module;
 
 /** Holds the mappers of one type of entities. Types without modules and aliases share them. */
 public final class TypeJson {
   public static final TypeJson DEFAULT = new TypeJson(List.of(), Map.of());
 
-  private static final Map<EntityType<?, ?, ?>, TypeJson> OWN = Collections.synchronizedMap(new WeakHashMap<>());
+  private static final Map<EntityType<?, ?, ?>, TypeJson> OWN =
+      Collections.synchronizedMap(new WeakHashMap<>());
 
   private final ObjectMapper stored;
   private final ObjectMapper plain;
@@ -68,18 +68,24 @@ public final class TypeJson {
     try {
       read = stored.readValue(json, type);
     } catch (JsonMappingException unreadable) {
-      throw new UnfaithfulValue(type, new Difference(EntityJson.pathOf(unreadable), "cannot be read again: " + unreadable.getOriginalMessage()));
+      throw new UnfaithfulValue(
+          type,
+          new Difference(
+              EntityJson.pathOf(unreadable),
+              "cannot be read again: " + unreadable.getOriginalMessage()));
     }
     Optional<Difference> difference = Difference.between(value, read);
     if (difference.isPresent()) throw new UnfaithfulValue(type, difference.get());
   }
 
   /** Reads a state that this version of the code or an older one has stored. */
-  public static <S> S state(EntityType<?, S, ?> type, int storedVersion, byte[] json) throws IOException {
+  public static <S> S state(EntityType<?, S, ?> type, int storedVersion, byte[] json)
+      throws IOException {
     ObjectMapper mapper = of(type).stored;
     if (storedVersion >= type.version()) return mapper.readValue(json, type.stateClass());
     JsonNode old = mapper.reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).readTree(json);
     // Read from a tree, each fraction in an Object would become a BigDecimal.
-    return mapper.readValue(mapper.writeValueAsBytes(type.migration().apply(storedVersion, old)), type.stateClass());
+    return mapper.readValue(
+        mapper.writeValueAsBytes(type.migration().apply(storedVersion, old)), type.stateClass());
   }
 }

@@ -1,7 +1,5 @@
 package folkmoot.gateway.routes.backup;
 
-import folkmoot.protocol.entity.EntityFormat;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import folkmoot.gateway.json.BackupLine;
@@ -24,6 +22,7 @@ import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.data.VersionRule;
+import folkmoot.protocol.entity.EntityFormat;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.saga.SagaCodec;
@@ -66,15 +65,25 @@ public record ImportRoute(PartitionRequest request) {
   /**
    * @param isBulk the records may bypass the history of changes
    */
-  CompletionStage<HttpResponse> serve(byte[] body, boolean isBulk, StepGate gate) throws BadRequest {
+  CompletionStage<HttpResponse> serve(byte[] body, boolean isBulk, StepGate gate)
+      throws BadRequest {
     requireLog();
     List<BackupRecord> records = records(body);
-    boolean needsFormat = KeyspaceContent.of(request.keyspace().settings()) == KeyspaceContent.ENTITIES
-            && records.stream().anyMatch(record -> !record.isMarker() && EntityFormat.isNeeded(record.key(), record.value()));
-    return gate.require(needsFormat ? EntityFormat.LEVEL : 0, request.info(), request.timeout(), passed -> submit(body, records, isBulk));
+    boolean needsFormat =
+        KeyspaceContent.of(request.keyspace().settings()) == KeyspaceContent.ENTITIES
+            && records.stream()
+                .anyMatch(
+                    record ->
+                        !record.isMarker() && EntityFormat.isNeeded(record.key(), record.value()));
+    return gate.require(
+        needsFormat ? EntityFormat.LEVEL : 0,
+        request.info(),
+        request.timeout(),
+        passed -> submit(body, records, isBulk));
   }
 
-  private CompletionStage<HttpResponse> submit(byte[] body, List<BackupRecord> records, boolean isBulk) throws BadRequest {
+  private CompletionStage<HttpResponse> submit(
+      byte[] body, List<BackupRecord> records, boolean isBulk) throws BadRequest {
     long now = System.currentTimeMillis();
     records.removeIf(record -> record.isExpiredAt(now));
     if (records.isEmpty()) return written(0);

@@ -1,6 +1,5 @@
 package folkmoot.gateway.routes.common;
 
-import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.MonitorRequest;
 import folkmoot.gateway.client.StoreClient;
@@ -9,6 +8,7 @@ import folkmoot.protocol.FormatHolds;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.FaultRequest;
 import folkmoot.protocol.client.WatchRequest;
+import folkmoot.protocol.entity.OfferedCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -119,7 +119,8 @@ public final class DataAnswers {
   }
 
   private HttpResponse merged(RequestInfo request, ScanQuery asked, Answer.Merged page) {
-    return responses.json(request, 200, ScanPage.written(asked, page), headersOf(page, asked.level()));
+    return responses.json(
+        request, 200, ScanPage.written(asked, page), headersOf(page, asked.level()));
   }
 
   /** Returns the headers for a page of several partitions. */

@@ -1,7 +1,5 @@
 package folkmoot.gateway.routes.data;
 
-import java.util.function.Function;
-
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.EventStream;
 import folkmoot.gateway.routes.common.Responses;
@@ -10,6 +8,7 @@ import folkmoot.protocol.watch.ChangeEvent;
 import folkmoot.protocol.watch.ChangeEvent.Kind;
 import folkmoot.protocol.watch.WatchId;
 import java.util.Locale;
+import java.util.function.Function;
 import org.apache.pekko.util.ByteString;
 import org.apache.pekko.util.ByteStringBuilder;
 
@@ -17,10 +16,12 @@ import org.apache.pekko.util.ByteStringBuilder;
  * What a watcher of a keyspace with a log is told. An id is on whatever says how far all is seen,
  * and on nothing else: who comes back with the last one misses nothing.
  */
-record RaftEvents(EventIds ids, Function<ChangeEvent, WatchRoute.Shown> shown) implements EventStream {
+record RaftEvents(EventIds ids, Function<ChangeEvent, WatchRoute.Shown> shown)
+    implements EventStream {
   static WatchRoute.Shown ofKey(ChangeEvent event) {
     String type = event.kind().name().toLowerCase(Locale.ROOT);
-    JsonWriter data = new JsonWriter(event.size() + 40).field("type", type).field("key", event.key());
+    JsonWriter data =
+        new JsonWriter(event.size() + 40).field("type", type).field("key", event.key());
     if (event.kind() == Kind.PUT) data.raw("value", event.value());
     return new WatchRoute.Shown(type, data.field("version", event.position().index()));
   }
@@ -49,7 +50,7 @@ record RaftEvents(EventIds ids, Function<ChangeEvent, WatchRoute.Shown> shown) i
     return EventStream.written(ids.text(told.id()), event.type(), event.data());
   }
 
-/** The last words. Where nothing is left to go on from there is no id to come back with. */
+  /** The last words. Where nothing is left to go on from there is no id to come back with. */
   @Override
   public ByteString end(WatchReply.Ended ended) {
     if (ended.reason() == WatchReply.Reason.LET_GO) {

@@ -30,7 +30,11 @@ record WatchQuery(String prefix, Optional<WatchId> seen, Duration timeout) {
    * @param groups those that keep the keyspace's data
    */
   static WatchQuery of(
-      RequestInfo request, boolean isOfEntities, Set<String> groups, EventIds ids, GatewaySettings settings)
+      RequestInfo request,
+      boolean isOfEntities,
+      Set<String> groups,
+      EventIds ids,
+      GatewaySettings settings)
       throws BadRequest {
     String prefix = "";
     Optional<WatchId> from = Optional.empty();

@@ -1,7 +1,5 @@
 package folkmoot.gateway.routes.data;
 
-import folkmoot.protocol.watch.ChangeEvent;
-
 import static folkmoot.gateway.routes.common.Responses.header;
 
 import folkmoot.gateway.GatewaySettings;
@@ -20,6 +18,7 @@ import folkmoot.gateway.routes.common.Unanswered;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.WatchReply;
 import folkmoot.protocol.client.WatchRequest;
+import folkmoot.protocol.watch.ChangeEvent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -94,7 +93,8 @@ public final class WatchRoute {
    *
    * @param stored what all those keys have before the prefix of the request
    */
-  public CompletionStage<HttpResponse> serve(RequestInfo exchange, String stored, Function<ChangeEvent, Shown> shown) throws BadRequest {
+  public CompletionStage<HttpResponse> serve(
+      RequestInfo exchange, String stored, Function<ChangeEvent, Shown> shown) throws BadRequest {
     Keyspace keyspace = exchange.keyspace().orElseThrow(WatchRoute::notKnown);
     EventIds ids =
         new EventIds(
@@ -107,7 +107,9 @@ public final class WatchRoute {
     exchange.conditions().requireNone();
     exchange.mayForward();
     return ask(
-            to -> new WatchRequest.Open(groups, stored + query.prefix(), query.seen(), query.timeout(), to),
+            to ->
+                new WatchRequest.Open(
+                    groups, stored + query.prefix(), query.seen(), query.timeout(), to),
             query.timeout())
         .thenApply(
             reply ->

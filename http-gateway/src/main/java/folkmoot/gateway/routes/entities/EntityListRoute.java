@@ -1,28 +1,28 @@
 package folkmoot.gateway.routes.entities;
 
-import folkmoot.gateway.routes.common.BadRequest;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
-import folkmoot.gateway.routes.common.Cursors;
-import java.time.Duration;
-import folkmoot.protocol.entity.EntityFormat;
-import folkmoot.protocol.entity.EntityLimits;
-import folkmoot.gateway.client.EntityQuery;
 import folkmoot.gateway.GatewaySettings;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
-import folkmoot.protocol.entity.IndexKeys;
-import folkmoot.protocol.entity.IndexRule;
-import java.util.List;
+import folkmoot.gateway.client.EntityQuery;
+import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.Cursors;
 import folkmoot.gateway.routes.common.Names;
-import java.util.Optional;
-import folkmoot.protocol.client.ReadLevel;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.ServiceQuery;
 import folkmoot.gateway.routes.common.StepGate;
+import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.entity.EntityFormat;
+import folkmoot.protocol.entity.EntityLimits;
+import folkmoot.protocol.entity.IndexKeys;
+import folkmoot.protocol.entity.IndexRule;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Lists the entities of a type: by a prefix of their ids, or by the value of an index. */
 record EntityListRoute(RouteDependencies shared, StepGate gate) {
@@ -32,46 +32,112 @@ record EntityListRoute(RouteDependencies shared, StepGate gate) {
     if (index.isPresent()) asked.allow("index", "value", "limit", "cursor");
     else asked.allow("prefix", "consistency", "limit", "cursor");
     String prefix = idPrefix(asked.text("prefix").orElse(""));
-    Optional<String> after = asked.text("cursor").isPresent() ? Optional.of(Cursors.read(asked.text("cursor").get())) : Optional.empty();
-    if (after.filter(id -> !id.startsWith(prefix) || !EntityLimits.isName(id)).isPresent()) throw Cursors.refused();
+    Optional<String> after =
+        asked.text("cursor").isPresent()
+            ? Optional.of(Cursors.read(asked.text("cursor").get()))
+            : Optional.empty();
+    if (after.filter(id -> !id.startsWith(prefix) || !EntityLimits.isName(id)).isPresent())
+      throw Cursors.refused();
     GatewaySettings.Scans scans = shared.settings().limits().scans();
     Duration timeout = asked.timeout(shared.settings().waits());
-    EntityQuery query = new EntityQuery(shared.behind().store(), request.keyspace().orElseThrow(), type, after, asked.limit(scans), scans.maxBytes(), shared.submitter().options(request, timeout));
+    EntityQuery query =
+        new EntityQuery(
+            shared.behind().store(),
+            request.keyspace().orElseThrow(),
+            type,
+            after,
+            asked.limit(scans),
+            scans.maxBytes(),
+            shared.submitter().options(request, timeout));
     ReadLevel level = asked.level();
-    if (level != ReadLevel.STRONG && level != ReadLevel.EVENTUAL) throw BadRequest.notOffered("The consistency " + level.label(), List.of("strong", "eventual"));
-    if (index.isEmpty()) return run(request, query, level, "", then -> query.list(prefix, level, then));
+    if (level != ReadLevel.STRONG && level != ReadLevel.EVENTUAL)
+      throw BadRequest.notOffered(
+          "The consistency " + level.label(), List.of("strong", "eventual"));
+    if (index.isEmpty())
+      return run(request, query, level, "", then -> query.list(prefix, level, then));
 
-    String value = asked.text("value").filter(IndexKeys::isValue).orElseThrow(() -> BadRequest.bad("An index needs the parameter value, of at most " + EntityLimits.INDEX_VALUE_BYTES + " bytes", "invalid_parameter"));
+    String value =
+        asked
+            .text("value")
+            .filter(IndexKeys::isValue)
+            .orElseThrow(
+                () ->
+                    BadRequest.bad(
+                        "An index needs the parameter value, of at most "
+                            + EntityLimits.INDEX_VALUE_BYTES
+                            + " bytes",
+                        "invalid_parameter"));
     if (!index.get().matches("[A-Za-z0-9-]{1,64}")) throw unknownIndex(type, index.get());
     // Without that format the index is never built, and waiting for it would not help.
     int format = offeredIndexes(type).contains(index.get()) ? EntityFormat.LEVEL : 0;
-    return gate.require(format, request, timeout, passed -> run(request, query, level, index.get(), then -> query.find(IndexRule.STANDARD, index.get(), value, then)));
+    return gate.require(
+        format,
+        request,
+        timeout,
+        passed ->
+            run(
+                request,
+                query,
+                level,
+                index.get(),
+                then -> query.find(IndexRule.STANDARD, index.get(), value, then)));
   }
 
   static String idPrefix(String text) throws BadRequest {
-    return text.isEmpty() ? text : Names.require(text, EntityLimits.ID_BYTES, "A prefix of ids", "invalid_id");
+    return text.isEmpty()
+        ? text
+        : Names.require(text, EntityLimits.ID_BYTES, "A prefix of ids", "invalid_id");
   }
 
-  private CompletionStage<HttpResponse> run(RequestInfo request, EntityQuery query, ReadLevel level, String index, Consumer<Consumer<EntityQuery.Result>> start) {
+  private CompletionStage<HttpResponse> run(
+      RequestInfo request,
+      EntityQuery query,
+      ReadLevel level,
+      String index,
+      Consumer<Consumer<EntityQuery.Result>> start) {
     CompletableFuture<EntityQuery.Result> result = new CompletableFuture<>();
     start.accept(result::complete);
-    return result.thenApplyAsync(found -> response(request, query.type(), index, level, found), shared.submitter().responders());
+    return result.thenApplyAsync(
+        found -> response(request, query.type(), index, level, found),
+        shared.submitter().responders());
   }
 
-  private HttpResponse response(RequestInfo request, String type, String index, ReadLevel level, EntityQuery.Result result) {
-    if (result instanceof EntityQuery.Failed failed) return shared.answers().failure(request, failed.answer());
+  private HttpResponse response(
+      RequestInfo request, String type, String index, ReadLevel level, EntityQuery.Result result) {
+    if (result instanceof EntityQuery.Failed failed)
+      return shared.answers().failure(request, failed.answer());
     if (result instanceof EntityQuery.Page page)
-      return shared.responses().json(request, 200, StateAnswer.of(type, page, shared.behind().entityTypes().get()), shared.answers().headersOf(page.scan(), level));
+      return shared
+          .responses()
+          .json(
+              request,
+              200,
+              StateAnswer.of(type, page, shared.behind().entityTypes().get()),
+              shared.answers().headersOf(page.scan(), level));
     if (!((EntityQuery.Incomplete) result).isListed() && !offeredIndexes(type).contains(index))
       return shared.responses().refusal(request, unknownIndex(type, index));
-    return shared.responses().json(request, 503, Responses.error("The index " + index + " of " + type + " is not complete yet", "index_building"), Responses.header("Retry-After", "1"));
+    return shared
+        .responses()
+        .json(
+            request,
+            503,
+            Responses.error(
+                "The index " + index + " of " + type + " is not complete yet", "index_building"),
+            Responses.header("Retry-After", "1"));
   }
 
   private List<String> offeredIndexes(String type) {
-    return shared.behind().entityTypes().get().getOrDefault(type, new TreeMap<>()).values().stream().flatMap(code -> code.indexes().stream()).distinct().sorted().toList();
+    return shared.behind().entityTypes().get().getOrDefault(type, new TreeMap<>()).values().stream()
+        .flatMap(code -> code.indexes().stream())
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   private BadRequest unknownIndex(String type, String index) {
-    return BadRequest.unknown("index \"" + BadRequest.brief(index) + "\" of the entity type " + type, "unknown_index", offeredIndexes(type));
+    return BadRequest.unknown(
+        "index \"" + BadRequest.brief(index) + "\" of the entity type " + type,
+        "unknown_index",
+        offeredIndexes(type));
   }
 }

@@ -1,14 +1,7 @@
 package folkmoot.gateway.routes.entities;
 
-import folkmoot.protocol.watch.ChangeEvent;
 import folkmoot.gateway.client.EntityQuery;
 import folkmoot.gateway.client.RequestOptions;
-import folkmoot.protocol.data.ScanRange;
-import folkmoot.gateway.routes.common.StepGate;
-import folkmoot.gateway.routes.data.WatchRoute;
-
-import folkmoot.protocol.entity.Asked;
-import folkmoot.gateway.Answer;
 import folkmoot.gateway.json.InvalidJson;
 import folkmoot.gateway.json.JsonReader;
 import folkmoot.gateway.json.JsonWriter;
@@ -23,10 +16,14 @@ import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.Route;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.ServiceQuery;
+import folkmoot.gateway.routes.common.StepGate;
+import folkmoot.gateway.routes.data.WatchRoute;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.entity.Asked;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EntityLimits;
@@ -34,6 +31,7 @@ import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.entity.HostRule;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.once.Digest;
+import folkmoot.protocol.watch.ChangeEvent;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,10 +103,15 @@ public final class EntityRoute {
   private WatchRoute.Shown shown(String type, ChangeEvent change) {
     String id = change.key().substring(EntityKeys.records(type).length());
     long version = change.position().index();
-    StoredEntity stored = change.kind() == ChangeEvent.Kind.PUT ? StoredEntity.decode(change.value()) : StoredEntity.NONE;
+    StoredEntity stored =
+        change.kind() == ChangeEvent.Kind.PUT
+            ? StoredEntity.decode(change.value())
+            : StoredEntity.NONE;
     String kind = stored.hasState() ? "put" : "delete";
-    JsonWriter data = stored.hasState()
-            ? StateAnswer.of(type, new EntityQuery.Entity(id, stored, version), shared.behind().entityTypes())
+    JsonWriter data =
+        stored.hasState()
+            ? StateAnswer.of(
+                type, new EntityQuery.Entity(id, stored, version), shared.behind().entityTypes())
             : new JsonWriter(id.length() + 60).field("id", id).field("version", version);
     return new WatchRoute.Shown(kind, data.field("type", kind));
   }
@@ -191,25 +194,38 @@ public final class EntityRoute {
     ReadLevel level = asked.level().orElse(ReadLevel.STRONG);
     String key = EntityKeys.record(entity);
     String group = groupOf(request, entity);
-    RequestOptions options = shared.submitter().options(request, asked.timeout()).withRegion(asked.region());
-    return shared.submitter()
+    RequestOptions options =
+        shared.submitter().options(request, asked.timeout()).withRegion(asked.region());
+    return shared
+        .submitter()
         .submit(group, new Operation.Read(key, level, 0, asked.bound(level)), options)
-        .thenCompose(answer ->
-            level == ReadLevel.STRONG && answer.clientReply().orElse(null) instanceof ClientReply.Absent
-                ? shared.submitter().submit(group, scanOf(key), options)
-                : CompletableFuture.completedFuture(answer))
-        .thenApply(answer -> shared.answers().headersOfSuccess(request, answer)
-                    .map(served -> state(request, entity, answer.clientReply().orElseThrow(), served))
+        .thenCompose(
+            answer ->
+                level == ReadLevel.STRONG
+                        && answer.clientReply().orElse(null) instanceof ClientReply.Absent
+                    ? shared.submitter().submit(group, scanOf(key), options)
+                    : CompletableFuture.completedFuture(answer))
+        .thenApply(
+            answer ->
+                shared
+                    .answers()
+                    .headersOfSuccess(request, answer)
+                    .map(
+                        served ->
+                            state(request, entity, answer.clientReply().orElseThrow(), served))
                     .orElseGet(() -> shared.answers().failure(request, answer)));
   }
 
   /** Only a scan tells up to which version a key was absent, and a watcher must know that. */
   private static Operation scanOf(String key) {
-    ScanRange.Bounds only = new ScanRange.Bounds(key, Optional.of(key + '\0'), false, ScanRange.Content.VALUES);
-    return new Operation.Scan(new ScanRange(key, Optional.empty(), 1, 1).within(only), ReadLevel.STRONG);
+    ScanRange.Bounds only =
+        new ScanRange.Bounds(key, Optional.of(key + '\0'), false, ScanRange.Content.VALUES);
+    return new Operation.Scan(
+        new ScanRange(key, Optional.empty(), 1, 1).within(only), ReadLevel.STRONG);
   }
 
-  private HttpResponse state(RequestInfo request, EntityId entity, ClientReply reply, List<HttpHeader> served) {
+  private HttpResponse state(
+      RequestInfo request, EntityId entity, ClientReply reply, List<HttpHeader> served) {
     Optional<ScanRange.Item> item = Optional.empty();
     JsonWriter absent = Responses.error("Entity not found", "entity_not_found");
     if (reply instanceof ClientReply.Found found) {
@@ -219,13 +235,16 @@ public final class EntityRoute {
       item = page.items().stream().findFirst();
       absent.field("index", page.index());
     }
-    StoredEntity stored = item.map(record -> StoredEntity.decode(record.value())).orElse(StoredEntity.NONE);
+    StoredEntity stored =
+        item.map(record -> StoredEntity.decode(record.value())).orElse(StoredEntity.NONE);
     if (!stored.hasState()) return shared.responses().json(request, 404, absent, served);
     JsonWriter state = StateAnswer.of(entity.type(), stored, shared.behind().entityTypes());
-    return shared.responses().json(request, 200, state.field("version", item.orElseThrow().version()), served);
+    return shared
+        .responses()
+        .json(request, 200, state.field("version", item.orElseThrow().version()), served);
   }
 
-private CompletionStage<HttpResponse> types(RequestInfo request) throws BadRequest {
+  private CompletionStage<HttpResponse> types(RequestInfo request) throws BadRequest {
     new ServiceQuery(request.target().parameters()).allow();
     List<JsonWriter> types = new ArrayList<>();
     shared
@@ -239,7 +258,9 @@ private CompletionStage<HttpResponse> types(RequestInfo request) throws BadReque
               versions.forEach(
                   (node, code) -> {
                     if (code.version() == HostRule.STUCK) stuck.add(node);
-                    else nodes.add(new JsonWriter(48).field("id", node).field("version", code.version()));
+                    else
+                      nodes.add(
+                          new JsonWriter(48).field("id", node).field("version", code.version()));
                   });
               types.add(
                   new JsonWriter(160)

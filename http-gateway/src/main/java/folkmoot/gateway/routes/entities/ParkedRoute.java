@@ -1,8 +1,5 @@
 package folkmoot.gateway.routes.entities;
 
-import folkmoot.protocol.entity.Attachment;
-import folkmoot.protocol.entity.StoredEntity;
-
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.json.JsonWriter;
@@ -18,10 +15,12 @@ import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
+import folkmoot.protocol.entity.Attachment;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.Parked;
+import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.entity.TurnBuilder;
 import folkmoot.protocol.stream.StreamEvent;
 import folkmoot.protocol.stream.StreamKeys;
@@ -151,8 +150,12 @@ record ParkedRoute(RouteDependencies shared) {
               ClientReply reply = read.clientReply().orElse(null);
               if (reply instanceof ClientReply.Absent) return removed(request, false, false);
               if (!(reply instanceof ClientReply.Found found)) return failure(request, read);
-Parked parked = Parked.decode(StreamEvent.of(new ScanRange.Item(key, 0, found.value())).data());
-              Due due = Due.ofEvent(new ScanRange.Item(key, found.version(), found.value()), data -> parked.message());
+              Parked parked =
+                  Parked.decode(StreamEvent.of(new ScanRange.Item(key, 0, found.value())).data());
+              Due due =
+                  Due.ofEvent(
+                      new ScanRange.Item(key, found.version(), found.value()),
+                      data -> parked.message());
               Removal removal = new Removal(request, place.group(request), due, options);
               return isRetry ? retry(removal) : commit(removal, parked.onDeletion(), false);
             });
@@ -165,32 +168,59 @@ Parked parked = Parked.decode(StreamEvent.of(new ScanRange.Item(key, 0, found.va
     Message message = removal.due().message();
     Optional<Attachment.ParkedTimer> timer = message.attached(Attachment.ParkedTimer.class);
     if (timer.isEmpty()) return commit(removal, Optional.of(message), false);
-    return shared.submitter()
-        .submit(removal.group(), new Operation.Read(EntityKeys.record(message.to()), ReadLevel.STRONG, 0), removal.options())
-        .thenCompose(read -> {
+    return shared
+        .submitter()
+        .submit(
+            removal.group(),
+            new Operation.Read(EntityKeys.record(message.to()), ReadLevel.STRONG, 0),
+            removal.options())
+        .thenCompose(
+            read -> {
               ClientReply reply = read.clientReply().orElse(null);
-              if (!(reply instanceof ClientReply.Found) && !(reply instanceof ClientReply.Absent)) return failure(removal.request(), read);
-              boolean isWanted = reply instanceof ClientReply.Found found && StoredEntity.decode(found.value()).hasParked(timer.get().name(), message.nonce());
+              if (!(reply instanceof ClientReply.Found) && !(reply instanceof ClientReply.Absent))
+                return failure(removal.request(), read);
+              boolean isWanted =
+                  reply instanceof ClientReply.Found found
+                      && StoredEntity.decode(found.value())
+                          .hasParked(timer.get().name(), message.nonce());
               return commit(removal, Optional.of(message).filter(any -> isWanted), !isWanted);
             });
   }
 
-  private CompletionStage<HttpResponse> commit(Removal removal, Optional<Message> sent, boolean isDropped) {
+  private CompletionStage<HttpResponse> commit(
+      Removal removal, Optional<Message> sent, boolean isDropped) {
     RequestInfo request = removal.request();
     List<Step> steps = new ArrayList<>(removal.due().deletion());
-    sent.ifPresent(message -> steps.add(TurnBuilder.append(EntityKeys.streamTo(message.to(), request.keyspace().orElseThrow(), removal.group()), message.encode())));
-    Transaction transaction = new Transaction(List.of(removal.due().isThere()), steps, List.of(), 0);
-    return shared.submitter()
-        .submit(removal.group(), new Operation.Transact(transaction, new WriteConcern.Majority()), removal.options())
-        .thenCompose(answer -> answer.clientReply().orElse(null) instanceof ClientReply.Ran ran
+    sent.ifPresent(
+        message ->
+            steps.add(
+                TurnBuilder.append(
+                    EntityKeys.streamTo(
+                        message.to(), request.keyspace().orElseThrow(), removal.group()),
+                    message.encode())));
+    Transaction transaction =
+        new Transaction(List.of(removal.due().isThere()), steps, List.of(), 0);
+    return shared
+        .submitter()
+        .submit(
+            removal.group(),
+            new Operation.Transact(transaction, new WriteConcern.Majority()),
+            removal.options())
+        .thenCompose(
+            answer ->
+                answer.clientReply().orElse(null) instanceof ClientReply.Ran ran
                     ? removed(request, ran.succeeded(), isDropped)
                     : failure(request, answer));
   }
 
-  private CompletionStage<HttpResponse> removed(RequestInfo request, boolean wasThere, boolean isDropped) {
+  private CompletionStage<HttpResponse> removed(
+      RequestInfo request, boolean wasThere, boolean isDropped) {
     JsonWriter body = new JsonWriter(40).field("success", true);
     if (isDropped) body.field("dropped", true);
-    return CompletableFuture.completedFuture(wasThere ? shared.responses().json(request, 200, body) : shared.responses().refusal(request, notFound()));
+    return CompletableFuture.completedFuture(
+        wasThere
+            ? shared.responses().json(request, 200, body)
+            : shared.responses().refusal(request, notFound()));
   }
 
   private CompletionStage<HttpResponse> failure(RequestInfo request, Answer answer) {

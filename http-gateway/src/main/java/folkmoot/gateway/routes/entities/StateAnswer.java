@@ -1,9 +1,8 @@
 package folkmoot.gateway.routes.entities;
 
-import folkmoot.gateway.routes.common.Cursors;
 import folkmoot.gateway.client.EntityQuery;
-
 import folkmoot.gateway.json.JsonWriter;
+import folkmoot.gateway.routes.common.Cursors;
 import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.protocol.entity.StoredEntity;
 import java.util.Optional;
@@ -34,16 +33,22 @@ public final class StateAnswer {
     return answer;
   }
 
-
   /** Returns the same with the id and the version of an entity. */
-  public static JsonWriter of(String type, EntityQuery.Entity entity, Supplier<SortedMap<String, SortedMap<String, OfferedCode>>> code) {
-    return of(type, entity.stored(), code).field("id", entity.id()).field("version", entity.version());
+  public static JsonWriter of(
+      String type,
+      EntityQuery.Entity entity,
+      Supplier<SortedMap<String, SortedMap<String, OfferedCode>>> code) {
+    return of(type, entity.stored(), code)
+        .field("id", entity.id())
+        .field("version", entity.version());
   }
 
-  public static JsonWriter of(String type, EntityQuery.Page page, SortedMap<String, SortedMap<String, OfferedCode>> code) {
+  public static JsonWriter of(
+      String type, EntityQuery.Page page, SortedMap<String, SortedMap<String, OfferedCode>> code) {
     return new JsonWriter(1024)
-        .objects("entities", page.entities().stream().map(entity -> of(type, entity, () -> code)).toList())
+        .objects(
+            "entities",
+            page.entities().stream().map(entity -> of(type, entity, () -> code)).toList())
         .field("cursor", page.lastId().map(Cursors::written).orElse(null));
   }
-
 }

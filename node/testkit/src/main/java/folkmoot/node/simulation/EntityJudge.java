@@ -1,9 +1,5 @@
 package folkmoot.node.simulation;
 
-import folkmoot.protocol.entity.EntityKeys;
-import java.util.function.Function;
-import java.util.function.LongSupplier;
-
 import folkmoot.node.entity.EntityCode;
 import folkmoot.node.entity.EntityObserver;
 import folkmoot.protocol.ByteWriter;
@@ -13,6 +9,7 @@ import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.entity.Asked;
 import folkmoot.protocol.entity.Effects;
+import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.Turn;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -26,6 +23,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /**
  * Replays the committed turns of each entity in order, and compares them with what was stored and
@@ -125,8 +124,12 @@ final class EntityJudge {
 
   /** Tells whether a command that was sent by this time has replaced this version of a record. */
   boolean mayHaveChanged(List<ScanRange.Item> witnesses, ScanRange.Item record, long byNanos) {
-    return witnesses.stream().filter(witness -> witness.version() > record.version()).map(this::turnOf)
-        .anyMatch(later -> later.nanos() <= byNanos
+    return witnesses.stream()
+        .filter(witness -> witness.version() > record.version())
+        .map(this::turnOf)
+        .anyMatch(
+            later ->
+                later.nanos() <= byNanos
                     && EntityKeys.record(later.turn().entity()).equals(record.key())
                     && !Arrays.equals(later.turn().before().state(), later.turn().after().state()));
   }
@@ -136,7 +139,8 @@ final class EntityJudge {
     EntityReplay replay = new EntityReplay(log, called);
     Map<String, List<Commit>> commits = new HashMap<>();
     List<Proposed> committed =
-        stored.apply(WITNESSES).stream().sorted(Comparator.comparingLong(ScanRange.Item::version))
+        stored.apply(WITNESSES).stream()
+            .sorted(Comparator.comparingLong(ScanRange.Item::version))
             .map(this::turnOf)
             .toList();
     long place = 0;

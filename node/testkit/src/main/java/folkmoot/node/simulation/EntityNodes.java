@@ -1,13 +1,6 @@
 package folkmoot.node.simulation;
 
-import java.util.function.BiFunction;
-import folkmoot.protocol.entity.IndexRule;
-import folkmoot.protocol.metrics.Meters;
 import folkmoot.gateway.ParticipantSettings;
-import java.net.URI;
-
-import java.util.OptionalLong;
-import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.gateway.outgoing.ParticipantClient;
 import folkmoot.node.Engines;
 import folkmoot.node.NodeRules;
@@ -29,9 +22,13 @@ import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EntityRules;
+import folkmoot.protocol.entity.IndexRule;
+import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.protocol.entity.Parked;
+import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.stream.StreamEvent;
 import folkmoot.protocol.stream.StreamKeys;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
@@ -39,11 +36,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiPredicate;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -105,10 +103,19 @@ final class EntityNodes extends SimulatedCluster {
       @Override
       public Participants participants(ActorSystem<?> system, ParticipantClient.Spawner spawner) {
         Random chance = machine.lot("calls");
-        Participants network = (request, result) -> EntityNodes.this.world.after(1 + chance.nextInt(50), () -> result.accept(answer(request)));
-        List<ParticipantSettings> settings = parts.participants().keySet().stream()
-                .map(name -> new ParticipantSettings(name, URI.create("http://participant"), 32, new TreeMap<>())).toList();
-        return new ParticipantClient(settings, each -> network, machine::nanos, spawner, Meters.NONE);
+        Participants network =
+            (request, result) ->
+                EntityNodes.this.world.after(
+                    1 + chance.nextInt(50), () -> result.accept(answer(request)));
+        List<ParticipantSettings> settings =
+            parts.participants().keySet().stream()
+                .map(
+                    name ->
+                        new ParticipantSettings(
+                            name, URI.create("http://participant"), 32, new TreeMap<>()))
+                .toList();
+        return new ParticipantClient(
+            settings, each -> network, machine::nanos, spawner, Meters.NONE);
       }
     };
   }
@@ -116,13 +123,16 @@ final class EntityNodes extends SimulatedCluster {
   private CallResult answer(CallRequest request) {
     judge.called(request.idempotencyKey());
     try {
-      return parts.participants().get(request.participant()).apply(request.path(), new String(request.body(), StandardCharsets.UTF_8));
+      return parts
+          .participants()
+          .get(request.participant())
+          .apply(request.path(), new String(request.body(), StandardCharsets.UTF_8));
     } catch (RuntimeException failed) {
       return new CallResult.Failed(CallResult.Cause.ERROR, failed.toString(), Duration.ZERO);
     }
   }
 
-@Override
+  @Override
   void onStarted(SimulatedNode node) {
     node.startCatalog(machines().voters());
   }
@@ -254,7 +264,10 @@ final class EntityNodes extends SimulatedCluster {
   /** Returns when the first timer is due that is not due yet. */
   OptionalLong nextTimerMillis() {
     long now = wallMillis();
-    return storedInAll(EntityKeys.TIMERS).stream().mapToLong(item -> Due.ofTimer(item).atMillis()).filter(due -> due >= now).min();
+    return storedInAll(EntityKeys.TIMERS).stream()
+        .mapToLong(item -> Due.ofTimer(item).atMillis())
+        .filter(due -> due >= now)
+        .min();
   }
 
   /** Returns the keys of the messages, calls and due timers that wait. */
@@ -280,8 +293,7 @@ final class EntityNodes extends SimulatedCluster {
           unfinished().isEmpty(),
           "liveness: these still wait: %s",
           unfinished().stream().limit(10).toList());
-    if (log.none())
-      judge.judge(this::storedInAll);
+    if (log.none()) judge.judge(this::storedInAll);
   }
 
   /** Returns faults of all kinds that the seed draws. They have not begun. */

@@ -1,21 +1,23 @@
 package folkmoot.node.simulation;
 
-import java.util.ArrayList;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
-import java.time.Duration;
+import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.EntityQuery;
-import folkmoot.protocol.catalog.Keyspace;
-import java.util.List;
+import folkmoot.gateway.client.RequestOptions;
 import folkmoot.node.NodeActors;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.ReadLevel;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import folkmoot.protocol.client.ReadLevel;
-import folkmoot.gateway.client.RequestOptions;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
-import folkmoot.gateway.Answer;
-
-/** Lists and finds entities at simulated nodes as the Java client does: page by page, at any node, again and again. */
+/**
+ * Lists and finds entities at simulated nodes as the Java client does: page by page, at any node,
+ * again and again.
+ */
 final class EntityQueries {
   private static final Duration ATTEMPT = Duration.ofSeconds(2);
 
@@ -38,7 +40,8 @@ final class EntityQueries {
   }
 
   void find(String type, String index, String value, Consumer<EntityQuery.Result> then) {
-    new Pages(type, (query, result) -> query.find(nodes.indexRule(), index, value, result), then).next();
+    new Pages(type, (query, result) -> query.find(nodes.indexRule(), index, value, result), then)
+        .next();
   }
 
   private final class Pages {
@@ -50,7 +53,10 @@ final class EntityQueries {
     private long beganNanos = nodes.world.time().nowNanos();
     private int number;
 
-    Pages(String type, BiConsumer<EntityQuery, Consumer<EntityQuery.Result>> page, Consumer<EntityQuery.Result> then) {
+    Pages(
+        String type,
+        BiConsumer<EntityQuery, Consumer<EntityQuery.Result>> page,
+        Consumer<EntityQuery.Result> then) {
       this.type = type;
       this.page = page;
       this.then = then;
@@ -58,12 +64,23 @@ final class EntityQueries {
 
     void next() {
       int attempt = number;
-      Optional<NodeActors> node = nodes.node(chance.nextInt(nodes.members().size())).map(running -> running.actors);
-      Optional<Keyspace> keyspace = node.flatMap(actors -> actors.keyspaces.find(EntityNodes.KEYSPACE));
-      nodes.world.after(keyspace.isEmpty() ? 1 : 3 * (int) ATTEMPT.toMillis(), () -> onResult(attempt, new EntityQuery.Failed(new Answer.Timeout())));
+      Optional<NodeActors> node =
+          nodes.node(chance.nextInt(nodes.members().size())).map(running -> running.actors);
+      Optional<Keyspace> keyspace =
+          node.flatMap(actors -> actors.keyspaces.find(EntityNodes.KEYSPACE));
+      nodes.world.after(
+          keyspace.isEmpty() ? 1 : 3 * (int) ATTEMPT.toMillis(),
+          () -> onResult(attempt, new EntityQuery.Failed(new Answer.Timeout())));
       if (keyspace.isPresent())
         page.accept(
-            new EntityQuery(node.get().client, keyspace.get(), type, afterId, pageSize, 1 << 20, RequestOptions.of(ATTEMPT)),
+            new EntityQuery(
+                node.get().client,
+                keyspace.get(),
+                type,
+                afterId,
+                pageSize,
+                1 << 20,
+                RequestOptions.of(ATTEMPT)),
             result -> nodes.world.after(1, () -> onResult(attempt, result)));
     }
 

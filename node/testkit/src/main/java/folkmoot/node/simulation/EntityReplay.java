@@ -1,19 +1,15 @@
 package folkmoot.node.simulation;
 
-import folkmoot.protocol.entity.Attachment;
-import java.util.function.Function;
-import folkmoot.protocol.entity.IndexKeys;
-import folkmoot.protocol.entity.Receipt;
-import java.util.SortedSet;
-import java.util.TreeSet;
-
 import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.entity.Attachment;
 import folkmoot.protocol.entity.Call;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.IndexKeys;
 import folkmoot.protocol.entity.Message;
+import folkmoot.protocol.entity.Receipt;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.entity.Turn;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +23,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Follows the states, timers, messages and calls of all entities through their committed turns. */
@@ -68,7 +67,11 @@ final class EntityReplay {
         text(stored));
     for (Turn.Taken taken : turn.taken()) {
       if (taken.input() instanceof Due due) take(due, wallMillis);
-      taken.input().message().attached(Attachment.Question.class).ifPresent(question -> judgeAnswer(question, taken.effects()));
+      taken
+          .input()
+          .message()
+          .attached(Attachment.Question.class)
+          .ifPresent(question -> judgeAnswer(question, taken.effects()));
       Effects effects = taken.effects();
       stored
           .timers()
@@ -98,10 +101,18 @@ final class EntityReplay {
   /** A question whose command is parked has no answer yet. */
   private void judgeAnswer(Attachment.Question question, Effects effects) {
     List<Long> nonces = List.of(question.onReply().nonce(), question.onFailure().nonce());
-    List<Long> wanted = effects.status() == Receipt.FAILED ? List.of() : List.of(nonces.get(effects.status() == Receipt.REPLIED ? 0 : 1));
+    List<Long> wanted =
+        effects.status() == Receipt.FAILED
+            ? List.of()
+            : List.of(nonces.get(effects.status() == Receipt.REPLIED ? 0 : 1));
     log.check(
-        effects.sent().stream().map(Message::nonce).filter(nonces::contains).toList().equals(wanted),
-        "answer: the ask of %s has not the one answer of its outcome", question.onReply().to());
+        effects.sent().stream()
+            .map(Message::nonce)
+            .filter(nonces::contains)
+            .toList()
+            .equals(wanted),
+        "answer: the ask of %s has not the one answer of its outcome",
+        question.onReply().to());
   }
 
   private void take(Due due, long wallMillis) {
@@ -148,11 +159,16 @@ final class EntityReplay {
 
   private void judgeEntries(List<ScanRange.Item> entries) {
     SortedSet<String> wanted = new TreeSet<>();
-    records.forEach((key, record) -> {
-      EntityId entity = new EntityId(key.substring(2, key.indexOf('|')), key.substring(key.indexOf('|') + 1));
-      record.indexValues().forEach((name, value) -> wanted.add(IndexKeys.entry(entity, name, value)));
-    });
-    for (ScanRange.Item entry : entries) log.check(wanted.remove(entry.key()), "index: the entry %s has stayed", entry.key());
+    records.forEach(
+        (key, record) -> {
+          EntityId entity =
+              new EntityId(key.substring(2, key.indexOf('|')), key.substring(key.indexOf('|') + 1));
+          record
+              .indexValues()
+              .forEach((name, value) -> wanted.add(IndexKeys.entry(entity, name, value)));
+        });
+    for (ScanRange.Item entry : entries)
+      log.check(wanted.remove(entry.key()), "index: the entry %s has stayed", entry.key());
     log.check(wanted.isEmpty(), "index: the entries %s are missing", wanted);
   }
 
@@ -185,7 +201,8 @@ final class EntityReplay {
       boolean hasFailed = arrived.remove(call.onFailure().nonce());
       boolean hasOneResult = arrived.remove(call.onSuccess().nonce()) != hasFailed;
       log.check(
-          hasOneResult && (called.contains(call.idempotencyKey()) || (hasFailed && call.hasDeadline())),
+          hasOneResult
+              && (called.contains(call.idempotencyKey()) || (hasFailed && call.hasDeadline())),
           "call: that of %s was not sent, or has not one result",
           call.onSuccess().to());
     }

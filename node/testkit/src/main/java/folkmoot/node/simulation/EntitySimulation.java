@@ -1,16 +1,12 @@
 package folkmoot.node.simulation;
 
-import java.util.function.BiFunction;
-import folkmoot.protocol.call.CallResult;
-import folkmoot.gateway.client.EntityQuery;
-import java.util.Set;
-import org.apache.pekko.actor.setup.Setup;
-
-import folkmoot.gateway.outgoing.AnswerRule;
 import folkmoot.entity.json.EntityJson;
+import folkmoot.gateway.client.EntityQuery;
 import folkmoot.gateway.client.RequestOptions;
+import folkmoot.gateway.outgoing.AnswerRule;
 import folkmoot.gateway.services.ServiceClient;
 import folkmoot.node.entity.EntityCode;
+import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.data.Comparison;
 import folkmoot.protocol.data.Counters;
@@ -23,21 +19,23 @@ import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.entity.Parked;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.stream.StreamKeys;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiPredicate;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import org.apache.pekko.actor.setup.Setup;
 
 /**
- * Simulates a bank of entities on Raft or PBFT. Some seeds have a node without the code, a rolling upgrade that adds or replaces an index, a way back from it, short backlogs, or outboxes that use their numbers again.
+ * Simulates a bank of entities on Raft or PBFT. Some seeds have a node without the code, a rolling
+ * upgrade that adds or replaces an index, a way back from it, short backlogs, or outboxes that use
+ * their numbers again.
  */
 public final class EntitySimulation extends SimulationDriver {
   private static final Duration FAULTY = Duration.ofSeconds(12);
@@ -107,7 +105,12 @@ public final class EntitySimulation extends SimulationDriver {
             + partitions
             + ", accounts="
             + accounts
-            + ", firstVersion=" + firstVersion + ", upgrades=" + upgrades + ", goesBack=" + goesBack
+            + ", firstVersion="
+            + firstVersion
+            + ", upgrades="
+            + upgrades
+            + ", goesBack="
+            + goesBack
             + ", lacksCode="
             + lacksCode
             + ", maxBacklog="
@@ -140,8 +143,11 @@ public final class EntitySimulation extends SimulationDriver {
     faults.begin();
     int millis = (int) FAULTY.toMillis();
     for (SimulatedMachine machine : upgrades ? withCode() : List.<SimulatedMachine>of()) {
-      faults.later(chance.nextInt(goesBack ? millis / 3 : millis * 2 / 3), () -> install(machine, lastVersion()));
-      if (goesBack) faults.later(millis * 2 / 3 + chance.nextInt(1000), () -> install(machine, firstVersion));
+      faults.later(
+          chance.nextInt(goesBack ? millis / 3 : millis * 2 / 3),
+          () -> install(machine, lastVersion()));
+      if (goesBack)
+        faults.later(millis * 2 / 3 + chance.nextInt(1000), () -> install(machine, firstVersion));
     }
     if (partitions > 1) faults.later(1000, this::rewindOutbox);
     go(FAULTY);
@@ -177,18 +183,23 @@ public final class EntitySimulation extends SimulationDriver {
       }
       int version = isFinishing || random.nextBoolean() ? lastVersion() : 2;
       String value = Integer.toString(random.nextInt(version));
-      Consumer<List<EntityQuery.Entity>> judged = indexJudge.begin(SimulatedBank.indexOf(version), value);
-      queries.find(SimulatedBank.NAME, SimulatedBank.indexOf(version), value, result -> {
-        if (result instanceof EntityQuery.Page page) {
-          faults.count("found");
-          judged.accept(page.entities());
-        }
-        end(result instanceof EntityQuery.Page);
-      });
+      Consumer<List<EntityQuery.Entity>> judged =
+          indexJudge.begin(SimulatedBank.indexOf(version), value);
+      queries.find(
+          SimulatedBank.NAME,
+          SimulatedBank.indexOf(version),
+          value,
+          result -> {
+            if (result instanceof EntityQuery.Page page) {
+              faults.count("found");
+              judged.accept(page.entities());
+            }
+            end(result instanceof EntityQuery.Page);
+          });
     }
   }
 
-/** Lets an empty outbox use its last numbers again, as the restore of an older backup does. */
+  /** Lets an empty outbox use its last numbers again, as the restore of an older backup does. */
   private void rewindOutbox() {
     faults.later(500 + chance.nextInt(2000), this::rewindOutbox);
     String outbox = EntityKeys.outbox(chance.nextInt(partitions));
@@ -234,10 +245,14 @@ public final class EntitySimulation extends SimulationDriver {
     void act() {
       // Nobody comes back to a new account, so no later turn mends its entry of an index.
       boolean isNew = random.nextInt(10) == 0;
-      SimulatedBank.Command command = isNew ? new SimulatedBank.Deposit(1 + random.nextInt(10)) :
-          SimulatedBank.draw(random, Integer.toString(random.nextInt(accounts)));
+      SimulatedBank.Command command =
+          isNew
+              ? new SimulatedBank.Deposit(1 + random.nextInt(10))
+              : SimulatedBank.draw(random, Integer.toString(random.nextInt(accounts)));
       calls.ask(
-          new EntityId(SimulatedBank.NAME, isNew ? name + "-" + number : Integer.toString(random.nextInt(accounts))),
+          new EntityId(
+              SimulatedBank.NAME,
+              isNew ? name + "-" + number : Integer.toString(random.nextInt(accounts))),
           command.getClass().getSimpleName(),
           EntityJson.MAPPER.valueToTree(command).toString().getBytes(StandardCharsets.UTF_8),
           Optional.empty(),
@@ -292,9 +307,7 @@ public final class EntitySimulation extends SimulationDriver {
         doubtful);
   }
 
-  
-
-@Override
+  @Override
   Totals totals() {
     List<EntityJudge.Told> told = nodes.judge.told();
     return new Totals(

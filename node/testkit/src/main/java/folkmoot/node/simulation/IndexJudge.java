@@ -1,19 +1,22 @@
 package folkmoot.node.simulation;
 
-import java.util.ArrayList;
-import java.util.function.Consumer;
-import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.gateway.client.EntityQuery;
+import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.IndexKeys;
 import folkmoot.protocol.entity.IndexList;
+import folkmoot.protocol.entity.StoredEntity;
+import java.util.ArrayList;
 import java.util.List;
-import folkmoot.protocol.data.ScanRange;
 import java.util.Set;
 import java.util.SortedMap;
-import folkmoot.protocol.entity.StoredEntity;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
-/** Judges what {@code find} has returned, and the indexes at the end, by the functions of the {@link SimulatedBank}. */
+/**
+ * Judges what {@code find} has returned, and the indexes at the end, by the functions of the {@link
+ * SimulatedBank}.
+ */
 final class IndexJudge {
   /**
    * One find that has succeeded.
@@ -38,14 +41,23 @@ final class IndexJudge {
   /** Notes that a find begins, and returns what takes its entities. */
   Consumer<List<EntityQuery.Entity>> begin(String index, String value) {
     String what = index + "=" + value;
-    List<ScanRange.Item> missing = new ArrayList<>(nodes.storedInAll(EntityKeys.records(SimulatedBank.NAME)));
+    List<ScanRange.Item> missing =
+        new ArrayList<>(nodes.storedInAll(EntityKeys.records(SimulatedBank.NAME)));
     missing.removeIf(record -> !matches(StoredEntity.decode(record.value()), index, value));
     return entities -> {
       for (EntityQuery.Entity entity : entities) {
-        log.check(matches(entity.stored(), index, value), "index: %s does not have %s, and was found", entity.id(), what);
-        missing.removeIf(record -> record.key().equals(EntityKeys.records(SimulatedBank.NAME) + entity.id()));
+        log.check(
+            matches(entity.stored(), index, value),
+            "index: %s does not have %s, and was found",
+            entity.id(),
+            what);
+        missing.removeIf(
+            record -> record.key().equals(EntityKeys.records(SimulatedBank.NAME) + entity.id()));
       }
-      log.check(entities.stream().map(EntityQuery.Entity::id).distinct().count() == entities.size(), "index: %s has found an entity twice", what);
+      log.check(
+          entities.stream().map(EntityQuery.Entity::id).distinct().count() == entities.size(),
+          "index: %s has found an entity twice",
+          what);
       finds.add(new Find(what, missing, nodes.world.time().nowNanos()));
     };
   }
@@ -63,12 +75,25 @@ final class IndexJudge {
     List<ScanRange.Item> witnesses = nodes.storedInAll(EntityJudge.WITNESSES);
     for (Find find : finds)
       for (ScanRange.Item record : find.missing())
-        log.check(nodes.judge.mayHaveChanged(witnesses, record, find.returnedNanos()), "index: %s has not found %s", find.what(), record.key());
+        log.check(
+            nodes.judge.mayHaveChanged(witnesses, record, find.returnedNanos()),
+            "index: %s has not found %s",
+            find.what(),
+            record.key());
     for (ScanRange.Item record : nodes.storedInAll(EntityKeys.records(SimulatedBank.NAME))) {
       StoredEntity stored = StoredEntity.decode(record.value());
       SortedMap<String, String> wanted = new TreeMap<>();
-      if (stored.hasState()) indexes.forEach(index -> wanted.compute(index, (name, none) -> SimulatedBank.indexValue(name, stored.state())));
-      log.check(wanted.equals(stored.indexValues()), "index: %s has the values %s instead of %s", record.key(), stored.indexValues(), wanted);
+      if (stored.hasState())
+        indexes.forEach(
+            index ->
+                wanted.compute(
+                    index, (name, none) -> SimulatedBank.indexValue(name, stored.state())));
+      log.check(
+          wanted.equals(stored.indexValues()),
+          "index: %s has the values %s instead of %s",
+          record.key(),
+          stored.indexValues(),
+          wanted);
     }
   }
 }

@@ -1,15 +1,13 @@
 package folkmoot.node.simulation;
 
-import java.util.function.BiFunction;
-import folkmoot.protocol.call.CallResult;
-import folkmoot.gateway.client.EntityQuery;
-
-import folkmoot.gateway.routes.entities.StateAnswer;
 import folkmoot.client.transport.Response;
 import folkmoot.gateway.Answer;
+import folkmoot.gateway.client.EntityQuery;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.entities.StateAnswer;
 import folkmoot.node.entity.EntityCode;
+import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.entity.EntityId;
@@ -23,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.function.BiPredicate;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -131,7 +129,8 @@ public final class ScriptedEntities implements AutoCloseable {
   }
 
   private Response page(String type, EntityQuery.Result result) {
-    if (result instanceof EntityQuery.Page page) return response(200, StateAnswer.of(type, page, nodes.offeredCode()).toBytes());
+    if (result instanceof EntityQuery.Page page)
+      return response(200, StateAnswer.of(type, page, nodes.offeredCode()).toBytes());
     return result instanceof EntityQuery.Failed failed
         ? failure(new EntityCalls.Result(failed.answer(), false))
         : error(503, "index_building", "The index of " + type + " is not complete yet");
@@ -151,7 +150,9 @@ public final class ScriptedEntities implements AutoCloseable {
     long end = nodes.wallMillis() + span.toMillis();
     while (world.findings().none() && nodes.wallMillis() < end) {
       // What waits for ten minutes waits for a node or a participant that does not come back.
-      for (int step = 0; step < 6000 && isBusy() && nodes.wallMillis() < end && world.findings().none(); step++) runUntil(() -> false, STEP);
+      for (int step = 0;
+          step < 6000 && isBusy() && nodes.wallMillis() < end && world.findings().none();
+          step++) runUntil(() -> false, STEP);
       long next = Math.min(end, nodes.nextTimerMillis().orElse(end));
       long jump = Math.max(0, next - LEAD_MILLIS - nodes.wallMillis());
       nodes.members().forEach(machine -> machine.skip(jump));

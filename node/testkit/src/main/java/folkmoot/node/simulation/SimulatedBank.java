@@ -1,19 +1,19 @@
 package folkmoot.node.simulation;
 
-import folkmoot.entity.json.EntityJson;
-import java.io.IOException;
-import java.util.List;
-import java.io.UncheckedIOException;
-
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.entity.Effect;
 import folkmoot.entity.EntityContext;
 import folkmoot.entity.EntityType;
+import folkmoot.entity.json.EntityJson;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Random;
 
 /**
- * The entities of the simulation: accounts that use messages, asks, timers, calls and chance, in three versions. The second adds an index, and the third replaces it.
+ * The entities of the simulation: accounts that use messages, asks, timers, calls and chance, in
+ * three versions. The second adds an index, and the third replaces it.
  */
 final class SimulatedBank {
   static final String NAME = "account";
@@ -58,7 +58,8 @@ final class SimulatedBank {
    */
   record Account(long balance, int migrations) {}
 
-  private static final List<EntityType<Command, Account, Long>> VERSIONS = List.of(define(1), define(2), define(3));
+  private static final List<EntityType<Command, Account, Long>> VERSIONS =
+      List.of(define(1), define(2), define(3));
 
   private SimulatedBank() {}
 
@@ -68,10 +69,19 @@ final class SimulatedBank {
 
   private static EntityType<Command, Account, Long> define(int version) {
     EntityType<Command, Account, Long> type =
-        EntityType.of(NAME, Command.class, Account.class, Long.class, new Account(0, version - 1),
+        EntityType.of(
+            NAME,
+            Command.class,
+            Account.class,
+            Long.class,
+            new Account(0, version - 1),
             (context, state, command) -> handle(type(version), context, state, command));
     for (int next = 2; next <= version; next++)
-      type = type.version(next).migrate((stored, state) -> ((ObjectNode) state).put("migrations", state.path("migrations").asInt() + 1));
+      type =
+          type.version(next)
+              .migrate(
+                  (stored, state) ->
+                      ((ObjectNode) state).put("migrations", state.path("migrations").asInt() + 1));
     String index = indexOf(version);
     return version == 1 ? type : type.index(index, state -> indexValue(index, state.balance()));
   }
@@ -82,7 +92,9 @@ final class SimulatedBank {
   }
 
   private static String indexValue(String index, long balance) {
-    return balance == 0 ? null : Long.toString(balance % Integer.parseInt(index.substring("rest-".length())));
+    return balance == 0
+        ? null
+        : Long.toString(balance % Integer.parseInt(index.substring("rest-".length())));
   }
 
   /** Returns null for a state that is not in the index. */
@@ -98,7 +110,7 @@ final class SimulatedBank {
     }
   }
 
-private static Effect<Account, Long> handle(
+  private static Effect<Account, Long> handle(
       EntityType<Command, Account, Long> type,
       EntityContext<Command> context,
       Account state,
@@ -116,11 +128,13 @@ private static Effect<Account, Long> handle(
       return Effect.delete(0L);
     }
     if (command instanceof Borrow borrow)
-      context.ask(type, borrow.from(), new Lend(borrow.amount()), new Lent(borrow.amount()), new Balance());
+      context.ask(
+          type, borrow.from(), new Lend(borrow.amount()), new Lent(borrow.amount()), new Balance());
     if (command instanceof Lend lend)
       return state.balance() < lend.amount()
           ? Effect.reject("no_funds", "The balance is too low")
-          : Effect.persist(new Account(state.balance() - lend.amount(), state.migrations()), lend.amount());
+          : Effect.persist(
+              new Account(state.balance() - lend.amount(), state.migrations()), lend.amount());
     if (command instanceof Lent) return change(state, context.answer().as(Long.class));
     if (command instanceof Apply && context.random().nextBoolean())
       return Effect.reject("declined", "Not today");
@@ -131,7 +145,13 @@ private static Effect<Account, Long> handle(
     if (command instanceof Audit audit && audit.deadlineMillis() == 0)
       context.call(PARTICIPANT, "/audits", state, new Balance(), new Apply());
     else if (command instanceof Audit audit)
-      context.call(PARTICIPANT, "/audits", state, Duration.ofMillis(audit.deadlineMillis()), new Balance(), new Apply());
+      context.call(
+          PARTICIPANT,
+          "/audits",
+          state,
+          Duration.ofMillis(audit.deadlineMillis()),
+          new Balance(),
+          new Apply());
     if (command instanceof Break broken) {
       if (!broken.isLater()) throw new IllegalStateException("broken");
       context.schedule("break", Duration.ofMillis(100), new Break(false));

@@ -96,7 +96,8 @@ final class BootstrapFixture {
               Optional.empty(),
               joins,
               List.of(),
-              TreeMap::new, new TreeMap<>(),
+              TreeMap::new,
+              new TreeMap<>(),
               speaks -> speaks);
       bootstrap =
           testKit.spawn(

@@ -57,7 +57,8 @@ class HelloTimingTest {
             Optional.empty(),
             false,
             List.of(),
-            TreeMap::new, new TreeMap<>(),
+            TreeMap::new,
+            new TreeMap<>(),
             speaks -> speaks);
     testKit.spawn(
         Bootstrap.create(settings, identity, transport.ref(), BootstrapRule.STRICT, parent.ref()));

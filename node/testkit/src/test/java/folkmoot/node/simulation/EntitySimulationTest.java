@@ -1,31 +1,30 @@
 package folkmoot.node.simulation;
 
-import folkmoot.protocol.entity.Attachment;
-import folkmoot.protocol.entity.Effects;
-import folkmoot.protocol.entity.IndexList;
-import folkmoot.protocol.entity.IndexRule;
-import folkmoot.protocol.entity.Message;
-import java.util.Set;
-import folkmoot.protocol.entity.StoredEntity;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.protocol.data.Comparison;
 import folkmoot.protocol.data.Counters;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.entity.Asked;
+import folkmoot.protocol.entity.Attachment;
 import folkmoot.protocol.entity.Due;
+import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.IndexList;
+import folkmoot.protocol.entity.IndexRule;
 import folkmoot.protocol.entity.Input;
+import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.Receipt;
 import folkmoot.protocol.entity.RelayRule;
+import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.entity.TurnRule;
 import folkmoot.protocol.stream.StreamKeys;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -123,47 +122,65 @@ class EntitySimulationTest {
   }
 
   private static void answers(Map<String, Object> all) {
-    all.put("the answer to a rejected ask is lost", new TurnRule() {
+    all.put(
+        "the answer to a rejected ask is lost",
+        new TurnRule() {
           @Override
           public List<Message> messages(Effects effects) {
             return effects.status() == Receipt.REJECTED ? List.of() : effects.sent();
           }
         });
-    all.put("an answer is sent twice", new TurnRule() {
+    all.put(
+        "an answer is sent twice",
+        new TurnRule() {
           @Override
           public List<Message> messages(Effects effects) {
-            Stream<Message> answers = effects.sent().stream().filter(message -> message.attached(Attachment.Outcome.class).isPresent());
+            Stream<Message> answers =
+                effects.sent().stream()
+                    .filter(message -> message.attached(Attachment.Outcome.class).isPresent());
             return Stream.concat(effects.sent().stream(), answers).toList();
           }
         });
   }
 
   private static void indexes(Map<String, Object> all) {
-    all.put("the entry of an old value stays", new IndexRule() {
+    all.put(
+        "the entry of an old value stays",
+        new IndexRule() {
           @Override
           public List<Step> entries(EntityId entity, StoredEntity before, StoredEntity after) {
-            return STANDARD.entries(entity, before, after).stream().filter(Step.Put.class::isInstance).toList();
+            return STANDARD.entries(entity, before, after).stream()
+                .filter(Step.Put.class::isInstance)
+                .toList();
           }
         });
-    all.put("an index serves before the walk has ended", new IndexRule() {
+    all.put(
+        "an index serves before the walk has ended",
+        new IndexRule() {
           @Override
           public boolean isComplete(IndexList list, String name, long pausedVersion) {
             return list.names().contains(name);
           }
         });
-    all.put("the walk overwrites a command", new IndexRule() {
+    all.put(
+        "the walk overwrites a command",
+        new IndexRule() {
           @Override
           public List<Comparison> requiresWalkedRecord(EntityId entity, long version) {
             return List.of();
           }
         });
-    all.put("older code adds a record behind the walk", new IndexRule() {
+    all.put(
+        "older code adds a record behind the walk",
+        new IndexRule() {
           @Override
           public boolean mayRun(IndexList list, Set<String> ofCode) {
             return true;
           }
         });
-    all.put("the list of indexes is not compared", new IndexRule() {
+    all.put(
+        "the list of indexes is not compared",
+        new IndexRule() {
           @Override
           public List<Comparison> requiresList(String type, long version) {
             return List.of();

@@ -171,7 +171,8 @@ class FounderSimulationTest {
               Optional.empty(),
               !join.isEmpty(),
               List.of(),
-              TreeMap::new, new TreeMap<>(),
+              TreeMap::new,
+              new TreeMap<>(),
               speaks -> speaks);
       String name = id + "-" + ++starts;
       system.spawn(

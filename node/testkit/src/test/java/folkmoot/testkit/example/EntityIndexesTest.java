@@ -1,29 +1,29 @@
 package folkmoot.testkit.example;
 
-import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.params.provider.CsvSource;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import java.time.Duration;
-import folkmoot.entity.Effect;
-import folkmoot.testkit.EntityCluster;
-import folkmoot.entity.EntityContext;
-import folkmoot.entity.EntityType;
-import java.io.IOException;
-import java.util.stream.IntStream;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.core.JsonParser;
-import java.util.List;
-import java.util.Map;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import folkmoot.client.Versioned;
+import folkmoot.entity.Effect;
+import folkmoot.entity.EntityContext;
+import folkmoot.entity.EntityType;
+import folkmoot.testkit.EntityCluster;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class EntityIndexesTest {
   sealed interface Order {}
@@ -38,11 +38,14 @@ class EntityIndexesTest {
   record Become(Optional<Order> order) {}
 
   private static final EntityType<Become, Order, Order> PLAIN =
-      EntityType.of("order", Become.class, Order.class, Order.class, new Open(""), EntityIndexesTest::handle);
+      EntityType.of(
+          "order", Become.class, Order.class, Order.class, new Open(""), EntityIndexesTest::handle);
 
-  private static final EntityType<Become, Order, Order> BY_CITY = PLAIN.version(2).index("city", EntityIndexesTest::city);
+  private static final EntityType<Become, Order, Order> BY_CITY =
+      PLAIN.version(2).index("city", EntityIndexesTest::city);
 
-  private static Effect<Order, Order> handle(EntityContext<Become> context, Order state, Become become) {
+  private static Effect<Order, Order> handle(
+      EntityContext<Become> context, Order state, Become become) {
     if (become.order().isEmpty()) context.schedule("later", Duration.ofDays(1), become);
     if (become.order().equals(Optional.of(new Open("nowhere")))) return Effect.delete(state);
     return become.order().map(next -> Effect.persist(next, next)).orElse(Effect.reply(state));
@@ -57,7 +60,8 @@ class EntityIndexesTest {
     return cluster.entity(PLAIN, id).ask(new Become(Optional.ofNullable(order)));
   }
 
-  private static List<String> ids(EntityCluster cluster, CompletableFuture<List<Versioned<Order>>> found) {
+  private static List<String> ids(
+      EntityCluster cluster, CompletableFuture<List<Versioned<Order>>> found) {
     return cluster.await(found).stream().map(Versioned::key).toList();
   }
 
@@ -71,21 +75,27 @@ class EntityIndexesTest {
   @ParameterizedTest
   @CsvSource({"raft, 3, 3", "pbft, 4, 1"})
   void anIndexFollowsTheStates(String strategy, int nodes, int partitions) {
-    try (EntityCluster cluster = EntityCluster.of(nodes).strategy(strategy).partitions(partitions).types(BY_CITY).start()) {
-      Map.of("a1", "a", "a2", "a", "a3", "a", "b", "a|b", "c", "", "d", "a")
-          .entrySet().stream().sorted(Map.Entry.comparingByKey())
-          .forEach(each -> cluster.await(become(cluster, each.getKey(), new Open(each.getValue()))));
+    try (EntityCluster cluster =
+        EntityCluster.of(nodes).strategy(strategy).partitions(partitions).types(BY_CITY).start()) {
+      Map.of("a1", "a", "a2", "a", "a3", "a", "b", "a|b", "c", "", "d", "a").entrySet().stream()
+          .sorted(Map.Entry.comparingByKey())
+          .forEach(
+              each -> cluster.await(become(cluster, each.getKey(), new Open(each.getValue()))));
       cluster.await(become(cluster, "a0", null));
-      assertThat(ids(cluster, cluster.find(BY_CITY, "city", "a"))).containsExactly("a1", "a2", "a3", "d");
+      assertThat(ids(cluster, cluster.find(BY_CITY, "city", "a")))
+          .containsExactly("a1", "a2", "a3", "d");
       assertThat(ids(cluster, cluster.find(BY_CITY, "city", ""))).containsExactly("c");
       assertThat(ids(cluster, cluster.entities(BY_CITY, "a"))).containsExactly("a1", "a2", "a3");
 
-      assertThat(cluster.await(become(cluster, "a1", new Shipped("a", 1)))).isEqualTo(new Shipped("a", 1));
+      assertThat(cluster.await(become(cluster, "a1", new Shipped("a", 1))))
+          .isEqualTo(new Shipped("a", 1));
       cluster.await(become(cluster, "a2", new Open("a|b")));
       cluster.await(become(cluster, "a3", new Open("nowhere")));
       cluster.await(become(cluster, "d", null));
       assertThat(ids(cluster, cluster.find(BY_CITY, "city", "a"))).containsExactly("d");
-      assertThat(cluster.await(cluster.find(BY_CITY, "city", "a|b"))).extracting(Versioned::value).containsExactly(new Open("a|b"), new Open("a|b"));
+      assertThat(cluster.await(cluster.find(BY_CITY, "city", "a|b")))
+          .extracting(Versioned::value)
+          .containsExactly(new Open("a|b"), new Open("a|b"));
       cluster.verify();
     }
   }
@@ -96,7 +106,8 @@ class EntityIndexesTest {
       cluster.await(become(cluster, "1", new Open("Oslo")));
       assertThat(ids(cluster, cluster.find(BY_CITY, "city", "Oslo"))).containsExactly("1");
       for (String city : List.of("Atlantis", "x".repeat(129)))
-        assertThatThrownBy(() -> cluster.await(become(cluster, "1", new Open(city)))).hasMessageContaining("The index city of order");
+        assertThatThrownBy(() -> cluster.await(become(cluster, "1", new Open(city))))
+            .hasMessageContaining("The index city of order");
       assertThat(ids(cluster, cluster.find(BY_CITY, "city", "Oslo"))).containsExactly("1");
     }
   }
@@ -104,14 +115,19 @@ class EntityIndexesTest {
   @Test
   void aNewIndexWaitsForAllNodesAndThenCoversTheOlderRecords() {
     try (EntityCluster cluster = EntityCluster.of(3).partitions(2).types(PLAIN).start()) {
-      IntStream.range(0, 300).mapToObj(id -> become(cluster, "" + id, new Open("city " + id % 3))).toList().forEach(cluster::await);
+      IntStream.range(0, 300)
+          .mapToObj(id -> become(cluster, "" + id, new Open("city " + id % 3)))
+          .toList()
+          .forEach(cluster::await);
       cluster.upgrade("node-1", BY_CITY);
-      assertThatThrownBy(() -> cluster.await(cluster.find(BY_CITY, "city", "city 0"))).hasMessageContaining("index_building");
+      assertThatThrownBy(() -> cluster.await(cluster.find(BY_CITY, "city", "city 0")))
+          .hasMessageContaining("index_building");
       upgradeAll(cluster, BY_CITY);
       assertThat(ids(cluster, cluster.find(BY_CITY, "city", "city 0"))).hasSize(100);
 
       upgradeAll(cluster, PLAIN);
-      assertThatThrownBy(() -> cluster.await(become(cluster, "new", new Open("city 0")))).hasMessageContaining("needs the indexes city");
+      assertThatThrownBy(() -> cluster.await(become(cluster, "new", new Open("city 0"))))
+          .hasMessageContaining("needs the indexes city");
 
       upgradeAll(cluster, PLAIN.version(3));
       cluster.await(become(cluster, "new", new Open("city 0")));
@@ -128,7 +144,8 @@ class EntityIndexesTest {
       cluster.await(become(cluster, "1", new Open("Atlantis")));
       cluster.await(become(cluster, "2", new Open("Oslo")));
       upgradeAll(cluster, BY_CITY);
-      assertThatThrownBy(() -> cluster.await(cluster.find(BY_CITY, "city", "Oslo"))).hasMessageContaining("index_building");
+      assertThatThrownBy(() -> cluster.await(cluster.find(BY_CITY, "city", "Oslo")))
+          .hasMessageContaining("index_building");
       cluster.await(become(cluster, "1", new Open("Oslo")));
       assertThat(ids(cluster, cluster.find(BY_CITY, "city", "Oslo"))).containsExactly("1", "2");
       cluster.verify();
@@ -139,8 +156,13 @@ class EntityIndexesTest {
   void aMemberOfASealedStateIsReadUnderItsOldName() {
     try (EntityCluster cluster = EntityCluster.of(1).types(PLAIN).start()) {
       cluster.await(become(cluster, "1", new Sent("Oslo", 2)));
-      var renamed = PLAIN.version(2).migrate((version, state) -> ((ObjectNode) state).put("@type", "Posted")).alias("Posted", Shipped.class);
-      assertThat(cluster.await(cluster.entity(renamed, "1").state())).contains(new Shipped("Oslo", 2));
+      var renamed =
+          PLAIN
+              .version(2)
+              .migrate((version, state) -> ((ObjectNode) state).put("@type", "Posted"))
+              .alias("Posted", Shipped.class);
+      assertThat(cluster.await(cluster.entity(renamed, "1").state()))
+          .contains(new Shipped("Oslo", 2));
     }
   }
 
@@ -161,19 +183,33 @@ class EntityIndexesTest {
 
   @Test
   void aModuleMapsStatesCommandsAndReplies() {
-    SimpleModule module = new SimpleModule().addSerializer(Money.class, ToStringSerializer.instance)
-            .addDeserializer(Money.class, new JsonDeserializer<>() {
+    SimpleModule module =
+        new SimpleModule()
+            .addSerializer(Money.class, ToStringSerializer.instance)
+            .addDeserializer(
+                Money.class,
+                new JsonDeserializer<>() {
                   @Override
-                  public Money deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+                  public Money deserialize(JsonParser parser, DeserializationContext context)
+                      throws IOException {
                     return new Money(Long.parseLong(parser.getText().replace(" cents", "")));
                   }
                 });
-    EntityType<Add, Money, Money> purse = EntityType.of("purse", Add.class, Money.class, Money.class, new Money(1),
-                (context, state, add) -> Effect.persist(new Money(state.cents + add.amount().cents), state))
+    EntityType<Add, Money, Money> purse =
+        EntityType.of(
+                "purse",
+                Add.class,
+                Money.class,
+                Money.class,
+                new Money(1),
+                (context, state, add) ->
+                    Effect.persist(new Money(state.cents + add.amount().cents), state))
             .modules(module);
     try (EntityCluster cluster = EntityCluster.of(1).types(purse).start()) {
-      assertThat(cluster.await(cluster.entity(purse, "1").ask(new Add(new Money(2))))).hasToString("1 cents");
-      assertThat(cluster.await(cluster.entity(purse, "1").state()).orElseThrow()).hasToString("3 cents");
+      assertThat(cluster.await(cluster.entity(purse, "1").ask(new Add(new Money(2)))))
+          .hasToString("1 cents");
+      assertThat(cluster.await(cluster.entity(purse, "1").state()).orElseThrow())
+          .hasToString("3 cents");
     }
   }
 }

@@ -45,16 +45,29 @@ class EntityValuesTest {
 
   private static final EntityType<Act, Stock, Outcome> STOCK =
       EntityType.of(
-          "stock", Act.class, Stock.class, Outcome.class, new Stock(Map.of(), null), EntityValuesTest::handle);
+          "stock",
+          Act.class,
+          Stock.class,
+          Outcome.class,
+          new Stock(Map.of(), null),
+          EntityValuesTest::handle);
 
   private static final EntityType<Act, Long, Amount> EUROS =
       EntityType.of(
-          "money", Act.class, Long.class, Amount.class, 0L,
+          "money",
+          Act.class,
+          Long.class,
+          Amount.class,
+          0L,
           (context, state, act) -> Effect.persist(state + 5, new Amount(state + 5)));
 
   private static final EntityType<Act, Long, Grown> SECOND =
       EntityType.of(
-              "money", Act.class, Long.class, Grown.class, 0L,
+              "money",
+              Act.class,
+              Long.class,
+              Grown.class,
+              0L,
               (context, state, act) ->
                   act.what().equals("query")
                       ? Effect.reply(new Grown(state, "EUR"))
@@ -94,7 +107,8 @@ class EntityValuesTest {
       var stock = cluster.entity(STOCK, "s");
       assertThat(cluster.await(stock.ask(new Act("add")))).isEqualTo(new Added(1));
       assertThat(cluster.await(stock.ask(new Act("later")))).isEqualTo(Plain.WAITING);
-      assertFails(cluster, stock.ask(new Act("bad state")), "handler_failed", "stock", "Stock.extra");
+      assertFails(
+          cluster, stock.ask(new Act("bad state")), "handler_failed", "stock", "Stock.extra");
       assertFails(cluster, stock.ask(new Act("bad timer")), "handler_failed", "stock", "Act.extra");
       assertFails(cluster, stock.ask(new Act("add", 5L)), "invalid_value", "stock", "Act.extra");
       cluster.run(Duration.ofSeconds(1));
