@@ -57,7 +57,7 @@
           <dependency>
             <groupId>io.netty</groupId>
             <artifactId>netty-bom</artifactId>
-            <version>4.1.138.Final</version>
+            <version>4.1.141.Final</version>
             <type>pom</type>
             <scope>import</scope>
           </dependency>

@@ -452,7 +452,7 @@ class EntitiesTest {
   @Test
   void aKeyspaceIsEnsuredUnlessAGivenSettingDiffers() {
     FolkmootClient client = node.client();
-    Map<String, Object> settings = Map.of("content", "entities", "partitions", 2, "w", "majority");
+    Map<String, Object> settings = Map.of("content", "entities", "partitions", 2, "w", "strong");
     Stream.generate(() -> client.ensureKeyspace("ensured", settings))
         .limit(3)
         .toList()

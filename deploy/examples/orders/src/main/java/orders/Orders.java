@@ -48,6 +48,7 @@ public final class Orders {
           .internal(Result.class)
           .index("open", order -> order.finished() ? null : "yes");
 
+  private static final int DECLINED = 402;
   private static final Duration PAYMENT_DEADLINE = Duration.ofSeconds(20);
 
   private Orders() {}
@@ -60,16 +61,25 @@ public final class Orders {
       context.call("pay", "/charges", new Charge(context.id(), cents), PAYMENT_DEADLINE, new Paid(), new NotPaid());
       return become(order, Status.PAYING, "");
     }
-    if (command instanceof Paid) return become(order, Status.PAID, context.answer().as(Receipt.class).id());
+    if (command instanceof Paid) return become(order, Status.PAID, paymentId(context.answer()));
     if (command instanceof NotPaid) {
       context.send(Stock.TYPE, order.sku(), new Stock.Release(order.count()));
-      if (context.answer().kind() == Answer.Kind.REJECTED) return become(order, Status.CANCELLED, "declined");
+      if (context.answer().status() == DECLINED) return become(order, Status.CANCELLED, "declined");
     }
-    // Without an answer, the provider may have taken the money.
+    // After any other failure, the provider may have taken the money.
     if (command instanceof NotPaid || command instanceof VoidAgain)
       context.call("pay", "/voids", new Charge(context.id(), 0), new Voided(), new NotVoided());
     if (command instanceof NotVoided) context.schedule("void", Duration.ofMinutes(1), new VoidAgain());
     return become(order, command instanceof Voided ? Status.CANCELLED : Status.VOIDING, "payment_timeout");
+  }
+
+  /** The order is paid even if the receipt cannot be read. */
+  private static String paymentId(Answer answer) {
+    try {
+      return answer.as(Receipt.class).id();
+    } catch (IllegalArgumentException unreadable) {
+      return "no receipt";
+    }
   }
 
   /** A customer may send an order twice. */

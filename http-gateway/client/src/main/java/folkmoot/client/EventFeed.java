@@ -33,6 +33,7 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
   private volatile Transport.Feed feed;
   private volatile FolkmootException failure;
   private Backoff backoff = new Backoff();
+  private Runnable onInterruption = () -> {};
   private LineBuffer lines;
   private int node;
   private boolean hasBegun;
@@ -60,6 +61,12 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
   /** Makes it resume after an event that its subscriber has seen before. */
   EventFeed after(String seenId) {
     lastId = seenId;
+    return this;
+  }
+
+  /** Makes it tell whenever it has lost a connection or was refused one, and tries again. */
+  EventFeed telling(Runnable listener) {
+    onInterruption = listener;
     return this;
   }
 
@@ -197,6 +204,7 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
       fail(last);
       return;
     }
+    onInterruption.run();
     node = cluster.nodes().after(node);
     cluster.threads().after(pause, this::connect);
   }

@@ -12,8 +12,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Follows one type of entities for all who wait for a state, because a node has few watches.
  *
- * <p>All read their states whenever the watch begins or fails, so nothing falls between a read and
- * the watch. Where there are no watches, as with PBFT, that makes them poll.
+ * <p>All read their states whenever events begin to flow, so nothing falls between a read and the watch. While none flow, as with PBFT, they poll.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Each callback goes on, or ends the watch.
 final class SharedWatch {
@@ -23,10 +22,13 @@ final class SharedWatch {
   private final Cluster cluster;
   private final String path;
   private final Map<String, Set<StateWait<?>>> waits = new HashMap<>();
-
-  /** It is there also after it has failed, until the next one is due. */
   private Optional<EventFeed> feed = Optional.empty();
 
+  /** The watch has only just been opened, and new waits put off their first reads. */
+  private boolean isOpening;
+
+  private boolean isFlowing;
+  private boolean polls;
   private boolean lingers;
 
   SharedWatch(Cluster cluster, String path) {
@@ -35,17 +37,22 @@ final class SharedWatch {
   }
 
   void add(String id, StateWait<?> wait) {
+    boolean opens;
+    boolean reads;
     synchronized (this) {
       waits.computeIfAbsent(id, first -> new LinkedHashSet<>()).add(wait);
+      opens = feed.isEmpty() && !polls;
+      isOpening |= opens;
+      reads = !isOpening;
+      if (!isFlowing) startPolling();
     }
     wait.result().whenComplete((state, failure) -> remove(id, wait));
-    open();
-    wait.read();
+    if (opens) open();
+    if (reads) wait.read();
   }
 
   private synchronized void remove(String id, StateWait<?> wait) {
-    waits.computeIfPresent(
-        id, (same, others) -> others.remove(wait) && others.isEmpty() ? null : others);
+    waits.computeIfPresent(id, (same, others) -> others.remove(wait) && others.isEmpty() ? null : others);
     if (!waits.isEmpty() || lingers) return;
     lingers = true;
     cluster.threads().after(LINGER, this::closeIfIdle);
@@ -63,47 +70,63 @@ final class SharedWatch {
   private void open() {
     EventFeed opened;
     synchronized (this) {
-      if (feed.isPresent() || waits.isEmpty()) return;
-      opened = new EventFeed(cluster, path, Optional.empty(), Set.of("put", "progress"));
+      if (feed.isPresent()) return;
+      opened = new EventFeed(cluster, path, Optional.empty(), Set.of("put", "progress")).telling(this::startPolling);
       feed = Optional.of(opened);
     }
-    follow(opened, false);
+    follow(opened);
   }
 
-  private void follow(EventFeed open, boolean hasBegun) {
-    open.next()
-        .whenComplete(
-            (page, failure) ->
-                cluster
-                    .threads()
-                    .callBack(
-                        () -> {
-                          if (failure != null || page.isEmpty()) onEnd(open);
-                          else onEvents(open, hasBegun, page.get());
-                        }));
+  private void follow(EventFeed open) {
+    open.next().whenComplete((page, failure) -> cluster.threads().callBack(() -> {
+      if (failure != null || page.isEmpty()) onEnd(open);
+      else onEvents(open, page.get());
+    }));
   }
 
-  private void onEvents(EventFeed open, boolean hadBegun, List<EventFeed.Event> events) {
-    if (!hadBegun && !events.isEmpty()) readAll();
+  private void onEvents(EventFeed open, List<EventFeed.Event> events) {
+    if (!events.isEmpty() && beginsToFlow()) readAll();
     for (EventFeed.Event event : events) {
       if (!event.type().equals("put")) continue;
       Fields change = Fields.orNone(event.data());
       waitsOf(change.text("id")).forEach(wait -> wait.onChange(change));
     }
-    follow(open, hadBegun || !events.isEmpty());
+    follow(open);
+  }
+
+  private synchronized boolean beginsToFlow() {
+    boolean begins = !isFlowing;
+    isFlowing = true;
+    isOpening = false;
+    return begins;
   }
 
   private void onEnd(EventFeed ended) {
     ended.close();
-    readAll()
-        .whenComplete((nothing, failure) -> cluster.threads().after(StateWait.PAUSE, this::reopen));
+    boolean wasOpening;
+    synchronized (this) {
+      wasOpening = isOpening;
+      isOpening = false;
+      feed = Optional.empty();
+      startPolling();
+    }
+    if (wasOpening) readAll();
   }
 
-  private void reopen() {
+  private synchronized void startPolling() {
+    isFlowing = false;
+    if (!polls && !waits.isEmpty()) cluster.threads().after(StateWait.PAUSE, this::poll);
+    polls |= !waits.isEmpty();
+  }
+
+  private void poll() {
     synchronized (this) {
-      feed = Optional.empty();
+      isOpening = false;
+      polls = !isFlowing && !waits.isEmpty();
+      if (!polls) return;
     }
     open();
+    readAll().whenComplete((nothing, failure) -> cluster.threads().after(StateWait.PAUSE, this::poll));
   }
 
   private synchronized List<StateWait<?>> waitsOf(String id) {

@@ -26,6 +26,11 @@ final class StateWait<S> implements Cluster.Open {
   /** All states above this version have come after the wait began. */
   private long readVersion = UNKNOWN;
 
+  private CompletableFuture<Void> reading = CompletableFuture.completedFuture(null);
+
+  /** The read that is under way may be too early. */
+  private boolean wantsRead;
+
   /** The latest state that has met the condition before the first read has ended. */
   private Optional<Versioned<S>> early = Optional.empty();
 
@@ -63,20 +68,33 @@ final class StateWait<S> implements Cluster.Open {
     return result;
   }
 
-  /** Reads the state until a node answers. The future completes after the first attempt. */
-  CompletableFuture<?> read() {
-    if (result.isDone()) return CompletableFuture.completedFuture(null);
-    return calls
-        .toUser(calls.run(read), this::onRead)
-        .whenComplete(
-            (nothing, failure) -> {
-              if (failure instanceof FolkmootException refusal && mayPass(refusal))
-                calls.cluster().threads().after(PAUSE, this::read);
-              else if (failure != null) result.completeExceptionally(failure);
-            });
+  /** Reads the state until a node answers, with one call at a time. The future completes after that call. */
+  CompletableFuture<Void> read() {
+    CompletableFuture<Void> ended = new CompletableFuture<>();
+    synchronized (this) {
+      wantsRead = !reading.isDone();
+      if (wantsRead || result.isDone()) return reading;
+      reading = ended;
+    }
+    calls.toUser(calls.run(read), this::onRead).whenComplete((nothing, failure) -> {
+      if (failure instanceof FolkmootException refusal && mayPass(refusal)) calls.cluster().threads().after(PAUSE, () -> endRead(ended, true));
+      else {
+        if (failure != null) fail(failure);
+        endRead(ended, false);
+      }
+    });
+    return ended;
   }
 
-  private static boolean mayPass(FolkmootException refusal) {
+  private void endRead(CompletableFuture<Void> ended, boolean hasFailed) {
+    ended.complete(null);
+    synchronized (this) {
+      if (!hasFailed && !wantsRead) return;
+    }
+    read();
+  }
+
+private static boolean mayPass(FolkmootException refusal) {
     return Backoff.mayPass(refusal.status())
         || refusal.code().equals("no_answer")
         || refusal.code().equals("too_many_calls");
@@ -89,16 +107,16 @@ final class StateWait<S> implements Cluster.Open {
       if (readVersion == UNKNOWN) readVersion = found.number(response.isOk() ? "version" : "index");
       matching = matching.or(() -> early.filter(state -> state.version() > readVersion));
     }
-    matching.ifPresent(state -> result.complete(state.value()));
+    matching.ifPresent(this::succeed);
     return null;
   }
 
   /** Takes a state that the watch has told. It runs code of the user. */
   void onChange(Fields change) {
     try {
-      matching(change).filter(this::isNew).ifPresent(state -> result.complete(state.value()));
+      matching(change).filter(this::isNew).ifPresent(this::succeed);
     } catch (RuntimeException | Error failed) {
-      result.completeExceptionally(failed);
+      fail(failed);
     }
   }
 
@@ -114,7 +132,12 @@ final class StateWait<S> implements Cluster.Open {
         : Optional.empty();
   }
 
-  private void fail(FolkmootException reason) {
+  /** What the user does next may block, so it runs apart from the watch. */
+  private void succeed(Versioned<S> state) {
+    calls.cluster().threads().callBack(() -> result.complete(state.value()));
+  }
+
+  private void fail(Throwable reason) {
     calls.cluster().threads().callBack(() -> result.completeExceptionally(reason));
   }
 

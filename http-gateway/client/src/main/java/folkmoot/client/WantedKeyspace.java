@@ -1,5 +1,7 @@
 package folkmoot.client;
 
+import java.util.List;
+import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.client.transport.Response;
 import folkmoot.entity.json.ValueJson;
@@ -12,6 +14,9 @@ import java.util.concurrent.CompletionException;
 /** Creates a keyspace, or compares the one that exists with the wanted settings. */
 final class WantedKeyspace {
   private static final String EXISTS = "keyspace_exists";
+
+  /** A node tells each level by one of its names. */
+  private static final List<Set<String>> LEVELS = List.of(Set.of("majority", "strong", "quorum"), Set.of("local_majority", "session", "local_quorum"), Set.of("one", "1"), Set.of("one", "eventual"), Set.of("two", "2"), Set.of("three", "3"));
 
   private WantedKeyspace() {}
 
@@ -49,11 +54,15 @@ final class WantedKeyspace {
                     (setting, value) -> {
                       String given = text(ValueJson.MAPPER.valueToTree(value));
                       String present = text(found.path(setting));
-                      if (!given.equals(present)) throw differs(name, setting, present, given);
+                      if (!given.equals(present) && !areSynonyms(setting, given, present)) throw differs(name, setting, present, given);
                     }));
   }
 
-  /** A count may be given as a number or as text, and members in any order. */
+  private static boolean areSynonyms(String setting, String given, String present) {
+    return Set.of("r", "w").contains(setting) && LEVELS.stream().anyMatch(names -> names.contains(given) && names.contains(present));
+  }
+
+/** A count may be given as a number or as text, and members in any order. */
   private static String text(JsonNode setting) {
     if (!setting.isArray()) return setting.isMissingNode() ? "not set" : setting.asText();
     TreeSet<String> members = new TreeSet<>();

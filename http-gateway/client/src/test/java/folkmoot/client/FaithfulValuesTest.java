@@ -3,6 +3,12 @@ package folkmoot.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import folkmoot.entity.Effect;
+import folkmoot.entity.EntityType;
+import java.time.Year;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonValue;
@@ -112,6 +118,43 @@ class FaithfulValuesTest {
 
   record Zoo(List<Animal> animals, HashSet<Animal> unordered) {}
 
+  public static class Cart {
+    public String owner = "ann";
+    @JsonIgnore private final List<String> backing = new ArrayList<>();
+
+    public List<String> getLines() {
+      return backing;
+    }
+  }
+
+  record Part(String text) {
+    @Override
+    public String toString() {
+      return "P-" + text;
+    }
+  }
+
+  record Parts(Map<Part, Integer> counts) {}
+
+  sealed interface Id {
+    @JsonValue
+    String text();
+
+    static Id valueOf(String text) {
+      return new Serial(text);
+    }
+  }
+
+  record Serial(String text) implements Id {}
+
+  sealed interface Payment {}
+
+  record Card(String number) implements Payment {}
+
+  record Bill(Id id, @JsonDeserialize(contentAs = Card.class) List<Payment> payments) {}
+
+  record Jobs(Queue<Integer> waiting) {}
+
   record Mixed(Stock stock, Tags tags, Optional<Step> step, Any any, List<Mixed> more) {}
 
   private static <T> T throughAnEntity(T value) throws IOException {
@@ -127,11 +170,16 @@ class FaithfulValuesTest {
   static Stream<Object> sound() {
     Twice twice = new Twice();
     twice.getItems().add("a");
+    Cart cart = new Cart();
+    cart.getLines().add("tea");
+    Map<Sku, Integer> lastUsed = new LinkedHashMap<>(4, 1, true);
+    lastUsed.putAll(Map.of(new Sku("a"), 1, new Sku("b"), 2));
     return Stream.of(
         new Stock(
             Map.of(new Sku("a"), 1, new Sku("Sku[text=b]"), 2),
             Map.of(new Code("Code[text=c]"), 3)),
         twice,
+ cart, new Stock(lastUsed, Map.of()), new Parts(Map.of(new Part("a"), 1, new Part("P-b"), 2)), new Bill(new Serial("7"), List.of(new Card("1"))),
         new Any(LONG_FRACTION),
         new Any(List.of(1.5, -0.0, 1e300, 7, Map.of("a", LONG_FRACTION))),
         new Tree(JsonNodeFactory.instance.objectNode().put("a", LONG_FRACTION).put("b", 1.5)),
@@ -161,7 +209,8 @@ class FaithfulValuesTest {
         Arguments.of(new Wallet().with(5), "Wallet.balance is not written"),
         Arguments.of(new Sorted(reversed), "Sorted.ranks comes back without its comparator"),
         Arguments.of(new Zoo(List.of(new Animal(), new Dog()), null), "Zoo.animals[1] is a "),
-        Arguments.of(new Bag(Set.of("a")), "Bag.items is a "),
+        Arguments.of(new Jobs(new PriorityQueue<>(List.of(1, 5, 2))), "Jobs.waiting is a "),
+Arguments.of(new Bag(Set.of("a")), "Bag.items is a "),
         Arguments.of(
             new Any(Map.of("n", 5L)), "Any.value[n] is a java.lang.Long and comes back as"),
         Arguments.of(new Any(Map.of(1, "a")), "Any.value has a key that is a java.lang.Integer"),
@@ -251,7 +300,7 @@ class FaithfulValuesTest {
         "\"\" | java.lang.Integer",
         "5 | java.lang.String",
         "1 | java.lang.Boolean",
-        "0 | java.time.DayOfWeek",
+        "0 | java.time.DayOfWeek", "\"1\" | java.time.DayOfWeek", "1700000000000 | java.time.Instant", "5000 | java.time.Duration", "\"2026-01-02T23:00:00Z\" | java.time.LocalDate", "200 | java.lang.Byte", "1e300 | java.lang.Float",
         "{\"count\":\"1\",\"added\":null} | folkmoot.client.FaithfulValuesTest$Counted",
         "{\"count\":\"1\",\"name\":true} | folkmoot.client.FaithfulValuesTest$Counted"
       })
@@ -264,7 +313,20 @@ class FaithfulValuesTest {
   @Test
   void whatAClassWritesAndWhatItHasAddedSinceIsRead() {
     assertThat(KEYS.read("{\"count\":\"7\"}", Counted.class)).isEqualTo(new Counted(7, 0, null));
-    assertThat(KEYS.read("2.0", Long.class)).isEqualTo(2);
+    assertThat(KEYS.read("2026", Year.class)).isEqualTo(Year.of(2026));
+ assertThat(KEYS.read("-5", Byte.class)).isEqualTo((byte) -5);
+ assertThat(KEYS.read("2.0", Long.class)).isEqualTo(2);
     assertThat(KEYS.read("2", Double.class)).isEqualTo(2);
   }
+
+
+  @Test
+  void aMigrationLeavesTheOtherNumbersAsTheyAre() throws IOException {
+    EntityType<Any, Any, Any> type = EntityType.of("any", Any.class, Any.class, Any.class, new Any(null), (context, state, command) -> Effect.reply(state));
+    Any numbers = new Any(List.of(12345678.0, -0.0, LONG_FRACTION));
+    byte[] json = TypeJson.DEFAULT.stored().writeValueAsBytes(numbers);
+    assertThat(TypeJson.state(type.version(2), 1, json)).isEqualTo(numbers);
+    assertThat(TypeJson.state(type.version(2).migrate((version, state) -> state), 1, json)).isEqualTo(numbers);
+  }
+
 }

@@ -127,12 +127,14 @@ final class CallLanes {
    */
   boolean restart() {
     boolean isShort = lanes.values().stream().noneMatch(Lane::isBehind);
-    if (!isShort)
-      held.forEach(
-          (name, calls) ->
-              calls.skipped.ifPresent(
-                  gap -> lanes.computeIfAbsent(name, Lane::new).skip(gap.first(), gap.last())));
-    held.clear();
-    return isShort;
+    // A lane ends its pass first, so calls that cannot end starve no later ones.
+    for (Lane calls : List.copyOf(held.values())) {
+      Lane lane = lanes.get(calls.name);
+      if (lane.isBehind()) continue;
+      held.remove(calls.name);
+      if (!isShort) calls.skipped.ifPresent(gap -> lane.skip(gap.first(), gap.last()));
+    }
+
+return isShort;
   }
 }

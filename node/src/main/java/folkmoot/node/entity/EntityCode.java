@@ -232,7 +232,7 @@ public final class EntityCode<C, S, R> {
                   indexValues(persist.state(), invocation.indexes()),
                   answer));
     if (effect instanceof Effect.Reply<S, R> reply)
-      return replied(invocation, reply.reply(), context::acceptedWithSameState);
+      return replied(invocation, reply.reply(), answer -> indexed(invocation, context.acceptedWithSameState(answer)));
     if (effect instanceof Effect.Delete<S, R> delete) {
       context.cancelAll();
       return replied(
@@ -243,6 +243,17 @@ public final class EntityCode<C, S, R> {
     return rejected(
         invocation,
         (Effect.Reject<S, R>) Objects.requireNonNull(effect, "it has returned no effect"));
+  }
+
+  /** An entity that keeps changing its timers would make the walk fail again and again, so it does that work itself. */
+  private Effects indexed(Invocation invocation, Effects effects) {
+    StoredEntity next = effects.next();
+    if (next.isSameAs(invocation.stored())) return effects;
+    try {
+      return effects.withNext(next.withIndexValues(indexValuesOf(next, invocation.indexes())));
+    } catch (LimitExceeded leftToTheWalk) {
+      return effects;
+    }
   }
 
   private Effects replied(Invocation invocation, Object reply, Function<byte[], Effects> effects) {

@@ -122,7 +122,7 @@ final class IndexBuilder {
   private Behavior<Command> onMessage(Command command) {
     hasTakenOff |= command == Signal.TAKEN_OFF;
     if (command instanceof Next next) next.step().run();
-    else if (!isBusy && (hasTakenOff || !code.indexes().isEmpty())) look(hasTakenOff);
+    else if (!isBusy) look(hasTakenOff);
     return Behaviors.same();
   }
 
@@ -183,7 +183,7 @@ final class IndexBuilder {
     boolean hasAll = code.indexes().containsAll(list.names());
     boolean lists =
         !list.names().containsAll(code.indexes())
-            && (hasAll ? code.version() >= list.version() : code.version() > list.version())
+            && (hasAll || code.version() > list.version())
             && node.hosts().isOfferedByAll(code.name(), code.version(), code.indexes())
             && (node.format().isInUse() || node.format().obstacle().isEmpty());
     if (EntityKeys.isPaused(values.get(1).bytes())

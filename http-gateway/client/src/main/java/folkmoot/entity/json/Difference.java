@@ -1,5 +1,6 @@
 package folkmoot.entity.json;
 
+import java.util.PriorityQueue;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
@@ -136,6 +137,8 @@ record Difference(String path, String what) {
       for (Field field : shape.fields()) {
         Difference found = compare(valueOf(field, given), valueOf(field, read));
         if (found == null) continue;
+        // A class may round a number that it writes, and its equals then says that this is the same.
+        if (found.path().isEmpty() && valueOf(field, given) instanceof Comparable && !(given instanceof Record) && given.equals(read)) continue;
         if (shape.isWritten(field)) return found.below("." + field.getName());
         // The class itself may say that the field does not count, as with a cached hash code.
         if (!given.equals(read))
@@ -155,7 +158,8 @@ record Difference(String path, String what) {
 
     private Difference collections(Collection<?> given, Collection<?> read) {
       if ((given instanceof List && !(read instanceof List))
-          || (given instanceof Set && !(read instanceof Set))) return ofClasses(given, read);
+          || (given instanceof Set && !(read instanceof Set)) || (given instanceof PriorityQueue && !(read instanceof PriorityQueue))) return ofClasses(given, read);
+      if (given instanceof PriorityQueue<?> queue && !isNatural(queue.comparator())) return here(NO_COMPARATOR);
       if (given instanceof SortedSet<?> sorted
           && read instanceof SortedSet<?> other
           && isNatural(sorted.comparator()) != isNatural(other.comparator()))
@@ -177,12 +181,14 @@ record Difference(String path, String what) {
           && isNatural(sorted.comparator()) != isNatural(other.comparator()))
         return here(NO_COMPARATOR);
       if (given.size() != read.size()) return ofSizes(given.size(), read.size());
-      Iterator<?> others = inOrderOf(given.keySet(), read.keySet()).iterator();
-      for (Object key : given.keySet()) {
+      // In a map with the order of access, each get moves an entry.
+      Iterator<?> others = new ArrayList<>(inOrderOf(given.keySet(), read.keySet())).iterator();
+      for (Map.Entry<?, ?> entry : given.entrySet()) {
+        Object key = entry.getKey();
         Object readKey = others.next();
         Difference found = compare(key, readKey);
         if (found != null) return here("has a key that " + found.what());
-        found = compare(given.get(key), read.get(readKey));
+        found = compare(entry.getValue(), read.get(readKey));
         if (found != null) return found.below("[" + shown(key) + "]");
       }
       return null;

@@ -44,6 +44,17 @@ final class ExactNumbers extends SimpleModule {
     }
   }
 
+  /** In a tree from this parser, 1.50 keeps its zero, and 1.0E7 stays a fraction. */
+  static JsonParser keepingEachFractionAsWritten(JsonParser parser) {
+    return new JsonParserDelegate(parser) {
+      @Override
+      public NumberTypeFP getNumberTypeFP() throws IOException {
+        String text = getText();
+        return text.equals(Double.toString(Double.parseDouble(text))) ? NumberTypeFP.DOUBLE64 : NumberTypeFP.BIG_DECIMAL;
+      }
+    };
+  }
+
   private static final class Numbers extends NumberDeserializers.NumberDeserializer {
     private static final long serialVersionUID = 1;
 

@@ -48,13 +48,24 @@ final class OwnOutput extends BeanDeserializerModifier {
     return new KeyDeserializer() {
       @Override
       public Object deserializeKey(String text, DeserializationContext context) throws IOException {
-        if (text.startsWith(prefix) && text.endsWith("]")) {
-          Object key =
-              plain.deserializeKey(text.substring(prefix.length(), text.length() - 1), context);
-          if (text.equals(String.valueOf(key))) return key;
-        }
-        return plain.deserializeKey(text, context);
+        Object key = unwrapped(text, prefix, "]", context);
+        if (key != null) return key;
+        // A record may print itself in another way, such as SKU-a.
+        Object whole = plain.deserializeKey(text, context);
+        String printed = String.valueOf(whole);
+        int start = printed.indexOf(text);
+        key = start < 0 ? null : unwrapped(text, printed.substring(0, start), printed.substring(start + text.length()), context);
+        return key == null ? whole : key;
       }
-    };
+
+      /** Returns the key that prints as this text, or null. */
+      private Object unwrapped(String text, String before, String after, DeserializationContext context) throws IOException {
+        int end = text.length() - after.length();
+        if (end < before.length() || !text.startsWith(before) || !text.endsWith(after)) return null;
+        Object key = plain.deserializeKey(text.substring(before.length(), end), context);
+        return text.equals(String.valueOf(key)) ? key : null;
+      }
+
+};
   }
 }

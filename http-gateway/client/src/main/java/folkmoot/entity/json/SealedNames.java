@@ -1,5 +1,6 @@
 package folkmoot.entity.json;
 
+import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.DatabindContext;
 import com.fasterxml.jackson.databind.JavaType;
@@ -69,6 +70,16 @@ final class SealedNames extends SimpleModule {
     public TypeResolverBuilder<?> findPropertyContentTypeResolver(
         MapperConfig<?> config, AnnotatedMember field, JavaType container) {
       return findPropertyTypeResolver(config, field, container.getContentType());
+    }
+  
+    /** The writer of a container asks the class of its elements for names, and not the field. */
+    @Override
+    public JavaType refineSerializationType(MapperConfig<?> config, Annotated field, JavaType declared) {
+      JsonDeserialize reading = field.getAnnotation(JsonDeserialize.class);
+      JavaType element = declared.getContentType();
+      return reading == null || reading.contentAs() == Void.class || element == null || !needsName(element.getRawClass())
+          ? declared
+          : declared.withContentType(config.constructSpecializedType(element, reading.contentAs()));
     }
   }
 

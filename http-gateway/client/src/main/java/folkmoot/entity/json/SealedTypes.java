@@ -1,5 +1,6 @@
 package folkmoot.entity.json;
 
+import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
@@ -28,13 +29,14 @@ public final class SealedTypes {
   }
 
   private static boolean readsItself(Class<?> root) {
-    return root.isAnnotationPresent(JsonTypeInfo.class)
-        || root.isAnnotationPresent(JsonDeserialize.class)
-        || Stream.of(root.getDeclaredMethods())
-            .anyMatch(method -> method.isAnnotationPresent(JsonCreator.class));
+    BeanDescription bean = Shape.of(root).description();
+    boolean isScalar = Stream.of(root.getPermittedSubclasses()).allMatch(member -> Shape.of(member).description().findJsonValueAccessor() != null);
+    return bean.getClassAnnotations().has(JsonTypeInfo.class)
+        || bean.getClassAnnotations().has(JsonDeserialize.class)
+        || bean.getFactoryMethods().stream().anyMatch(factory -> isScalar || factory.hasAnnotation(JsonCreator.class));
   }
 
-  private static Stream<Class<?>> withMembers(Class<?> type) {
+private static Stream<Class<?>> withMembers(Class<?> type) {
     return Stream.concat(
         Stream.of(type),
         isFamily(type)

@@ -1,5 +1,7 @@
 package folkmoot.entity.json;
 
+import java.util.Map;
+import java.util.Collection;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.BeanDescription;
@@ -15,7 +17,7 @@ import java.util.Set;
 
 /** Tells which fields make up a value of a class, and which of them Jackson writes. */
 final class Shape {
-  private static final SerializationConfig DEFAULTS = new ObjectMapper().getSerializationConfig();
+  private static final ObjectMapper DEFAULTS = new ObjectMapper();
   private static final ClassValue<Shape> ALL =
       new ClassValue<>() {
         @Override
@@ -27,17 +29,23 @@ final class Shape {
   private final BeanDescription description;
   private final Set<String> written = new HashSet<>();
   private final List<Field> fields = new ArrayList<>();
+  private boolean hasHiddenContainer;
 
   private Shape(Class<?> type) {
-    description = DEFAULTS.introspect(DEFAULTS.constructType(type));
+    description = DEFAULTS.getSerializationConfig().introspect(DEFAULTS.constructType(type));
     for (BeanPropertyDefinition property : description.findProperties())
       if (property.couldSerialize()) written.add(property.getInternalName());
-    Set<String> ignored = new HashSet<>(description.getIgnoredPropertyNames());
+    description.findJsonValueAccessor(); // It keeps its result, so other threads only read.
+    BeanDescription reader = DEFAULTS.getDeserializationConfig().introspect(description.getType());
+    reader.findProperties(); // Only this collects the names that are ignored.
+    Set<String> ignored = new HashSet<>(reader.getIgnoredPropertyNames());
     JsonIgnoreProperties named = description.getClassAnnotations().get(JsonIgnoreProperties.class);
     if (named != null) ignored.addAll(List.of(named.value()));
     for (Class<?> owner = type; owner != null && !isOfTheJdk(owner); owner = owner.getSuperclass())
-      for (Field field : owner.getDeclaredFields())
+      for (Field field : owner.getDeclaredFields()) {
         if (isPartOfTheValue(field) && !ignored.contains(field.getName())) fields.add(field);
+        else if (!Modifier.isStatic(field.getModifiers())) hasHiddenContainer |= Collection.class.isAssignableFrom(field.getType()) || Map.class.isAssignableFrom(field.getType());
+      }
   }
 
   static Shape of(Class<?> type) {
@@ -70,13 +78,13 @@ final class Shape {
     return written.contains(field.getName());
   }
 
-  /** Tells whether a reader sets each field directly, by a setter, or by a constructor. */
+  /** Tells whether a reader sets each field directly, by a setter, or by a constructor. A container that is no part of the value may still be filled through a getter. */
   boolean isReadWithoutGetters(BeanDescription reader) {
     Set<String> set = new HashSet<>();
     for (BeanPropertyDefinition property : reader.findProperties())
       if (property.hasSetter() || property.hasField() || property.hasConstructorParameter())
         set.add(property.getInternalName());
     return reader.getType().isRecordType()
-        || (!fields.isEmpty() && fields.stream().allMatch(field -> set.contains(field.getName())));
+        || (!fields.isEmpty() && !hasHiddenContainer && fields.stream().allMatch(field -> set.contains(field.getName())));
   }
 }

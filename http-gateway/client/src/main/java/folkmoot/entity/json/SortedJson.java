@@ -62,10 +62,18 @@ public final class SortedJson {
     if (type.isMapLikeType() || type.isTypeOrSubTypeOf(Set.class) || isOpen(type)) return true;
     if (type.hasContentType() && type.getContentType() != null)
       return mayBeUnordered(type.getContentType(), seen);
+    // The fields of subclasses are not known.
+    if (type.isAbstract() && !type.getRawClass().isSealed() && !Shape.isOfTheJdk(type.getRawClass())) return true;
+    if (wrapped(type).isPresent()) return seen.add(type) && mayBeUnordered(wrapped(type).get(), seen);
     // A generic class may contain itself with ever longer arguments.
     return seen.size() > 1000
         || (seen.add(type)
             && fields(type).values().stream().anyMatch(field -> mayBeUnordered(field, seen)));
+  }
+
+  /** Returns the type of the one value as which a class is written. */
+  private static Optional<JavaType> wrapped(JavaType type) {
+    return Shape.isOfTheJdk(type.getRawClass()) ? Optional.empty() : Optional.ofNullable(Shape.of(type.getRawClass()).description().findJsonValueAccessor()).map(accessor -> accessor.getType());
   }
 
   private static Map<String, JavaType> fields(JavaType type) {
@@ -94,6 +102,8 @@ public final class SortedJson {
 
   private String text(JsonNode node, JavaType type) {
     if (type.isReferenceType()) return text(node, type.getContentType());
+    Optional<JavaType> container = wrapped(type).filter(JavaType::isContainerType);
+    if (container.isPresent()) return text(node, container.get());
     JavaType content = type.isContainerType() ? type.getContentType() : UNKNOWN;
     List<String> parts = new ArrayList<>();
     if (node.isArray()) {

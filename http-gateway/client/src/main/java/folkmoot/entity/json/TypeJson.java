@@ -1,5 +1,6 @@
 package folkmoot.entity.json;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -82,9 +83,13 @@ public final class TypeJson {
   public static <S> S state(EntityType<?, S, ?> type, int storedVersion, byte[] json)
       throws IOException {
     ObjectMapper mapper = of(type).stored;
-    if (storedVersion >= type.version()) return mapper.readValue(json, type.stateClass());
-    JsonNode old = mapper.reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).readTree(json);
-    // Read from a tree, each fraction in an Object would become a BigDecimal.
+    if (storedVersion >= type.lastMigratedVersion()) return mapper.readValue(json, type.stateClass());
+    JsonNode old;
+    try (JsonParser parser = ExactNumbers.keepingEachFractionAsWritten(mapper.createParser(json))) {
+      old = mapper.readValue(parser, JsonNode.class);
+    }
+
+// Read from a tree, each fraction in an Object would become a BigDecimal.
     return mapper.readValue(
         mapper.writeValueAsBytes(type.migration().apply(storedVersion, old)), type.stateClass());
   }

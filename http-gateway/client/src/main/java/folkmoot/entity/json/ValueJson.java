@@ -1,5 +1,6 @@
 package folkmoot.entity.json;
 
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -28,7 +29,8 @@ public final class ValueJson {
   /** Refuses a scalar of another kind, also where a class writes itself that way. */
   public static final ObjectReader STRICT =
       EntityJson.withoutCoercions(builder())
-          .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+          .addModule(new SimpleModule().setDeserializerModifier(new NoGuesses(true)))
+.enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
           .build()
           .reader();
 
@@ -48,7 +50,7 @@ public final class ValueJson {
             ZonedDateTime.class,
             YearMonth.class))
       builder.withConfigOverride(
-          time, as -> as.setFormat(JsonFormat.Value.forShape(JsonFormat.Shape.STRING)));
+          time, as -> as.setFormat(JsonFormat.Value.forShape(JsonFormat.Shape.STRING).withLenient(false)));
     return builder;
   }
 
@@ -66,6 +68,8 @@ public final class ValueJson {
     if (given.isObject())
       return given.properties().stream()
           .allMatch(field -> areAlike(field.getValue(), written.path(field.getKey())));
+    // Jackson takes digits for the position of a constant.
+    if (given.isTextual() && given.asText().matches("\\d+") && written.isTextual()) return !Character.isJavaIdentifierStart((written.asText() + " ").charAt(0));
     // A constructor may put a default in the place of null.
     boolean isDefault = given.isNull() && written.isTextual();
     return !written.isValueNode() || isDefault || given.getNodeType() == written.getNodeType();

@@ -69,6 +69,8 @@ public record ImportRoute(PartitionRequest request) {
       throws BadRequest {
     requireLog();
     List<BackupRecord> records = records(body);
+    long now = System.currentTimeMillis();
+    records.removeIf(record -> record.isExpiredAt(now));
     boolean needsFormat =
         KeyspaceContent.of(request.keyspace().settings()) == KeyspaceContent.ENTITIES
             && records.stream()
@@ -79,13 +81,11 @@ public record ImportRoute(PartitionRequest request) {
         needsFormat ? EntityFormat.LEVEL : 0,
         request.info(),
         request.timeout(),
-        passed -> submit(body, records, isBulk));
+        passed -> submit(body, records, now, isBulk));
   }
 
   private CompletionStage<HttpResponse> submit(
-      byte[] body, List<BackupRecord> records, boolean isBulk) throws BadRequest {
-    long now = System.currentTimeMillis();
-    records.removeIf(record -> record.isExpiredAt(now));
+      byte[] body, List<BackupRecord> records, long now, boolean isBulk) throws BadRequest {
     if (records.isEmpty()) return written(0);
     return request.after(
         request.submit(

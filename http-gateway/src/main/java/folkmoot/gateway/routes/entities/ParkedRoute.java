@@ -157,11 +157,16 @@ record ParkedRoute(RouteDependencies shared) {
                       new ScanRange.Item(key, found.version(), found.value()),
                       data -> parked.message());
               Removal removal = new Removal(request, place.group(request), due, options);
-              return isRetry ? retry(removal) : commit(removal, parked.onDeletion(), false);
+              return isRetry ? retry(removal) : commit(removal, onDeletion(parked), false);
             });
   }
 
   private record Removal(RequestInfo request, String group, Due due, RequestOptions options) {}
+
+  /** The notice of a timer would wait for ever if its type was retired. */
+  private Optional<Message> onDeletion(Parked parked) {
+    return parked.onDeletion().filter(notice -> notice.attached(Attachment.ParkedTimer.class).isEmpty() || shared.behind().entityTypes().get().containsKey(notice.to().type()));
+  }
 
   /** A timer that was cancelled or replaced is dropped. The host checks that again. */
   private CompletionStage<HttpResponse> retry(Removal removal) {

@@ -153,6 +153,33 @@ class EntityIndexesTest {
   }
 
   @Test
+  void anEntityThatKeepsSettingItsTimerDoesNotHoldBackTheWalk() {
+    try (EntityCluster cluster = EntityCluster.of(3).types(PLAIN).start()) {
+      cluster.await(become(cluster, "1", new Open("Oslo")));
+      for (int client = 0; client < 8; client++) keepSettingTheTimer(cluster);
+      upgradeAll(cluster, BY_CITY);
+      assertThat(ids(cluster, cluster.find(BY_CITY, "city", "Oslo"))).containsExactly("1");
+    }
+  }
+
+  private static void keepSettingTheTimer(EntityCluster cluster) {
+    var unused = become(cluster, "1", null).whenComplete((reply, failure) -> keepSettingTheTimer(cluster));
+  }
+
+  @Test
+  void anIndexComesBackWithTheCodeThatHasIt() {
+    try (EntityCluster cluster = EntityCluster.of(1).types(BY_CITY).start()) {
+      cluster.await(become(cluster, "1", new Open("Oslo")));
+      for (int time = 0; time < 2; time++) {
+        assertThat(ids(cluster, cluster.find(BY_CITY, "city", "Oslo"))).containsExactly("1");
+        upgradeAll(cluster, PLAIN.version(3));
+        cluster.await(become(cluster, "1", null));
+        upgradeAll(cluster, BY_CITY);
+      }
+    }
+  }
+
+  @Test
   void aMemberOfASealedStateIsReadUnderItsOldName() {
     try (EntityCluster cluster = EntityCluster.of(1).types(PLAIN).start()) {
       cluster.await(become(cluster, "1", new Sent("Oslo", 2)));
