@@ -20,6 +20,7 @@ class LibraryPageTest {
     try (Stream<Path> files = Files.list(project.resolve("src/main/java/example"))) {
       for (Path file : files.toList()) all.append(Files.readString(file));
     }
+    all.append(Files.readString(Path.of("examples/orders/src/main/java/orders/Application.java")));
     return all + Files.readString(Path.of("../node/src/test/java/folkmoot/embedded/Accounts.java"));
   }
 

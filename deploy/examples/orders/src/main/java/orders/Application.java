@@ -1,16 +1,15 @@
 package orders;
 
 import com.typesafe.config.ConfigFactory;
-import java.time.Duration;
+import folkmoot.client.KeyspaceClient;
 import folkmoot.embedded.EmbeddedNode;
-import java.util.Map;
 import java.nio.file.Path;
-
+import java.time.Duration;
+import java.util.Map;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
-import folkmoot.client.KeyspaceClient;
 
 /** Each instance of the service is a node of one Folkmoot cluster. */
 @SpringBootApplication
@@ -22,9 +21,15 @@ public class Application {
   /** Spring closes the node at the end. */
   @Bean
   EmbeddedNode node(
-      @Value("${orders.data}") String data, @Value("${orders.node}") String id, @Value("${orders.port}") int port,
-      @Value("${orders.peers}") String peers, @Value("${orders.provider}") String provider) {
-    return EmbeddedNode.builder(Path.of(data)).nodeId(id).ports(port, port + 10_000).peers(peers)
+      @Value("${orders.data}") String data,
+      @Value("${orders.node}") String id,
+      @Value("${orders.port}") int port,
+      @Value("${orders.peers}") String peers,
+      @Value("${orders.provider}") String provider) {
+    return EmbeddedNode.builder(Path.of(data))
+        .nodeId(id)
+        .ports(port, port + 10_000)
+        .peers(peers)
         .settings(ConfigFactory.parseMap(Map.of("folkmoot.participants.pay.url", provider)))
         .timeout(Duration.ofSeconds(30))
         .entities(Orders.TYPE, Stock.TYPE)

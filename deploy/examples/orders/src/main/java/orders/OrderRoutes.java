@@ -1,10 +1,11 @@
 package orders;
 
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
 import folkmoot.client.FolkmootException;
+import folkmoot.client.KeyspaceClient;
+import java.time.Duration;
 import java.util.Map;
-
+import java.util.concurrent.CompletableFuture;
+import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -12,8 +13,6 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.http.ResponseEntity;
-import folkmoot.client.KeyspaceClient;
 
 @RestController
 class OrderRoutes {
@@ -33,7 +32,9 @@ class OrderRoutes {
     return shop.entity(Stock.TYPE, sku).state().thenApply(ResponseEntity::of);
   }
 
-  /** The customer chooses the id, and so can repeat the request. The order goes on after the answer. */
+  /**
+   * The customer chooses the id, and so can repeat the request. The order goes on after the answer.
+   */
   @PutMapping("/orders/{id}")
   CompletableFuture<Orders.Order> place(@PathVariable String id, @RequestBody Orders.Place place) {
     return shop.entity(Orders.TYPE, id).ask(place);
@@ -47,6 +48,7 @@ class OrderRoutes {
 
   @ExceptionHandler
   ResponseEntity<Map<String, String>> failed(FolkmootException failure) {
-    return ResponseEntity.status(failure.status() == 0 ? 504 : failure.status()).body(Map.of("error", failure.getMessage()));
+    return ResponseEntity.status(failure.status() == 0 ? 504 : failure.status())
+        .body(Map.of("error", failure.getMessage()));
   }
 }

@@ -1,11 +1,10 @@
 package orders;
 
-import java.time.Duration;
-
 import folkmoot.entity.Answer;
 import folkmoot.entity.Effect;
 import folkmoot.entity.EntityContext;
 import folkmoot.entity.EntityType;
+import java.time.Duration;
 
 /** An order reserves its pieces, and then is paid. If the payment fails, the pieces go back. */
 public final class Orders {
@@ -30,7 +29,14 @@ public final class Orders {
 
   public record VoidAgain() implements Result {}
 
-  public enum Status { NEW, RESERVING, PAYING, VOIDING, PAID, CANCELLED }
+  public enum Status {
+    NEW,
+    RESERVING,
+    PAYING,
+    VOIDING,
+    PAID,
+    CANCELLED
+  }
 
   /** Its note is the id of the payment, or says why there is none. */
   public record Order(Status status, String sku, int count, String note) {
@@ -44,7 +50,13 @@ public final class Orders {
   public record Receipt(String id) {}
 
   public static final EntityType<Command, Order, Order> TYPE =
-      EntityType.of("order", Command.class, Order.class, Order.class, new Order(Status.NEW, "", 0, ""), Orders::handle)
+      EntityType.of(
+              "order",
+              Command.class,
+              Order.class,
+              Order.class,
+              new Order(Status.NEW, "", 0, ""),
+              Orders::handle)
           .internal(Result.class)
           .index("open", order -> order.finished() ? null : "yes");
 
@@ -53,12 +65,21 @@ public final class Orders {
 
   private Orders() {}
 
-  private static Effect<Order, Order> handle(EntityContext<Command> context, Order order, Command command) {
+  private static Effect<Order, Order> handle(
+      EntityContext<Command> context, Order order, Command command) {
     if (command instanceof Place place) return place(context, order, place);
-    if (command instanceof OutOfStock) return become(order, Status.CANCELLED, context.answer().reason());
+    if (command instanceof OutOfStock)
+      return become(order, Status.CANCELLED, context.answer().reason());
     if (command instanceof Reserved) {
-      long cents = Math.multiplyExact(order.count(), context.answer().as(Stock.Article.class).cents());
-      context.call("pay", "/charges", new Charge(context.id(), cents), PAYMENT_DEADLINE, new Paid(), new NotPaid());
+      long cents =
+          Math.multiplyExact(order.count(), context.answer().as(Stock.Article.class).cents());
+      context.call(
+          "pay",
+          "/charges",
+          new Charge(context.id(), cents),
+          PAYMENT_DEADLINE,
+          new Paid(),
+          new NotPaid());
       return become(order, Status.PAYING, "");
     }
     if (command instanceof Paid) return become(order, Status.PAID, paymentId(context.answer()));
@@ -69,8 +90,10 @@ public final class Orders {
     // After any other failure, the provider may have taken the money.
     if (command instanceof NotPaid || command instanceof VoidAgain)
       context.call("pay", "/voids", new Charge(context.id(), 0), new Voided(), new NotVoided());
-    if (command instanceof NotVoided) context.schedule("void", Duration.ofMinutes(1), new VoidAgain());
-    return become(order, command instanceof Voided ? Status.CANCELLED : Status.VOIDING, "payment_timeout");
+    if (command instanceof NotVoided)
+      context.schedule("void", Duration.ofMinutes(1), new VoidAgain());
+    return become(
+        order, command instanceof Voided ? Status.CANCELLED : Status.VOIDING, "payment_timeout");
   }
 
   /** The order is paid even if the receipt cannot be read. */
@@ -83,11 +106,20 @@ public final class Orders {
   }
 
   /** A customer may send an order twice. */
-  private static Effect<Order, Order> place(EntityContext<Command> context, Order order, Place place) {
+  private static Effect<Order, Order> place(
+      EntityContext<Command> context, Order order, Place place) {
     if (order.status() != Status.NEW)
-      return place.equals(new Place(order.sku(), order.count())) ? Effect.reply(order) : Effect.reject("taken", "Another order has this id");
-    if (place.sku() == null || place.count() < 1) return Effect.reject("empty", "An order needs a SKU and a count");
-    context.ask(Stock.TYPE, place.sku(), new Stock.Reserve(place.count()), new Reserved(), new OutOfStock());
+      return place.equals(new Place(order.sku(), order.count()))
+          ? Effect.reply(order)
+          : Effect.reject("taken", "Another order has this id");
+    if (place.sku() == null || place.count() < 1)
+      return Effect.reject("empty", "An order needs a SKU and a count");
+    context.ask(
+        Stock.TYPE,
+        place.sku(),
+        new Stock.Reserve(place.count()),
+        new Reserved(),
+        new OutOfStock());
     return become(new Order(Status.NEW, place.sku(), place.count(), ""), Status.RESERVING, "");
   }
 

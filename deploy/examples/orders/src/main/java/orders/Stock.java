@@ -18,17 +18,29 @@ public final class Stock {
   public record Article(int available, long cents) {}
 
   public static final EntityType<Command, Article, Article> TYPE =
-      EntityType.of("stock", Command.class, Article.class, Article.class, new Article(0, 0), Stock::handle)
+      EntityType.of(
+              "stock",
+              Command.class,
+              Article.class,
+              Article.class,
+              new Article(0, 0),
+              Stock::handle)
           .internal(Reserve.class, Release.class);
 
   private Stock() {}
 
-  private static Effect<Article, Article> handle(EntityContext<Command> context, Article article, Command command) {
+  private static Effect<Article, Article> handle(
+      EntityContext<Command> context, Article article, Command command) {
     if (command instanceof Add add)
-      return add.count() < 0 || add.cents() < 0 ? Effect.reject("negative", "Count and price cannot be negative") : change(article, add.count(), add.cents());
-    if (command instanceof Release release) return change(article, release.count(), article.cents());
+      return add.count() < 0 || add.cents() < 0
+          ? Effect.reject("negative", "Count and price cannot be negative")
+          : change(article, add.count(), add.cents());
+    if (command instanceof Release release)
+      return change(article, release.count(), article.cents());
     int count = ((Reserve) command).count();
-    return count > article.available() ? Effect.reject("out_of_stock", "Too few pieces are left") : change(article, -count, article.cents());
+    return count > article.available()
+        ? Effect.reject("out_of_stock", "Too few pieces are left")
+        : change(article, -count, article.cents());
   }
 
   private static Effect<Article, Article> change(Article article, int count, long cents) {

@@ -1,22 +1,26 @@
 package orders;
 
-import java.util.HashMap;
-import java.util.HashSet;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.Set;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
-
-/** A payment provider that books each idempotency key once. It declines some orders, and books others without ever saying so. */
+/**
+ * A payment provider that books each idempotency key once. It declines some orders, and books
+ * others without ever saying so.
+ */
 final class Provider implements AutoCloseable {
-  private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+  private final HttpServer server =
+      HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
   private final Map<String, String> ordersByKey = new HashMap<>();
   private final Set<String> voided = new HashSet<>();
 

@@ -304,6 +304,8 @@ public final class KeyspaceClient {
    */
   public <S> Flow.Publisher<Versioned<S>> find(
       EntityType<?, S, ?> type, String index, String value) {
+    Objects.requireNonNull(index, "index");
+    Objects.requireNonNull(value, "value: an index leaves out the states for which it gives null");
     return entities(
         type,
         call ->

@@ -12,7 +12,8 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Follows one type of entities for all who wait for a state, because a node has few watches.
  *
- * <p>All read their states whenever events begin to flow, so nothing falls between a read and the watch. While none flow, as with PBFT, they poll.
+ * <p>All read their states whenever events begin to flow, so nothing falls between a read and the
+ * watch. While none flow, as with PBFT, they poll.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Each callback goes on, or ends the watch.
 final class SharedWatch {
@@ -52,7 +53,8 @@ final class SharedWatch {
   }
 
   private synchronized void remove(String id, StateWait<?> wait) {
-    waits.computeIfPresent(id, (same, others) -> others.remove(wait) && others.isEmpty() ? null : others);
+    waits.computeIfPresent(
+        id, (same, others) -> others.remove(wait) && others.isEmpty() ? null : others);
     if (!waits.isEmpty() || lingers) return;
     lingers = true;
     cluster.threads().after(LINGER, this::closeIfIdle);
@@ -71,17 +73,25 @@ final class SharedWatch {
     EventFeed opened;
     synchronized (this) {
       if (feed.isPresent()) return;
-      opened = new EventFeed(cluster, path, Optional.empty(), Set.of("put", "progress")).telling(this::startPolling);
+      opened =
+          new EventFeed(cluster, path, Optional.empty(), Set.of("put", "progress"))
+              .telling(this::startPolling);
       feed = Optional.of(opened);
     }
     follow(opened);
   }
 
   private void follow(EventFeed open) {
-    open.next().whenComplete((page, failure) -> cluster.threads().callBack(() -> {
-      if (failure != null || page.isEmpty()) onEnd(open);
-      else onEvents(open, page.get());
-    }));
+    open.next()
+        .whenComplete(
+            (page, failure) ->
+                cluster
+                    .threads()
+                    .callBack(
+                        () -> {
+                          if (failure != null || page.isEmpty()) onEnd(open);
+                          else onEvents(open, page.get());
+                        }));
   }
 
   private void onEvents(EventFeed open, List<EventFeed.Event> events) {
@@ -126,7 +136,8 @@ final class SharedWatch {
       if (!polls) return;
     }
     open();
-    readAll().whenComplete((nothing, failure) -> cluster.threads().after(StateWait.PAUSE, this::poll));
+    readAll()
+        .whenComplete((nothing, failure) -> cluster.threads().after(StateWait.PAUSE, this::poll));
   }
 
   private synchronized List<StateWait<?>> waitsOf(String id) {

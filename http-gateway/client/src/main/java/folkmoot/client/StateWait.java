@@ -68,7 +68,10 @@ final class StateWait<S> implements Cluster.Open {
     return result;
   }
 
-  /** Reads the state until a node answers, with one call at a time. The future completes after that call. */
+  /**
+   * Reads the state until a node answers, with one call at a time. The future completes after that
+   * call.
+   */
   CompletableFuture<Void> read() {
     CompletableFuture<Void> ended = new CompletableFuture<>();
     synchronized (this) {
@@ -76,13 +79,17 @@ final class StateWait<S> implements Cluster.Open {
       if (wantsRead || result.isDone()) return reading;
       reading = ended;
     }
-    calls.toUser(calls.run(read), this::onRead).whenComplete((nothing, failure) -> {
-      if (failure instanceof FolkmootException refusal && mayPass(refusal)) calls.cluster().threads().after(PAUSE, () -> endRead(ended, true));
-      else {
-        if (failure != null) fail(failure);
-        endRead(ended, false);
-      }
-    });
+    calls
+        .toUser(calls.run(read), this::onRead)
+        .whenComplete(
+            (nothing, failure) -> {
+              if (failure instanceof FolkmootException refusal && mayPass(refusal))
+                calls.cluster().threads().after(PAUSE, () -> endRead(ended, true));
+              else {
+                if (failure != null) fail(failure);
+                endRead(ended, false);
+              }
+            });
     return ended;
   }
 
@@ -94,7 +101,7 @@ final class StateWait<S> implements Cluster.Open {
     read();
   }
 
-private static boolean mayPass(FolkmootException refusal) {
+  private static boolean mayPass(FolkmootException refusal) {
     return Backoff.mayPass(refusal.status())
         || refusal.code().equals("no_answer")
         || refusal.code().equals("too_many_calls");

@@ -1,12 +1,12 @@
 package folkmoot.client;
 
-import java.util.List;
-import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.client.transport.Response;
 import folkmoot.entity.json.ValueJson;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -16,7 +16,14 @@ final class WantedKeyspace {
   private static final String EXISTS = "keyspace_exists";
 
   /** A node tells each level by one of its names. */
-  private static final List<Set<String>> LEVELS = List.of(Set.of("majority", "strong", "quorum"), Set.of("local_majority", "session", "local_quorum"), Set.of("one", "1"), Set.of("one", "eventual"), Set.of("two", "2"), Set.of("three", "3"));
+  private static final List<Set<String>> LEVELS =
+      List.of(
+          Set.of("majority", "strong", "quorum"),
+          Set.of("local_majority", "session", "local_quorum"),
+          Set.of("one", "1"),
+          Set.of("one", "eventual"),
+          Set.of("two", "2"),
+          Set.of("three", "3"));
 
   private WantedKeyspace() {}
 
@@ -54,15 +61,17 @@ final class WantedKeyspace {
                     (setting, value) -> {
                       String given = text(ValueJson.MAPPER.valueToTree(value));
                       String present = text(found.path(setting));
-                      if (!given.equals(present) && !areSynonyms(setting, given, present)) throw differs(name, setting, present, given);
+                      if (!given.equals(present) && !areSynonyms(setting, given, present))
+                        throw differs(name, setting, present, given);
                     }));
   }
 
   private static boolean areSynonyms(String setting, String given, String present) {
-    return Set.of("r", "w").contains(setting) && LEVELS.stream().anyMatch(names -> names.contains(given) && names.contains(present));
+    return Set.of("r", "w").contains(setting)
+        && LEVELS.stream().anyMatch(names -> names.contains(given) && names.contains(present));
   }
 
-/** A count may be given as a number or as text, and members in any order. */
+  /** A count may be given as a number or as text, and members in any order. */
   private static String text(JsonNode setting) {
     if (!setting.isArray()) return setting.isMissingNode() ? "not set" : setting.asText();
     TreeSet<String> members = new TreeSet<>();

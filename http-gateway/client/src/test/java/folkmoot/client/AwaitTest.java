@@ -31,10 +31,17 @@ class AwaitTest {
   private static final Duration PATIENCE = Duration.ofHours(1);
   private static final Map<String, String> OF_A_NODE = Map.of("X-Served-By", "n1");
   private static final EntityType<Add, Integer, Integer> TYPE =
-      EntityType.of("counter", Add.class, Integer.class, Integer.class, 0, (context, count, add) -> Effect.reply(count));
+      EntityType.of(
+          "counter",
+          Add.class,
+          Integer.class,
+          Integer.class,
+          0,
+          (context, count, add) -> Effect.reply(count));
 
   /** Each of its reads waits for the test. */
-  private record Watch(int status, BlockingQueue<CompletableFuture<Optional<byte[]>>> reads) implements Transport.Feed {
+  private record Watch(int status, BlockingQueue<CompletableFuture<Optional<byte[]>>> reads)
+      implements Transport.Feed {
     @Override
     public Map<String, String> headers() {
       return OF_A_NODE;
@@ -52,38 +59,47 @@ class AwaitTest {
     public void close() {}
   }
 
-  private final BlockingQueue<CompletableFuture<Optional<byte[]>>> chunks = new LinkedBlockingQueue<>();
+  private final BlockingQueue<CompletableFuture<Optional<byte[]>>> chunks =
+      new LinkedBlockingQueue<>();
   private final AtomicInteger count = new AtomicInteger();
   private final AtomicInteger watchStatus = new AtomicInteger(200);
   private final Semaphore reads = new Semaphore(0);
-  private final FolkmootClient client = Clients.over(new Transport() {
-    @Override
-    public int nodes() {
-      return 1;
-    }
+  private final FolkmootClient client =
+      Clients.over(
+          new Transport() {
+            @Override
+            public int nodes() {
+              return 1;
+            }
 
-    @Override
-    public CompletableFuture<Response> send(int node, Request request) {
-      Response state = new Response(200, OF_A_NODE, state("", count.get()));
-      if (request.path().contains("/entities/")) reads.release();
-      return CompletableFuture.completedFuture(state);
-    }
+            @Override
+            public CompletableFuture<Response> send(int node, Request request) {
+              Response state = new Response(200, OF_A_NODE, state("", count.get()));
+              if (request.path().contains("/entities/")) reads.release();
+              return CompletableFuture.completedFuture(state);
+            }
 
-    @Override
-    public CompletableFuture<Feed> open(int node, Request request) {
-      return CompletableFuture.completedFuture(new Watch(watchStatus.get(), chunks));
-    }
+            @Override
+            public CompletableFuture<Feed> open(int node, Request request) {
+              return CompletableFuture.completedFuture(new Watch(watchStatus.get(), chunks));
+            }
 
-    @Override
-    public void close() {}
-  }, PATIENCE, new ObjectMapper());
+            @Override
+            public void close() {}
+          },
+          PATIENCE,
+          new ObjectMapper());
 
   private static String state(String id, int count) {
-    return "{\"id\":\"%s\",\"state\":%d,\"stateVersion\":1,\"version\":%d}".formatted(id, count, count);
+    return "{\"id\":\"%s\",\"state\":%d,\"stateVersion\":1,\"version\":%d}"
+        .formatted(id, count, count);
   }
 
   private void tell(String type, String data) throws InterruptedException {
-    chunks.take().complete(Optional.of(("id: 1\nevent: " + type + "\ndata: " + data + "\n\n").getBytes(UTF_8)));
+    chunks
+        .take()
+        .complete(
+            Optional.of(("id: 1\nevent: " + type + "\ndata: " + data + "\n\n").getBytes(UTF_8)));
   }
 
   private CompletableFuture<Integer> awaitOne(String id) {

@@ -3,18 +3,15 @@ package folkmoot.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
-import folkmoot.entity.Effect;
-import folkmoot.entity.EntityType;
-import java.time.Year;
-import java.util.PriorityQueue;
-import java.util.Queue;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import folkmoot.entity.Effect;
+import folkmoot.entity.EntityType;
 import folkmoot.entity.json.TypeJson;
 import folkmoot.entity.json.UnfaithfulValue;
 import folkmoot.entity.json.ValueJson;
@@ -24,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
+import java.time.Year;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,6 +34,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
@@ -179,7 +179,10 @@ class FaithfulValuesTest {
             Map.of(new Sku("a"), 1, new Sku("Sku[text=b]"), 2),
             Map.of(new Code("Code[text=c]"), 3)),
         twice,
- cart, new Stock(lastUsed, Map.of()), new Parts(Map.of(new Part("a"), 1, new Part("P-b"), 2)), new Bill(new Serial("7"), List.of(new Card("1"))),
+        cart,
+        new Stock(lastUsed, Map.of()),
+        new Parts(Map.of(new Part("a"), 1, new Part("P-b"), 2)),
+        new Bill(new Serial("7"), List.of(new Card("1"))),
         new Any(LONG_FRACTION),
         new Any(List.of(1.5, -0.0, 1e300, 7, Map.of("a", LONG_FRACTION))),
         new Tree(JsonNodeFactory.instance.objectNode().put("a", LONG_FRACTION).put("b", 1.5)),
@@ -210,7 +213,7 @@ class FaithfulValuesTest {
         Arguments.of(new Sorted(reversed), "Sorted.ranks comes back without its comparator"),
         Arguments.of(new Zoo(List.of(new Animal(), new Dog()), null), "Zoo.animals[1] is a "),
         Arguments.of(new Jobs(new PriorityQueue<>(List.of(1, 5, 2))), "Jobs.waiting is a "),
-Arguments.of(new Bag(Set.of("a")), "Bag.items is a "),
+        Arguments.of(new Bag(Set.of("a")), "Bag.items is a "),
         Arguments.of(
             new Any(Map.of("n", 5L)), "Any.value[n] is a java.lang.Long and comes back as"),
         Arguments.of(new Any(Map.of(1, "a")), "Any.value has a key that is a java.lang.Integer"),
@@ -300,7 +303,13 @@ Arguments.of(new Bag(Set.of("a")), "Bag.items is a "),
         "\"\" | java.lang.Integer",
         "5 | java.lang.String",
         "1 | java.lang.Boolean",
-        "0 | java.time.DayOfWeek", "\"1\" | java.time.DayOfWeek", "1700000000000 | java.time.Instant", "5000 | java.time.Duration", "\"2026-01-02T23:00:00Z\" | java.time.LocalDate", "200 | java.lang.Byte", "1e300 | java.lang.Float",
+        "0 | java.time.DayOfWeek",
+        "\"1\" | java.time.DayOfWeek",
+        "1700000000000 | java.time.Instant",
+        "5000 | java.time.Duration",
+        "\"2026-01-02T23:00:00Z\" | java.time.LocalDate",
+        "200 | java.lang.Byte",
+        "1e300 | java.lang.Float",
         "{\"count\":\"1\",\"added\":null} | folkmoot.client.FaithfulValuesTest$Counted",
         "{\"count\":\"1\",\"name\":true} | folkmoot.client.FaithfulValuesTest$Counted"
       })
@@ -314,19 +323,25 @@ Arguments.of(new Bag(Set.of("a")), "Bag.items is a "),
   void whatAClassWritesAndWhatItHasAddedSinceIsRead() {
     assertThat(KEYS.read("{\"count\":\"7\"}", Counted.class)).isEqualTo(new Counted(7, 0, null));
     assertThat(KEYS.read("2026", Year.class)).isEqualTo(Year.of(2026));
- assertThat(KEYS.read("-5", Byte.class)).isEqualTo((byte) -5);
- assertThat(KEYS.read("2.0", Long.class)).isEqualTo(2);
+    assertThat(KEYS.read("-5", Byte.class)).isEqualTo((byte) -5);
+    assertThat(KEYS.read("2.0", Long.class)).isEqualTo(2);
     assertThat(KEYS.read("2", Double.class)).isEqualTo(2);
   }
 
-
   @Test
   void aMigrationLeavesTheOtherNumbersAsTheyAre() throws IOException {
-    EntityType<Any, Any, Any> type = EntityType.of("any", Any.class, Any.class, Any.class, new Any(null), (context, state, command) -> Effect.reply(state));
+    EntityType<Any, Any, Any> type =
+        EntityType.of(
+            "any",
+            Any.class,
+            Any.class,
+            Any.class,
+            new Any(null),
+            (context, state, command) -> Effect.reply(state));
     Any numbers = new Any(List.of(12345678.0, -0.0, LONG_FRACTION));
     byte[] json = TypeJson.DEFAULT.stored().writeValueAsBytes(numbers);
     assertThat(TypeJson.state(type.version(2), 1, json)).isEqualTo(numbers);
-    assertThat(TypeJson.state(type.version(2).migrate((version, state) -> state), 1, json)).isEqualTo(numbers);
+    assertThat(TypeJson.state(type.version(2).migrate((version, state) -> state), 1, json))
+        .isEqualTo(numbers);
   }
-
 }

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -125,6 +126,6 @@ class CallRulesTest {
                 new AnswerReader.Answer(status, Map.of(), body),
                 List.of("Bearer abcdefg/hijk", "xyz"),
                 NOW))
-        .isEqualTo(new CallResult.Rejected(detail, status == 409));
+        .isEqualTo(new CallResult.Rejected(detail, status == 409, status, Optional.empty()));
   }
 }

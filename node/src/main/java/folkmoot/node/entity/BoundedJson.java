@@ -1,7 +1,9 @@
 package folkmoot.node.entity;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import folkmoot.entity.EntityType;
+import folkmoot.entity.json.EntityJson;
 import folkmoot.entity.json.TypeJson;
 import folkmoot.entity.json.UnfaithfulValue;
 import folkmoot.protocol.entity.EntityLimits;
@@ -26,18 +28,27 @@ final class BoundedJson extends OutputStream {
    * @param what begins the sentence of a refusal
    */
   static byte[] write(Object value, String what, EntityType<?, ?, ?> type) {
-    return write(TypeJson.of(type).plain().writer(), value, EntityLimits.MESSAGE_BYTES, what);
+    return write(TypeJson.of(type).plain().writer(), value, EntityLimits.MESSAGE_BYTES, what, type);
   }
 
-  private static byte[] write(ObjectWriter writer, Object value, int mostBytes, String what) {
+  private static byte[] write(
+      ObjectWriter writer, Object value, int mostBytes, String what, EntityType<?, ?, ?> type) {
     BoundedJson json = new BoundedJson(mostBytes);
     try {
       writer.writeValue(json, value);
       return json.bytes.toByteArray();
     } catch (IOException failed) {
       if (json.isTooLarge)
-        throw new LimitExceeded(what + " has more than " + (mostBytes >> 10) + " KiB as JSON");
-      throw new UncheckedIOException(failed);
+        throw new LimitExceeded(
+            what + " has more than " + (mostBytes >> 10) + " KiB as JSON, in " + type.name());
+      if (!(failed instanceof JsonProcessingException unwritable))
+        throw new UncheckedIOException(failed);
+      throw new LimitExceeded(
+          what
+              + " of "
+              + type.name()
+              + " cannot be written as JSON: "
+              + EntityJson.describe(unwritable));
     }
   }
 
@@ -45,7 +56,7 @@ final class BoundedJson extends OutputStream {
   static byte[] writeFaithfully(
       Object value, Class<?> as, int mostBytes, String what, EntityType<?, ?, ?> type) {
     TypeJson mappers = TypeJson.of(type);
-    byte[] json = write(mappers.writerFor(as), value, mostBytes, what);
+    byte[] json = write(mappers.writerFor(as), value, mostBytes, what, type);
 
     try {
       mappers.requireFaithful(value, json, as);

@@ -135,6 +135,6 @@ final class CallLanes {
       if (!isShort) calls.skipped.ifPresent(gap -> lane.skip(gap.first(), gap.last()));
     }
 
-return isShort;
+    return isShort;
   }
 }

@@ -232,7 +232,10 @@ public final class EntityCode<C, S, R> {
                   indexValues(persist.state(), invocation.indexes()),
                   answer));
     if (effect instanceof Effect.Reply<S, R> reply)
-      return replied(invocation, reply.reply(), answer -> indexed(invocation, context.acceptedWithSameState(answer)));
+      return replied(
+          invocation,
+          reply.reply(),
+          answer -> indexed(invocation, context.acceptedWithSameState(answer)));
     if (effect instanceof Effect.Delete<S, R> delete) {
       context.cancelAll();
       return replied(
@@ -245,7 +248,10 @@ public final class EntityCode<C, S, R> {
         (Effect.Reject<S, R>) Objects.requireNonNull(effect, "it has returned no effect"));
   }
 
-  /** An entity that keeps changing its timers would make the walk fail again and again, so it does that work itself. */
+  /**
+   * An entity that keeps changing its timers would make the walk fail again and again, so it does
+   * that work itself.
+   */
   private Effects indexed(Invocation invocation, Effects effects) {
     StoredEntity next = effects.next();
     if (next.isSameAs(invocation.stored())) return effects;
@@ -292,7 +298,20 @@ public final class EntityCode<C, S, R> {
   }
 
   private S state(StoredEntity stored) throws IOException {
-    if (stored.hasState()) return TypeJson.state(type, stored.version(), stored.state());
+    try {
+      if (stored.hasState()) return TypeJson.state(type, stored.version(), stored.state());
+    } catch (JsonProcessingException unfit) {
+      LimitExceeded refusal =
+          new LimitExceeded(
+              "The state of version "
+                  + stored.version()
+                  + " does not fit "
+                  + type
+                  + ": "
+                  + EntityJson.describe(unfit));
+      refusal.initCause(unfit);
+      throw refusal;
+    }
     if (emptyState.length == 0) emptyState = encode(type.emptyState());
     return TypeJson.state(type, type.version(), emptyState);
   }

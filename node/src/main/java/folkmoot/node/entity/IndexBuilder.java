@@ -44,7 +44,6 @@ final class IndexBuilder {
   /** So many pages are under way at one node. */
   static final int MAX_PAGES = 4;
 
-  private static final int PAGE_RECORDS = 64;
   private static final int PAGE_BYTES = 256 << 10;
 
   /** The walk leaves room for commands. */
@@ -233,7 +232,11 @@ final class IndexBuilder {
       node.store()
           .scan(
               group,
-              new ScanRange(EntityKeys.records(code.name()), after, PAGE_RECORDS, PAGE_BYTES),
+              new ScanRange(
+                  EntityKeys.records(code.name()),
+                  after,
+                  node.setup().rules().walkPage(),
+                  PAGE_BYTES),
               true,
               then(page -> page.ifPresentOrElse(found -> onPage(walk, found), this::again)));
   }

@@ -1,6 +1,5 @@
 package folkmoot.entity.json;
 
-import java.util.PriorityQueue;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -137,8 +137,12 @@ record Difference(String path, String what) {
       for (Field field : shape.fields()) {
         Difference found = compare(valueOf(field, given), valueOf(field, read));
         if (found == null) continue;
-        // A class may round a number that it writes, and its equals then says that this is the same.
-        if (found.path().isEmpty() && valueOf(field, given) instanceof Comparable && !(given instanceof Record) && given.equals(read)) continue;
+        // A class may round a number that it writes, and its equals then says that this is the
+        // same.
+        if (found.path().isEmpty()
+            && valueOf(field, given) instanceof Comparable
+            && !(given instanceof Record)
+            && given.equals(read)) continue;
         if (shape.isWritten(field)) return found.below("." + field.getName());
         // The class itself may say that the field does not count, as with a cached hash code.
         if (!given.equals(read))
@@ -158,8 +162,11 @@ record Difference(String path, String what) {
 
     private Difference collections(Collection<?> given, Collection<?> read) {
       if ((given instanceof List && !(read instanceof List))
-          || (given instanceof Set && !(read instanceof Set)) || (given instanceof PriorityQueue && !(read instanceof PriorityQueue))) return ofClasses(given, read);
-      if (given instanceof PriorityQueue<?> queue && !isNatural(queue.comparator())) return here(NO_COMPARATOR);
+          || (given instanceof Set && !(read instanceof Set))
+          || (given instanceof PriorityQueue && !(read instanceof PriorityQueue)))
+        return ofClasses(given, read);
+      if (given instanceof PriorityQueue<?> queue && !isNatural(queue.comparator()))
+        return here(NO_COMPARATOR);
       if (given instanceof SortedSet<?> sorted
           && read instanceof SortedSet<?> other
           && isNatural(sorted.comparator()) != isNatural(other.comparator()))

@@ -59,7 +59,7 @@ public final class EntityJson {
             new Jdk8Module(),
             new JavaTimeModule(),
             new ExactNumbers(),
- new SimpleModule().setDeserializerModifier(new NoGuesses(false)),
+            new SimpleModule().setDeserializerModifier(new NoGuesses(false)),
             new SimpleModule()
                 .addAbstractTypeMapping(Set.class, LinkedHashSet.class)
                 .setDeserializerModifier(new OwnOutput()))

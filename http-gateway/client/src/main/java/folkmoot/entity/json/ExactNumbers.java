@@ -50,7 +50,9 @@ final class ExactNumbers extends SimpleModule {
       @Override
       public NumberTypeFP getNumberTypeFP() throws IOException {
         String text = getText();
-        return text.equals(Double.toString(Double.parseDouble(text))) ? NumberTypeFP.DOUBLE64 : NumberTypeFP.BIG_DECIMAL;
+        return text.equals(Double.toString(Double.parseDouble(text)))
+            ? NumberTypeFP.DOUBLE64
+            : NumberTypeFP.BIG_DECIMAL;
       }
     };
   }

@@ -7,14 +7,17 @@ import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
-import com.fasterxml.jackson.databind.util.ClassUtil;
 import java.io.IOException;
 import java.util.Set;
 
-/** Refuses the numbers that Jackson would read as another value: 200 as a byte, 1e300 as a float, and, if asked, a time without its unit. */
+/**
+ * Refuses the numbers that Jackson would read as another value: 200 as a byte, 1e300 as a float,
+ * and, if asked, a time without its unit.
+ */
 final class NoGuesses extends BeanDeserializerModifier {
   private static final long serialVersionUID = 1;
-  private static final Set<Class<?>> NARROW = Set.of(byte.class, Byte.class, float.class, Float.class);
+  private static final Set<Class<?>> NARROW =
+      Set.of(byte.class, Byte.class, float.class, Float.class);
 
   private final boolean isOfTimes;
 
@@ -23,9 +26,12 @@ final class NoGuesses extends BeanDeserializerModifier {
   }
 
   @Override
-  public JsonDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription bean, JsonDeserializer<?> plain) {
+  public JsonDeserializer<?> modifyDeserializer(
+      DeserializationConfig config, BeanDescription bean, JsonDeserializer<?> plain) {
     Class<?> type = bean.getBeanClass();
-    return (isOfTimes ? type.getPackageName().equals("java.time") : NARROW.contains(type)) ? new Checked(plain) : plain;
+    return (isOfTimes ? type.getPackageName().equals("java.time") : NARROW.contains(type))
+        ? new Checked(plain)
+        : plain;
   }
 
   private static final class Checked extends DelegatingDeserializer {
@@ -41,12 +47,18 @@ final class NoGuesses extends BeanDeserializerModifier {
     }
 
     @Override
-    public Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+    public Object deserialize(JsonParser parser, DeserializationContext context)
+        throws IOException {
       if (!parser.currentToken().isNumeric()) return super.deserialize(parser, context);
       String number = parser.getText();
       Object value = super.deserialize(parser, context);
-      boolean fits = value instanceof Byte small ? small == parser.getIntValue() : value instanceof Float fraction && !fraction.isInfinite();
-      return fits ? value : context.reportInputMismatch(this, "%s is no %s", number, handledType().getSimpleName());
+      boolean fits =
+          value instanceof Byte small
+              ? small == parser.getIntValue()
+              : value instanceof Float fraction && !fraction.isInfinite();
+      return fits
+          ? value
+          : context.reportInputMismatch(this, "%s is no %s", number, handledType().getSimpleName());
     }
   }
 }

@@ -54,18 +54,26 @@ final class OwnOutput extends BeanDeserializerModifier {
         Object whole = plain.deserializeKey(text, context);
         String printed = String.valueOf(whole);
         int start = printed.indexOf(text);
-        key = start < 0 ? null : unwrapped(text, printed.substring(0, start), printed.substring(start + text.length()), context);
+        key =
+            start < 0
+                ? null
+                : unwrapped(
+                    text,
+                    printed.substring(0, start),
+                    printed.substring(start + text.length()),
+                    context);
         return key == null ? whole : key;
       }
 
       /** Returns the key that prints as this text, or null. */
-      private Object unwrapped(String text, String before, String after, DeserializationContext context) throws IOException {
+      private Object unwrapped(
+          String text, String before, String after, DeserializationContext context)
+          throws IOException {
         int end = text.length() - after.length();
         if (end < before.length() || !text.startsWith(before) || !text.endsWith(after)) return null;
         Object key = plain.deserializeKey(text.substring(before.length(), end), context);
         return text.equals(String.valueOf(key)) ? key : null;
       }
-
-};
+    };
   }
 }

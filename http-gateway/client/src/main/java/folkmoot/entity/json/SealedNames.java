@@ -1,11 +1,11 @@
 package folkmoot.entity.json;
 
-import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.DatabindContext;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
+import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
@@ -71,13 +71,17 @@ final class SealedNames extends SimpleModule {
         MapperConfig<?> config, AnnotatedMember field, JavaType container) {
       return findPropertyTypeResolver(config, field, container.getContentType());
     }
-  
+
     /** The writer of a container asks the class of its elements for names, and not the field. */
     @Override
-    public JavaType refineSerializationType(MapperConfig<?> config, Annotated field, JavaType declared) {
+    public JavaType refineSerializationType(
+        MapperConfig<?> config, Annotated field, JavaType declared) {
       JsonDeserialize reading = field.getAnnotation(JsonDeserialize.class);
       JavaType element = declared.getContentType();
-      return reading == null || reading.contentAs() == Void.class || element == null || !needsName(element.getRawClass())
+      return reading == null
+              || reading.contentAs() == Void.class
+              || element == null
+              || !needsName(element.getRawClass())
           ? declared
           : declared.withContentType(config.constructSpecializedType(element, reading.contentAs()));
     }

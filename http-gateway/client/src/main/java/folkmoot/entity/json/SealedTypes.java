@@ -1,8 +1,8 @@
 package folkmoot.entity.json;
 
-import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import java.util.List;
 import java.util.Map;
@@ -30,13 +30,16 @@ public final class SealedTypes {
 
   private static boolean readsItself(Class<?> root) {
     BeanDescription bean = Shape.of(root).description();
-    boolean isScalar = Stream.of(root.getPermittedSubclasses()).allMatch(member -> Shape.of(member).description().findJsonValueAccessor() != null);
+    boolean isScalar =
+        Stream.of(root.getPermittedSubclasses())
+            .allMatch(member -> Shape.of(member).description().findJsonValueAccessor() != null);
     return bean.getClassAnnotations().has(JsonTypeInfo.class)
         || bean.getClassAnnotations().has(JsonDeserialize.class)
-        || bean.getFactoryMethods().stream().anyMatch(factory -> isScalar || factory.hasAnnotation(JsonCreator.class));
+        || bean.getFactoryMethods().stream()
+            .anyMatch(factory -> isScalar || factory.hasAnnotation(JsonCreator.class));
   }
 
-private static Stream<Class<?>> withMembers(Class<?> type) {
+  private static Stream<Class<?>> withMembers(Class<?> type) {
     return Stream.concat(
         Stream.of(type),
         isFamily(type)

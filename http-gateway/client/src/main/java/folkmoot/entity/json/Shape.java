@@ -1,18 +1,17 @@
 package folkmoot.entity.json;
 
-import java.util.Map;
-import java.util.Collection;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Tells which fields make up a value of a class, and which of them Jackson writes. */
@@ -44,7 +43,10 @@ final class Shape {
     for (Class<?> owner = type; owner != null && !isOfTheJdk(owner); owner = owner.getSuperclass())
       for (Field field : owner.getDeclaredFields()) {
         if (isPartOfTheValue(field) && !ignored.contains(field.getName())) fields.add(field);
-        else if (!Modifier.isStatic(field.getModifiers())) hasHiddenContainer |= Collection.class.isAssignableFrom(field.getType()) || Map.class.isAssignableFrom(field.getType());
+        else if (!Modifier.isStatic(field.getModifiers()))
+          hasHiddenContainer |=
+              Collection.class.isAssignableFrom(field.getType())
+                  || Map.class.isAssignableFrom(field.getType());
       }
   }
 
@@ -78,13 +80,18 @@ final class Shape {
     return written.contains(field.getName());
   }
 
-  /** Tells whether a reader sets each field directly, by a setter, or by a constructor. A container that is no part of the value may still be filled through a getter. */
+  /**
+   * Tells whether a reader sets each field directly, by a setter, or by a constructor. A container
+   * that is no part of the value may still be filled through a getter.
+   */
   boolean isReadWithoutGetters(BeanDescription reader) {
     Set<String> set = new HashSet<>();
     for (BeanPropertyDefinition property : reader.findProperties())
       if (property.hasSetter() || property.hasField() || property.hasConstructorParameter())
         set.add(property.getInternalName());
     return reader.getType().isRecordType()
-        || (!fields.isEmpty() && !hasHiddenContainer && fields.stream().allMatch(field -> set.contains(field.getName())));
+        || (!fields.isEmpty()
+            && !hasHiddenContainer
+            && fields.stream().allMatch(field -> set.contains(field.getName())));
   }
 }

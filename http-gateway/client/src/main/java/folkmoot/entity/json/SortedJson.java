@@ -63,8 +63,11 @@ public final class SortedJson {
     if (type.hasContentType() && type.getContentType() != null)
       return mayBeUnordered(type.getContentType(), seen);
     // The fields of subclasses are not known.
-    if (type.isAbstract() && !type.getRawClass().isSealed() && !Shape.isOfTheJdk(type.getRawClass())) return true;
-    if (wrapped(type).isPresent()) return seen.add(type) && mayBeUnordered(wrapped(type).get(), seen);
+    if (type.isAbstract()
+        && !type.getRawClass().isSealed()
+        && !Shape.isOfTheJdk(type.getRawClass())) return true;
+    if (wrapped(type).isPresent())
+      return seen.add(type) && mayBeUnordered(wrapped(type).get(), seen);
     // A generic class may contain itself with ever longer arguments.
     return seen.size() > 1000
         || (seen.add(type)
@@ -73,7 +76,10 @@ public final class SortedJson {
 
   /** Returns the type of the one value as which a class is written. */
   private static Optional<JavaType> wrapped(JavaType type) {
-    return Shape.isOfTheJdk(type.getRawClass()) ? Optional.empty() : Optional.ofNullable(Shape.of(type.getRawClass()).description().findJsonValueAccessor()).map(accessor -> accessor.getType());
+    return Shape.isOfTheJdk(type.getRawClass())
+        ? Optional.empty()
+        : Optional.ofNullable(Shape.of(type.getRawClass()).description().findJsonValueAccessor())
+            .map(accessor -> accessor.getType());
   }
 
   private static Map<String, JavaType> fields(JavaType type) {

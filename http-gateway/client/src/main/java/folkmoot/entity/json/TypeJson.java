@@ -83,14 +83,22 @@ public final class TypeJson {
   public static <S> S state(EntityType<?, S, ?> type, int storedVersion, byte[] json)
       throws IOException {
     ObjectMapper mapper = of(type).stored;
-    if (storedVersion >= type.lastMigratedVersion()) return mapper.readValue(json, type.stateClass());
+    if (storedVersion >= type.lastMigratedVersion())
+      return mapper.readValue(json, type.stateClass());
     JsonNode old;
     try (JsonParser parser = ExactNumbers.keepingEachFractionAsWritten(mapper.createParser(json))) {
       old = mapper.readValue(parser, JsonNode.class);
     }
 
-// Read from a tree, each fraction in an Object would become a BigDecimal.
-    return mapper.readValue(
-        mapper.writeValueAsBytes(type.migration().apply(storedVersion, old)), type.stateClass());
+    JsonNode migrated;
+    try {
+      migrated = type.migration().apply(storedVersion, old);
+    } catch (RuntimeException failed) {
+      throw new JsonMappingException(null, "the migration has failed: " + failed, failed);
+    }
+    if (migrated == null || migrated.isNull() || migrated.isMissingNode())
+      throw new JsonMappingException(null, "the migration has returned no state");
+    // Read from a tree, each fraction in an Object would become a BigDecimal.
+    return mapper.readValue(mapper.writeValueAsBytes(migrated), type.stateClass());
   }
 }

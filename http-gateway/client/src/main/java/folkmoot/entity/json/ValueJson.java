@@ -1,6 +1,5 @@
 package folkmoot.entity.json;
 
-import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -8,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -30,7 +30,7 @@ public final class ValueJson {
   public static final ObjectReader STRICT =
       EntityJson.withoutCoercions(builder())
           .addModule(new SimpleModule().setDeserializerModifier(new NoGuesses(true)))
-.enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+          .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
           .build()
           .reader();
 
@@ -50,7 +50,9 @@ public final class ValueJson {
             ZonedDateTime.class,
             YearMonth.class))
       builder.withConfigOverride(
-          time, as -> as.setFormat(JsonFormat.Value.forShape(JsonFormat.Shape.STRING).withLenient(false)));
+          time,
+          as ->
+              as.setFormat(JsonFormat.Value.forShape(JsonFormat.Shape.STRING).withLenient(false)));
     return builder;
   }
 
@@ -69,7 +71,8 @@ public final class ValueJson {
       return given.properties().stream()
           .allMatch(field -> areAlike(field.getValue(), written.path(field.getKey())));
     // Jackson takes digits for the position of a constant.
-    if (given.isTextual() && given.asText().matches("\\d+") && written.isTextual()) return !Character.isJavaIdentifierStart((written.asText() + " ").charAt(0));
+    if (given.isTextual() && given.asText().matches("\\d+") && written.isTextual())
+      return !Character.isJavaIdentifierStart((written.asText() + " ").charAt(0));
     // A constructor may put a default in the place of null.
     boolean isDefault = given.isNull() && written.isTextual();
     return !written.isValueNode() || isDefault || given.getNodeType() == written.getNodeType();

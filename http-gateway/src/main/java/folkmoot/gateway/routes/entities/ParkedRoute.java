@@ -165,7 +165,12 @@ record ParkedRoute(RouteDependencies shared) {
 
   /** The notice of a timer would wait for ever if its type was retired. */
   private Optional<Message> onDeletion(Parked parked) {
-    return parked.onDeletion().filter(notice -> notice.attached(Attachment.ParkedTimer.class).isEmpty() || shared.behind().entityTypes().get().containsKey(notice.to().type()));
+    return parked
+        .onDeletion()
+        .filter(
+            notice ->
+                notice.attached(Attachment.ParkedTimer.class).isEmpty()
+                    || shared.behind().entityTypes().get().containsKey(notice.to().type()));
   }
 
   /** A timer that was cancelled or replaced is dropped. The host checks that again. */

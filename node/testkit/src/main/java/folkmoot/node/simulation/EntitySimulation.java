@@ -88,7 +88,8 @@ public final class EntitySimulation extends SimulationDriver {
             List.of(new EntityCode<>(SimulatedBank.type(firstVersion))),
             participants,
             chance.nextInt(4) == 0 ? 30 : 100_000,
-            plan.rules(),
+            // The bank is small, and its walks must be long enough to meet faults.
+            plan.rules().withWalkPage(2),
             chance.nextInt(4) == 0);
     nodes = new EntityNodes(world, machines, parts);
     if (lacksCode) nodes.install(nodes.members().get(0), List.of());
@@ -172,13 +173,24 @@ public final class EntitySimulation extends SimulationDriver {
   /** Uses the index of each version, and at the end that of the last one. */
   private final class Finder extends ClientLoop {
     Finder() {
-      super(nodes, "finder", 60);
+      super(nodes, "finder", 100);
     }
 
+    /** Under faults it does not wait for its answers, since it would miss the short walks. */
     @Override
     void act() {
+      if (isFinishing) {
+        query(this::end);
+      } else {
+        query(hasSucceeded -> {});
+        end(false);
+      }
+    }
+
+    private void query(Consumer<Boolean> then) {
       if (lastVersion() == 1) {
-        queries.list(SimulatedBank.NAME, "", result -> end(result instanceof EntityQuery.Page));
+        queries.list(
+            SimulatedBank.NAME, "", result -> then.accept(result instanceof EntityQuery.Page));
         return;
       }
       int version = isFinishing || random.nextBoolean() ? lastVersion() : 2;
@@ -194,7 +206,7 @@ public final class EntitySimulation extends SimulationDriver {
               faults.count("found");
               judged.accept(page.entities());
             }
-            end(result instanceof EntityQuery.Page);
+            then.accept(result instanceof EntityQuery.Page);
           });
     }
   }

@@ -265,14 +265,17 @@ class EntityAnswersTest {
     }
   }
 
-
   @Test
   void resultsThatNoHostCanTakeHoldBackNoLaterCall() {
     AtomicBoolean isDown = new AtomicBoolean(true);
-    try (EntityCluster cluster = cluster(1).httpParticipant("mail", (path, json) -> new HttpAnswer(isDown.get() ? 503 : 202, "")).start()) {
+    try (EntityCluster cluster =
+        cluster(1)
+            .httpParticipant("mail", (path, json) -> new HttpAnswer(isDown.get() ? 503 : 202, ""))
+            .start()) {
       cluster.upgrade("node-1", SHOP.version(2));
       for (int sender = 0; sender < 8; sender++)
-        cluster.await(cluster.entity(SHOP, "newer " + sender).ask(new Post("mail", "/unread", 50, 0)));
+        cluster.await(
+            cluster.entity(SHOP, "newer " + sender).ask(new Post("mail", "/unread", 50, 0)));
       cluster.upgrade("node-1", SHOP);
       isDown.set(false);
 
@@ -281,5 +284,4 @@ class EntityAnswersTest {
       assertThat(lines(cluster, shop, 1)).containsExactly("SUCCEEDED 202");
     }
   }
-
 }

@@ -163,7 +163,8 @@ class EntityIndexesTest {
   }
 
   private static void keepSettingTheTimer(EntityCluster cluster) {
-    var unused = become(cluster, "1", null).whenComplete((reply, failure) -> keepSettingTheTimer(cluster));
+    var unused =
+        become(cluster, "1", null).whenComplete((reply, failure) -> keepSettingTheTimer(cluster));
   }
 
   @Test

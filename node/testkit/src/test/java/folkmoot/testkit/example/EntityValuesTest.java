@@ -11,6 +11,7 @@ import folkmoot.entity.EntityType;
 import folkmoot.testkit.EntityCluster;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -150,5 +151,21 @@ class EntityValuesTest {
       cluster.run(Duration.ofSeconds(2));
       assertFails(cluster, old.state(), "invalid_value", "version 2", "version 1", "no node");
     }
+  }
+
+  @Test
+  void aMigrationThatFailsIsNamed() {
+    for (var broken :
+        List.of(
+            SECOND.migrate((stored, euros) -> null),
+            SECOND.migrate((stored, euros) -> euros.required("cents"))))
+      try (EntityCluster cluster = EntityCluster.of(1).types(EUROS).start()) {
+        cluster.await(cluster.entity(EUROS, "ann").ask(new Act("add")));
+        cluster.upgrade("node-1", broken);
+        var ann = cluster.entity(broken, "ann");
+        assertFails(cluster, ann.state(), "invalid_value", "version 1", "money", "migration");
+        assertFails(
+            cluster, ann.ask(new Act("add")), "handler_failed", "version 1", "money", "migration");
+      }
   }
 }
