@@ -82,6 +82,7 @@ class FaithfulValuesTest {
     }
   }
 
+  @SuppressWarnings("UnusedVariable") // Only the comparison reads them.
   public static class Hidden {
     private long balance;
     private transient int calls = 1;
@@ -279,6 +280,7 @@ class FaithfulValuesTest {
   }
 
   @Test
+  @SuppressWarnings("JavaUtilDate")
   void aKeyGetsTheJsonOfAPlainMapper() throws IOException {
     for (Object value :
         List.of(new Date(5), new Step(3, List.of()), new Stock(Map.of(new Sku("a"), 1), Map.of())))
