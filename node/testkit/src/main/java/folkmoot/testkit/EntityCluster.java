@@ -1,5 +1,6 @@
 package folkmoot.testkit;
 
+import folkmoot.client.Change;
 import folkmoot.client.Clients;
 import folkmoot.client.Versioned;
 import folkmoot.client.transport.Response;
@@ -170,6 +171,31 @@ public final class EntityCluster implements AutoCloseable {
       throw new IllegalArgumentException(
           type + " has no index " + index + ", only " + type.indexes().keySet());
     return query(type, then -> cluster.find(type.name(), index, value, then));
+  }
+
+  /**
+   * Lets time pass until a watch of the entities with this prefix of ids is open. From then on, the
+   * listener gets their puts and deletes while time passes, each once. The changes have no ids.
+   *
+   * @throws UnsupportedOperationException with PBFT, which has no watches
+   */
+  public <S> void watch(EntityType<?, S, ?> type, String idPrefix, Consumer<Change<S>> listener) {
+    BooleanSupplier isOpen =
+        cluster.watch(
+            type.name(),
+            idPrefix,
+            changed -> {
+              boolean isPut = changed.state().isOk();
+              S state = isPut ? Clients.state(type, changed.state()) : null;
+              listener.accept(
+                  new Change<>(
+                      isPut ? Change.Kind.PUT : Change.Kind.DELETE,
+                      changed.id(),
+                      state,
+                      changed.version(),
+                      ""));
+            });
+    runUntil(isOpen, "no node has begun the watch");
   }
 
   private static <S> CompletableFuture<List<Versioned<S>>> query(

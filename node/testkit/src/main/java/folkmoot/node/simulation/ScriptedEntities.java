@@ -11,10 +11,12 @@ import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.entity.EntityId;
+import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.entity.Parked;
 import folkmoot.protocol.entity.StoredEntity;
+import folkmoot.protocol.watch.ChangeEvent;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -55,6 +57,7 @@ public final class ScriptedEntities implements AutoCloseable {
   private final LivelockInvariant livelock;
   private Optional<Faults> faults = Optional.empty();
   private int openCalls;
+  private int watches;
 
   /** Starts the nodes, and returns when they have the keyspace. */
   public ScriptedEntities(Settings settings) {
@@ -134,6 +137,40 @@ public final class ScriptedEntities implements AutoCloseable {
     return result instanceof EntityQuery.Failed failed
         ? failure(new EntityCalls.Result(failed.answer(), false))
         : error(503, "index_building", "The index of " + type + " is not complete yet");
+  }
+
+  /**
+   * One change of an entity.
+   *
+   * @param state as the HTTP API would tell it
+   */
+  public record Changed(String id, long version, Response state) {}
+
+  /**
+   * Begins a watch, and returns what tells whether it is open.
+   *
+   * @throws UnsupportedOperationException if the strategy has no watches
+   */
+  public BooleanSupplier watch(String type, String idPrefix, Consumer<Changed> listener) {
+    if (nodes.keyspace().orElseThrow().settings().strategy().equals("pbft"))
+      throw new UnsupportedOperationException("PBFT has no watches: use await");
+    String records = EntityKeys.records(type);
+    EntityWatch watch =
+        new EntityWatch(
+            nodes,
+            "entity-watch-" + ++watches,
+            records + idPrefix,
+            change -> {
+              EntityId entity = new EntityId(type, change.key().substring(records.length()));
+              StoredEntity stored =
+                  change.kind() == ChangeEvent.Kind.PUT
+                      ? StoredEntity.decode(change.value())
+                      : StoredEntity.NONE;
+              listener.accept(
+                  new Changed(entity.id(), change.position().index(), state(entity, stored)));
+            });
+    watch.connect();
+    return watch::hasBegun;
   }
 
   public void after(int millis, Runnable task) {

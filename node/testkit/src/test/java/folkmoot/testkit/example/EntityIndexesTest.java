@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import folkmoot.client.Change;
 import folkmoot.client.Versioned;
 import folkmoot.entity.Effect;
 import folkmoot.entity.EntityContext;
@@ -16,6 +17,7 @@ import folkmoot.entity.EntityType;
 import folkmoot.testkit.EntityCluster;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -97,6 +99,26 @@ class EntityIndexesTest {
           .extracting(Versioned::value)
           .containsExactly(new Open("a|b"), new Open("a|b"));
       cluster.verify();
+    }
+  }
+
+  @Test
+  void aWatchTellsEachStateOnceWhileNodesCrash() {
+    try (EntityCluster cluster = EntityCluster.of(3).partitions(2).types(PLAIN).start()) {
+      List<Change<Order>> changes = new ArrayList<>();
+      cluster.watch(PLAIN, "a", changes::add);
+      List<Order> wanted = new ArrayList<>();
+      for (String node : cluster.nodes()) {
+        cluster.crash(node);
+        for (int parcels = 0; parcels < 20; parcels++)
+          wanted.add(cluster.await(become(cluster, "a", new Shipped(node, parcels))));
+        cluster.restart(node);
+      }
+      cluster.await(become(cluster, "b", new Open("Oslo")));
+      cluster.await(become(cluster, "a", new Open("nowhere")));
+      cluster.run(Duration.ofSeconds(10));
+      assertThat(changes.remove(changes.size() - 1).kind()).isEqualTo(Change.Kind.DELETE);
+      assertThat(changes).extracting(Change::value).isEqualTo(wanted);
     }
   }
 

@@ -9,11 +9,19 @@ import folkmoot.entity.Effect;
 import folkmoot.entity.EntityContext;
 import folkmoot.entity.EntityType;
 import folkmoot.testkit.EntityCluster;
+import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** The values of entities stay as they are, also while their code is upgraded. */
@@ -167,5 +175,70 @@ class EntityValuesTest {
         assertFails(
             cluster, ann.ask(new Act("add")), "handler_failed", "version 1", "money", "migration");
       }
+  }
+
+  sealed interface Node {}
+
+  record Leaf(Set<String> tags, Optional<Instant> at, Object number) implements Node {
+    public boolean isEmpty() {
+      return tags.isEmpty();
+    }
+  }
+
+  record Branch(Map<Sku, Node> children, List<Node> more) implements Node {}
+
+  /** Its tree goes on as a timer, then as a message, and then becomes the state. */
+  record Carry(int hops, Node tree) {}
+
+  private static final EntityType<Carry, Node, Integer> RELAY =
+      EntityType.of(
+          "relay",
+          Carry.class,
+          Node.class,
+          Integer.class,
+          new Branch(Map.of(), List.of()),
+          EntityValuesTest::relay);
+
+  private static Effect<Node, Integer> relay(
+      EntityContext<Carry> context, Node state, Carry carry) {
+    Carry next = new Carry(carry.hops() + 1, carry.tree());
+    if (carry.hops() == 0) context.schedule("t", Duration.ZERO, next);
+    if (carry.hops() == 1) context.send(RELAY, context.id(), next);
+    return carry.hops() == 2 ? Effect.persist(carry.tree(), 2) : Effect.reply(carry.hops());
+  }
+
+  private static Node tree(Random random, int depth) {
+    Set<String> texts =
+        random
+            .ints(random.nextInt(4), 0, 5)
+            .mapToObj(List.of("", "]", "Sku[text=a]", "é😀", "1")::get)
+            .collect(Collectors.toCollection(LinkedHashSet::new));
+    if (depth == 0 || random.nextInt(3) == 0) {
+      List<Object> numbers =
+          List.of(random.nextDouble(), random.nextInt(), new BigDecimal("1.123456789012345678"));
+      return new Leaf(
+          texts,
+          Optional.of(Instant.ofEpochSecond(0, random.nextLong()))
+              .filter(at -> random.nextBoolean()),
+          numbers.get(random.nextInt(3)));
+    }
+    Map<Sku, Node> children = new LinkedHashMap<>();
+    texts.forEach(text -> children.put(new Sku(text), tree(random, depth - 1)));
+    return new Branch(children, List.of(tree(random, depth - 1)));
+  }
+
+  @Test
+  void randomTreesStayTheSameAsCommandsTimersMessagesAndStates() {
+    try (EntityCluster cluster = EntityCluster.of(1).types(RELAY).start()) {
+      for (int seed = 0; seed < 50; seed++) {
+        Node tree = tree(new Random(seed), 3);
+        var entity = cluster.entity(RELAY, "seed " + seed);
+        cluster.await(entity.ask(new Carry(0, tree)));
+        assertThat(cluster.await(entity.await(any -> true, Duration.ofSeconds(10))))
+            .as(entity.toString())
+            .isEqualTo(tree)
+            .hasToString(tree.toString());
+      }
+    }
   }
 }
