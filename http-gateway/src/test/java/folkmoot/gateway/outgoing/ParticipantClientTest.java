@@ -160,7 +160,7 @@ class ParticipantClientTest {
               "Saga-Step: s.0",
               "Authorization: Bearer hidden",
               "Content-Type: application/json");
-      assertThat(result.join()).isEqualTo(new CallResult.Succeeded());
+      assertThat(result.join()).isInstanceOf(CallResult.Succeeded.class);
       assertClosed(socket);
     }
     String metrics = new String(meters.scrape(), UTF_8);
@@ -178,16 +178,19 @@ class ParticipantClientTest {
         .toList();
   }
 
+  private static CallResult rejected(int status, String excerpt) {
+    return new CallResult.Rejected("status " + status + excerpt, false, status, Optional.empty());
+  }
+
   @Test
   void itFollowsNoRedirectAndRepeatsNothing() throws IOException {
     assertThat(resultOf("HTTP/1.1 307 Moved|Location: /other|Content-Length: 0||"))
-        .isEqualTo(new CallResult.Rejected("status 307"));
+        .isEqualTo(rejected(307, ""));
     assertThat(resultOf("HTTP/1.1 529 Busy|Retry-After: 3||later"))
         .isEqualTo(
             new CallResult.Failed(
                 CallResult.Cause.ERROR, "status 529: later", Duration.ofSeconds(3)));
-    assertThat(resultOf("HTTP/1.1 400 Bad||hidden is wrong"))
-        .isEqualTo(new CallResult.Rejected("status 400"));
+    assertThat(resultOf("HTTP/1.1 400 Bad||hidden is wrong")).isEqualTo(rejected(400, ""));
     assertThat(resultOf("HTTP/1.1 103 Hints||HTTP/1.1 200 OK|Content-Length: 0||"))
         .isEqualTo(new CallResult.Succeeded());
   }
@@ -215,8 +218,7 @@ class ParticipantClientTest {
     CompletableFuture<CallResult> result = call();
     try (Socket socket = mock.accept()) {
       answer(socket, "HTTP/1.1 400 Bad|Content-Length: 99999999999||" + "x".repeat(64 << 10));
-      assertThat(result.join())
-          .isEqualTo(new CallResult.Rejected("status 400: " + "x".repeat(200)));
+      assertThat(result.join()).isEqualTo(rejected(400, ": " + "x".repeat(200)));
       assertClosed(socket);
     }
   }
@@ -335,15 +337,16 @@ class ParticipantClientTest {
   @ParameterizedTest(name = "{index}")
   @MethodSource("successes")
   void theStatusDecides(String answer) throws IOException {
-    assertThat(resultOf(answer)).isEqualTo(new CallResult.Succeeded());
+    int status = Integer.parseInt(answer.replaceFirst("(?s).*?HTTP/1\\.\\d (2\\d\\d).*", "$1"));
+    assertThat(resultOf(answer)).isEqualTo(new CallResult.Succeeded(status, Optional.empty()));
   }
 
   @Test
   void anErrorShowsItsChunksAndCountsItsDateFromTheClockOfTheParticipant() throws IOException {
     assertThat(
             resultOf(
-                "HTTP/1.1 503 Busy|date: Sun, 06 Nov 1994 08:49:37 GMT|X: ü|retry-after: Sun, 06 Nov 1994 08:49:44 GMT|"
-                    + "Transfer-Encoding: chunked||3;x=y|try|6| later|0||"))
+                "HTTP/1.1 503 Busy|date: Sun, 06 Nov 1994 08:49:37 GMT|X: ü|retry-after: Sun, 06"
+                    + " Nov 1994 08:49:44 GMT|Transfer-Encoding: chunked||3;x=y|try|6| later|0||"))
         .isEqualTo(
             new CallResult.Failed(
                 CallResult.Cause.UNAVAILABLE, "status 503: try later", Duration.ofSeconds(7)));
