@@ -25,6 +25,11 @@ public final class EventLoop extends Setup implements Executor, AutoCloseable {
     return own;
   }
 
+  /** Returns the time by which the loop schedules its tasks. */
+  public long nanos() {
+    return System.nanoTime();
+  }
+
   EventLoopGroup sockets() {
     return group;
   }

@@ -46,7 +46,7 @@ public final class TurnConfigurator extends ExecutorServiceConfigurator {
                 config.getConfig("fork-join-executor"), prerequisites);
     Thread.UncaughtExceptionHandler failures =
         threads.newThread(() -> {}).getUncaughtExceptionHandler();
-    LongSupplier clock = System::nanoTime;
+    LongSupplier clock = loop::nanos;
     return () -> {
       ExecutorService pool =
           pools.createExecutorServiceFactory(id, threads).createExecutorService();

@@ -15,7 +15,7 @@ import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.entity.HostRule;
-import folkmoot.protocol.entity.TypeDetails;
+import folkmoot.protocol.membership.TypeDetails;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.monitor.NodeReport;
 import java.time.Duration;
@@ -183,7 +183,8 @@ public final class Entities implements Consumer<ClientRequest> {
       return Optional.of(new ClientReply.NotLeader(id, served(host)));
     String cause =
         mayLie
-            ? "the node that is asked hosts the entities of a pbft keyspace, and this one does not run "
+            ? "the node that is asked hosts the entities of a pbft keyspace, and this one does not"
+                  + " run "
             : "no node that answers runs ";
     return Optional.of(
         new ClientReply.Unavailable(

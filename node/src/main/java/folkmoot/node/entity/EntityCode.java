@@ -21,7 +21,7 @@ import folkmoot.protocol.entity.IndexKeys;
 import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.Receipt;
 import folkmoot.protocol.entity.StoredEntity;
-import folkmoot.protocol.entity.TypeDetails;
+import folkmoot.protocol.membership.TypeDetails;
 import folkmoot.protocol.once.Digest;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -7,7 +7,7 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.entity.HostRule;
 import folkmoot.protocol.entity.OfferedCode;
-import folkmoot.protocol.entity.TypeDetails;
+import folkmoot.protocol.membership.TypeDetails;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package folkmoot.node.membership;
 
-import folkmoot.protocol.entity.TypeDetails;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.membership.Speaks;
+import folkmoot.protocol.membership.TypeDetails;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -1,5 +1,6 @@
 package folkmoot.protocol.entity;
 
+import folkmoot.protocol.membership.TypeDetails;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

@@ -2,7 +2,6 @@ package folkmoot.protocol.membership;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import folkmoot.protocol.Release;
-import folkmoot.protocol.entity.TypeDetails;
 import folkmoot.protocol.wire.WireMessage;
 import java.util.List;
 import java.util.Optional;

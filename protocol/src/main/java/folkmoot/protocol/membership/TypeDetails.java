@@ -1,4 +1,4 @@
-package folkmoot.protocol.entity;
+package folkmoot.protocol.membership;
 
 import java.util.List;
 
