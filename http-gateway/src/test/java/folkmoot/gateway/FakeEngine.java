@@ -182,6 +182,8 @@ public final class FakeEngine {
     // A key of the services has two characters before the name.
     return switch (key.replaceFirst("^./!", "!")) {
       case "!no-leader" -> Optional.of(Optional.of(new NotLeader(id, lost)));
+      case "!unknown-group" ->
+          Optional.of(Optional.of(new Unavailable(id, Unavailable.UNKNOWN_GROUP, lost)));
       case "!not-leader" ->
           self.nodeId().equals("node-2")
               ? Optional.empty()

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -133,7 +134,7 @@ class KeyspacesIT {
     assertThat(send(1, "POST", KEYSPACES, "{'name':'brief'}").status()).isEqualTo(409);
     drop(2, "brief");
     for (int node = 0; node < 3; node++) {
-      HttpAnswer gone = get(node, keys("brief") + "/k001");
+      HttpAnswer gone = firstRefusal(node, keys("brief") + "/k001");
       assertThat(gone.status()).as(gone.text()).isEqualTo(404);
       assertThat(gone.json().path("code").asText()).isEqualTo("keyspace_not_found");
       assertThat(get(node, KEYSPACES + "/brief").status()).isEqualTo(404);
@@ -148,6 +149,13 @@ class KeyspacesIT {
     write("brief", 10);
     readEverywhere("brief", 10);
     drop(0, "brief");
+  }
+
+  /** A node serves a dropped keyspace until it hears of the drop. */
+  private static HttpAnswer firstRefusal(int node, String path) {
+    AtomicReference<HttpAnswer> last = new AtomicReference<>();
+    Poll.until(path + " is refused", () -> !last.updateAndGet(before -> get(node, path)).ok());
+    return last.get();
   }
 
   /** A keyspace of one copy is served as long as its node is there: the CA corner. */

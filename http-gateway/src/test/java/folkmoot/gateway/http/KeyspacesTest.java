@@ -125,6 +125,19 @@ class KeyspacesTest {
     assertThat(json(door.get(keys)).get("items")).hasSize(1);
   }
 
+  /** The node of this fixture finds a "late" keyspace in the catalog, and then lacks it. */
+  @Test
+  void aRequestThatADropOvertakesIsToldThatTheKeyspaceIsGone() {
+    create("{'name':'late-drop'}");
+    HttpResponse<String> gone = door.put(KEYSPACES + "/late-drop/keys/!unknown-group", "1");
+    assertThat(gone.statusCode()).as(gone.body()).isEqualTo(404);
+    assertThat(json(gone).get("code").asText()).isEqualTo("keyspace_not_found");
+    assertThat(json(gone).get("outcome").asText()).isEqualTo("not_applied");
+
+    create("{'name':'present'}");
+    assertThat(door.get(KEYSPACES + "/present/keys/!unknown-group").statusCode()).isEqualTo(503);
+  }
+
   @Test
   void allOrNothingIsForKeysOfOnePartition() {
     create("{'name':'parts','partitions':8}");

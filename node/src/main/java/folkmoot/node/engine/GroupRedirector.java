@@ -44,7 +44,7 @@ public final class GroupRedirector {
     }
     Optional<Keyspace.Group> group = keyspaces.group(request.group());
     if (group.isEmpty())
-      new UnavailableEngine(self, "This node does not know the group").answer(request);
+      new UnavailableEngine(self, ClientReply.Unavailable.UNKNOWN_GROUP).answer(request);
     else if (!hasLeader(request.group()))
       new UnavailableEngine(self, "This node does not serve this keyspace").answer(request);
     else toMember(request, group.get());

@@ -161,7 +161,7 @@ public final class Entities implements Consumer<ClientRequest> {
         .isEmpty())
       return Optional.of(
           new ClientReply.Unavailable(
-              id, "This node does not know the group", served(Optional.empty())));
+              id, ClientReply.Unavailable.UNKNOWN_GROUP, served(Optional.empty())));
     // The gateway has checked this, but another node may lie.
     if (!EntityLimits.isName(ask.id())
         || ask.rememberMillis() < EntityLimits.LEAST_REMEMBER_MILLIS
@@ -184,7 +184,7 @@ public final class Entities implements Consumer<ClientRequest> {
     String cause =
         mayLie
             ? "the node that is asked hosts the entities of a pbft keyspace, and this one does not"
-                  + " run "
+                + " run "
             : "no node that answers runs ";
     return Optional.of(
         new ClientReply.Unavailable(

@@ -7,6 +7,7 @@ import folkmoot.node.engine.UnavailableEngine;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceContent;
+import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
@@ -99,7 +100,7 @@ final class PbftGroups {
     Optional<Keyspace.Group> group = engine.directory().group(request.group());
     if (!engine.directory().isKnown()) dependencies.starting().get().answer(request);
     else if (group.isEmpty())
-      new UnavailableEngine(engine.self(), "This node does not know the group").answer(request);
+      new UnavailableEngine(engine.self(), ClientReply.Unavailable.UNKNOWN_GROUP).answer(request);
     else if (isForOneReplica(request.operation())) askReplica(request, group.get());
     else if (!publicKey.equals(engine.directory().keys().get(engine.self().nodeId())))
       new UnavailableEngine(engine.self(), "The catalog does not have the key of this node yet")

@@ -132,7 +132,7 @@ final class QuorumGroups {
       new UnavailableEngine(engine.self(), STOPPED).answer(request);
     else if (group.isPresent()) redirector.toMember(request, coordinators(group.get()));
     else if (engine.directory().isKnown())
-      new UnavailableEngine(engine.self(), "This node does not know the group").answer(request);
+      new UnavailableEngine(engine.self(), ClientReply.Unavailable.UNKNOWN_GROUP).answer(request);
     else dependencies.starting().get().answer(request);
     return Behaviors.same();
   }

@@ -370,7 +370,10 @@ public sealed interface ClientReply
   record NotLeader(long requestId, Served served) implements ClientReply {}
 
   /** Not done, nothing applied: {@code reason} is one short sentence. Safe to retry. */
-  record Unavailable(long requestId, String reason, Served served) implements ClientReply {}
+  record Unavailable(long requestId, String reason, Served served) implements ClientReply {
+    /** The reason of a node whose catalog lacks the group. */
+    public static final String UNKNOWN_GROUP = "This node does not know the group";
+  }
 
   /** Not done, nothing applied: the disk of whoever leads has no room. Safe to retry. */
   record DiskFull(long requestId, Served served) implements ClientReply {

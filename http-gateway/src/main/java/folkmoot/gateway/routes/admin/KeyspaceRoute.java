@@ -156,7 +156,7 @@ public final class KeyspaceRoute {
 
   private HttpResponse refused(RequestInfo request, CatalogReply reply) {
     if (reply instanceof CatalogReply.NoKeyspace no)
-      return error(request, 404, "Keyspace not found", "keyspace_not_found", no.name());
+      return responses.noKeyspace(request, no.name());
     if (reply instanceof CatalogReply.Exists exists)
       return error(request, 409, "Keyspace exists", "keyspace_exists", exists.name());
     if (reply instanceof CatalogReply.Refused refused)
@@ -177,7 +177,8 @@ public final class KeyspaceRoute {
                       .orElse(
                           String.format(
                               Locale.ROOT,
-                              "The strategy \"%s\" with these settings needs a newer release on %s: update them first",
+                              "The strategy \"%s\" with these settings needs a newer release on %s:"
+                                  + " update them first",
                               behind.strategy(),
                               String.join(", ", behind.nodes()))),
                   "not_all_updated")

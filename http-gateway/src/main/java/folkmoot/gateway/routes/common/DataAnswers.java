@@ -3,6 +3,7 @@ package folkmoot.gateway.routes.common;
 import static folkmoot.gateway.routes.common.Responses.header;
 
 import folkmoot.gateway.Answer;
+import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.client.RangeDeletion;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.protocol.backup.DamagedCopy;
@@ -27,8 +28,10 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 public final class DataAnswers {
   private final Responses responses;
   private final SessionTokens tokens;
+  private final KeyspaceCache keyspaces;
 
-  DataAnswers(Responses responses, SessionTokens tokens) {
+  DataAnswers(Responses responses, SessionTokens tokens, KeyspaceCache keyspaces) {
+    this.keyspaces = keyspaces;
     this.responses = responses;
     this.tokens = tokens;
   }
@@ -195,6 +198,8 @@ public final class DataAnswers {
       return unserved(request, "Not the leader", "not_leader", no.here(), leader(no.here()));
     if (answer instanceof Answer.NoLeader no)
       return unserved(request, "No leader", "no_leader", no.last(), Optional.empty());
+    if (answer instanceof Answer.CannotServe no && wasDropped(request, no))
+      return responses.noKeyspace(request, request.keyspace().orElseThrow().name());
     if (answer instanceof Answer.CannotServe no)
       return unserved(request, no.reason(), code(no), no.last(), leader(no.last()));
     if (answer instanceof Answer.TooMany) return busy(request, AdmissionControl.REQUESTS, 1);
@@ -212,6 +217,12 @@ public final class DataAnswers {
     return request.writes()
         ? unknown(request, "No answer before the deadline", List.of(), List.of())
         : responses.json(request, 504, Responses.error("No answer before the deadline", "timeout"));
+  }
+
+  /** Returns true if this node learned of the drop only after it had accepted the request. */
+  private boolean wasDropped(RequestInfo request, Answer.CannotServe refusal) {
+    return refusal.reason().equals(ClientReply.Unavailable.UNKNOWN_GROUP)
+        && request.keyspace().filter(asked -> keyspaces.find(asked.name()).isEmpty()).isPresent();
   }
 
   private HttpResponse failure(RequestInfo request, Answer.Replied answer) {

@@ -113,4 +113,11 @@ public final class Responses {
   public static HttpHeader header(String name, String value) {
     return new PlainHeader(name, value);
   }
+
+  /** Returns the 404 for a keyspace that does not exist. */
+  public HttpResponse noKeyspace(RequestInfo request, String name) {
+    JsonWriter body = error("Keyspace not found", "keyspace_not_found").field("name", name);
+    if (request.writes()) body.field("outcome", NOT_APPLIED);
+    return json(request, 404, body);
+  }
 }

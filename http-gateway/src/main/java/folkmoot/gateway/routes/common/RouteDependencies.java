@@ -36,7 +36,7 @@ public record RouteDependencies(
         backends,
         new StoreCalls(backends.store(), tokens, regions, responders),
         responses,
-        new DataAnswers(responses, tokens),
+        new DataAnswers(responses, tokens, backends.keyspaces()),
         new RequestLog(settings.slowRequest()));
   }
 }
