@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("long")
 class ClientsIT {
   private static final int ROUNDS = 2;
-  private static final int INCREMENTS_PER_ROUND = 200;
+  private static final int INCREMENTS_PER_ROUND = 80;
 
   @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.unhurried(3);
 

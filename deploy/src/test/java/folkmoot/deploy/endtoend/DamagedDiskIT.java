@@ -15,6 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -187,14 +188,15 @@ class DamagedDiskIT {
     damaged.start();
     second.start();
     Poll.until(second::toString, () -> hasLeader(second));
+    AtomicInteger reads = new AtomicInteger();
     Poll.until(
         damaged::toString,
         () -> {
-          if (Http.status(damaged.port()).isPresent()) {
-            for (int key = 0; key < KEYS; key++) tryToRead(damaged, key);
-          }
+          if (Http.status(damaged.port()).isPresent())
+            tryToRead(damaged, reads.getAndIncrement() % KEYS);
           return damaged.log().contains("the state is damaged");
         });
+
     haveTheSame(List.of(second, damaged));
     assertThat(damaged.log()).contains("the state here is lost", "the state is rebuilt");
     assertThat(metric(damaged, "folkmoot_store_damaged_total")).endsWith(" 1.0");
@@ -295,7 +297,9 @@ class DamagedDiskIT {
     HttpAnswer refused = Http.get(damaged.port(), "/key/key-0?timeout=1000");
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.text()).contains("no other voter", "moot backup --data-dir");
-    HttpAnswer small = Http.get(damaged.port(), "/v1/keyspaces/small/keys/a");
+    String key = "/v1/keyspaces/small/keys/a";
+    Poll.until("the small group is rebuilt", () -> Http.get(damaged.port(), key).status() != 503);
+    HttpAnswer small = Http.get(damaged.port(), key);
     assertThat(small.json().path("value").asInt()).as(small.text()).isEqualTo(1);
     dropSmall();
   }

@@ -38,8 +38,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long")
 @Tag("alone")
 class DashboardIT {
-  @RegisterExtension
-  static final LocalClusterExtension cluster = LocalClusterExtension.unhurried(5);
+  @RegisterExtension static final LocalClusterExtension cluster = LocalClusterExtension.forNodes(5);
 
   private static final String MARKUP = "<img src=x onerror='alert(1)'>";
   private static final String CART =
@@ -180,7 +179,8 @@ class DashboardIT {
             """
             performance.getEntriesByType('resource')
               .filter((file) => file.name.includes('/ui/'))
-              .reduce((sum, file) => sum + file.decodedBodySize, 0) >> 10""");
+              .reduce((sum, file) => sum + file.decodedBodySize, 0) >> 10\
+            """);
   }
 
   private static void healByARunbook(Page page) {
@@ -318,7 +318,8 @@ class DashboardIT {
             record();
             if (number % 1000 === 0) await redraw();
           }
-        }""";
+        }\
+        """;
     page.evaluate(feed, List.of(0, 2000));
     long before = Chromium.liveHeapBytes(page);
     page.evaluate(feed, List.of(2000, 30_000));

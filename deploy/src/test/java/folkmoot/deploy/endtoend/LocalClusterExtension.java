@@ -35,10 +35,20 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /**
-   * Optimizing takes longer than most nodes live here: of what a start costs, it is 40 %. A class
-   * that is about load or memory says {@code -XX:TieredStopAtLevel=4}, which is what is shipped.
+   * Optimizing takes longer than most nodes live here: of what a start costs, it is 40 %. Without
+   * it, compiling early saves a quarter of what they cost afterwards. A class that is about load or
+   * memory says {@link #AS_SHIPPED}.
    */
-  private static final String SHORT_LIVED = "-XX:TieredStopAtLevel=1";
+  private static final List<String> SHORT_LIVED =
+      List.of(
+          "-XX:TieredStopAtLevel=1",
+          "-XX:Tier3InvocationThreshold=200",
+          "-XX:Tier3MinInvocationThreshold=100",
+          "-XX:Tier3CompileThreshold=2000",
+          "-XX:Tier3BackEdgeThreshold=60000");
+
+  /** The option of nodes that compile as those of users do. */
+  static final String AS_SHIPPED = "-XX:TieredStopAtLevel=4";
 
   /**
    * Gives a request that names no timeout the longest one, since the machine may be busy. This is
@@ -79,6 +89,7 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
             "-Dfolkmoot.raft.election-timeout-max=900ms",
             "-Dfolkmoot.raft.check-quorum-window=1800ms",
             "-Dfolkmoot.raft.disk-patience=3600ms",
+            "-Dfolkmoot.gateway.leader-wait=4s",
             "-Dpekko.scheduler.tick-duration=20ms");
     return forNodes(nodes, Stream.concat(slower, Stream.of(nodeOptions)).toArray(String[]::new));
   }
@@ -146,7 +157,8 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
 
   /** Options for the JVM of each node here. */
   List<String> nodeOptions() {
-    List<String> options = new ArrayList<>(List.of(tag(), SHORT_LIVED));
+    List<String> options = new ArrayList<>(List.of(tag()));
+    if (!nodeOptions.contains(AS_SHIPPED)) options.addAll(SHORT_LIVED);
     options.addAll(nodeOptions);
     return options;
   }

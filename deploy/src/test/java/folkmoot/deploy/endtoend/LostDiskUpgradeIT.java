@@ -29,7 +29,7 @@ class LostDiskUpgradeIT {
   private static final String TAKES_OVER = "writes on under the names of the disks";
   private static final String WAITS = "node-2 has not heard yet that this node asks";
 
-  @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.unhurried(3);
+  @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(3);
 
   private static Path released;
 

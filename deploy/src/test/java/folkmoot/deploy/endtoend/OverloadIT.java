@@ -53,7 +53,7 @@ class OverloadIT {
   static final LocalClusterExtension ground =
       LocalClusterExtension.forNodes(
           NODES,
-          "-XX:TieredStopAtLevel=4",
+          LocalClusterExtension.AS_SHIPPED,
           "-Dfolkmoot.gateway.server.idle-timeout=1h",
           "-Dfolkmoot.gateway.max-in-flight=" + IN_FLIGHT,
           "-Dfolkmoot.gateway.max-held-bytes=1MiB",

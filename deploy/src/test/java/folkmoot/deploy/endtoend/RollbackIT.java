@@ -39,7 +39,7 @@ class RollbackIT {
   private static final Path PRESENT = Path.of(System.getProperty("moot.launcher"));
 
   @RegisterExtension
-  static final LocalClusterExtension ground = LocalClusterExtension.unhurried(NODES);
+  static final LocalClusterExtension ground = LocalClusterExtension.forNodes(NODES);
 
   private final List<Integer> ports =
       IntStream.rangeClosed(1, NODES).mapToObj(ground::port).toList();

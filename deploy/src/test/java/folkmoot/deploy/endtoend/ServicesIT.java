@@ -49,16 +49,18 @@ class ServicesIT {
         "action":{"txn":{"keyspace":"stock","compare":[{"key":"sku","op":"ge","value":1}],
                          "then":[{"increment":{"key":"sku","by":-1}}]}},
         "compensation":{"txn":{"keyspace":"stock","then":[{"increment":{"key":"sku","by":1}}]}}},
-       %s, %s]}""";
+       %s, %s]}\
+      """;
   private static final String CALL =
       """
       {"name":"%1$s","timeoutMs":30000,
        "action":{"call":{"participant":"%1$s","method":"POST","path":"/charges","body":{"amount":%2$d}}},
-       "compensation":{"call":{"participant":"%1$s","method":"POST","path":"/refunds"}}}""";
+       "compensation":{"call":{"participant":"%1$s","method":"POST","path":"/refunds"}}}\
+      """;
 
   @RegisterExtension
   static final LocalClusterExtension ground =
-      LocalClusterExtension.unhurried(3, "-Dfolkmoot.placement.balance-after=off");
+      LocalClusterExtension.forNodes(3, "-Dfolkmoot.placement.balance-after=off");
 
   private static ExampleParticipant payments;
 
@@ -78,7 +80,8 @@ class ServicesIT {
         folkmoot.participants {
           pay { url = "%s", headers.Authorization = ${PAY_TOKEN} }
           ship.url = "%s"
-        }"""
+        }\
+        """
             .formatted(payments.url(), shipping.url()));
     moot("up -n 3 --timeout 120");
     moot("keyspace create stock --replicas 1");
@@ -363,7 +366,8 @@ class ServicesIT {
     String write =
         """
         {"compare":[{"key":"fence","op":"le","value":%1$d}],
-         "then":[{"put":{"key":"fence","value":%1$d}},{"put":{"key":"report","value":"by %1$d"}}]}""";
+         "then":[{"put":{"key":"fence","value":%1$d}},{"put":{"key":"report","value":"by %1$d"}}]}\
+        """;
     return insist("POST", "/v1/keyspaces/default/txn", write.formatted(token))
         .get("succeeded")
         .asBoolean();

@@ -37,7 +37,7 @@ class UpgradeIT {
   private static final int WORK = 25;
 
   @RegisterExtension
-  static final LocalClusterExtension ground = LocalClusterExtension.unhurried(NODES + 2);
+  static final LocalClusterExtension ground = LocalClusterExtension.forNodes(NODES + 2);
 
   private static Path released;
 

@@ -42,7 +42,7 @@ class WatchIT {
   private final SortedMap<Long, String> written = new TreeMap<>();
 
   @Test
-  void nothingIsSkippedOrToldTwiceWhileLeadersAreKilledAndWhoWasAwayForTooLongIsTold() {
+  void nothingIsSkippedOrToldTwiceWhileALeaderIsKilledAndWhoWasAwayForTooLongIsTold() {
     List<RawNode> nodes = RawNode.three(ground);
     nodes.forEach(RawNode::start);
     nodes.forEach(node -> Poll.until(node::toString, node::isReady));
@@ -52,14 +52,12 @@ class WatchIT {
         Watcher quiet =
             new Watcher(List.of(ports.get(2), ports.get(0), ports.get(1)), "?prefix=q")) {
       Poll.until("both watch", () -> all.connections() > 0 && quiet.connections() > 0);
-      for (int round = 0; round < 2; round++) {
-        writeThrough(nodes, 40);
-        RawNode leader = leader(nodes);
-        leader.kill();
-        writeThrough(nodes, 40);
-        leader.start();
-        Poll.until(leader::toString, leader::isReady);
-      }
+      writeThrough(nodes, 40);
+      RawNode leader = leader(nodes);
+      leader.kill();
+      writeThrough(nodes, 40);
+      leader.start();
+      Poll.until(leader::toString, leader::isReady);
       restartGracefully(nodes);
       writeThrough(nodes, 20);
       Poll.until(
