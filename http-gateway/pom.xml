@@ -16,6 +16,10 @@
       <artifactId>folkmoot-crdt</artifactId>
     </dependency>
     <dependency>
+      <groupId>folkmoot</groupId>
+      <artifactId>folkmoot-client</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-actor-typed_${scala.binary}</artifactId>
     </dependency>

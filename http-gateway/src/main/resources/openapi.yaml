@@ -730,6 +730,85 @@ paths:
         "429": { $ref: "#/components/responses/Busy" }
         "503": { $ref: "#/components/responses/Unserved" }
         "504": { description: No answer before the deadline. }
+  /v1/keyspaces/{keyspace}/bundles/reads:
+    parameters:
+      - $ref: "#/components/parameters/keyspace"
+      - $ref: "#/components/parameters/timeout"
+      - $ref: "#/components/parameters/forward"
+      - $ref: "#/components/parameters/done"
+    post:
+      summary: Read up to 256 keys linearizably.
+      description: The body and the answer are binary. The section "Bundles" of docs/http-api.md has their fields.
+      operationId: readBundle
+      requestBody:
+        required: true
+        content: { application/octet-stream: { schema: { type: string, format: binary } } }
+      responses:
+        "200": { $ref: "#/components/responses/BundleResults" }
+        "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/OtherPage" }
+        "404": { $ref: "#/components/responses/NoKeyspace" }
+        "408": { $ref: "#/components/responses/TooSlow" }
+        "409": { $ref: "#/components/responses/NoBundles" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/OtherForm" }
+        "429": { $ref: "#/components/responses/Busy" }
+        "503": { $ref: "#/components/responses/NoBundles" }
+  /v1/keyspaces/{keyspace}/bundles/writes:
+    parameters:
+      - $ref: "#/components/parameters/keyspace"
+      - $ref: "#/components/parameters/timeout"
+      - $ref: "#/components/parameters/forward"
+      - $ref: "#/components/parameters/done"
+      - { name: Idempotency-Key, in: header, required: true, schema: { type: string, minLength: 1, maxLength: 255 } }
+      - $ref: "#/components/parameters/attemptAge"
+    post:
+      summary: Run up to 256 independent puts, deletes and increments.
+      description: The body and the answer are binary. The section "Bundles" of docs/http-api.md has their fields.
+      operationId: writeBundle
+      requestBody:
+        required: true
+        content: { application/octet-stream: { schema: { type: string, format: binary } } }
+      responses:
+        "200": { $ref: "#/components/responses/BundleResults" }
+        "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/OtherPage" }
+        "404": { $ref: "#/components/responses/NoKeyspace" }
+        "408": { $ref: "#/components/responses/TooSlow" }
+        "409": { $ref: "#/components/responses/NoBundles" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/OtherForm" }
+        "429": { $ref: "#/components/responses/Busy" }
+        "503": { $ref: "#/components/responses/NoBundles" }
+  /v1/keyspaces/{keyspace}/bundles/appends:
+    parameters:
+      - $ref: "#/components/parameters/keyspace"
+      - $ref: "#/components/parameters/timeout"
+      - $ref: "#/components/parameters/forward"
+      - $ref: "#/components/parameters/done"
+      - { name: Idempotency-Key, in: header, required: true, schema: { type: string, minLength: 1, maxLength: 255 } }
+      - $ref: "#/components/parameters/attemptAge"
+    post:
+      summary: Run up to 256 independent appends to streams.
+      description: The body and the answer are binary. The section "Bundles" of docs/http-api.md has their fields.
+      operationId: appendBundle
+      requestBody:
+        required: true
+        content: { application/octet-stream: { schema: { type: string, format: binary } } }
+      responses:
+        "200": { $ref: "#/components/responses/BundleResults" }
+        "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/OtherPage" }
+        "404": { $ref: "#/components/responses/NoKeyspace" }
+        "408": { $ref: "#/components/responses/TooSlow" }
+        "409": { $ref: "#/components/responses/NoBundles" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/OtherForm" }
+        "429": { $ref: "#/components/responses/Busy" }
+        "503": { $ref: "#/components/responses/NoBundles" }
   /v1/multi:
     post:
       summary: Run up to 256 independent requests about data.
@@ -2173,6 +2252,11 @@ components:
         for `w` and `timeout`. It is the value of the header as it stands - with quotes around it, as a structured field has them
         (RFC 8941), it is another key than without. It is remembered for 10 minutes, of the latest 100 000 keys, unless set otherwise.
       schema: { type: string, minLength: 1, maxLength: 255, pattern: "^[!-~]+$" }
+    done:
+      name: done
+      in: query
+      description: Hexadecimal bytes with a bit for each call of a repeated bundle that has its result.
+      schema: { type: string, pattern: "^([0-9a-f]{2}){1,32}$" }
     attemptAge:
       name: X-Attempt-Age
       in: header
@@ -2253,6 +2337,12 @@ components:
         X-Served-By: { $ref: "#/components/headers/X-Served-By" }
         X-Effective-Consistency: { $ref: "#/components/headers/X-Effective-Consistency" }
       content: { application/json: { schema: { $ref: "#/components/schemas/Merged" } } }
+    BundleResults:
+      description: Frames with the result of each call, as the partitions answer.
+      content: { application/octet-stream: { schema: { type: string, format: binary } } }
+    NoBundles:
+      description: The cluster does not have the format of bundles. Nothing was applied, so the calls may be sent alone.
+      content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
     Forbidden:
       description: >-
         The key has another type as far as this node knows, the bounded counter has not so many rights at this node, or the CRDT values

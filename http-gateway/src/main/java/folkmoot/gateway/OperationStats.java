@@ -1,6 +1,7 @@
 package folkmoot.gateway;
 
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.BundleReplies;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.monitor.FrequentItems;
@@ -8,6 +9,7 @@ import folkmoot.protocol.monitor.LatencyRecorder;
 import folkmoot.protocol.monitor.RealTimeOrderRule;
 import folkmoot.protocol.monitor.Traffic;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,15 +78,16 @@ final class OperationStats {
                 OperationTraits.level(operation, answer)),
             first -> new SeriesCounts());
     int status = reply instanceof ClientReply.EngineAnswer told ? told.status() : 0;
+    int calls = OperationTraits.calls(operation);
     if (answer instanceof Answer.Timeout
         || reply instanceof ClientReply.Unknown
         || reply instanceof ClientReply.SessionLost
         || status == 504) {
-      counts.unknown++;
+      counts.unknown += calls;
     } else if (reply == null || reply.nothingApplied() || status >= 500) {
-      counts.rejected++;
+      counts.rejected += calls;
     } else {
-      counts.latencies.record(nanos, 1);
+      counts.latencies.record(nanos, calls);
       RealTimeOrderRule.Result result = order.check(submit, acknowledged, floor, reply);
       if (result == RealTimeOrderRule.Result.STALE) counts.stale++;
       if (result == RealTimeOrderRule.Result.STALE || result == RealTimeOrderRule.Result.FRESH)
@@ -94,6 +97,11 @@ final class OperationStats {
   }
 
   private void written(String keyspace, Operation write, ClientReply reply) {
+    if (write instanceof Operation.Bundle bundle && reply instanceof ClientReply.Ran ran) {
+      Iterator<ClientReply> replies = BundleReplies.of(ran).iterator();
+      for (Operation.Write each : bundle.writes()) written(keyspace, each, replies.next());
+      return;
+    }
     largestValueBytes = Math.max(largestValueBytes, OperationTraits.value(write).length);
     Optional<String> key = OperationTraits.contendedKey(write);
     // A held lock is no conflict, and no user can spread the keys of the services.

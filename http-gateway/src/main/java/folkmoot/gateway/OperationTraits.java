@@ -22,6 +22,12 @@ final class OperationTraits {
     return !(operation instanceof Operation.Describe);
   }
 
+  /** Returns for how many calls of clients an operation stands. */
+  static int calls(Operation operation) {
+    if (operation instanceof Operation.Bundle bundle) return bundle.writes().size();
+    return operation instanceof Operation.ReadMany many ? many.keys().size() : 1;
+  }
+
   /** Returns the read level or the write concern, never as text that a client chose. */
   static String level(Operation operation, Answer answer) {
     if (operation instanceof Operation.Write write)

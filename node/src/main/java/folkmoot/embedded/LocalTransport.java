@@ -1,5 +1,6 @@
 package folkmoot.embedded;
 
+import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.Request;
 import folkmoot.client.transport.Response;
 import folkmoot.client.transport.Transport;
@@ -17,6 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
@@ -157,6 +159,18 @@ final class LocalTransport implements Transport {
   public CompletableFuture<Response> send(int node, Request request) {
     Start now = start;
     return now.ask(() -> now.answer(request.withoutEcho()).thenCompose(now::whole));
+  }
+
+  @Override
+  public Bundling bundling() {
+    return Bundling.ALWAYS;
+  }
+
+  @Override
+  public CompletableFuture<Response> send(
+      int node, Bundle.Attempt attempt, Consumer<Bundle.Results> onResults) {
+    Start now = start;
+    return now.ask(() -> now.node.answer(attempt, onResults).thenCompose(now::whole));
   }
 
   @Override

@@ -2,6 +2,7 @@ package folkmoot.node;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import folkmoot.client.transport.Bundle;
 import folkmoot.gateway.Exposure;
 import folkmoot.gateway.FileReloader;
 import folkmoot.gateway.GatewaySettings;
@@ -35,6 +36,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -278,6 +280,12 @@ public final class RunningNode {
   /** Answers a request of this process as the HTTP server would. */
   public CompletionStage<HttpResponse> answer(HttpRequest request) {
     return server.answer(request);
+  }
+
+  /** Answers a bundle of this process. */
+  public CompletionStage<HttpResponse> answer(
+      Bundle.Attempt attempt, Consumer<Bundle.Results> onResults) {
+    return server.answer(attempt, onResults);
   }
 
   /** Where the HTTP server listens. */

@@ -1,7 +1,12 @@
 package folkmoot.deploy.endtoend;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import folkmoot.client.transport.Bundle;
+import folkmoot.client.transport.BundleCodec;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -118,7 +123,15 @@ final class LargestRequests {
         post(30, PLAIN + "/import?partition=0", records),
         post(30, PLAIN + "/import?partition=0&mode=bulk", records),
         delete(8, PLAIN + "/keys?prefix=many-"),
+        post(100, PLAIN + "/bundles/reads", reads("quarter")),
+        post(30, PLAIN + "/bundles/reads", reads("large-1")),
         post(30, "/v1/multi", lines));
+  }
+
+  /** All bytes of this bundle are ASCII. */
+  private static String reads(String key) {
+    Bundle.Item get = new Bundle.Item(Bundle.Verb.GET, key, Bundle.Item.NO_VALUE, 0, 0);
+    return new String(BundleCodec.write(Collections.nCopies(Bundle.MAX_CALLS, get)), UTF_8);
   }
 
   private List<Burst> ofManyPartitions() {
@@ -237,7 +250,8 @@ final class LargestRequests {
   /** Returns a line of a multi request whose empty context makes its value a sibling. */
   private String sibling() {
     return """
-        {"id":1,"method":"PUT","path":"%s/keys/conflict","headers":{"X-Causal-Context":""},"body":"[@,%s]"}"""
+    {"id":1,"method":"PUT","path":"%s/keys/conflict","headers":{"X-Causal-Context":""},"body":"[@,%s]"}\
+    """
         .formatted(SIBLINGS, text(MIB - 200).replace("\"", "\\\""));
   }
 

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -19,20 +18,6 @@ import java.util.function.Consumer;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Each callback goes on or ends the call.
 final class Attempts implements Cluster.Open {
-  /**
-   * The log gives these answers, and remembers them with the key. So they hold for all attempts.
-   */
-  private static final Set<String> REMEMBERED =
-      Set.of(
-          "precondition_failed",
-          "version_mismatch",
-          "not_an_integer",
-          "out_of_range",
-          "not_comparable",
-          "results_too_large",
-          "lock_lost",
-          "command_rejected",
-          "handler_failed");
 
   private static final long MAX_NODE_TIMEOUT_MILLIS = 30_000;
 
@@ -121,11 +106,20 @@ final class Attempts implements Cluster.Open {
         headers.put(
             Call.AGE_HEADER, Long.toString(1 + (System.nanoTime() - beganNanos) / 1_000_000));
     }
-    // The node gives up first, since it may know that nothing was applied.
-    long millis = Math.max(1, Math.min(MAX_NODE_TIMEOUT_MILLIS, patience.toMillis() * 9 / 10));
+    long millis = timeoutOfNode(patience);
     String path =
         call.takesTimeout() ? Text.withParameter(call.path(), "timeout", millis) : call.path();
     return new Request(call.method(), path, headers, call.body(), call.fitsInLine());
+  }
+
+  /** The node gives up first, since it may know that nothing was applied. */
+  static long timeoutOfNode(Duration patience) {
+    return Math.max(1, Math.min(MAX_NODE_TIMEOUT_MILLIS, patience.toMillis() * 9 / 10));
+  }
+
+  /** Tells whether there is time for a pause, and for an attempt after it. */
+  static boolean hasTime(Duration pause, Duration left) {
+    return pause.plusMillis(Math.min(1000, pause.toMillis())).compareTo(left) <= 0;
   }
 
   private void onFailure(Throwable failure) {
@@ -156,33 +150,29 @@ final class Attempts implements Cluster.Open {
     }
     onAnswer.accept(response);
     keyspace.learn(call.place(), response.header("X-Leader-Id"));
-    FolkmootException refusal = response.isOk() ? null : FolkmootException.of(response);
+    Refusal refusal = response.isOk() ? null : Refusal.of(response);
     if (refusal == null
-        || refusal.code().equals("key_not_found")
-        || refusal.code().equals("entity_not_found")) {
+        || refusal.error().code().equals("key_not_found")
+        || refusal.error().code().equals("entity_not_found")) {
       cluster.end(this);
       result.complete(response);
       return;
     }
     cluster.nodes().refused(node, response);
-    Fields body = Fields.orNone(response.body());
-    String outcome = body.text("outcome");
-    // A proxy says nothing of the outcome.
-    isUncertain |= outcome.isEmpty() ? response.status() >= 500 : outcome.equals("unknown");
-    if (repeat == Call.Repeat.WITH_KEY && REMEMBERED.contains(refusal.code())) isUncertain = false;
+    isUncertain |= refusal.isUncertain();
+    if (repeat == Call.Repeat.WITH_KEY && refusal.isRemembered()) isUncertain = false;
     isSending = false;
-    if (!key.isEmpty() && refusesKeys(body)) {
+    if (!key.isEmpty() && refusesKeys(refusal.body())) {
       // No attempt with the key can have been applied.
       keyspace.noteThatItRefusesKeys();
       repeat = Call.Repeat.NEVER;
       key = "";
       isUncertain = false;
       attempt();
-    } else if (Backoff.mayPass(response.status())
-        && !refusal.code().equals("idempotency_key_forgotten")) {
-      again(refusal, backoff.next(response, cluster.nodes().count()));
+    } else if (refusal.mayPass()) {
+      again(refusal.error(), backoff.next(response, cluster.nodes().count()));
     } else {
-      fail(refusal);
+      fail(refusal.error());
     }
   }
 
@@ -193,9 +183,7 @@ final class Attempts implements Cluster.Open {
   }
 
   private void again(FolkmootException last, Duration pause) {
-    // The next attempt needs some time, too.
-    Duration needed = pause.plusMillis(Math.min(1000, pause.toMillis()));
-    if ((isUncertain && repeat == Call.Repeat.NEVER) || needed.compareTo(left()) > 0) {
+    if ((isUncertain && repeat == Call.Repeat.NEVER) || !hasTime(pause, left())) {
       fail(last);
       return;
     }

@@ -1,5 +1,6 @@
 package folkmoot.client;
 
+import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.Response;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,31 @@ import java.util.function.Supplier;
  *     FolkmootException}
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A callback completes another future.
-record Calls(Cluster cluster, Function<Call, CompletableFuture<Response>> runner, Values values) {
+record Calls(
+    Cluster cluster,
+    Function<Call, CompletableFuture<Response>> runner,
+    Values values,
+    boolean mayBundle) {
+  /** Makes calls that each go alone. */
+  Calls(Cluster cluster, Function<Call, CompletableFuture<Response>> runner, Values values) {
+    this(cluster, runner, values, false);
+  }
+
+  /** Runs a call in a bundle if it can, and else alone. */
+  <T> CompletableFuture<T> bundled(
+      String keyspace, Supplier<Bundle.Item> call, BundledCall.Form<T> form) {
+    Bundle.Item item;
+    try {
+      item = call.get();
+      Text.wellFormed(keyspace);
+      Text.wellFormed(item.key());
+    } catch (FolkmootException refused) {
+      return toUser(CompletableFuture.<T>failedFuture(refused), never -> never);
+    }
+    return mayBundle
+        ? cluster.bundles().run(this, keyspace, item, form)
+        : form.alone().apply(this, item);
+  }
 
   /** Runs a call. What cannot be sent fails the future, as all else. */
   CompletableFuture<Response> run(Supplier<Call> call) {

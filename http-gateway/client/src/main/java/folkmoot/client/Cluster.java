@@ -1,5 +1,6 @@
 package folkmoot.client;
 
+import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.Request;
 import folkmoot.client.transport.Response;
 import folkmoot.client.transport.Transport;
@@ -34,6 +35,7 @@ final class Cluster {
   private final Duration timeout;
   private final NodeChoice nodes;
   private final Partitions partitions = new Partitions(this);
+  private final Bundles bundles;
   private final Set<Open> open = ConcurrentHashMap.newKeySet();
   private final Map<String, SharedWatch> sharedWatches = new ConcurrentHashMap<>();
   private final String keyPrefix = UUID.randomUUID() + "-";
@@ -47,6 +49,7 @@ final class Cluster {
     this.transport = transport;
     this.threads = threads;
     this.timeout = timeout;
+    this.bundles = new Bundles(this, transport.bundling());
     this.nodes =
         new NodeChoice(transport.nodes(), (node, request) -> send(node, request, attemptTimeout()));
   }
@@ -66,6 +69,14 @@ final class Cluster {
 
   Partitions partitions() {
     return partitions;
+  }
+
+  Bundles bundles() {
+    return bundles;
+  }
+
+  boolean isFull() {
+    return open.size() + bundles.calls() >= MAX_CALLS;
   }
 
   Duration timeout() {
@@ -98,17 +109,22 @@ final class Cluster {
    */
   CompletableFuture<Response> run(
       Call call, Consumer<Response> onAnswer, BooleanSupplier isCancelled) {
-    if (open.size() >= MAX_CALLS) return CompletableFuture.failedFuture(tooManyCalls());
+    if (isFull()) return CompletableFuture.failedFuture(tooManyCalls());
     return new Attempts(this, call, timeout, onAnswer, isCancelled).start();
   }
 
-  /** Runs a call that keeps or frees a lock, however many others are open. */
+  /** Runs a call that is admitted already, or keeps or frees a lock, however many are open. */
   CompletableFuture<Response> run(Call call, Duration limit, Consumer<Response> onAnswer) {
     return new Attempts(this, call, limit, onAnswer, () -> false).start();
   }
 
   CompletableFuture<Response> send(int node, Request request, Duration limit) {
     return within(limit, transport.send(node, request));
+  }
+
+  CompletableFuture<Response> send(
+      int node, Bundle.Attempt attempt, Duration limit, Consumer<Bundle.Results> onResults) {
+    return within(limit, transport.send(node, attempt, onResults));
   }
 
   CompletableFuture<Transport.Feed> openFeed(int node, Request request) {

@@ -25,7 +25,7 @@ final class DefaultClient implements FolkmootClient {
   static DefaultClient of(
       Transport transport, Threads threads, Duration timeout, ObjectMapper mapper) {
     Cluster cluster = new Cluster(transport, threads, timeout);
-    return new DefaultClient(new Calls(cluster, cluster::run, new Values(mapper)), false);
+    return new DefaultClient(new Calls(cluster, cluster::run, new Values(mapper), true), false);
   }
 
   @Override

@@ -1,7 +1,10 @@
 package folkmoot.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
+import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.Response;
 import java.time.Instant;
 import java.util.List;
@@ -10,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
+import java.util.function.BiFunction;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
@@ -41,7 +45,31 @@ public final class EventStream {
    * event.
    */
   public CompletableFuture<Long> append(long expectedVersion, List<NewEvent> events) {
-    return calls.ask(() -> appending(expectedVersion, events), EventStream::versionIn);
+    return append(
+        expectedVersion, events, (alone, call) -> alone.ask(call, EventStream::versionIn));
+  }
+
+  /** Appends in a bundle if it can, and else by {@code alone}. */
+  private CompletableFuture<Long> append(
+      long expectedVersion,
+      List<NewEvent> events,
+      BiFunction<Calls, Supplier<Call>, CompletableFuture<Long>> alone) {
+    Call.Place of = place.orElseThrow();
+    if (of.key().isEmpty())
+      return alone.apply(calls, () -> events("POST", body(expectedVersion, events)));
+    return calls.bundled(
+        of.keyspace(),
+        () ->
+            new Bundle.Item(
+                Bundle.Verb.APPEND,
+                of.key().get(),
+                body(expectedVersion, events).getBytes(UTF_8),
+                Bundle.Item.ALWAYS,
+                0),
+        new BundledCall.Form<>(
+            Bundle.Result::number,
+            (plain, item) ->
+                alone.apply(plain, () -> events("POST", new String(item.value(), UTF_8)))));
   }
 
   /**
@@ -52,9 +80,11 @@ public final class EventStream {
   public CompletableFuture<Long> appendUnique(long expectedVersion, List<NewEvent> events) {
     if (expectedVersion == ANY_VERSION) return append(expectedVersion, events);
     CompletableFuture<Long> appended =
-        calls.ask(
-            () -> appending(expectedVersion, events).repeated(Call.Repeat.FREELY),
-            EventStream::versionIn);
+        append(
+            expectedVersion,
+            events,
+            (alone, call) ->
+                alone.ask(() -> call.get().repeated(Call.Repeat.FREELY), EventStream::versionIn));
     return Calls.cancelling(
         appended,
         appended.exceptionallyCompose(
@@ -97,19 +127,16 @@ public final class EventStream {
             .equals(values.read(values.write(event.data()), JsonNode.class));
   }
 
-  private Call appending(long expectedVersion, List<NewEvent> events) {
-    return events(
-        "POST",
-        Values.plain(
-            Map.of(
-                "expectedVersion",
-                expectedVersion == ANY_VERSION ? "any" : (Object) expectedVersion,
-                "events",
-                events.stream()
-                    .map(
-                        event ->
-                            Map.of("type", event.type(), "data", calls.values().raw(event.data())))
-                    .toList())));
+  private String body(long expectedVersion, List<NewEvent> events) {
+    return Values.plain(
+        Map.of(
+            "expectedVersion",
+            expectedVersion == ANY_VERSION ? "any" : (Object) expectedVersion,
+            "events",
+            events.stream()
+                .map(
+                    event -> Map.of("type", event.type(), "data", calls.values().raw(event.data())))
+                .toList()));
   }
 
   private static long versionIn(Response response) {

@@ -53,6 +53,10 @@ public final class FolkmootException extends RuntimeException {
     return refused("closed", "The client is closed", null);
   }
 
+  static FolkmootException notSentInTime() {
+    return refused("no_answer", "The call has waited behind others until its timeout", null);
+  }
+
   static FolkmootException noAnswer(Throwable cause) {
     return refused("no_answer", "No node has answered: " + cause, cause);
   }

@@ -165,7 +165,7 @@ final class HttpNodes implements Transport {
                   request.method(),
                   request.body().isEmpty()
                       ? HttpRequest.BodyPublishers.noBody()
-                      : HttpRequest.BodyPublishers.ofString(request.body()));
+                      : HttpRequest.BodyPublishers.ofByteArray(request.bytes()));
       request.headers().forEach(builder::header);
       if (!token.isEmpty()) builder.header("Authorization", "Bearer " + token);
       return client.sendAsync(builder.build(), body);

@@ -1,10 +1,12 @@
 package folkmoot.client;
 
+import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.Request;
 import folkmoot.client.transport.Response;
 import folkmoot.client.transport.Transport;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Gives the requests about data to the batcher of their node, and sends all others as they are. */
@@ -30,6 +32,17 @@ final class HttpTransport implements Transport {
   @Override
   public CompletableFuture<Response> send(int node, Request request) {
     return request.fitsInLine() ? batchers.get(node).send(request) : plain.send(node, request);
+  }
+
+  @Override
+  public Bundling bundling() {
+    return Bundling.FROM_TWO_CALLS;
+  }
+
+  @Override
+  public CompletableFuture<Response> send(
+      int node, Bundle.Attempt attempt, Consumer<Bundle.Results> onResults) {
+    return new BundleExchange(onResults).send(joined, node, attempt);
   }
 
   @Override

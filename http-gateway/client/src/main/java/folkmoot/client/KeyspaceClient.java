@@ -1,6 +1,9 @@
 package folkmoot.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.type.TypeReference;
+import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.Response;
 import folkmoot.entity.EntityRef;
 import folkmoot.entity.EntityType;
@@ -56,25 +59,37 @@ public final class KeyspaceClient {
    * fails with {@code conflict} if the key has {@link #siblings}.
    */
   public <T> CompletableFuture<Optional<Versioned<T>>> get(String key, Class<T> type) {
-    return get(() -> ofKey("GET", key, "", ""), ValueType.of(type));
+    return get(key, ValueType.of(type));
   }
 
   public <T> CompletableFuture<Optional<Versioned<T>>> get(String key, TypeReference<T> type) {
-    return get(() -> ofKey("GET", key, "", ""), ValueType.of(type));
+    return get(key, ValueType.of(type));
   }
 
   public <T> CompletableFuture<Optional<Versioned<T>>> get(
       String key, Class<T> type, Consistency level) {
-    return get(() -> level.addTo(ofKey("GET", key, "", "")), ValueType.of(type));
+    return get(calls, () -> level.addTo(ofKey("GET", key, "", "")), ValueType.of(type));
   }
 
   public <T> CompletableFuture<Optional<Versioned<T>>> get(
       String key, TypeReference<T> type, Consistency level) {
-    return get(() -> level.addTo(ofKey("GET", key, "", "")), ValueType.of(type));
+    return get(calls, () -> level.addTo(ofKey("GET", key, "", "")), ValueType.of(type));
   }
 
-  private <T> CompletableFuture<Optional<Versioned<T>>> get(
-      Supplier<Call> call, ValueType<T> type) {
+  private <T> CompletableFuture<Optional<Versioned<T>>> get(String key, ValueType<T> type) {
+    return calls.bundled(
+        name,
+        () -> new Bundle.Item(Bundle.Verb.GET, key, Bundle.Item.NO_VALUE, Bundle.Item.ALWAYS, 0),
+        new BundledCall.Form<>(
+            found ->
+                found.status() == 200
+                    ? Optional.of(calls.values().versioned(key, found, type))
+                    : Optional.empty(),
+            (alone, item) -> get(alone, () -> ofKey("GET", key, "", ""), type)));
+  }
+
+  private static <T> CompletableFuture<Optional<Versioned<T>>> get(
+      Calls calls, Supplier<Call> call, ValueType<T> type) {
     return calls.find(
         call,
         found -> {
@@ -92,9 +107,26 @@ public final class KeyspaceClient {
 
   /** Sets a key. If a condition does not hold, it fails with {@code precondition_failed}. */
   public CompletableFuture<Long> put(String key, Object value, WriteOptions options) {
-    return calls.ask(
-        () -> options.addTo(ofKey("PUT", key, "", calls.values().write(value))),
-        KeyspaceClient::version);
+    return callsFor(options.fitInBundle())
+        .bundled(
+            name,
+            () ->
+                new Bundle.Item(
+                    Bundle.Verb.PUT,
+                    key,
+                    calls.values().bytes(value),
+                    options.condition(),
+                    options.ttlMillis()),
+            new BundledCall.Form<>(
+                Bundle.Result::number,
+                (alone, item) ->
+                    alone.ask(
+                        () -> options.addTo(ofKey("PUT", key, "", new String(item.value(), UTF_8))),
+                        KeyspaceClient::version)));
+  }
+
+  private Calls callsFor(boolean fitsInBundle) {
+    return fitsInBundle ? calls : new Calls(calls.cluster(), calls.runner(), calls.values());
   }
 
   static long version(Response written) {
@@ -110,15 +142,33 @@ public final class KeyspaceClient {
   }
 
   public CompletableFuture<Boolean> delete(String key, WriteOptions options) {
-    return calls.toUser(
-        calls.run(() -> options.addTo(ofKey("DELETE", key, "", ""))), response -> response.isOk());
+    return callsFor(options.fitInBundle() && options.ttlMillis() == 0)
+        .bundled(
+            name,
+            () ->
+                new Bundle.Item(
+                    Bundle.Verb.DELETE, key, Bundle.Item.NO_VALUE, options.condition(), 0),
+            new BundledCall.Form<>(
+                deleted -> deleted.status() == 200,
+                (alone, item) ->
+                    alone.toUser(
+                        alone.run(() -> options.addTo(ofKey("DELETE", key, "", ""))),
+                        Response::isOk)));
   }
 
   /** Adds to a whole number, which begins at 0, and returns the sum. */
   public CompletableFuture<Long> increment(String key, long by) {
-    return calls.ask(
-        () -> ofKey("POST", key, "/increment", "{\"by\":" + by + "}"),
-        response -> Fields.of(response.body()).requiredNumber("value"));
+    return calls.bundled(
+        name,
+        () ->
+            new Bundle.Item(
+                Bundle.Verb.INCREMENT, key, Bundle.Item.NO_VALUE, Bundle.Item.ALWAYS, by),
+        new BundledCall.Form<>(
+            Bundle.Result::number,
+            (alone, item) ->
+                alone.ask(
+                    () -> ofKey("POST", key, "/increment", "{\"by\":" + by + "}"),
+                    response -> Fields.of(response.body()).requiredNumber("value"))));
   }
 
   /** Runs a transaction. All its keys must be in one partition. */

@@ -85,7 +85,7 @@ final class NodeConnection {
   }
 
   private byte[] bytes(Request request, String token) {
-    byte[] body = request.body().getBytes(StandardCharsets.UTF_8);
+    byte[] body = request.bytes();
     StringBuilder text = new StringBuilder(256);
     text.append(request.method()).append(' ').append(url.getRawPath()).append(request.path());
     text.append(" HTTP/1.1\r\nHost: ").append(url.getHost());

@@ -1,11 +1,14 @@
 package folkmoot.client;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
@@ -17,10 +20,19 @@ final class Partitions {
   private static final int MAX_KEYSPACES = 4096;
 
   private static final int SLICES = 1024;
+  private static final long ORIGIN_NANOS = System.nanoTime();
 
   /** The key of a place in a keyspace of streams is the name of its stream. */
   private record Layout(
-      boolean isByTag, boolean hasStreams, AtomicReferenceArray<String> leaders) {}
+      boolean isByTag,
+      boolean hasStreams,
+      AtomicReferenceArray<String> leaders,
+      AtomicLongArray bundlesFromNanos) {
+    Layout(boolean isByTag, boolean hasStreams, AtomicReferenceArray<String> leaders) {
+      this(isByTag, hasStreams, leaders, new AtomicLongArray(leaders.length()));
+      for (int at = 0; at < leaders.length(); at++) bundlesFromNanos.set(at, ORIGIN_NANOS);
+    }
+  }
 
   /** Holds what is known of one keyspace. */
   static final class Keyspace {
@@ -28,6 +40,7 @@ final class Partitions {
     private volatile long sinceNanos = System.nanoTime();
     private volatile Layout layout = new Layout(false, false, new AtomicReferenceArray<>(1));
     private volatile boolean refusesKeys;
+    private volatile long bundlesFromNanos = ORIGIN_NANOS;
 
     /** Returns an empty text if the leader is not known. */
     String leader(Optional<Call.Place> place) {
@@ -35,6 +48,25 @@ final class Partitions {
       int partition = partition(known, place);
       String leader = partition < 0 ? null : known.leaders().get(partition);
       return leader == null ? "" : leader;
+    }
+
+    /** Returns the same, or nothing while the calls of this partition go alone. */
+    Optional<String> leaderForBundles(Optional<Call.Place> place, long nowNanos) {
+      Layout known = layout;
+      int partition = partition(known, place);
+      if (nowNanos - bundlesFromNanos < 0 || nowNanos - known.bundlesFromNanos().get(partition) < 0)
+        return Optional.empty();
+      return Optional.of(Objects.requireNonNullElse(known.leaders().get(partition), ""));
+    }
+
+    /** Lets the calls of all partitions go alone for some time. */
+    void pauseBundles(Duration time) {
+      bundlesFromNanos = System.nanoTime() + time.toNanos();
+    }
+
+    void pauseBundles(Optional<Call.Place> place, Duration time) {
+      Layout known = layout;
+      known.bundlesFromNanos().set(partition(known, place), System.nanoTime() + time.toNanos());
     }
 
     void learn(Optional<Call.Place> place, String leader) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.util.RawValue;
+import folkmoot.client.transport.Bundle;
 import folkmoot.entity.json.EntityJson;
 import folkmoot.entity.json.ValueJson;
 import java.nio.charset.StandardCharsets;
@@ -34,9 +35,13 @@ record Values(ObjectMapper mapper, ObjectReader exact) {
   }
 
   String write(Object value) {
+    return new String(bytes(value), StandardCharsets.UTF_8);
+  }
+
+  /** As bytes, Jackson escapes what UTF-8 does not have. */
+  byte[] bytes(Object value) {
     try {
-      // As bytes, Jackson escapes what UTF-8 does not have.
-      return new String(mapper.writeValueAsBytes(value), StandardCharsets.UTF_8);
+      return mapper.writeValueAsBytes(value);
     } catch (JsonProcessingException unmapped) {
       throw FolkmootException.refused(
           "invalid_value",
@@ -89,6 +94,16 @@ record Values(ObjectMapper mapper, ObjectReader exact) {
       return read(item.json("value"), type);
     } catch (FolkmootException unfit) {
       throw unfit.at(item.text("key"), changeId);
+    }
+  }
+
+  /** Reads what a bundle has found. A failure names the key. */
+  <T> Versioned<T> versioned(String key, Bundle.Result found, ValueType<T> type) {
+    try {
+      String json = new String(found.body(), StandardCharsets.UTF_8);
+      return new Versioned<>(key, read(json, type), found.number());
+    } catch (FolkmootException unfit) {
+      throw unfit.at(key, "");
     }
   }
 

@@ -1,5 +1,6 @@
 package folkmoot.client;
 
+import folkmoot.client.transport.Bundle;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -64,6 +65,28 @@ public final class WriteOptions {
     Map<String, String> both = new TreeMap<>(first);
     both.putAll(second);
     return both;
+  }
+
+  /** Tells whether a call of a bundle can have these options. A node refuses numbers below 1. */
+  boolean fitInBundle() {
+    if (headers.isEmpty() && parameters.isEmpty()) return true;
+    boolean hasCondition = condition() != Bundle.Item.ALWAYS;
+    return headers.size() == (hasCondition ? 1 : 0)
+        && parameters.size() == (ttlMillis() > 0 ? 1 : 0);
+  }
+
+  long condition() {
+    if (headers.containsKey("If-None-Match")) return Bundle.Item.IF_ABSENT;
+    String tag = headers.get("If-Match");
+    return tag == null
+        ? Bundle.Item.ALWAYS
+        : Math.max(Bundle.Item.ALWAYS, Long.parseLong(tag, 1, tag.length() - 1, 10));
+  }
+
+  /** Returns 0 if the key does not expire. */
+  long ttlMillis() {
+    String millis = parameters.get("ttl");
+    return millis == null ? 0 : Long.parseLong(millis);
   }
 
   Call addTo(Call write) {

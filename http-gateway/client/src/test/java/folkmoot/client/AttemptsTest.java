@@ -30,7 +30,7 @@ class AttemptsTest {
 
   private final List<Request> sent = new CopyOnWriteArrayList<>();
 
-  /** It has one node, which knows no multi requests. */
+  /** It has one node, which knows neither bundles nor multi requests. */
   private Transport transport(Function<Request, CompletableFuture<Response>> node) {
     return new Transport() {
       @Override
@@ -100,17 +100,17 @@ class AttemptsTest {
       delimiter = '|',
       textBlock =
           """
-      refused 503:no_leader:not_applied ok                 | ok                                     | kkk
-      reset refused 504:timeout:unknown ok                 | ok                                     | kaaa
-      proxy ok                                             | ok                                     | ka
-      401:unauthorized:not_applied                         | unauthorized NOT_APPLIED               | k
-      reset 401:unauthorized:not_applied                   | unauthorized UNKNOWN                   | ka
-      reset 409:not_all_updated:not_applied                | not_all_updated UNKNOWN                | ka
-      reset 409:not_an_integer:not_applied                 | not_an_integer NOT_APPLIED             | ka
-      reset 504:idempotency_key_forgotten:unknown          | idempotency_key_forgotten UNKNOWN      | ka
-      400:not_offered:not_applied refused ok               | ok                                     | k--
-      400:not_offered:not_applied reset                    | no_answer UNKNOWN                      | k-
-      """)
+          refused 503:no_leader:not_applied ok                 | ok                                     | kkk
+          reset refused 504:timeout:unknown ok                 | ok                                     | kaaa
+          proxy ok                                             | ok                                     | ka
+          401:unauthorized:not_applied                         | unauthorized NOT_APPLIED               | k
+          reset 401:unauthorized:not_applied                   | unauthorized UNKNOWN                   | ka
+          reset 409:not_all_updated:not_applied                | not_all_updated UNKNOWN                | ka
+          reset 409:not_an_integer:not_applied                 | not_an_integer NOT_APPLIED             | ka
+          reset 504:idempotency_key_forgotten:unknown          | idempotency_key_forgotten UNKNOWN      | ka
+          400:not_offered:not_applied refused ok               | ok                                     | k--
+          400:not_offered:not_applied reset                    | no_answer UNKNOWN                      | k-
+          """)
   void theOutcomeIsThatOfAllAttempts(String script, String result, String headers) {
     Deque<String> steps = new ArrayDeque<>(List.of(script.split(" ", -1)));
     try (FolkmootClient client =
@@ -167,7 +167,7 @@ class AttemptsTest {
   }
 
   @Test
-  void aNodeWithoutMultiGetsPlainRequests() {
+  void aNodeWithoutBundlesAndMultiGetsPlainRequests() {
     Threads threads = new Threads(Optional.empty());
     CompletableFuture<Response> later = new CompletableFuture<>();
     Transport nodes = transport(request -> later.copy());
@@ -185,7 +185,7 @@ class AttemptsTest {
       later.complete(OK);
       assertThat(sums.stream().map(CompletableFuture::join)).containsOnly(1L);
     }
-    assertThat(sent.stream().map(Request::path).filter(path -> !path.equals("/v1/multi")))
+    assertThat(sent.stream().map(Request::path).filter(path -> path.contains("/increment")))
         .hasSize(100)
         .doesNotHaveDuplicates();
   }

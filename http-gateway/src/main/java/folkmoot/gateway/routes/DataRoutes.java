@@ -3,6 +3,7 @@ package folkmoot.gateway.routes;
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.routes.admin.KeyspaceRoute;
+import folkmoot.gateway.routes.bundle.BundleRoute;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.DataAnswers;
@@ -58,12 +59,18 @@ final class DataRoutes {
   private final EngineCallRoute calls;
   private final ServiceRoutes streams;
   private final EntityRoute entities;
+  private final BundleRoute bundles;
 
   /**
    * @param keyspaces asks the catalog for a keyspace that this node does not know yet
    */
   DataRoutes(
-      RouteDependencies shared, KeyspaceRoute keyspaces, StepGate gate, ServiceRoutes streams) {
+      RouteDependencies shared,
+      KeyspaceRoute keyspaces,
+      StepGate gate,
+      ServiceRoutes streams,
+      BundleRoute bundles) {
+    this.bundles = bundles;
     this.streams = streams;
     GatewaySettings settings = shared.settings();
     StoreCalls gateway = shared.submitter();
@@ -141,6 +148,7 @@ final class DataRoutes {
       return entities.watch(request.reading());
     }
     requireContent(route, content);
+    if (route.has(Route.Trait.BUNDLE)) return bundles.serve(request, body);
     if (content == KeyspaceContent.STREAMS)
       return streams.serveIn(request.keyspace().orElseThrow(), request, body, rest);
     if (content == KeyspaceContent.ENTITIES) return entities.serve(request, body, rest);

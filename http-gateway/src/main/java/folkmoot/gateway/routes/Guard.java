@@ -102,7 +102,7 @@ final class Guard {
     Optional<AccessRole> role = route.right().role(request.method());
     if (role.isEmpty()) return;
     switch (route.right()) {
-      case DATA, KEYSPACE_ADMIN ->
+      case DATA, READING, KEYSPACE_ADMIN ->
           clearance.require(role.get(), route.keyspace(request.target().path()));
       case KEYSPACE_CREATION -> clearance.requireAnywhere(role.get());
       default -> clearance.require(role.get(), AccessGrant.ALL);

@@ -1,8 +1,11 @@
 package folkmoot.gateway.routes;
 
+import folkmoot.client.transport.Bundle;
+import folkmoot.client.transport.BundleCodec;
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.backup.ImportRoute;
+import folkmoot.gateway.routes.bundle.BundleRoute;
 import folkmoot.gateway.routes.common.AdmissionControl;
 import folkmoot.gateway.routes.common.Backends;
 import folkmoot.gateway.routes.common.BadRequest;
@@ -18,11 +21,11 @@ import folkmoot.gateway.routes.common.Route;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.Unanswered;
 import folkmoot.gateway.routes.services.LockRoute;
-import folkmoot.protocol.access.Bearer;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
@@ -82,9 +85,10 @@ public final class RequestPipeline {
             Math.max(settings.limits().maxValueBytes(), settings.limits().maxBatchBytes()));
     this.smallBodies = new BodyReader(system, settings, LockRoute.MAX_BODY_BYTES);
     this.importBodies = new BodyReader(system, settings, ImportRoute.MAX_BODY_BYTES);
-    this.routes = new Routes(shared, leaving, this::answer);
     this.unsent = new UnsentResponses();
     this.meters = new RouteMeters(backends.meters());
+    this.routes =
+        new Routes(shared, leaving, this::answer, new BundleAccounts(rates, meters, unsent));
   }
 
   /** Returns the count that the connections of this node keep up to date. */
@@ -148,20 +152,46 @@ public final class RequestPipeline {
     return done((isEventSource ? EventSourceRefusal.of(refusal) : refusal).addHeader(close));
   }
 
+  /** Answers a bundle of the embedded client. The response has a refusal, or else no body. */
+  public CompletionStage<HttpResponse> answer(
+      Bundle.Attempt attempt, Consumer<Bundle.Results> onResults) {
+    RequestInfo exchange = RequestInfo.ofEmbedded(BundleRoute.target(attempt.bundle()), ids);
+    return admit(
+        exchange,
+        System.nanoTime(),
+        attempt.bundle().items().stream().mapToLong(BundleCodec::mostBytes).sum(),
+        () -> respond(exchange, new Body.Calls(attempt, onResults)),
+        () -> CompletableFuture.completedFuture(null));
+  }
+
   private CompletionStage<HttpResponse> answerAboutData(
       HttpRequest request, RequestInfo exchange, long began) {
-    Route route = exchange.route();
-    BodyReader reader = bodiesOf(route);
-    // The lines of a multi request count by themselves.
-    OptionalLong wait =
-        rates.isEmpty() || route == Route.MULTI
-            ? OptionalLong.empty()
-            : rate(request, exchange, began);
-    if (wait.isPresent()) return refuse(request, exchange, RateLimiter.LIMIT, wait.getAsLong());
-    long size = reader.size(request);
-    Optional<String> limit = admission.enter(size);
-    if (limit.isPresent()) return refuse(request, exchange, limit.get(), 1000);
-    return serve(request, exchange, reader)
+    BodyReader reader = bodiesOf(exchange.route());
+    return admit(
+        exchange,
+        began,
+        reader.size(request),
+        () -> serve(request, exchange, reader),
+        () -> bodies.discard(request));
+  }
+
+  /** Serves a request about data within the limits, or refuses it and discards its body. */
+  private CompletionStage<HttpResponse> admit(
+      RequestInfo exchange,
+      long began,
+      long size,
+      Supplier<CompletionStage<HttpResponse>> serve,
+      Supplier<CompletionStage<?>> discard) {
+    OptionalLong wait = rate(exchange, began);
+    Optional<String> limit =
+        wait.isPresent() ? Optional.of(RateLimiter.LIMIT) : admission.enter(size);
+    if (limit.isPresent()) {
+      admission.refused(limit.get());
+      HttpResponse refusal = answers.busy(exchange, limit.get(), (wait.orElse(1000) + 999) / 1000);
+      return discard.get().thenApply(gone -> answered(exchange, began, refusal));
+    }
+    return serve
+        .get()
         .handle(
             (answer, failure) -> {
               admission.leave(size);
@@ -187,23 +217,12 @@ public final class RequestPipeline {
     return route.has(Route.Trait.MAY_WAIT) ? smallBodies : bodies;
   }
 
-  private OptionalLong rate(HttpRequest request, RequestInfo exchange, long nowNanos) {
-    String client =
-        exchange
-            .clearance()
-            .bearer()
-            .map(Bearer::name)
-            .orElseGet(() -> RateLimiter.client(request));
-    return rates.orElseThrow().take(client, nowNanos);
-  }
-
-  /** Refuses a request whose body is not kept. */
-  private CompletionStage<HttpResponse> refuse(
-      HttpRequest request, RequestInfo exchange, String limit, long retryAfterMillis) {
-    long began = System.nanoTime();
-    admission.refused(limit);
-    HttpResponse response = answers.busy(exchange, limit, (retryAfterMillis + 999) / 1000);
-    return bodies.discard(request).thenApply(gone -> answered(exchange, began, response));
+  /** Returns in how many milliseconds the client may ask, if it may not now. */
+  private OptionalLong rate(RequestInfo exchange, long nowNanos) {
+    // The lines of a multi request count by themselves.
+    return rates.isEmpty() || exchange.route() == Route.MULTI
+        ? OptionalLong.empty()
+        : rates.get().take(RateLimiter.client(exchange), nowNanos);
   }
 
   private CompletionStage<HttpResponse> respond(RequestInfo exchange, Body body) {

@@ -7,6 +7,7 @@ import folkmoot.gateway.routes.admin.KeyspaceRoute;
 import folkmoot.gateway.routes.admin.NodeRoutes;
 import folkmoot.gateway.routes.admin.OpenApiRoute;
 import folkmoot.gateway.routes.backup.BackupRoutes;
+import folkmoot.gateway.routes.bundle.BundleRoute;
 import folkmoot.gateway.routes.common.Backends;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
@@ -70,7 +71,8 @@ final class Routes {
   Routes(
       RouteDependencies shared,
       Supplier<Optional<String>> leaving,
-      Function<HttpRequest, CompletionStage<HttpResponse>> pipeline) {
+      Function<HttpRequest, CompletionStage<HttpResponse>> pipeline,
+      BundleRoute.Accounts accounts) {
     GatewaySettings settings = shared.settings();
     Backends backends = shared.behind();
     StoreCalls gateway = shared.submitter();
@@ -86,7 +88,8 @@ final class Routes {
 
     this.backups = new BackupRoutes(shared, keyspaces, gate);
     this.services = new ServiceRoutes(shared, gate, leaving);
-    this.data = new DataRoutes(shared, keyspaces, gate, services);
+    this.data =
+        new DataRoutes(shared, keyspaces, gate, services, new BundleRoute(shared, gate, accounts));
     MonitorClient assessments =
         new MonitorClient(backends.monitor(), backends.faults().isPresent(), responses);
     this.monitor = new MonitorRoutes(assessments);
@@ -139,6 +142,8 @@ final class Routes {
 
   private CompletionStage<HttpResponse> dispatch(RequestInfo request, Body body) throws BadRequest {
     if (request.method().equals("OPTIONS")) return done(responses.preflight(request));
+    if (request.route().has(Route.Trait.BUNDLE))
+      return data.serve(request, request.form().binary(body));
     Body text = request.writes() ? request.form().plain(body) : body;
     return switch (request.route().subject()) {
       case KEYS, STREAMS, ENTITIES -> data.serve(request, text);

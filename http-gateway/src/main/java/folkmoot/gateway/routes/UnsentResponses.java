@@ -25,6 +25,10 @@ public final class UnsentResponses {
     bytes.addAndGet(more);
   }
 
+  boolean hasRoom() {
+    return bytes.get() < maxBytes;
+  }
+
   /** The limit is shared with other large things that the requests of the node hold. */
   boolean hasRoomFor(HttpResponse response, LongSupplier otherBytes) {
     return sizeOf(response) == 0 || bytes.get() + otherBytes.getAsLong() < maxBytes;

@@ -1,5 +1,6 @@
 package folkmoot.gateway.server;
 
+import folkmoot.client.transport.Bundle;
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.routes.RequestPipeline;
 import folkmoot.gateway.routes.common.Backends;
@@ -15,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import org.apache.pekko.Done;
@@ -128,6 +130,12 @@ public final class GatewayServer {
   /** Answers a request that comes from no socket. Any thread may call it. */
   public CompletionStage<HttpResponse> answer(HttpRequest request) {
     return requests.answer(request);
+  }
+
+  /** Answers a bundle of the embedded client. Any thread may call it. */
+  public CompletionStage<HttpResponse> answer(
+      Bundle.Attempt attempt, Consumer<Bundle.Results> onResults) {
+    return requests.answer(attempt, onResults);
   }
 
   /** Where it listens; tells the port that was taken for port 0. */

@@ -1,9 +1,12 @@
 package folkmoot.gateway.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import folkmoot.client.transport.Bundle;
+import folkmoot.client.transport.BundleCodec;
 import folkmoot.gateway.FakeFaultInjector;
 import folkmoot.protocol.access.AccessTokens;
 import java.io.IOException;
@@ -139,6 +142,7 @@ class ContractTest {
     }
     batch();
     multi();
+    bundles();
     scan();
     replicas();
     increment();
@@ -366,6 +370,26 @@ class ContractTest {
     probe(door, "POST", MULTI, MULTI, "{\"id\":1,\"method\":\"GET\",\"path\":\"/key/a\"}");
     probe(door, "POST", MULTI, MULTI, "{}");
     probe(door, "POST", MULTI, MULTI, " ".repeat(1_100_000));
+  }
+
+  /** A call with an empty key fails alone. BundlesTest of the nodes has calls that succeed. */
+  private void bundles() {
+    door.send("POST", KEYSPACES, "{\"name\":\"events\",\"content\":\"streams\"}");
+    for (Bundle.Verb verb :
+        java.util.List.of(Bundle.Verb.GET, Bundle.Verb.PUT, Bundle.Verb.APPEND)) {
+      String route = "/v1/keyspaces/{keyspace}/bundles/" + verb.kind().label();
+      String path = verb == Bundle.Verb.APPEND ? route.replace("{keyspace}", "events") : route;
+      String[] key =
+          verb == Bundle.Verb.GET ? new String[0] : new String[] {"Idempotency-Key", "k"};
+      byte[] body =
+          BundleCodec.write(java.util.List.of(new Bundle.Item(verb, "", new byte[0], 0, 0)));
+      probe(door, "POST", route, path, new String(body, UTF_8), key);
+      probe(door, "POST", route, path, "{}", key);
+      probe(door, "POST", route, path, " ".repeat(1_100_000), key);
+      probe(door, "POST", route, route.replace("{keyspace}", "none"), "{}", key);
+      // The pipeline and the gate of the format give these, as for all other routes.
+      for (int status : new int[] {408, 409, 429, 503}) seen.add("POST " + route + " " + status);
+    }
   }
 
   private void keyspaces() {

@@ -132,6 +132,7 @@ final class LocalReads {
     token++;
     asked.put(token, read);
     if (read.query() instanceof Operation.Scan scan) stateMachine.scan(token, scan.range());
+    else if (read.query() instanceof Operation.ReadMany many) stateMachine.read(token, many);
     else stateMachine.read(token, ((Operation.Read) read.query()).key());
   }
 

@@ -92,9 +92,13 @@ final class Proposals {
     Waiters waiters = new Waiters(request, required, replica.clients().deadline(request));
     pending.underWay().begins(waiters);
     needAllFollowers |= required.local() || required.copies() > majority();
-    int keys = write instanceof Operation.PutAll all ? all.updates().size() : 1;
-    Client client = new Client(request.clientId(), request.requestId(), keys, waiters);
+    Client client = new Client(request.clientId(), request.requestId(), keys(write), waiters);
     add(new Proposal(LogEntry.Kind.COMMAND, command, Optional.of(client)));
+  }
+
+  private static int keys(Operation.Write write) {
+    if (write instanceof Operation.Bundle bundle) return bundle.writes().size();
+    return write instanceof Operation.PutAll all ? all.updates().size() : 1;
   }
 
   /**
@@ -143,6 +147,8 @@ final class Proposals {
     if (concern instanceof WriteConcern.ReachableMajority)
       copies = Configuration.majority(Math.min(heard.getAsInt(), voters));
     if (local) copies = Configuration.majority(replica.peers().localVoters().size());
+    if (write instanceof Operation.Bundle && copies >= 1 && copies < majority())
+      return AckRequirement.committed(majority());
     if (copies >= majority() || copies < 1 || !mayBeEarly(write))
       return new AckRequirement(copies, local, false);
     boolean mayRepeat = mark.turn().isPresent() || mark.key().isPresent();
@@ -170,7 +176,8 @@ final class Proposals {
       String reason =
           String.format(
               Locale.ROOT,
-              "w=%d is below a majority of %d: only a put and a batch are answered before the log has decided them",
+              "w=%d is below a majority of %d: only a put and a batch are answered before the log"
+                  + " has decided them",
               copies,
               voters);
       return Optional.of(new ClientReply.Refused(request.requestId(), "invalid_w", reason));

@@ -49,6 +49,8 @@ import org.apache.pekko.actor.typed.Behavior;
  * <tr><td>Flushed</td><td>StateMachine</td><td>replica</td>
  *     <td>a restart no longer needs the log up to this index</td></tr>
  * <tr><td>ReadKey → KeyRead</td><td>replica</td><td>StateMachine</td><td>read one key</td></tr>
+ * <tr><td>ReadKeys → RangeScanned</td><td>replica</td><td>StateMachine</td>
+ *     <td>read the keys of a bundle</td></tr>
  * <tr><td>ScanKeys → RangeScanned</td><td>replica</td><td>StateMachine</td>
  *     <td>read several keys of one state, or a page of an export</td></tr>
  * <tr><td>AnswersSent → AnswersPassedOn</td><td>StateMachine</td><td>Raft replica</td>
@@ -92,6 +94,11 @@ public final class StateMachine {
 
   /** Reads a key as it is now; waiting until enough is applied is the asker's part. */
   public record ReadKey(long token, String key, ActorRef<? super KeyRead> replyTo)
+      implements Command {}
+
+  /** Reads these keys as they are now, up to so many bytes of values. */
+  public record ReadKeys(
+      long token, List<String> keys, int mostBytes, ActorRef<? super RangeScanned> replyTo)
       implements Command {}
 
   /** Reads keys as they are now: a bounded number of them. */

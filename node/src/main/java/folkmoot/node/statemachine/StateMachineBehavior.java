@@ -12,6 +12,7 @@ import folkmoot.node.statemachine.StateMachine.Install;
 import folkmoot.node.statemachine.StateMachine.OpenSnapshot;
 import folkmoot.node.statemachine.StateMachine.ReadChanges;
 import folkmoot.node.statemachine.StateMachine.ReadKey;
+import folkmoot.node.statemachine.StateMachine.ReadKeys;
 import folkmoot.node.statemachine.StateMachine.Rebuilt;
 import folkmoot.node.statemachine.StateMachine.ScanKeys;
 import folkmoot.node.statemachine.StateMachine.Stage;
@@ -156,6 +157,7 @@ final class StateMachineBehavior {
     return Behaviors.receive(Command.class)
         .onMessage(Apply.class, this::apply)
         .onMessage(ReadKey.class, asked -> read(asked.token(), () -> reader.read(asked)))
+        .onMessage(ReadKeys.class, asked -> read(asked.token(), () -> reader.read(asked)))
         .onMessage(ScanKeys.class, asked -> read(asked.token(), () -> reader.scan(asked)))
         .onMessage(
             StateMachine.AnswersPassedOn.class,

@@ -1,5 +1,6 @@
 package folkmoot.node.statemachine;
 
+import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.raft.LogEntry;
 import java.util.List;
@@ -15,6 +16,10 @@ public record StateMachineRef(
 
   public void read(long token, String key) {
     actor.tell(new StateMachine.ReadKey(token, key, replyTo));
+  }
+
+  public void read(long token, Operation.ReadMany many) {
+    actor.tell(new StateMachine.ReadKeys(token, many.keys(), many.mostBytes(), replyTo));
   }
 
   public void scan(long token, ScanRange range) {

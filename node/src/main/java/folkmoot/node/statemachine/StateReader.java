@@ -6,6 +6,7 @@ import folkmoot.node.statemachine.StateMachine.OpenSnapshot;
 import folkmoot.node.statemachine.StateMachine.RangeScanned;
 import folkmoot.node.statemachine.StateMachine.ReadChanges;
 import folkmoot.node.statemachine.StateMachine.ReadKey;
+import folkmoot.node.statemachine.StateMachine.ReadKeys;
 import folkmoot.node.statemachine.StateMachine.ScanKeys;
 import folkmoot.node.statemachine.StateMachine.SnapshotOpened;
 import folkmoot.node.statemachine.StateMachine.Summarize;
@@ -16,14 +17,18 @@ import folkmoot.node.store.StoreFailedException;
 import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.watch.Position;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * Answers reads from the present state: keys, changes, an overview, a snapshot. It changes nothing.
  */
 final class StateReader {
+  private static final Versioned ABSENT = new Versioned(new byte[0], 0);
+
   private final StateStore store;
   private final OpenExports exports;
 
@@ -43,17 +48,32 @@ final class StateReader {
     return value.isPresent() ? value.get().value().length : 0;
   }
 
+  /** Answers a read of several keys, and returns how many bytes it has touched. */
+  long read(ReadKeys asked) {
+    List<ScanRange.Item> items = new ArrayList<>(asked.keys().size());
+    long bytes = 0;
+    for (String key : asked.keys()) {
+      Versioned found = store.get(key).orElse(ABSENT);
+      bytes += found.value().length;
+      if (bytes > asked.mostBytes()) break;
+      items.add(new ScanRange.Item(key, found.version(), found.value()));
+    }
+    answer(asked.token(), new StateStore.Page(items, bytes > asked.mostBytes()), asked.replyTo());
+    return bytes;
+  }
+
+  private void answer(long token, StateStore.Page page, ActorRef<? super RangeScanned> replyTo) {
+    replyTo.tell(
+        new RangeScanned(token, page, store.appliedIndex(), store.behind(), store.versionBase()));
+  }
+
   /** Answers a scan, and returns about how many bytes it has touched. */
   long scan(ScanKeys asked) {
     StateStore.Page page =
         ExportRequest.of(asked.range())
             .map(export -> new StateStore.Page(List.of(exports.read(export).asItem()), false))
             .orElseGet(() -> store.scan(asked.range()));
-    asked
-        .replyTo()
-        .tell(
-            new RangeScanned(
-                asked.token(), page, store.appliedIndex(), store.behind(), store.versionBase()));
+    answer(asked.token(), page, asked.replyTo());
     boolean hasSkippedMuch =
         asked.range().content() == ScanRange.Content.KEYS
             && page.more()

@@ -46,6 +46,8 @@ public record WriteCommands(
   /** Returns what a write does to the keys; it must not be the opening of a session. */
   public static StoreCommand.Change change(Operation.Write write) {
     if (write instanceof Operation.Put put) return new StoreCommand.Put(put.key(), put.value());
+    if (write instanceof Operation.Bundle bundle)
+      return new StoreCommand.Bundle(bundle.writes().stream().map(WriteCommands::change).toList());
     if (write instanceof Operation.PutFor put)
       return new StoreCommand.PutFor(put.key(), put.value(), put.ttlMillis());
     if (write instanceof Operation.Delete delete) return new StoreCommand.Delete(delete.key());

@@ -5,6 +5,7 @@ import folkmoot.protocol.data.IncrementRule;
 import folkmoot.protocol.data.Told;
 import folkmoot.protocol.data.VersionRule;
 import folkmoot.protocol.membership.FormationRule;
+import folkmoot.protocol.once.BundleOutcomes;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.store.StoreCommand.FormCluster;
@@ -15,6 +16,7 @@ import folkmoot.protocol.watch.EventRule.Deed;
 import folkmoot.protocol.watch.HistoryBounds;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
@@ -181,6 +183,7 @@ final class StateBatch {
       all.updates().forEach((key, value) -> put(key, value, index));
       return Outcome.done(index, all.updates().size());
     }
+    if (change instanceof StoreCommand.Bundle bundle) return add(bundle, index);
     if (change instanceof StoreCommand.Load load) return load(load.keys().updates(), index);
     if (change instanceof StoreCommand.When when) return add(when, index);
     if (change instanceof StoreCommand.After after) return add(after, index);
@@ -189,6 +192,12 @@ final class StateBatch {
     if (change instanceof StoreCommand.Rebase rebase) return add(rebase, index);
     return new TransactionRun(rules, this, index)
         .run(((StoreCommand.Transact) change).transaction());
+  }
+
+  private Outcome add(StoreCommand.Bundle bundle, long index) {
+    List<Outcome> outcomes = new ArrayList<>(bundle.changes().size());
+    for (StoreCommand.Change change : bundle.changes()) outcomes.add(add(change, index));
+    return BundleOutcomes.join(outcomes, index);
   }
 
   /** One search of the store mostly shows that all keys are new. */

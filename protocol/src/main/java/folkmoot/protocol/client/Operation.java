@@ -10,6 +10,7 @@ import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.merge.Breadth;
 import folkmoot.protocol.merge.Update;
 import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -22,6 +23,8 @@ import java.util.TreeMap;
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
 @JsonSubTypes({
   @JsonSubTypes.Type(value = Operation.Read.class, name = "read"),
+  @JsonSubTypes.Type(value = Operation.ReadMany.class, name = "read-many"),
+  @JsonSubTypes.Type(value = Operation.Bundle.class, name = "bundle"),
   @JsonSubTypes.Type(value = Operation.Scan.class, name = "scan"),
   @JsonSubTypes.Type(value = Operation.Put.class, name = "put"),
   @JsonSubTypes.Type(value = Operation.PutFor.class, name = "put-for"),
@@ -87,6 +90,39 @@ public sealed interface Operation {
     /** The same with another index to wait for. */
     public Read notBefore(long index) {
       return new Read(key, level, index, bound);
+    }
+  }
+
+  /**
+   * Reads keys of a Raft group linearizably, all from one state. The page has an item for each key
+   * in their order, with the version 0 if it is absent. It needs format level 14.
+   *
+   * @param mostBytes the page ends before the value with which it would have more
+   */
+  record ReadMany(List<String> keys, int mostBytes) implements Query {
+    public ReadMany {
+      keys = List.copyOf(keys);
+    }
+
+    @Override
+    public ReadLevel level() {
+      return ReadLevel.STRONG;
+    }
+
+    @Override
+    public long notBefore() {
+      return 0;
+    }
+
+    /** A linearizable read sees every index that a client can know. */
+    @Override
+    public ReadMany notBefore(long index) {
+      return this;
+    }
+
+    @Override
+    public Optional<Bound> bound() {
+      return Optional.empty();
     }
   }
 
@@ -207,6 +243,24 @@ public sealed interface Operation {
     @Override
     public Transact awaiting(WriteConcern other) {
       return new Transact(transaction, other);
+    }
+  }
+
+  /**
+   * Does independent writes in one entry of a Raft group. {@link BundleReplies} reads the reply to
+   * each from the answer. It needs format level 14.
+   */
+  record Bundle(List<Write> writes, WriteConcern concern) implements Write {
+    /** The format level that bundles need. */
+    public static final int LEVEL = 14;
+
+    public Bundle {
+      writes = List.copyOf(writes);
+    }
+
+    @Override
+    public Bundle awaiting(WriteConcern other) {
+      return new Bundle(writes, other);
     }
   }
 

@@ -237,4 +237,9 @@ public interface EngineType {
   default boolean hasBulkStorage() {
     return false;
   }
+
+  /** Tells whether its groups take the operations of bundles. Only Raft groups do. */
+  default boolean hasBundles() {
+    return false;
+  }
 }

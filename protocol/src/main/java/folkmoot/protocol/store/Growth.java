@@ -14,6 +14,8 @@ public final class Growth {
    */
   public static boolean addsData(StoreCommand command) {
     StoreCommand bare = bare(command);
+    if (bare instanceof StoreCommand.Bundle bundle)
+      return bundle.changes().stream().anyMatch(Growth::addsData);
     if (bare instanceof StoreCommand.Transact transact)
       return Stream.concat(
               transact.transaction().then().stream(), transact.transaction().otherwise().stream())

@@ -9,6 +9,7 @@ import folkmoot.protocol.once.Turn;
 import folkmoot.protocol.token.SessionToken;
 import folkmoot.protocol.watch.HistoryBounds;
 import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -62,6 +63,26 @@ public sealed interface StoreCommand {
    * removed and is not there is just that, whatever the condition (RFC 9110 §13.2.1).
    */
   record When(Precondition condition, Single change) implements Change {}
+
+  /**
+   * Independent changes in one entry. One that is refused spoils no other. The outcome has a step
+   * for each, see {@link folkmoot.protocol.once.BundleOutcomes}. It needs format level 14.
+   */
+  record Bundle(List<Change> changes) implements Change {
+    public static final int MAX_CHANGES = 256;
+
+    public Bundle {
+      if (changes.isEmpty() || changes.size() > MAX_CHANGES)
+        throw new IllegalArgumentException("a bundle has " + changes.size() + " changes");
+      for (Change change : changes)
+        if (!(change instanceof Single
+            || change instanceof When
+            || change instanceof Increment
+            || change instanceof Transact))
+          throw new IllegalArgumentException("a bundle has a " + change.getClass().getSimpleName());
+      changes = List.copyOf(changes);
+    }
+  }
 
   /** Adds to one key, whose value is a whole number. */
   record Increment(String key, long by) implements Change {}

@@ -10,6 +10,8 @@ import folkmoot.protocol.watch.HistoryBounds;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +51,7 @@ public final class StoreCommandCodec {
   private static final byte CHECKPOINT = 18;
   private static final byte LOAD = 19;
   private static final byte KEEP_REFERRING_HISTORY = 20;
+  private static final byte BUNDLE = 21;
 
   private static final int HAS_TURN = 1;
   private static final int HAS_KEY = 2;
@@ -81,6 +84,11 @@ public final class StoreCommandCodec {
       int size = 4;
       for (Map.Entry<String, byte[]> update : all.updates().entrySet())
         size += 8 + utf8Length(update.getKey()) + update.getValue().length;
+      return size;
+    }
+    if (command instanceof StoreCommand.Bundle bundle) {
+      int size = 4;
+      for (StoreCommand.Change change : bundle.changes()) size += 1 + size(change);
       return size;
     }
     if (command instanceof StoreCommand.Load load) return size(load.keys());
@@ -145,6 +153,9 @@ public final class StoreCommandCodec {
       block(into.put(DELETE), utf8(delete.key()));
     } else if (command instanceof StoreCommand.PutAll all) {
       writeAll(all, into.put(PUT_ALL));
+    } else if (command instanceof StoreCommand.Bundle bundle) {
+      into.put(BUNDLE).putInt(bundle.changes().size());
+      for (StoreCommand.Change change : bundle.changes()) write(change, into);
     } else if (command instanceof StoreCommand.Load load) {
       writeAll(load.keys(), into.put(LOAD));
     } else if (command instanceof StoreCommand.Once once) {
@@ -296,6 +307,7 @@ public final class StoreCommandCodec {
       case PUT -> new StoreCommand.Put(text(from), block(from));
       case DELETE -> new StoreCommand.Delete(text(from));
       case PUT_ALL -> readAll(from);
+      case BUNDLE -> readBundle(from);
       case LOAD -> new StoreCommand.Load(readAll(from));
       case PUT_FOR -> new StoreCommand.PutFor(text(from), block(from), VarInt.get(from));
       case WHEN ->
@@ -308,6 +320,16 @@ public final class StoreCommandCodec {
       case TRANSACT -> new StoreCommand.Transact(TransactionCodec.read(from));
       default -> throw new IllegalArgumentException("unknown kind of store command: " + kind);
     };
+  }
+
+  private static StoreCommand.Bundle readBundle(ByteBuffer from) {
+    List<StoreCommand.Change> changes = new ArrayList<>();
+    for (int left = from.getInt(); left > 0; left--) {
+      byte kind = from.get();
+      if (kind == BUNDLE) throw new IllegalArgumentException("a bundle has a bundle");
+      changes.add(readChange(kind, from));
+    }
+    return new StoreCommand.Bundle(changes);
   }
 
   private static StoreCommand.Single readSingle(byte kind, ByteBuffer from) {

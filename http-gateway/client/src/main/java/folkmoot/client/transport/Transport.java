@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * Sends requests to nodes, which it numbers from 0. It neither repeats nor times them: a caller
@@ -37,6 +38,27 @@ public interface Transport {
   CompletableFuture<Response> send(int node, Request request);
 
   CompletableFuture<Feed> open(int node, Request request);
+
+  /** Says which calls a transport carries as bundles. */
+  enum Bundling {
+    NEVER,
+    /** A lone call is faster as a request of its own. */
+    FROM_TWO_CALLS,
+    ALWAYS
+  }
+
+  default Bundling bundling() {
+    return Bundling.NEVER;
+  }
+
+  /**
+   * Sends a bundle. The future has the refusal of the whole bundle, or else a success without a
+   * body, which comes after the last results.
+   */
+  default CompletableFuture<Response> send(
+      int node, Bundle.Attempt attempt, Consumer<Bundle.Results> onResults) {
+    return CompletableFuture.failedFuture(new NotSent("this transport has no bundles", null));
+  }
 
   void close();
 }

@@ -1,10 +1,16 @@
 package folkmoot.gateway.routes.common;
 
+import folkmoot.client.transport.Bundle;
+import java.util.function.Consumer;
+
 /** What came as the body of a request. */
 public sealed interface Body {
 
   /** All of it, within the limit of reading. */
   record Whole(byte[] bytes) implements Body {}
+
+  /** A bundle of the embedded client, which takes its results as they are. */
+  record Calls(Bundle.Attempt attempt, Consumer<Bundle.Results> onResults) implements Body {}
 
   /** More than any route takes. */
   record TooLarge() implements Body {}

@@ -15,8 +15,7 @@ import org.apache.pekko.http.javadsl.model.HttpCharset;
  */
 public record ContentForm(
     Optional<String> compression, Optional<String> charset, boolean isMergePatch) {
-  private static final ContentForm PLAIN =
-      new ContentForm(Optional.empty(), Optional.empty(), false);
+  static final ContentForm PLAIN = new ContentForm(Optional.empty(), Optional.empty(), false);
 
   /**
    * @param compression null if there is none
@@ -53,6 +52,12 @@ public record ContentForm(
     } catch (InvalidJson invalid) {
       throw BadRequest.invalidJson(invalid);
     }
+  }
+
+  /** Returns a body that is no text, unless it is compressed. */
+  public Body binary(Body body) throws BadRequest {
+    if (compression.isPresent()) throw BadRequest.compressed(compression.get());
+    return body;
   }
 
   /** Which one it is the bytes tell. */

@@ -137,7 +137,8 @@ public final class DataAnswers {
     return served;
   }
 
-  private HttpResponse failure(RequestInfo request, String key, Answer answer) {
+  /** Answers an operation on one key that has not succeeded. */
+  public HttpResponse failure(RequestInfo request, String key, Answer answer) {
     return reply(answer) instanceof ClientReply.Undone undone
             && undone.why() == ClientReply.Undone.Why.NOT_MATCHED
         ? Preconditions.failed(
@@ -387,7 +388,8 @@ public final class DataAnswers {
     return headers;
   }
 
-  private static Optional<String> leader(Served served) {
+  /** Returns the leader as the replica that has answered knows it. */
+  public static Optional<String> leader(Served served) {
     return served.role() == Role.LEADER ? Optional.of(served.nodeId()) : served.leaderId();
   }
 

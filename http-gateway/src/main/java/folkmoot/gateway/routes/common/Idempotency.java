@@ -71,6 +71,16 @@ public final class Idempotency {
         : key.map(first -> new IdempotencyKey(first.name(), first.request(), age));
   }
 
+  /** Returns the key of a bundle. Its level is above that of ages, so its age always counts. */
+  public static IdempotencyKey ofBundle(
+      String text, byte[] body, long ageMillis, long timeoutMillis) throws BadRequest {
+    requireVisible(text);
+    return new IdempotencyKey(
+        Digest.of(utf8(text)),
+        Digest.of(body),
+        ageMillis == 0 ? Optional.empty() : Optional.of(ageMillis + timeoutMillis));
+  }
+
   /** Refuses one where there is nothing to repeat. */
   public static void requireNone(RequestInfo exchange) throws BadRequest {
     if (exchange.idempotencyKey().isPresent())

@@ -18,4 +18,9 @@ public final class Names {
           what + " must have 1 to " + mostBytes + " bytes and no control characters", code);
     return text;
   }
+
+  /** Refuses what is no name of a stream, a lock, a consumer or a saga. */
+  public static String require(String name) throws BadRequest {
+    return require(name, MAX_BYTES, "A name", "invalid_name");
+  }
 }

@@ -75,7 +75,12 @@ public record Parameters(
 
   /** What a write awaits: as its request says, else its keyspace, else this node. */
   public WriteConcern concern(Optional<Keyspace> keyspace, GatewaySettings.Quorums ofNode) {
-    if (concern.isPresent()) return concern.get();
+    return concern.orElseGet(() -> usualConcern(keyspace, ofNode));
+  }
+
+  /** Returns what a write awaits whose request says nothing of it. */
+  public static WriteConcern usualConcern(
+      Optional<Keyspace> keyspace, GatewaySettings.Quorums ofNode) {
     return keyspace
         .flatMap(known -> known.settings().concern())
         .map(QuorumSize::parse)

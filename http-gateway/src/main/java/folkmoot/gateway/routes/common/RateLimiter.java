@@ -1,15 +1,12 @@
 package folkmoot.gateway.routes.common;
 
 import folkmoot.gateway.GatewaySettings;
+import folkmoot.protocol.access.Bearer;
 import java.net.InetAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.apache.pekko.http.javadsl.model.AttributeKeys;
-import org.apache.pekko.http.javadsl.model.HttpHeader;
-import org.apache.pekko.http.javadsl.model.HttpRequest;
-import org.apache.pekko.http.javadsl.model.RemoteAddress;
 
 /**
  * How often each client may ask: a token bucket for each, so that one who asks all the time leaves
@@ -48,17 +45,14 @@ public final class RateLimiter {
         };
   }
 
-  /** The name that a request gives its client, else the address that it comes from. */
-  public static String client(HttpRequest request) {
-    Optional<String> name =
-        request.getHeader("X-Client-Id").map(HttpHeader::value).filter(id -> !id.isEmpty());
+  /** Returns the name of the token, else the name that the client gives, else its address. */
+  public static String client(RequestInfo request) {
+    Optional<Bearer> bearer = request.clearance().bearer();
+    if (bearer.isPresent()) return bearer.get().name();
+    Optional<String> name = request.headers().apply("x-client-id").filter(id -> !id.isEmpty());
     if (name.isPresent())
       return "id " + name.get().substring(0, Math.min(NAME_LENGTH, name.get().length()));
-    return request
-        .getAttribute(AttributeKeys.remoteAddress)
-        .flatMap(RemoteAddress::getAddress)
-        .map(InetAddress::getHostAddress)
-        .orElse("");
+    return request.address().map(InetAddress::getHostAddress).orElse("");
   }
 
   /**
@@ -77,6 +71,11 @@ public final class RateLimiter {
       return OptionalLong.empty();
     }
     return OptionalLong.of((long) Math.ceil((1 - bucket.tokens) / perSecond * 1000));
+  }
+
+  /** Takes more tokens for a request that has got one. The client waits until they are repaid. */
+  public synchronized void charge(String client, int tokens, long nowNanos) {
+    buckets.computeIfAbsent(client, unheard -> full(nowNanos)).tokens -= tokens;
   }
 
   private Bucket full(long nowNanos) {

@@ -132,6 +132,31 @@ public record RequestInfo(
         Optional.empty());
   }
 
+  /** Returns a POST of this process that no HTTP request stands behind. It may do everything. */
+  public static RequestInfo ofEmbedded(String rawTarget, RequestIds ids) {
+    Target target = Target.of(rawTarget);
+    Clearance clearance = new Clearance();
+    clearance.allowAll();
+    return new RequestInfo(
+        "POST",
+        target,
+        Route.of(target.path()),
+        ids.next(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Conditions.NONE,
+        Optional.empty(),
+        ContentForm.PLAIN,
+        Optional.empty(),
+        Optional.empty(),
+        clearance,
+        name -> Optional.empty(),
+        () -> false,
+        Optional.empty());
+  }
+
   /** Returns the path from the first variable of its template on, still percent-encoded. */
   public String afterPrefix() {
     return target.path().substring(route.prefix().length());
@@ -186,7 +211,7 @@ public record RequestInfo(
 
   /** True for methods after which a client must know whether anything was applied. */
   public boolean writes() {
-    return writes(method);
+    return writes(method) && route.right() != Right.READING;
   }
 
   static boolean writes(String method) {

@@ -14,6 +14,8 @@ public enum Right {
   ANY_TOKEN,
   /** GET needs {@code read} in the keyspace, and other methods need {@code write}. */
   DATA,
+  /** All methods need {@code read} in the keyspace. */
+  READING,
   /** GET needs {@code read} in the keyspace, and other methods need {@code admin}. */
   KEYSPACE_ADMIN,
   /**
@@ -32,6 +34,7 @@ public enum Right {
     return switch (this) {
       case PUBLIC, ANY_TOKEN -> Optional.empty();
       case DATA -> Optional.of(reads ? AccessRole.READ : AccessRole.WRITE);
+      case READING -> Optional.of(AccessRole.READ);
       case KEYSPACE_ADMIN -> Optional.of(reads ? AccessRole.READ : AccessRole.ADMIN);
       case KEYSPACE_CREATION, MEMBERSHIP ->
           reads ? Optional.empty() : Optional.of(AccessRole.ADMIN);

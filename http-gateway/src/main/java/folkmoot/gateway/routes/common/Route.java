@@ -19,6 +19,16 @@ public enum Route {
   REPLICAS("/v1/keyspaces/{keyspace}/keys/{key}/replicas", Subject.KEYS, "GET", Right.DATA),
   BATCH("/v1/keyspaces/{keyspace}/batch", Subject.KEYS, "POST", Right.DATA),
   TRANSACTION("/v1/keyspaces/{keyspace}/txn", Subject.KEYS, "POST", Right.DATA),
+  READ_BUNDLE(
+      "/v1/keyspaces/{keyspace}/bundles/reads", Subject.KEYS, "POST", Right.READING, Trait.BUNDLE),
+  WRITE_BUNDLE(
+      "/v1/keyspaces/{keyspace}/bundles/writes", Subject.KEYS, "POST", Right.DATA, Trait.BUNDLE),
+  APPEND_BUNDLE(
+      "/v1/keyspaces/{keyspace}/bundles/appends",
+      Subject.STREAMS,
+      "POST",
+      Right.DATA,
+      Trait.BUNDLE),
   WATCH("/v1/keyspaces/{keyspace}/watch", Subject.KEYS, "GET", Right.DATA, Trait.FOLLOWS_DATA),
 
   KEYSPACE_STREAM_EVENTS(
@@ -187,6 +197,8 @@ public enum Route {
 
   /** Says in which way a route differs from most. */
   public enum Trait {
+    /** The body is binary, and has many calls. */
+    BUNDLE,
     /** The answer is a stream of changes or of events of streams. */
     FOLLOWS_DATA,
     /** The answer may take long, as when a request asks to wait by {@code waitMs}. */
@@ -273,6 +285,7 @@ public enum Route {
   public boolean fitsInLine() {
     return isAboutData()
         && subject != Subject.BULK
+        && !has(Trait.BUNDLE)
         && !has(Trait.FOLLOWS_DATA)
         && !has(Trait.MAY_WAIT);
   }

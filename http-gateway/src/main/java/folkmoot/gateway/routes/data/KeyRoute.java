@@ -80,7 +80,7 @@ public final class KeyRoute {
     String key = Keys.require(PercentDecoding.decode(rawKey));
     String stored = stored(prefix, key);
     Parameters asked = parameters(request);
-    byte[] value = value(body);
+    byte[] value = value(body, settings.limits());
     Operation.Single put =
         asked.ttlMillis().isEmpty()
             ? new Operation.Put(stored, value, concern(request, asked))
@@ -130,10 +130,11 @@ public final class KeyRoute {
     return asked.concern(request.keyspace(), settings.quorums());
   }
 
-  private byte[] value(Body body) throws BadRequest {
-    byte[] value = body.bytes(settings.limits().maxValueBytes(), "Value");
+  /** Returns the value of a put, or refuses it. */
+  public static byte[] value(Body body, GatewaySettings.Limits limits) throws BadRequest {
+    byte[] value = body.bytes(limits.maxValueBytes(), "Value");
     try {
-      JsonReader.requireValue(value, settings.limits().maxJsonDepth());
+      JsonReader.requireValue(value, limits.maxJsonDepth());
     } catch (InvalidJson invalid) {
       throw BadRequest.invalidJson(invalid);
     }

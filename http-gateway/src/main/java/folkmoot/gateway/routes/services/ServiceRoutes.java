@@ -124,7 +124,6 @@ public final class ServiceRoutes {
   }
 
   private static String name(String segment) throws BadRequest {
-    return Names.require(
-        PercentDecoding.decode(segment), Names.MAX_BYTES, "A name", "invalid_name");
+    return Names.require(PercentDecoding.decode(segment));
   }
 }

@@ -5,11 +5,7 @@ import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.Idempotency;
-import folkmoot.gateway.routes.common.JsonFields;
-import folkmoot.gateway.routes.common.Names;
-import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.ServiceQuery;
-import folkmoot.protocol.Release;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
@@ -18,7 +14,6 @@ import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.stream.StreamEvent;
 import folkmoot.protocol.stream.StreamKeys;
 import folkmoot.protocol.stream.StreamRule;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,10 +22,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Appends, reads and trims the events of a stream. */
 final class StreamRoute {
-  /** Of one entry of the log. */
-  private static final int MAX_EVENTS = 1000;
-
-  private static final String EXPECTED = "expectedVersion";
+  private static final int MAX_EVENTS = Append.MAX_EVENTS;
 
   private final GatewaySettings.Limits limits;
 
@@ -67,64 +59,17 @@ final class StreamRoute {
   private CompletionStage<HttpResponse> append(ServiceRequest request, String stream, Body body)
       throws BadRequest {
     request.query().allow();
-    byte[] text = body.bytes(limits.maxBatchBytes(), "Events");
-    JsonFields fields = request.fields(text, "invalid_events", EXPECTED, "events");
-    Optional<Long> expected = expected(fields);
-    List<byte[]> events = new ArrayList<>();
-    int level = Release.FIRST_LEVEL;
-    for (JsonFields event :
-        fields.objects("events", MAX_EVENTS, "type", "data", "id", "metadata")) {
-      if (event.has("id") || event.has("metadata")) level = StreamEvent.METADATA_LEVEL;
-      String type = event.line("type", Names.MAX_BYTES);
-      if (type.contains(","))
-        throw event.wrong(
-            "type", "must have no comma, which separates the types of a subscription");
-      events.add(
-          StreamEvent.proposed(
-              type,
-              event.raw("data", "null"),
-              event.has("id") ? event.line("id", Names.MAX_BYTES) : "",
-              event.raw("metadata", "")));
-    }
-    return request.atLevel(level, allowed -> store(request, stream, expected, events, text));
-  }
-
-  private static CompletionStage<HttpResponse> store(
-      ServiceRequest request,
-      String stream,
-      Optional<Long> expected,
-      List<byte[]> events,
-      byte[] text)
-      throws BadRequest {
-    return request.write(
-        StreamRule.STANDARD.append(stream, expected, events),
-        Idempotency.of(request.info(), "events", stream, text),
-        ran -> {
-          long version = Counters.decode(ran.results().get(0).value());
-          if (!ran.succeeded())
-            return request.answer(
-                409,
-                Responses.error("Stream version mismatch", "version_mismatch")
-                    .field(EXPECTED, expected.orElseThrow())
-                    .field("currentVersion", version));
-          return request.answer(
-              200,
-              new JsonWriter(80)
-                  .field("version", version)
-                  .field("first", version - events.size() + 1)
-                  .field("position", Counters.decode(ran.results().get(1).value())));
-        });
-  }
-
-  private static Optional<Long> expected(JsonFields fields) throws BadRequest {
-    if (!fields.has(EXPECTED)) return Optional.empty();
-    if (fields.raw(EXPECTED)[0] != '"')
-      return Optional.of(fields.number(EXPECTED, 0, ServiceQuery.MAX_NUMBER));
-    return switch (fields.string(EXPECTED)) {
-      case "any" -> Optional.empty();
-      case "no_stream" -> Optional.of(0L);
-      default -> throw fields.wrong(EXPECTED, "must be a whole number, \"any\" or \"no_stream\"");
-    };
+    Append append = Append.of(body, limits);
+    return request.atLevel(
+        append.level(),
+        allowed ->
+            request.write(
+                append.to(stream),
+                Idempotency.of(request.info(), "events", stream, append.text()),
+                ran ->
+                    ran.succeeded()
+                        ? request.answer(200, append.success(ran))
+                        : request.answer(409, append.mismatch(ran))));
   }
 
   /**

@@ -2,6 +2,7 @@ package folkmoot.node.simulation;
 
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.protocol.once.Digest;
+import folkmoot.protocol.once.Keeping;
 import folkmoot.protocol.once.Keyed;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.once.Turn;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * Each command is applied at most once, and whoever asks again is told the same (thesis §6.3):
@@ -44,8 +44,8 @@ final class Applications {
   private final SortedMap<Long, Long> latestBySession = new TreeMap<>();
   private final SortedMap<Long, Long> lowestBySession = new TreeMap<>();
 
-  /** The entries that were applied with an idempotency key. */
-  private final TreeSet<Long> keyedEntries = new TreeSet<>();
+  /** The log times of the entries that were applied with an idempotency key, by their indices. */
+  private final TreeMap<Long, Long> keyedEntries = new TreeMap<>();
 
   private long nowMillis;
 
@@ -164,6 +164,15 @@ final class Applications {
   private void judge(Keyed keyed, LogEntry entry, Outcome outcome) {
     Answered known = byName.get(keyed.name().toString());
     boolean effect = hadEffect(entry.index());
+    if (outcome.kind() == Outcome.Kind.KEY_FORGOTTEN) {
+      log.check(
+          mayBeForgotten(keyed, known), "thesis §6.3: the key of %s must be remembered", entry);
+      return;
+    }
+    log.check(
+        !effect || known == null || !isWithinAge(keyed, keyedEntries.get(known.index())),
+        "thesis §6.3: %s is applied again, though it says when it was first sent",
+        entry);
     if (known == null) {
       log.check(effect, "thesis §6.3: the first %s comes to %s", entry, outcome);
     } else if (nowMillis >= known.untilMillis()) {
@@ -182,7 +191,7 @@ final class Applications {
           outcome,
           expected);
     } else {
-      int since = keyedEntries.tailSet(known.index(), false).size();
+      int since = keysSince(known);
       log.check(
           since >= keyed.keeping().most(),
           "thesis §6.3: %s is applied again, within its time and with %s keys since",
@@ -190,10 +199,28 @@ final class Applications {
           since);
     }
     if (!effect) return;
-    keyedEntries.add(entry.index());
+    keyedEntries.put(entry.index(), nowMillis);
     byName.put(
         keyed.name().toString(),
         new Answered(
             keyed.request(), entry.index(), nowMillis + keyed.keeping().millis(), outcome, keyed));
+  }
+
+  private int keysSince(Answered known) {
+    return keyedEntries.tailMap(known.index(), false).size();
+  }
+
+  private boolean isWithinAge(Keyed keyed, long millis) {
+    return keyed.ageMillis().filter(age -> nowMillis - millis <= age).isPresent();
+  }
+
+  /** A key goes at the end of its time, or when a full table of newer ones has come. */
+  private boolean mayBeForgotten(Keyed keyed, Answered known) {
+    Keeping keeping = keyed.keeping();
+    if (known != null && nowMillis < known.untilMillis() && keysSince(known) < keeping.most())
+      return false;
+    return keyed.ageMillis().filter(age -> age >= keeping.millis()).isPresent()
+        || keyedEntries.values().stream().filter(at -> isWithinAge(keyed, at)).count()
+            >= keeping.most();
   }
 }

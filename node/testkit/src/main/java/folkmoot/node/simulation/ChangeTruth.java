@@ -1,6 +1,8 @@
 package folkmoot.node.simulation;
 
+import folkmoot.protocol.data.StepResult;
 import folkmoot.protocol.data.Transaction.Step;
+import folkmoot.protocol.once.BundleOutcomes;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.store.StoreCommand;
@@ -62,6 +64,11 @@ final class ChangeTruth {
     if (command instanceof StoreCommand.PutAll all)
       all.updates().forEach((key, value) -> put(key, value, Long.MAX_VALUE));
     if (command instanceof StoreCommand.After after) note(after.change(), outcome);
+    if (command instanceof StoreCommand.Bundle bundle && outcome.told().isPresent()) {
+      List<StepResult> steps = outcome.told().get().steps();
+      for (int at = 0; at < steps.size(); at++)
+        note(bundle.changes().get(at), BundleOutcomes.of(steps.get(at), index));
+    }
     if (command instanceof StoreCommand.When when && outcome.told().isEmpty())
       note(when.change(), outcome);
     if (command instanceof StoreCommand.Increment add && outcome.kind() == Outcome.Kind.COUNTED) {

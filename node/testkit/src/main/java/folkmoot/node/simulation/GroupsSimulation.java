@@ -1,5 +1,6 @@
 package folkmoot.node.simulation;
 
+import folkmoot.gateway.client.BundleRule;
 import folkmoot.node.NodeRules;
 import folkmoot.node.journal.JournalRule;
 import folkmoot.node.raft.RaftSettings;
@@ -23,6 +24,7 @@ import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import org.apache.pekko.actor.setup.Setup;
 
 /**
  * As a {@link Simulation}, of nodes that keep many groups: the catalog and those that it names,
@@ -51,7 +53,9 @@ public final class GroupsSimulation extends SimulationDriver {
     /** The replicas of keyspaces are changed. */
     ALTER,
     /** Ranges of keys with tags are scanned and deleted, and copies are compared. */
-    RANGES
+    RANGES,
+    /** Users send bundles, lose answers, and repeat them at other nodes. */
+    BUNDLES
   }
 
   /**
@@ -74,6 +78,7 @@ public final class GroupsSimulation extends SimulationDriver {
       RemovalRule removal,
       boolean hasServices,
       ServiceRules services,
+      BundleRule bundles,
       Extra extra) {
 
     /** By the rules of the papers. */
@@ -99,6 +104,10 @@ public final class GroupsSimulation extends SimulationDriver {
       return of(1, Duration.ofSeconds(10), false, false, Extra.RANGES);
     }
 
+    public static Plan withBundles() {
+      return of(1, Duration.ofSeconds(10), false, false, Extra.BUNDLES);
+    }
+
     public static Plan withAlteredKeyspaces() {
       return of(3, Duration.ofSeconds(10), false, false, Extra.ALTER);
     }
@@ -117,6 +126,7 @@ public final class GroupsSimulation extends SimulationDriver {
           RemovalRule.STRICT,
           hasServices,
           ServiceRules.STANDARD,
+          BundleRule.STANDARD,
           extra);
     }
   }
@@ -215,6 +225,11 @@ public final class GroupsSimulation extends SimulationDriver {
                     plan.extra() == Extra.QUEUE));
     if (plan.extra() == Extra.RANGES)
       new RangeJudge(new ServicesWorld(world, cluster, catalogs, invariants, lots.of("ranges", 0)))
+          .begin();
+    if (plan.extra() == Extra.BUNDLES)
+      new BundleJudge(
+              new ServicesWorld(world, cluster, catalogs, invariants, lots.of("bundles", 0)),
+              plan.bundles())
           .begin();
     go(plan.faulty());
   }

@@ -2,7 +2,9 @@ package folkmoot.node.simulation;
 
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.data.StepResult;
 import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.once.BundleOutcomes;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.store.StoreCommand;
@@ -89,6 +91,11 @@ final class KeyTimeline {
   }
 
   private void note(StoreCommand command, Outcome outcome, long index) {
+    if (command instanceof StoreCommand.Bundle bundle && outcome.told().isPresent()) {
+      List<StepResult> steps = outcome.told().get().steps();
+      for (int at = 0; at < steps.size(); at++)
+        note(bundle.changes().get(at), BundleOutcomes.of(steps.get(at), index), index);
+    }
     if (command instanceof StoreCommand.When when && outcome.told().isEmpty())
       note(when.change(), outcome, index);
     if (command instanceof StoreCommand.Increment add && outcome.kind() == Outcome.Kind.COUNTED) {

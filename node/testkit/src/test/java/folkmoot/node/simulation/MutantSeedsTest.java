@@ -31,6 +31,7 @@ class MutantSeedsTest {
             QuorumSimulationTest.hunts(),
             FounderSimulationTest.hunts(),
             StoreWorkloadsTest.hunts(),
+            BundleSimulationTest.hunts(),
             EntitySimulationTest.hunts())
         .flatMap(all -> all)
         .toList();

@@ -174,4 +174,9 @@ public enum RaftStrategy implements EngineType {
   public Optional<ExportKind> exportKind() {
     return Optional.of(ExportKind.SNAPSHOT);
   }
+
+  @Override
+  public boolean hasBundles() {
+    return true;
+  }
 }

@@ -1,0 +1,142 @@
+package folkmoot.client;
+
+import folkmoot.client.transport.Bundle;
+import folkmoot.client.transport.BundleCodec;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Keeps one bundle of a kind open at a node, and joins the calls that arrive meanwhile into the
+ * next one. A full bundle leaves at once, and none waits to be filled.
+ */
+final class BundleLane {
+  record Address(String keyspace, Bundle.Kind kind, int node) {}
+
+  private static final int MAX_OPEN = 64;
+
+  /** A slower bundle does not hold up the calls behind it. */
+  private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+  /**
+   * If no answer is faster, the time goes to the network, and a second bundle shortens the wait.
+   */
+  private static final long FAR_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+  /** The calls of a bundle share the deadline of its oldest one. */
+  private static final long MAX_SPREAD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  private final Cluster cluster;
+  private final Address address;
+  private final boolean bundlesLoneCalls;
+  private final Deque<BundledCall<?>> waiting = new ArrayDeque<>();
+  private int waitingBytes;
+  private int open;
+  private int openAlone;
+  private long sentNanos;
+  private long fastestNanos = FAR_NANOS;
+  private boolean isFlushQueued;
+  private boolean isTimerSet;
+
+  BundleLane(Cluster cluster, Address address, boolean bundlesLoneCalls) {
+    this.cluster = cluster;
+    this.address = address;
+    this.bundlesLoneCalls = bundlesLoneCalls;
+  }
+
+  void add(BundledCall<?> call) {
+    boolean isFull;
+    synchronized (this) {
+      waiting.add(call);
+      waitingBytes += BundleCodec.mostBytes(call.item());
+      isFull = isFull();
+    }
+    if (!isFull && cluster.threads().isInCallback()) flushAfterCallbacks();
+    else flush();
+  }
+
+  private boolean isFull() {
+    return waiting.size() >= Bundle.MAX_CALLS || waitingBytes >= Bundle.MAX_BYTES;
+  }
+
+  /** The callbacks that wait are about to make calls, too. */
+  private void flushAfterCallbacks() {
+    synchronized (this) {
+      if (isFlushQueued) return;
+      isFlushQueued = true;
+    }
+    cluster
+        .threads()
+        .enqueue(
+            () -> {
+              synchronized (this) {
+                isFlushQueued = false;
+              }
+              flush();
+            });
+  }
+
+  private void flush() {
+    for (List<BundledCall<?>> calls = next(); !calls.isEmpty(); calls = next()) {
+      boolean isLone = calls.size() == 1;
+      long began = System.nanoTime();
+      Runnable onEnd = () -> onEnd(isLone, System.nanoTime() - began);
+      if (isLone && !bundlesLoneCalls) calls.get(0).sendAlone(onEnd);
+      else new BundleAttempts(cluster, address, calls, onEnd).start();
+    }
+  }
+
+  private synchronized List<BundledCall<?>> next() {
+    if (waiting.isEmpty() || open >= MAX_OPEN) return List.of();
+    long now = System.nanoTime();
+    int usual = open == openAlone || fastestNanos > FAR_NANOS ? 2 : 1;
+    if (open >= usual && !isFull() && now - sentNanos < SLOW_NANOS) {
+      if (!isTimerSet)
+        cluster.threads().after(Duration.ofNanos(SLOW_NANOS - (now - sentNanos)), this::onTimer);
+      isTimerSet = true;
+      return List.of();
+    }
+    List<BundledCall<?>> calls = take();
+    open++;
+    if (calls.size() == 1) openAlone++;
+    sentNanos = now;
+    return calls;
+  }
+
+  private List<BundledCall<?>> take() {
+    List<BundledCall<?>> calls = new ArrayList<>(Math.min(waiting.size(), Bundle.MAX_CALLS));
+    long oldestNanos = waiting.element().beganNanos();
+    int bytes = 0;
+    while (!waiting.isEmpty() && calls.size() < Bundle.MAX_CALLS) {
+      int more = BundleCodec.mostBytes(waiting.element().item());
+      if (bytes + more >= Bundle.MAX_BYTES
+          || waiting.element().beganNanos() - oldestNanos > MAX_SPREAD_NANOS) break;
+      bytes += more;
+      calls.add(waiting.remove());
+    }
+    waitingBytes -= bytes;
+    return calls;
+  }
+
+  private void onTimer() {
+    synchronized (this) {
+      isTimerSet = false;
+    }
+    flush();
+  }
+
+  private void onEnd(boolean wasLone, long nanos) {
+    boolean hasWaiting;
+    synchronized (this) {
+      open--;
+      if (wasLone) openAlone--;
+      // It rises slowly, so that it follows a leader that moves away.
+      fastestNanos = Math.min(nanos, fastestNanos + fastestNanos / 64 + 1);
+      hasWaiting = !waiting.isEmpty();
+    }
+    if (hasWaiting) flushAfterCallbacks();
+  }
+}

@@ -1,0 +1,83 @@
+package folkmoot.client;
+
+import folkmoot.client.transport.Bundle;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/**
+ * A call that may go in a bundle.
+ *
+ * @param form says how its result is read, and how it is sent alone
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // A callback completes another future.
+record BundledCall<T>(
+    Calls calls,
+    Optional<Call.Place> place,
+    Bundle.Item item,
+    Form<T> form,
+    long beganNanos,
+    CompletableFuture<T> result) {
+  /**
+   * Describes one method of the client.
+   *
+   * @param parse reads a success, or the 404 of a missing key
+   * @param alone makes the same call as a request of its own
+   */
+  record Form<T>(
+      Function<Bundle.Result, T> parse,
+      BiFunction<Calls, Bundle.Item, CompletableFuture<T>> alone) {}
+
+  Duration left() {
+    return calls.cluster().timeout().minusNanos(System.nanoTime() - beganNanos);
+  }
+
+  void succeed(Bundle.Result answer) {
+    end(
+        () -> {
+          try {
+            result.complete(form.parse().apply(answer));
+          } catch (RuntimeException | Error unreadable) {
+            result.completeExceptionally(unreadable);
+          }
+        });
+  }
+
+  void fail(FolkmootException failure) {
+    end(() -> result.completeExceptionally(failure));
+  }
+
+  /** Forgets a call that its user has cancelled. */
+  void drop() {
+    calls.cluster().bundles().onEnd();
+  }
+
+  private void end(Runnable callback) {
+    drop();
+    calls.cluster().threads().callBack(callback);
+  }
+
+  /** Sends it as a request of its own, in the time that is left. No bundle may have applied it. */
+  void sendAlone(Runnable onEnd) {
+    Duration left = left();
+    if (result.isDone() || left.toMillis() < 1) {
+      fail(FolkmootException.notSentInTime());
+      onEnd.run();
+      return;
+    }
+    drop();
+    Cluster cluster = calls.cluster();
+    Calls plain = new Calls(cluster, call -> cluster.run(call, left, answer -> {}), calls.values());
+    CompletableFuture<T> sent = form.alone().apply(plain, item);
+    Calls.cancelling(sent, result);
+    sent.whenComplete(
+        (value, failure) -> {
+          // The user may block in a callback of the result.
+          onEnd.run();
+          if (failure == null) result.complete(value);
+          else result.completeExceptionally(Calls.cause(failure));
+        });
+  }
+}

@@ -1,0 +1,35 @@
+package folkmoot.gateway.client;
+
+import folkmoot.gateway.Answer;
+import folkmoot.protocol.client.BundleReplies;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.IdempotencyKey;
+import folkmoot.protocol.client.Operation;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The calls of a bundle that make one entry of a log, or one read.
+ *
+ * @param positions of its calls in the bundle
+ */
+@SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
+public record BundlePart(
+    String group, int[] positions, Operation operation, Optional<IdempotencyKey> key) {
+  public void submit(StoreClient store, RequestOptions options, Consumer<Answer> answer) {
+    store.submit(group, operation, options.withKey(key), answer);
+  }
+
+  /**
+   * Returns the replies to the calls, or nothing if the part has failed as a whole. Reads at the
+   * end have no reply if there was no room for their values.
+   */
+  public static Optional<List<ClientReply>> replies(Answer answer) {
+    ClientReply reply = answer.clientReply().orElse(null);
+    if (reply instanceof ClientReply.Ran ran) return Optional.of(BundleReplies.of(ran));
+    return reply instanceof ClientReply.Page page
+        ? Optional.of(BundleReplies.of(page))
+        : Optional.empty();
+  }
+}

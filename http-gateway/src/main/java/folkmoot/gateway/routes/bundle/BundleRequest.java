@@ -1,0 +1,88 @@
+package folkmoot.gateway.routes.bundle;
+
+import folkmoot.client.transport.Bundle;
+import folkmoot.client.transport.BundleCodec;
+import folkmoot.gateway.GatewaySettings;
+import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.Body;
+import folkmoot.gateway.routes.common.Idempotency;
+import folkmoot.gateway.routes.common.Parameters;
+import folkmoot.gateway.routes.common.RequestInfo;
+import folkmoot.gateway.routes.common.Route;
+import folkmoot.protocol.client.IdempotencyKey;
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Holds a bundle as it has arrived, over HTTP or from the embedded client.
+ *
+ * @param key empty for reads
+ */
+record BundleRequest(
+    List<Bundle.Item> items, BitSet done, Duration timeout, Optional<IdempotencyKey> key) {
+  private static final List<String> PARAMETERS = List.of("timeout", "done");
+  private static final Pattern DONE = Pattern.compile("([0-9a-f]{2}){1,32}");
+
+  /** Returns the kind of the bundles that a route takes. */
+  static Bundle.Kind kind(Route route) {
+    if (route == Route.READ_BUNDLE) return Bundle.Kind.READS;
+    return route == Route.WRITE_BUNDLE ? Bundle.Kind.WRITES : Bundle.Kind.APPENDS;
+  }
+
+  /** The embedded client never gives one key to two bundles, so its calls need no digest. */
+  static BundleRequest of(Bundle.Attempt attempt, GatewaySettings.Waits waits) throws BadRequest {
+    long millis = Math.min(attempt.timeoutMillis(), waits.maxTimeout().toMillis());
+    return new BundleRequest(
+        attempt.bundle().items(),
+        attempt.done(),
+        Duration.ofMillis(millis),
+        attempt.bundle().kind() == Bundle.Kind.READS
+            ? Optional.empty()
+            : Optional.of(
+                Idempotency.ofBundle(attempt.key(), new byte[0], attempt.ageMillis(), millis)));
+  }
+
+  static BundleRequest of(RequestInfo request, Body body, GatewaySettings.Waits waits)
+      throws BadRequest {
+    Duration timeout = Parameters.of(request.target(), PARAMETERS, waits).timeout();
+    request.conditions().requireNone();
+    if (request.sessionToken().isPresent())
+      throw BadRequest.bad("A call with X-Session-Token is sent alone", "invalid_header");
+    Bundle.Kind kind = kind(request.route());
+    if (kind == Bundle.Kind.READS) Idempotency.requireNone(request);
+    byte[] bytes = body.bytes(Bundle.MAX_BYTES, "Bundle");
+    List<Bundle.Item> items;
+    try {
+      items = BundleCodec.read(kind, bytes);
+    } catch (IllegalArgumentException malformed) {
+      throw BadRequest.bad(malformed.getMessage(), "invalid_bundle");
+    }
+    return new BundleRequest(
+        items,
+        done(request.target().parameters().get("done"), items.size()),
+        timeout,
+        kind == Bundle.Kind.READS
+            ? Optional.empty()
+            : Optional.of(
+                Idempotency.ofBundle(
+                    request.idempotencyKey().orElse(""),
+                    bytes,
+                    Idempotency.attemptAge(request).orElse(0L),
+                    timeout.toMillis())));
+  }
+
+  private static BitSet done(String text, int calls) throws BadRequest {
+    if (text == null) return new BitSet();
+    if (DONE.matcher(text).matches()) {
+      BitSet done = BitSet.valueOf(HexFormat.of().parseHex(text));
+      if (done.length() <= calls && done.cardinality() < calls) return done;
+    }
+    throw BadRequest.bad(
+        "done must be hexadecimal bytes with a bit for some, but not all calls of the bundle",
+        "invalid_bundle");
+  }
+}

@@ -1,0 +1,176 @@
+package folkmoot.gateway.routes.bundle;
+
+import folkmoot.client.transport.Bundle;
+import folkmoot.client.transport.BundleCodec;
+import folkmoot.gateway.GatewaySettings;
+import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.Body;
+import folkmoot.gateway.routes.common.RequestInfo;
+import folkmoot.gateway.routes.common.Responses;
+import folkmoot.gateway.routes.common.RouteDependencies;
+import folkmoot.gateway.routes.common.StepGate;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.engine.EngineType;
+import java.io.ByteArrayOutputStream;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpEntities;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
+
+/** Serves the routes below {@code /v1/keyspaces/{keyspace}/bundles}. */
+public final class BundleRoute {
+  /** Counts the calls of bundles for the limits and the metrics of the node. */
+  public interface Accounts {
+    void admitted(RequestInfo request, int calls);
+
+    void answered(Bundle.Verb verb, int status, long nanos);
+
+    /** Tells whether the node has room for more answers that their clients have not taken. */
+    boolean hasRoom();
+
+    /** Adds to the bytes of those answers. */
+    void hold(long bytes);
+  }
+
+  /** An answer in one piece costs much less than a stream, so the first parts wait for the last. */
+  private static final Duration WAIT_FOR_ALL = Duration.ofMillis(20);
+
+  /** The client sends its calls alone if the catalog does not raise the format in this time. */
+  private static final Duration WAIT_FOR_FORMAT = Duration.ofSeconds(1);
+
+  /** A stream that has not begun by then has lost its connection. */
+  private static final Duration UNREAD = Duration.ofSeconds(30);
+
+  private final RouteDependencies shared;
+  private final StepGate gate;
+  private final Accounts accounts;
+  private final List<HttpHeader> served;
+
+  public BundleRoute(RouteDependencies shared, StepGate gate, Accounts accounts) {
+    this.shared = shared;
+    this.gate = gate;
+    this.accounts = accounts;
+    this.served = List.of(Responses.header("X-Served-By", shared.responses().self()));
+  }
+
+  /** Returns the path that takes a bundle. */
+  public static String target(Bundle bundle) {
+    String name = URLEncoder.encode(bundle.keyspace(), StandardCharsets.UTF_8).replace("+", "%20");
+    return "/v1/keyspaces/" + name + "/bundles/" + bundle.kind().label();
+  }
+
+  public CompletionStage<HttpResponse> serve(RequestInfo request, Body body) throws BadRequest {
+    request.route().requireMethod(request.method());
+    if (request.keyspace().isEmpty())
+      throw new BadRequest(503, "This node does not know the keyspaces yet", "unavailable");
+    if (gate.keyspaces()
+        .types()
+        .of(request.keyspace().get())
+        .filter(EngineType::hasBundles)
+        .isEmpty()) throw BadRequest.bad("Bundles need a keyspace of Raft groups", "not_offered");
+    GatewaySettings.Waits waits = shared.settings().waits();
+    BundleRequest bundle =
+        body instanceof Body.Calls calls
+            ? BundleRequest.of(calls.attempt(), waits)
+            : BundleRequest.of(request, body, waits);
+    if (!request.writes() && !accounts.hasRoom())
+      return CompletableFuture.completedFuture(shared.answers().busy(request, "held_bytes", 1));
+    return gate.require(
+        Operation.Bundle.LEVEL,
+        request,
+        Collections.min(List.of(bundle.timeout(), WAIT_FOR_FORMAT)),
+        allowed -> {
+          List<CompletableFuture<Bundle.Results>> parts =
+              new BundleRun(shared, accounts, request, bundle).start();
+          return body instanceof Body.Calls calls
+              ? passOn(parts, calls.onResults())
+              : respond(request, parts);
+        });
+  }
+
+  private static CompletionStage<HttpResponse> passOn(
+      List<CompletableFuture<Bundle.Results>> parts, Consumer<Bundle.Results> onResults) {
+    return allOf(parts.stream().map(part -> part.thenAccept(onResults)).toList())
+        .thenApply(all -> HttpResponse.create());
+  }
+
+  private static CompletableFuture<Void> allOf(List<? extends CompletableFuture<?>> parts) {
+    return CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new));
+  }
+
+  private CompletionStage<HttpResponse> respond(
+      RequestInfo request, List<CompletableFuture<Bundle.Results>> parts) {
+    if (parts.size() == 1)
+      return parts.get(0).thenApply(only -> whole(request, BundleCodec.write(only)));
+    CompletableFuture<Void> all = allOf(parts);
+    CompletableFuture<Void> due = new CompletableFuture<>();
+    Cancellable timer = after(WAIT_FOR_ALL, () -> due.complete(null));
+    return CompletableFuture.anyOf(all, due)
+        .thenApply(
+            ready -> {
+              timer.cancel();
+              if (!all.isDone()) return streamed(request, parts);
+              ByteArrayOutputStream frames = new ByteArrayOutputStream();
+              for (CompletableFuture<Bundle.Results> part : parts)
+                frames.writeBytes(BundleCodec.write(part.join()));
+              return whole(request, frames.toByteArray());
+            });
+  }
+
+  private HttpResponse whole(RequestInfo request, byte[] frames) {
+    return shared
+        .responses()
+        .bytes(request, 200, ContentTypes.APPLICATION_OCTET_STREAM, frames, served);
+  }
+
+  /** Sends each part when it is there, so that a partition without a leader delays no other. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The callbacks only keep count.
+  private HttpResponse streamed(
+      RequestInfo request, List<CompletableFuture<Bundle.Results>> parts) {
+    CompletableFuture<Void> isOver = new CompletableFuture<>();
+    List<CompletionStage<ByteString>> frames = new ArrayList<>();
+    for (CompletableFuture<Bundle.Results> part : parts)
+      frames.add(
+          part.thenApply(
+              results -> {
+                byte[] frame = BundleCodec.write(results);
+                accounts.hold(frame.length);
+                isOver.thenRun(() -> accounts.hold(-frame.length));
+                return ByteString.fromArrayUnsafe(frame);
+              }));
+    Cancellable unread = after(UNREAD, () -> isOver.complete(null));
+    Source<ByteString, ?> content =
+        Source.from(frames)
+            .mapAsyncUnordered(frames.size(), frame -> frame)
+            .batch(frames.size(), frame -> frame, ByteString::concat)
+            .watchTermination(
+                (started, done) -> {
+                  unread.cancel();
+                  done.whenComplete((ended, failure) -> isOver.complete(null));
+                  return started;
+                });
+    return shared
+        .responses()
+        .streamed(
+            request, HttpEntities.create(ContentTypes.APPLICATION_OCTET_STREAM, content), served);
+  }
+
+  private Cancellable after(Duration delay, Runnable step) {
+    return shared
+        .system()
+        .scheduler()
+        .scheduleOnce(delay, step, shared.system().executionContext());
+  }
+}

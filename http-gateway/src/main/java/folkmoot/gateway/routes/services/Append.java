@@ -1,0 +1,91 @@
+package folkmoot.gateway.routes.services;
+
+import folkmoot.gateway.GatewaySettings;
+import folkmoot.gateway.json.JsonWriter;
+import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.Body;
+import folkmoot.gateway.routes.common.JsonFields;
+import folkmoot.gateway.routes.common.Names;
+import folkmoot.gateway.routes.common.Responses;
+import folkmoot.gateway.routes.common.ServiceQuery;
+import folkmoot.protocol.Release;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.data.Counters;
+import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.stream.StreamEvent;
+import folkmoot.protocol.stream.StreamRule;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Holds the checked body of an append.
+ *
+ * @param text as it was sent
+ * @param expected the version that the stream must have
+ * @param level the format level that its events need
+ */
+@SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
+public record Append(byte[] text, Optional<Long> expected, List<byte[]> events, int level) {
+  /** The most events of one append. */
+  static final int MAX_EVENTS = 1000;
+
+  private static final String EXPECTED = "expectedVersion";
+
+  public static Append of(Body body, GatewaySettings.Limits limits) throws BadRequest {
+    byte[] text = body.bytes(limits.maxBatchBytes(), "Events");
+    JsonFields fields =
+        JsonFields.of(text, "invalid_events", limits.maxJsonDepth(), EXPECTED, "events");
+    Optional<Long> expected = expected(fields);
+    List<byte[]> events = new ArrayList<>();
+    int level = Release.FIRST_LEVEL;
+    for (JsonFields event :
+        fields.objects("events", MAX_EVENTS, "type", "data", "id", "metadata")) {
+      if (event.has("id") || event.has("metadata")) level = StreamEvent.METADATA_LEVEL;
+      String type = event.line("type", Names.MAX_BYTES);
+      if (type.contains(","))
+        throw event.wrong(
+            "type", "must have no comma, which separates the types of a subscription");
+      events.add(
+          StreamEvent.proposed(
+              type,
+              event.raw("data", "null"),
+              event.has("id") ? event.line("id", Names.MAX_BYTES) : "",
+              event.raw("metadata", "")));
+    }
+    return new Append(text, expected, events, level);
+  }
+
+  private static Optional<Long> expected(JsonFields fields) throws BadRequest {
+    if (!fields.has(EXPECTED)) return Optional.empty();
+    if (fields.raw(EXPECTED)[0] != '"')
+      return Optional.of(fields.number(EXPECTED, 0, ServiceQuery.MAX_NUMBER));
+    return switch (fields.string(EXPECTED)) {
+      case "any" -> Optional.empty();
+      case "no_stream" -> Optional.of(0L);
+      default -> throw fields.wrong(EXPECTED, "must be a whole number, \"any\" or \"no_stream\"");
+    };
+  }
+
+  public Transaction to(String stream) {
+    return StreamRule.STANDARD.append(stream, expected, events);
+  }
+
+  /** Returns the version that the stream has after the transaction. */
+  public static long version(ClientReply.Ran ran) {
+    return Counters.decode(ran.results().get(0).value());
+  }
+
+  JsonWriter success(ClientReply.Ran ran) {
+    return new JsonWriter(80)
+        .field("version", version(ran))
+        .field("first", version(ran) - events.size() + 1)
+        .field("position", Counters.decode(ran.results().get(1).value()));
+  }
+
+  public JsonWriter mismatch(ClientReply.Ran ran) {
+    return Responses.error("Stream version mismatch", "version_mismatch")
+        .field(EXPECTED, expected.orElseThrow())
+        .field("currentVersion", version(ran));
+  }
+}
