@@ -11,7 +11,8 @@ import processes
 import systems
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-JARS = ("folkmoot-client", "jackson-core", "jackson-databind", "jackson-annotations")
+JARS = ("folkmoot-client", "jackson-core", "jackson-databind", "jackson-annotations", "jackson-datatype-jdk8",
+        "jackson-datatype-jsr310")
 
 
 class JavaClient:
