@@ -14,6 +14,7 @@ import folkmoot.client.Versioned;
 import folkmoot.client.WriteOptions;
 import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.BundleCodec;
+import folkmoot.node.Await;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -212,11 +213,17 @@ class BundlesTest {
     FolkmootClient client = isRemote ? remote : node.client();
     KeyspaceClient keys = client.keyspace("parts");
     String prefix = isRemote + " \u00e4/";
-    double bundles = requests("/bundles/writes");
+    // The first writes of a remote client only find out whether bundles are offered.
+    double before = requests("/bundles/writes");
+    Await.until(
+        "a bundle with calls",
+        () -> {
+          all(50, key -> keys.put("first-" + key, key));
+          return requests("/bundles/writes") > before + 1;
+        });
     double calls = requests("/keys/{key}");
 
     List<Long> versions = all(600, key -> keys.put(prefix + key, key));
-    assertThat(requests("/bundles/writes") - bundles).isBetween(1.0, 599.0);
     assertThat(requests("/keys/{key}") - calls).isEqualTo(600);
     assertThat(all(600, key -> keys.get(prefix + key, Integer.class)))
         .isEqualTo(
@@ -231,9 +238,10 @@ class BundlesTest {
                 call ->
                     keys.put(prefix + 0, call, unchanged).handle((done, failed) -> failed == null)))
         .containsOnlyOnce(true);
-    assertThat(all(50, call -> keys.increment(prefix + "sum", 1)))
+    assertThat(all(5000, call -> keys.increment(prefix + "sum", 1)))
         .doesNotHaveDuplicates()
-        .contains(50L);
+        .contains(5000L);
+    assertThat(Nodes.metric(node, "folkmoot_http_requests_total", "status=\"429\"")).isZero();
     assertThat(all(20, call -> keys.delete(prefix + 1))).containsOnlyOnce(true);
 
     EventStream stream = client.keyspace("log").stream("s-" + isRemote);

@@ -25,11 +25,6 @@ final class BundleAttempts implements Cluster.Open {
   /** A partition that has not answered by then gets its calls alone, and so delays no others. */
   private static final Duration LATE = Duration.ofMillis(250);
 
-  /** For so long calls avoid bundles after a trouble that passes, and after one that stays. */
-  private static final Duration SHORT_PAUSE = Duration.ofSeconds(1);
-
-  private static final Duration LONG_PAUSE = Duration.ofMinutes(1);
-
   private final Cluster cluster;
   private final Bundle bundle;
   private final List<BundledCall<?>> calls;
@@ -119,7 +114,7 @@ final class BundleAttempts implements Cluster.Open {
   /** Without a call that may be applied, its entry would no longer match its idempotency key. */
   private void dropCancelled() {
     BitSet cancelled = new BitSet();
-    forEachOpen(at -> cancelled.set(at, calls.get(at).result().isDone()));
+    forEachOpen(at -> cancelled.set(at, calls.get(at).result().isCancelled()));
     if (cancelled.cardinality() + done.cardinality() < calls.size()) cancelled.andNot(uncertain);
     cancelled.stream().forEach(at -> finish(at, BundledCall::drop));
   }
@@ -136,7 +131,7 @@ final class BundleAttempts implements Cluster.Open {
   }
 
   private void avoidOpenPartitions() {
-    forEachOpen(at -> keyspace.pauseBundles(calls.get(at).place(), SHORT_PAUSE));
+    forEachOpen(at -> keyspace.pauseBundles(calls.get(at).place()));
   }
 
   private void onResults(int number, Bundle.Results part) {
@@ -151,7 +146,7 @@ final class BundleAttempts implements Cluster.Open {
       if (result.status() == 200 || (result.status() == 404 && result.body().length == 0)) {
         finish(at, call -> call.succeed(result));
       } else if (result.status() == Bundle.Result.SEND_ALONE && key.isEmpty()) {
-        keyspace.pauseBundles(calls.get(at).place(), SHORT_PAUSE);
+        keyspace.pauseBundles(calls.get(at).place());
         sendAlone(at);
       } else {
         Map<String, String> headers = Map.of("Retry-After", Long.toString(result.number()));
@@ -220,7 +215,7 @@ final class BundleAttempts implements Cluster.Open {
   private void onBundleRefused(Refusal refusal) {
     cluster.nodes().refused(node, refusal.response());
     boolean isBusy = refusal.response().status() == 429;
-    if (!isBusy) keyspace.pauseBundles(refusal.mayPass() ? SHORT_PAUSE : LONG_PAUSE);
+    if (!isBusy) keyspace.bundles().onRefusal(refusal.response().status());
     lastRefusal = Optional.of(refusal.response());
     forEachOpen(
         at -> {

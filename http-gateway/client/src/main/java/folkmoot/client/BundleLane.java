@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 final class BundleLane {
   record Address(String keyspace, Bundle.Kind kind, int node) {}
 
-  private static final int MAX_OPEN = 64;
+  private static final int MAX_OPEN = 32;
 
   /** A slower bundle does not hold up the calls behind it. */
   private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -85,7 +85,7 @@ final class BundleLane {
       long began = System.nanoTime();
       Runnable onEnd = () -> onEnd(isLone, System.nanoTime() - began);
       if (isLone && !bundlesLoneCalls) calls.get(0).sendAlone(onEnd);
-      else new BundleAttempts(cluster, address, calls, onEnd).start();
+      else cluster.bundles().send(address, calls, onEnd);
     }
   }
 

@@ -62,7 +62,7 @@ record BundledCall<T>(
   /** Sends it as a request of its own, in the time that is left. No bundle may have applied it. */
   void sendAlone(Runnable onEnd) {
     Duration left = left();
-    if (result.isDone() || left.toMillis() < 1) {
+    if (result.isCancelled() || left.toMillis() < 1) {
       fail(FolkmootException.notSentInTime());
       onEnd.run();
       return;

@@ -3,15 +3,20 @@ package folkmoot.client;
 import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.BundleCodec;
 import folkmoot.client.transport.Transport;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 
 /** Gives each call that may go in a bundle to the lane of its keyspace, kind and node. */
 final class Bundles {
   private static final int MAX_LANES = 4096;
+
+  /** Each open bundle takes a connection and a thread. Further calls go as lines. */
+  private static final int MAX_OPEN_AT_NODE = 64;
 
   /** A larger call gains nothing from a bundle. */
   private static final int MAX_CALL_BYTES = 16 << 10;
@@ -20,10 +25,12 @@ final class Bundles {
   private final Transport.Bundling bundling;
   private final Map<BundleLane.Address, BundleLane> lanes = new ConcurrentHashMap<>();
   private final AtomicInteger calls = new AtomicInteger();
+  private final AtomicIntegerArray openByNode;
 
-  Bundles(Cluster cluster, Transport.Bundling bundling) {
+  Bundles(Cluster cluster, Transport transport) {
     this.cluster = cluster;
-    this.bundling = bundling;
+    this.bundling = transport.bundling();
+    this.openByNode = new AtomicIntegerArray(transport.nodes());
   }
 
   /** Returns how many calls wait for a bundle or are in one. */
@@ -51,6 +58,28 @@ final class Bundles {
             address, first -> new BundleLane(cluster, first, bundling == Transport.Bundling.ALWAYS))
         .add(call);
     return call.result();
+  }
+
+  /** Sends calls as a bundle, or else each alone. */
+  void send(BundleLane.Address to, List<BundledCall<?>> some, Runnable onEnd) {
+    Runnable end =
+        () -> {
+          openByNode.decrementAndGet(to.node());
+          onEnd.run();
+        };
+    if (openByNode.incrementAndGet(to.node()) <= MAX_OPEN_AT_NODE && isOffered(to, some.get(0))) {
+      new BundleAttempts(cluster, to, some, end).start();
+      return;
+    }
+    for (BundledCall<?> call : some) call.sendAlone(() -> {});
+    end.run();
+  }
+
+  /** A read can always go alone later, and the embedded client loses no refusal. */
+  private boolean isOffered(BundleLane.Address to, BundledCall<?> call) {
+    return to.kind() == Bundle.Kind.READS
+        || bundling == Transport.Bundling.ALWAYS
+        || cluster.partitions().of(call.place()).bundles().confirm(cluster, to);
   }
 
   void onEnd() {

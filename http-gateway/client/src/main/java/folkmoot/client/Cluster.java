@@ -49,7 +49,7 @@ final class Cluster {
     this.transport = transport;
     this.threads = threads;
     this.timeout = timeout;
-    this.bundles = new Bundles(this, transport.bundling());
+    this.bundles = new Bundles(this, transport);
     this.nodes =
         new NodeChoice(transport.nodes(), (node, request) -> send(node, request, attemptTimeout()));
   }

@@ -25,6 +25,10 @@ public final class EventStream {
   private static final int PAGE_EVENTS = 256;
   private static final long BEYOND_ALL = 999_999_999_999_999_999L;
 
+  /** A repetition gets these if its first attempt was applied and is not remembered. */
+  private static final Set<String> MAY_BE_STORED =
+      Set.of("version_mismatch", "idempotency_key_forgotten");
+
   private final Calls calls;
   private final Supplier<String> path;
   private final Optional<Call.Place> place;
@@ -74,8 +78,9 @@ public final class EventStream {
 
   /**
    * Does the same for events that no other call can append, since one of them has a unique id in
-   * its data. The nodes then need not remember the call: after a lost answer, the client looks for
-   * its events in the stream. If it does not find them, the outcome is unknown.
+   * its data. It does not depend on the nodes remembering the call: if they do not, the client
+   * looks for its events in the stream after a lost answer. If it does not find them, the outcome
+   * is unknown.
    */
   public CompletableFuture<Long> appendUnique(long expectedVersion, List<NewEvent> events) {
     if (expectedVersion == ANY_VERSION) return append(expectedVersion, events);
@@ -90,7 +95,7 @@ public final class EventStream {
         appended.exceptionallyCompose(
             failure ->
                 Calls.cause(failure) instanceof FolkmootException refusal
-                        && refusal.code().equals("version_mismatch")
+                        && MAY_BE_STORED.contains(refusal.code())
                         && refusal.outcome() == FolkmootException.Outcome.UNKNOWN
                     ? find(expectedVersion, events, refusal)
                     : CompletableFuture.failedFuture(failure)));

@@ -1,7 +1,6 @@
 package folkmoot.client;
 
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,7 +19,7 @@ final class Partitions {
   private static final int MAX_KEYSPACES = 4096;
 
   private static final int SLICES = 1024;
-  private static final long ORIGIN_NANOS = System.nanoTime();
+  static final long ORIGIN_NANOS = System.nanoTime();
 
   /** The key of a place in a keyspace of streams is the name of its stream. */
   private record Layout(
@@ -40,7 +39,7 @@ final class Partitions {
     private volatile long sinceNanos = System.nanoTime();
     private volatile Layout layout = new Layout(false, false, new AtomicReferenceArray<>(1));
     private volatile boolean refusesKeys;
-    private volatile long bundlesFromNanos = ORIGIN_NANOS;
+    private final BundleOffer bundles = new BundleOffer();
 
     /** Returns an empty text if the leader is not known. */
     String leader(Optional<Call.Place> place) {
@@ -54,19 +53,20 @@ final class Partitions {
     Optional<String> leaderForBundles(Optional<Call.Place> place, long nowNanos) {
       Layout known = layout;
       int partition = partition(known, place);
-      if (nowNanos - bundlesFromNanos < 0 || nowNanos - known.bundlesFromNanos().get(partition) < 0)
+      if (bundles.isPaused(nowNanos) || nowNanos - known.bundlesFromNanos().get(partition) < 0)
         return Optional.empty();
       return Optional.of(Objects.requireNonNullElse(known.leaders().get(partition), ""));
     }
 
-    /** Lets the calls of all partitions go alone for some time. */
-    void pauseBundles(Duration time) {
-      bundlesFromNanos = System.nanoTime() + time.toNanos();
+    BundleOffer bundles() {
+      return bundles;
     }
 
-    void pauseBundles(Optional<Call.Place> place, Duration time) {
+    /** Lets the calls of a partition go alone for a moment. */
+    void pauseBundles(Optional<Call.Place> place) {
       Layout known = layout;
-      known.bundlesFromNanos().set(partition(known, place), System.nanoTime() + time.toNanos());
+      long until = System.nanoTime() + BundleOffer.SHORT_PAUSE_NANOS;
+      known.bundlesFromNanos().set(partition(known, place), until);
     }
 
     void learn(Optional<Call.Place> place, String leader) {

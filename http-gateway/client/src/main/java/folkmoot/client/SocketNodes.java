@@ -26,8 +26,8 @@ import javax.net.ssl.SSLContext;
 
 /**
  * Sends the requests of the batchers, each on a thread of its own over a connection that it keeps.
- * That takes a fraction of the CPU that the client of the JDK takes. The batchers limit the number
- * of threads.
+ * That takes a fraction of the CPU that the client of the JDK takes. The batchers and the bundles
+ * limit the number of threads.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // The callbacks only close connections.
 final class SocketNodes implements Transport {

@@ -55,6 +55,10 @@ class BundleAttemptsTest {
         @Override
         public CompletableFuture<Response> send(
             int node, Bundle.Attempt attempt, Consumer<Bundle.Results> onResults) {
+          if (attempt.bundle().items().isEmpty()) {
+            sent.add("empty");
+            return answer(steps.remove(), onResults);
+          }
           assertThat(attempt.bundle().items()).hasSize(2);
           keys.add(attempt.key());
           sent.add((attempt.ageMillis() > 0 ? "aged" : "first") + attempt.done());
@@ -88,6 +92,8 @@ class BundleAttemptsTest {
       return CompletableFuture.completedFuture(END);
     }
     return switch (step) {
+      case "offered" ->
+          CompletableFuture.completedFuture(new Response(200, Map.of("X-Served-By", "n1"), ""));
       case "refused" -> CompletableFuture.failedFuture(new Transport.NotSent("refused", null));
       case "reset" -> CompletableFuture.failedFuture(new IOException("reset"));
       case "proxy" -> CompletableFuture.completedFuture(new Response(502, Map.of(), "<html>"));
@@ -173,6 +179,25 @@ class BundleAttemptsTest {
     assertThat(told(calls)).isEqualTo(results);
     assertThat(String.join(" ", sent)).isEqualTo(attempts);
     assertThat(keys).hasSize(1).doesNotContain("");
+  }
+
+  /** Their first attempt may be lost, and then they could never go alone. */
+  @ParameterizedTest
+  @CsvSource({"reset, alone alone", "409:not_all_updated, alone alone", "offered, first{}"})
+  void writesGoAloneUntilAnEmptyBundleHasSucceeded(String answer, String later) {
+    steps.addAll(List.of(answer, "ok,ok"));
+    BundleLane.Address to = new BundleLane.Address("default", Bundle.Kind.WRITES, 0);
+    List<BundledCall<Long>> first = calls();
+    cluster.bundles().send(to, List.copyOf(first), () -> {});
+    assertThat(told(first)).isEqualTo("7 7");
+    assertThat(sent).containsExactly("empty", "alone", "alone");
+
+    sent.clear();
+    if (!answer.equals("offered")) steps.addFirst(answer);
+    List<BundledCall<Long>> second = calls();
+    cluster.bundles().send(to, List.copyOf(second), () -> {});
+    assertThat(told(second)).isEqualTo("7 7");
+    assertThat(String.join(" ", sent)).endsWith(later);
   }
 
   @Test

@@ -2,13 +2,18 @@ package folkmoot.gateway.routes;
 
 import folkmoot.client.transport.Bundle;
 import folkmoot.gateway.routes.bundle.BundleRoute;
+import folkmoot.gateway.routes.common.AdmissionControl;
 import folkmoot.gateway.routes.common.RateLimiter;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Route;
 import java.util.Optional;
 
 /** Counts each call of a bundle as the request that it would be alone. */
-record BundleAccounts(Optional<RateLimiter> rates, RouteMeters meters, UnsentResponses unsent)
+record BundleAccounts(
+    Optional<RateLimiter> rates,
+    RouteMeters meters,
+    UnsentResponses unsent,
+    AdmissionControl admission)
     implements BundleRoute.Accounts {
   @Override
   public void admitted(RequestInfo request, int calls) {
@@ -33,5 +38,10 @@ record BundleAccounts(Optional<RateLimiter> rates, RouteMeters meters, UnsentRes
   @Override
   public void hold(long bytes) {
     unsent.add(bytes);
+  }
+
+  @Override
+  public void holdRequest(long bytes) {
+    admission.hold(bytes);
   }
 }

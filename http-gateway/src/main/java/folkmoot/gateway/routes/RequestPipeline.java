@@ -88,7 +88,8 @@ public final class RequestPipeline {
     this.unsent = new UnsentResponses();
     this.meters = new RouteMeters(backends.meters());
     this.routes =
-        new Routes(shared, leaving, this::answer, new BundleAccounts(rates, meters, unsent));
+        new Routes(
+            shared, leaving, this::answer, new BundleAccounts(rates, meters, unsent, admission));
   }
 
   /** Returns the count that the connections of this node keep up to date. */

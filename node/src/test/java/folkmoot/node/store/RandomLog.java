@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -121,11 +122,23 @@ final class RandomLog {
         TreeMap<String, byte[]> updates = new TreeMap<>();
         for (int i = chance.nextInt(6); i > 0; i--) updates.put(key(), value());
         StoreCommand.PutAll all = new StoreCommand.PutAll(updates);
+        if (index % 4 == 1) yield bundle(updates);
         yield index % 4 == 0 ? new StoreCommand.Load(all) : all;
       }
       case 1, 2, 3 -> new StoreCommand.Delete(key());
       default -> new StoreCommand.Put(key(), value());
     };
+  }
+
+  /** Some of its changes are refused. */
+  private static StoreCommand.Bundle bundle(SortedMap<String, byte[]> updates) {
+    List<StoreCommand.Change> changes =
+        new ArrayList<>(List.of(new StoreCommand.Increment("n0", 1)));
+    updates.forEach(
+        (key, value) ->
+            changes.add(
+                new StoreCommand.When(Precondition.absent(), new StoreCommand.Put(key, value))));
+    return new StoreCommand.Bundle(changes);
   }
 
   private StoreCommand.Single single() {

@@ -145,6 +145,12 @@ class StoreModelTest {
       case 0 -> new StoreCommand.Load(updates());
       case 1 -> updates();
       case 2 -> forAllKeys(this::step);
+      case 7 ->
+          new StoreCommand.Bundle(
+              List.of(
+                  new StoreCommand.PutFor(key(), value(), 1 + random.nextInt(30)),
+                  (StoreCommand.Change) forAllKeys(this::step),
+                  new StoreCommand.Delete(key())));
       case 3 -> new StoreCommand.Delete(key());
       case 4 -> new StoreCommand.Increment(key(), 1);
       case 5, 6 -> new StoreCommand.PutFor(key(), value(), 1 + random.nextInt(30));

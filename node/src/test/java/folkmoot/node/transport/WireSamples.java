@@ -304,6 +304,12 @@ final class WireSamples {
         new Operation.Transact(transaction(json), new WriteConcern.All()),
         new Operation.OpenSession(new WriteConcern.Majority()),
         new Operation.Load(new TreeMap<>(Map.of("k", json)), new WriteConcern.Majority()),
+        new Operation.ReadMany(List.of("k", "l"), 4096),
+        new Operation.Bundle(
+            List.of(
+                new Operation.Put("k", json, new WriteConcern.Majority()),
+                new Operation.Transact(transaction(json), new WriteConcern.Majority())),
+            new WriteConcern.All()),
         new Operation.Checkpoint(-1, new WriteConcern.Majority()),
         new Operation.Rebase(1_798_000_000_000_000L, new WriteConcern.Majority()),
         merge(new Update.Increment(Long.MAX_VALUE), new Breadth.Local()),

@@ -148,6 +148,13 @@ class RequestRuleTest {
         .contains("a write bypasses the history");
   }
 
+  /** The limits on results and appends do not look into one. */
+  @Test
+  void aWriteIsNoBundle() {
+    StoreCommand.Bundle bundle = new StoreCommand.Bundle(List.of(DELETE));
+    assertThat(objection(new Once(TURN, Optional.empty(), bundle))).contains("a write is a bundle");
+  }
+
   /** A faulty client can sign any bytes as a write. The rule must not fail by them. */
   @Test
   void aDamagedWriteIsJudged() {

@@ -52,7 +52,7 @@ public final class BundleCodec {
     if (body.length == 0 || from.get() != VERSION)
       throw new IllegalArgumentException("A bundle begins with a byte for its version, which is 1");
     List<Bundle.Item> items = new ArrayList<>();
-    do {
+    while (from.hasRemaining()) {
       if (items.size() == Bundle.MAX_CALLS)
         throw new IllegalArgumentException("A bundle has at most " + Bundle.MAX_CALLS + " calls");
       try {
@@ -64,7 +64,7 @@ public final class BundleCodec {
                 : malformed.getMessage();
         throw new IllegalArgumentException("Call " + (items.size() + 1) + ": " + cause, malformed);
       }
-    } while (from.hasRemaining());
+    }
     return items;
   }
 

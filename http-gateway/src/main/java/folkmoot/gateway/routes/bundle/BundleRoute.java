@@ -42,6 +42,9 @@ public final class BundleRoute {
 
     /** Adds to the bytes of those answers. */
     void hold(long bytes);
+
+    /** Adds to the bytes of the requests that the node has admitted. */
+    void holdRequest(long bytes);
   }
 
   /** An answer in one piece costs much less than a stream, so the first parts wait for the last. */
@@ -96,7 +99,7 @@ public final class BundleRoute {
               new BundleRun(shared, accounts, request, bundle).start();
           return body instanceof Body.Calls calls
               ? passOn(parts, calls.onResults())
-              : respond(request, parts);
+              : respond(request, bundle, parts);
         });
   }
 
@@ -111,7 +114,7 @@ public final class BundleRoute {
   }
 
   private CompletionStage<HttpResponse> respond(
-      RequestInfo request, List<CompletableFuture<Bundle.Results>> parts) {
+      RequestInfo request, BundleRequest bundle, List<CompletableFuture<Bundle.Results>> parts) {
     if (parts.size() == 1)
       return parts.get(0).thenApply(only -> whole(request, BundleCodec.write(only)));
     CompletableFuture<Void> all = allOf(parts);
@@ -121,12 +124,23 @@ public final class BundleRoute {
         .thenApply(
             ready -> {
               timer.cancel();
-              if (!all.isDone()) return streamed(request, parts);
+              if (!all.isDone()) {
+                holdUntil(all, bundle);
+                return streamed(request, parts);
+              }
               ByteArrayOutputStream frames = new ByteArrayOutputStream();
               for (CompletableFuture<Bundle.Results> part : parts)
                 frames.writeBytes(BundleCodec.write(part.join()));
               return whole(request, frames.toByteArray());
             });
+  }
+
+  /** Admission control counts a request only until the head of its response. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The callback only keeps count.
+  private void holdUntil(CompletableFuture<Void> all, BundleRequest bundle) {
+    long bytes = bundle.items().stream().mapToLong(BundleCodec::mostBytes).sum();
+    accounts.holdRequest(bytes);
+    all.whenComplete((done, failure) -> accounts.holdRequest(-bytes));
   }
 
   private HttpResponse whole(RequestInfo request, byte[] frames) {

@@ -27,19 +27,26 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.Precondition;
 import folkmoot.protocol.stream.Slices;
+import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Checks the calls of one bundle, submits its parts, and turns their answers into results. */
 final class BundleRun {
+  /** So a few bundles of a hot key do not take all places of the gateway. */
+  private static final int MAX_OPEN_PARTS = 64;
+
   private final RouteDependencies shared;
   private final BundleRoute.Accounts accounts;
   private final RequestInfo request;
@@ -49,6 +56,7 @@ final class BundleRun {
   private final WriteConcern concern;
   private final Map<Integer, Append> appends = new HashMap<>();
   private final List<Bundle.Result> refusals = new ArrayList<>();
+  private final Deque<Runnable> unsent = new ArrayDeque<>();
 
   BundleRun(
       RouteDependencies shared,
@@ -68,22 +76,41 @@ final class BundleRun {
 
   /** Returns the results of each part. The stages never fail, and complete by the timeout. */
   List<CompletableFuture<Bundle.Results>> start() throws BadRequest {
-    RequestOptions options =
-        shared.submitter().options(request, bundle.timeout()).withDefaultConcern(true);
+    boolean mayForward = request.mayForward();
     BundleSplit split = new BundleSplit(BundleRule.STANDARD);
     for (int position = 0; position < bundle.items().size(); position++) add(position, split);
     List<BundlePart> parts =
         bundle.key().isPresent() ? split.writes(bundle.key().get(), concern) : split.reads();
-    accounts.admitted(request, bundle.items().size() - bundle.done().cardinality());
+    accounts.admitted(request, Math.max(1, bundle.items().size() - bundle.done().cardinality()));
     List<CompletableFuture<Bundle.Results>> results = new ArrayList<>(parts.size() + 1);
     if (!refusals.isEmpty()) results.add(CompletableFuture.completedFuture(counted("", refusals)));
     for (BundlePart part : parts) {
       CompletableFuture<Answer> answer = new CompletableFuture<>();
       results.add(
           answer.thenApplyAsync(told -> results(part, told), shared.submitter().responders()));
-      part.submit(shared.submitter().store(), options, answer::complete);
+      unsent.add(() -> submit(part, mayForward, answer));
     }
+    for (int open = Math.min(parts.size(), MAX_OPEN_PARTS); open > 0; open--) submitNext();
     return results;
+  }
+
+  private synchronized void submitNext() {
+    if (!unsent.isEmpty()) unsent.remove().run();
+  }
+
+  private void submit(BundlePart part, boolean mayForward, CompletableFuture<Answer> answer) {
+    Duration left = bundle.timeout().minusNanos(System.nanoTime() - beganNanos);
+    Consumer<Answer> end =
+        told -> {
+          answer.complete(told);
+          submitNext();
+        };
+    if (left.isNegative()) end.accept(new Answer.TooMany(MAX_OPEN_PARTS));
+    else
+      part.submit(
+          shared.submitter().store(),
+          RequestOptions.of(left, mayForward, request.requestId()).withDefaultConcern(true),
+          end);
   }
 
   private void add(int position, BundleSplit split) {
@@ -149,6 +176,8 @@ final class BundleRun {
     if (replies.isEmpty()) {
       HttpResponse response = shared.answers().failure(request, answer);
       Bundle.Result all = failure(0, response);
+      if (all.status() >= 500)
+        shared.log().answered(request, all.status(), System.nanoTime() - beganNanos);
       for (int position : positions)
         results.add(new Bundle.Result(position, all.status(), all.number(), all.body()));
       return counted(header(response, "X-Leader-Id").orElse(""), results);

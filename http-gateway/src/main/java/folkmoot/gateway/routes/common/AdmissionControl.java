@@ -71,6 +71,11 @@ public final class AdmissionControl {
     return Optional.empty();
   }
 
+  /** Counts more bytes, or fewer, for a request that stays after it has left. */
+  public void hold(long more) {
+    bytes.addAndGet(more);
+  }
+
   /** Returns the bytes of the bodies that are let in. */
   public long heldBytes() {
     return bytes.get();
