@@ -239,6 +239,7 @@ public interface EngineType {
   }
 
   /** Tells whether its groups take the operations of bundles. Only Raft groups do. */
+  @Internal
   default boolean hasBundles() {
     return false;
   }
