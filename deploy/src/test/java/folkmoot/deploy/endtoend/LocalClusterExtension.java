@@ -182,9 +182,16 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
     return await(start(environment, words));
   }
 
-  /** The same with the launcher of another version. */
+  /**
+   * The same with the launcher of another version. Now and then a node of a release ends at its
+   * start, because Pekko Cluster has not come up within 20 s. An operator would start it again.
+   */
   Said mootOfVersion(Path launcher, String... words) {
-    return await(start(line(List.of(launcher.toString()), words), surroundings()));
+    List<String> line = line(List.of(launcher.toString()), words);
+    Said said = await(start(line, surroundings()));
+    return said.code() != 0 && said.err().contains("Cluster node must not be terminated")
+        ? await(start(line, surroundings()))
+        : said;
   }
 
   /** The same, where each process may open only so many files. */
