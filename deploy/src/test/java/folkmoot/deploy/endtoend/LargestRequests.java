@@ -123,9 +123,13 @@ final class LargestRequests {
         post(30, PLAIN + "/import?partition=0", records),
         post(30, PLAIN + "/import?partition=0&mode=bulk", records),
         delete(8, PLAIN + "/keys?prefix=many-"),
-        post(100, PLAIN + "/bundles/reads", reads("quarter")),
-        post(30, PLAIN + "/bundles/reads", reads("large-1")),
         post(30, "/v1/multi", lines));
+  }
+
+  List<Burst> bundles() {
+    return List.of(
+        post(200, PLAIN + "/bundles/reads", reads("quarter")),
+        post(30, PLAIN + "/bundles/reads", reads("large-1")));
   }
 
   /** All bytes of this bundle are ASCII. */

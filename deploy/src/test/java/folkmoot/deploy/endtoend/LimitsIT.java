@@ -70,6 +70,8 @@ class LimitsIT {
           "-Xmx152m",
           LocalClusterExtension.PATIENT,
           "-Dfolkmoot.gateway.server.body-timeout=30s",
+          // Else a node that collects garbage closes a pooled connection with an unread request.
+          "-Dfolkmoot.gateway.server.idle-timeout=10m",
           "-Dfolkmoot.raft.slow-disk-timeout=10m");
 
   private final Random random = new Random(SEED);
@@ -100,6 +102,7 @@ class LimitsIT {
     askWithoutReading(200, PLAIN + "/watch?from=" + beforeLast8, watchesStandStill());
     putUntil("a subscription is ended", this::endsOneOfManySubscriptions);
     sendInRounds(requests.bursts());
+    sendAtOnce(requests.bundles());
 
     node.kill();
     start();
@@ -149,6 +152,9 @@ class LimitsIT {
   private void send(Burst burst, int client) {
     HttpAnswer answer = exchange(burst.method(), burst.target(client), burst.body(client));
     if (answer.ok() || answer.status() == 429) return;
+    // The client of the tests takes only JSON for a success.
+    if (burst.target().contains("/bundles/") && answer.text().contains("with the status 200"))
+      return;
     if (!LATE.contains(code(answer)) && !REFUSED.contains(code(answer)))
       wrongAnswers.putIfAbsent(burst + ", " + code(answer), answer.text());
   }
@@ -184,7 +190,9 @@ class LimitsIT {
     String request =
         "GET "
             + LargestRequests.JOURNAL
-            + "/streams/large/subscribe?follow=false HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
+            + "/streams/large/subscribe?follow=false HTTP/1.1\r\n"
+            + "Host: localhost\r\n"
+            + "Connection: close\r\n\r\n";
     List<Socket> sockets = new ArrayList<>();
     try {
       for (int client = 0; client < 60; client++) sockets.add(sent(request));
