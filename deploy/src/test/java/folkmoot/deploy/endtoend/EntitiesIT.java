@@ -101,7 +101,8 @@ class EntitiesIT {
   @Order(2)
   void theCheckFindsNothingWhileAHostIsKilled() {
     JsonNode check =
-        moot("check --keyspace bank --seconds 3 --clients 4 --nemesis kill --fault-interval 1000 --fault-duration 1000 --json")
+        moot("check --keyspace bank --seconds 3 --clients 4 --nemesis kill --fault-interval 1000"
+                 + " --fault-duration 1000 --json")
             .json();
     assertThat(check.get("verdicts").findValuesAsText("verdict"))
         .containsExactly("pass", "pass", "pass");
@@ -116,7 +117,8 @@ class EntitiesIT {
     Poll.untilAsserted(
         () -> assertThat(moot("entity parked bank").out()).contains("cy", "long overflow"));
     moot(
-        "entity ask bank bank-account ann Order {'reference':'gift','transfer':{'to':'dee','amount':2},'delayMillis':6000}");
+        "entity ask bank bank-account ann Order"
+            + " {'reference':'gift','transfer':{'to':'dee','amount':2},'delayMillis':6000}");
     String file = ground.file("bank.backup").toString();
     moot("backup " + file + " --keyspace bank");
     moot("restore " + file + " --keyspace bank=copy");
@@ -150,7 +152,10 @@ class EntitiesIT {
     moot("restore " + file + " --keyspace " + keyspace + "=restored-" + keyspace);
 
     for (String each : List.of(keyspace, "restored-" + keyspace)) {
-      String list = "entity list " + each + " ticket --retry-for 60";
+      String list = "entity list " + each + " ticket";
+      Poll.until(
+          "the index is built",
+          () -> ground.moot((list + " --index status --value open").split(" ")).code() == 0);
       assertThat(moot(list + " --index status --value open").out().lines())
           .containsExactly("b\t\"open\"", "c\t\"open\"");
       assertThat(moot(list + " --prefix a").out().lines()).containsExactly("a\t\"closed\"");
