@@ -102,7 +102,7 @@ class EntitiesIT {
   void theCheckFindsNothingWhileAHostIsKilled() {
     JsonNode check =
         moot("check --keyspace bank --seconds 3 --clients 4 --nemesis kill --fault-interval 1000"
-                 + " --fault-duration 1000 --json")
+                + " --fault-duration 1000 --json")
             .json();
     assertThat(check.get("verdicts").findValuesAsText("verdict"))
         .containsExactly("pass", "pass", "pass");
