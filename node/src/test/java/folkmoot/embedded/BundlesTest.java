@@ -58,7 +58,7 @@ class BundlesTest {
     within(node.client().createKeyspace("parts", Map.of("partitions", 4)));
     within(node.client().createKeyspace("log", Map.of("content", "streams", "partitions", 2)));
     within(node.client().createKeyspace("copies", Map.of("strategy", "quorum")));
-    within(node.client().keyspace("parts").put("raises the format", 1));
+    raiseFormat(node);
     remote =
         FolkmootClient.builder(Nodes.url(node.httpPort())).timeout(Duration.ofMinutes(2)).build();
   }
@@ -67,6 +67,16 @@ class BundlesTest {
   static void stop() {
     remote.close();
     node.close();
+  }
+
+  /** A slow node refuses bundles until its catalog has the format. */
+  private static void raiseFormat(EmbeddedNode at) {
+    Await.until(
+        "the format of bundles",
+        () -> {
+          within(at.client().keyspace("default").put("raises the format", 1));
+          return Nodes.metric(at, "folkmoot_format_in_use", "") >= 14;
+        });
   }
 
   private static Bundle.Item put(String key, String json, long condition) {
@@ -266,7 +276,7 @@ class BundlesTest {
   void aBundleAboveTheBurstPassesAsADebt(@TempDir Path folder) {
     String settings = "folkmoot.gateway { client-rate = 1, client-burst = 5 }";
     try (EmbeddedNode limited = Nodes.ready(folder, settings)) {
-      within(limited.client().keyspace("default").put("raises the format", 1));
+      raiseFormat(limited);
       byte[] body = BundleCodec.write(Collections.nCopies(256, of(Bundle.Verb.GET, "k", 0)));
       assertThat(post(limited, "default/bundles/reads", "", body).statusCode()).isEqualTo(200);
       assertThat(post(limited, "default/bundles/reads", "", body).statusCode()).isEqualTo(429);
