@@ -28,7 +28,7 @@ final class BundleAttempts implements Cluster.Open {
    * alone, and so delays them no more. If all are slow, single calls would only add to the load of
    * the node.
    */
-  private static final Duration LATE = Duration.ofMillis(250);
+  static final Duration LATE = Duration.ofMillis(250);
 
   private final Cluster cluster;
   private final Bundle bundle;

@@ -87,9 +87,11 @@ class BundleAttemptsTest {
     if (step.contains(",")) {
       String[] results = step.split(",", -1);
       for (int at = 0; at < 2; at++)
-        if (!results[at].isEmpty())
+        if (!results[at].isEmpty() && !results[at].equals("silent"))
           onResults.accept(new Bundle.Results("", List.of(result(at, results[at]))));
-      return CompletableFuture.completedFuture(END);
+      return step.endsWith(",silent")
+          ? new CompletableFuture<>()
+          : CompletableFuture.completedFuture(END);
     }
     return switch (step) {
       case "offered" ->
@@ -210,6 +212,22 @@ class BundleAttemptsTest {
     cluster.bundles().send(to, List.copyOf(second), () -> {});
     assertThat(told(second)).isEqualTo("7 7");
     assertThat(String.join(" ", sent)).endsWith(later);
+  }
+
+  /** Single calls would only add to the load of a node that is slow for all partitions. */
+  @ParameterizedTest
+  @CsvSource({"'ok,silent', true", "silent, false"})
+  void onlyAPartitionThatLagsBehindOthersGetsItsCallsAlone(String script, boolean goesAlone) {
+    List<BundledCall<Long>> calls = calls();
+    long began = System.nanoTime();
+    start(calls, script);
+    // The timers of a client run in the order of their times.
+    CompletableFuture<Void> afterItsTimer = new CompletableFuture<>();
+    cluster.threads().after(BundleAttempts.LATE, () -> afterItsTimer.complete(null));
+    afterItsTimer.join();
+    Optional<Call.Place> place = calls.get(1).place();
+    assertThat(cluster.partitions().of(place).leaderForBundles(place, began).isEmpty())
+        .isEqualTo(goesAlone);
   }
 
   @Test
