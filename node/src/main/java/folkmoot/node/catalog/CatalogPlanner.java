@@ -140,10 +140,15 @@ record CatalogPlanner(
               .atLevel(Keyspace.ALTER_LEVEL);
     boolean hasVersions = type.exportKind().equals(Optional.of(ExportKind.SNAPSHOT));
     if (hasVersions && membership.placement().rule().wasUsed(catalog, name)) {
-      // A node that was not heard yet counts as an old one, and would cost the keyspace its base.
-      if (!hasListened
-          && !membership.nodes().heard().keySet().containsAll(below(VersionRule.LEVEL, catalog)))
-        return new AwaitNews(NodePlanner.JUST_STARTED);
+      // A node that was not heard counts as an old one, and would cost the keyspace its base.
+      SortedSet<String> unheard = new TreeSet<>(below(VersionRule.LEVEL, catalog));
+      unheard.removeAll(membership.nodes().heard().keySet());
+      if (!unheard.isEmpty())
+        return new AwaitNews(
+            new CatalogReply.Unavailable(
+                "This name was in use before, and this node has not heard from "
+                    + String.join(", ", unheard)
+                    + " since its start: start or remove those nodes, or choose a new name"));
       next = withBase(next, name, clockBase);
     }
     return new Write(next.atLevel(type.level(settings)).sealed(seals.get()));

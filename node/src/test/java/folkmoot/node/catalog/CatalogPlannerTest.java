@@ -147,7 +147,7 @@ class CatalogPlannerTest {
   }
 
   @Test
-  void aNodeThatHasJustStartedAwaitsTheLevelsBeforeItUsesANameAgain() {
+  void aNodeAwaitsTheLevelsOfAllOthersBeforeItUsesANameAgain() {
     EngineTypes raft = new EngineTypes(List.of(RaftStrategy.RAFT));
     CatalogRequest create =
         new CatalogRequest.Create(
@@ -161,7 +161,8 @@ class CatalogPlannerTest {
 
     assertThat(deaf.plan(create, dropped)).isInstanceOf(CatalogPlanner.AwaitNews.class);
     written(justStarted(planner(raft, unknown, heard(OLD, "aa"))).plan(create, dropped));
-    written(planner(raft, unknown).plan(create, dropped));
+    assertThat(planner(raft, unknown).plan(create, dropped))
+        .isInstanceOf(CatalogPlanner.AwaitNews.class);
   }
 
   private static CatalogPlanner justStarted(CatalogPlanner planner) {
