@@ -103,6 +103,12 @@ final class MachineDisk {
     lacking.addAll(media.keySet());
   }
 
+  /** Throws one state away. The other groups may be running on theirs. */
+  void putStateAside(String group) {
+    media.get(group).putAside();
+    lacking.add(group);
+  }
+
   /** True if the database cannot even be opened. */
   boolean statesAreUnreadable() {
     return media.values().stream().anyMatch(SortedMapStateStore.Medium::isUnreadable);

@@ -235,14 +235,15 @@ class SimulatedEnvironment implements NodeEnvironment {
   @Override
   public StateStores states() {
     return storage -> {
-      StateStore store = open(machine.disk().medium(storage));
+      StateStore store = open(storage);
       stores.put(Keyspace.groupOfStorage(storage), store);
       return store;
     };
   }
 
   /** Mutants of the rules of time need the clock of the node. */
-  private StateStore open(SortedMapStateStore.Medium medium) {
+  private StateStore open(String storage) {
+    SortedMapStateStore.Medium medium = machine.disk().medium(storage);
     StateRules plain = stateRules();
     StateRules timed =
         Rules.replace(
@@ -253,7 +254,7 @@ class SimulatedEnvironment implements NodeEnvironment {
     } catch (StoreFailedException failed) {
       if (!failed.isForDamage()) throw failed;
       world.findings().note("the state of %s is thrown away", machine);
-      machine.disk().putStatesAside();
+      machine.disk().putStateAside(storage);
       return SortedMapStateStore.open(medium, timed);
     }
   }
