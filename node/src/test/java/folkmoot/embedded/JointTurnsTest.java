@@ -272,6 +272,26 @@ class JointTurnsTest {
   }
 
   @Test
+  void aHotEntityGetsNoCommandOfAnotherOneRefused() {
+    List<CompletableFuture<List<Bundle.Result>>> open = new ArrayList<>();
+    for (int bundle = 0; bundle < 8; bundle++) {
+      List<Bundle.Item> items = new ArrayList<>(Collections.nCopies(255, act("hot", "count")));
+      items.add(0, act("idle-" + bundle, "count"));
+      String key = "hot-" + bundle;
+      open.add(
+          CompletableFuture.supplyAsync(() -> send(key, items), task -> new Thread(task).start()));
+    }
+    assertThat(open)
+        .allSatisfy(results -> assertThat(within(results).get(0).status()).isIn(200, 303));
+    long applied =
+        open.stream()
+            .mapToLong(
+                results -> Collections.frequency(statuses(within(results)).subList(1, 256), 200))
+            .sum();
+    assertThat(count("hot")).isEqualTo(applied);
+  }
+
+  @Test
   void aJointTurnKeepsTheLimitOfATurn() {
     List<Bundle.Item> large =
         IntStream.range(0, 8).mapToObj(each -> act("large-" + each, "grow")).toList();

@@ -47,7 +47,7 @@ final class BundleAttempts implements Cluster.Open {
 
   private final FolkmootException[] lastFailures;
 
-  /** Runs after the lock is released, since an executor of the user may run callbacks at once. */
+  /** Runs after the lock is released, since it takes other locks. */
   private List<Runnable> due = new ArrayList<>();
 
   private Optional<Response> lastRefusal = Optional.empty();
@@ -228,7 +228,7 @@ final class BundleAttempts implements Cluster.Open {
   private void onBundleRefused(Refusal refusal) {
     cluster.nodes().refused(node, refusal.response());
     boolean isBusy = refusal.response().status() == 429;
-    if (!isBusy) keyspace.bundles().onRefusal(refusal.response().status());
+    if (!isBusy) keyspace.bundles(bundle.kind()).onRefusal(refusal.response().status());
     lastRefusal = Optional.of(refusal.response());
     forEachOpen(
         at -> {

@@ -8,7 +8,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Remembers whether a keyspace takes bundles. Until that is known, writes go alone. */
+/** Remembers whether a keyspace takes bundles of one kind. Until that is known, writes go alone. */
 final class BundleOffer {
   /** For so long calls avoid bundles after a trouble that passes. */
   static final long SHORT_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);

@@ -45,7 +45,7 @@ final class Bundles {
         Optional.of(new Call.Place(name, Optional.of(item.partitionKey())));
     Partitions.Keyspace keyspace = cluster.partitions().of(place);
     long now = System.nanoTime();
-    Optional<String> leader = keyspace.leaderForBundles(place, now);
+    Optional<String> leader = keyspace.leaderForBundles(item.verb().kind(), place, now);
     // The usual way refuses a call beyond the limit.
     if (leader.isEmpty() || cluster.isFull()) return form.alone().apply(of, item);
     // A lane that is forgotten still sends what it has.
@@ -80,7 +80,7 @@ final class Bundles {
   private boolean isOffered(BundleLane.Address to, BundledCall<?> call) {
     return to.kind() == Bundle.Kind.READS
         || bundling == Transport.Bundling.ALWAYS
-        || cluster.partitions().of(call.place()).bundles().confirm(cluster, to);
+        || cluster.partitions().of(call.place()).bundles(to.kind()).confirm(cluster, to);
   }
 
   void onEnd() {

@@ -1,6 +1,8 @@
 package folkmoot.client;
 
+import folkmoot.client.transport.Bundle;
 import java.nio.charset.StandardCharsets;
+import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -39,7 +41,11 @@ final class Partitions {
     private volatile long sinceNanos = System.nanoTime();
     private volatile Layout layout = new Layout(false, false, new AtomicReferenceArray<>(1));
     private volatile boolean refusesKeys;
-    private final BundleOffer bundles = new BundleOffer();
+    private final Map<Bundle.Kind, BundleOffer> offers = new EnumMap<>(Bundle.Kind.class);
+
+    Keyspace() {
+      for (Bundle.Kind kind : Bundle.Kind.values()) offers.put(kind, new BundleOffer());
+    }
 
     /** Returns an empty text if the leader is not known. */
     String leader(Optional<Call.Place> place) {
@@ -50,16 +56,16 @@ final class Partitions {
     }
 
     /** Returns the same, or nothing while the calls of this partition go alone. */
-    Optional<String> leaderForBundles(Optional<Call.Place> place, long nowNanos) {
+    Optional<String> leaderForBundles(Bundle.Kind kind, Optional<Call.Place> place, long nowNanos) {
       Layout known = layout;
       int partition = partition(known, place);
-      if (bundles.isPaused(nowNanos) || nowNanos - known.bundlesFromNanos().get(partition) < 0)
-        return Optional.empty();
+      if (bundles(kind).isPaused(nowNanos)
+          || nowNanos - known.bundlesFromNanos().get(partition) < 0) return Optional.empty();
       return Optional.of(Objects.requireNonNullElse(known.leaders().get(partition), ""));
     }
 
-    BundleOffer bundles() {
-      return bundles;
+    BundleOffer bundles(Bundle.Kind kind) {
+      return offers.get(kind);
     }
 
     /** Lets the calls of a partition go alone for a moment. */

@@ -70,16 +70,19 @@ final class Threads {
     return timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
   }
 
-  /** Runs code of the user, also after the close. It must throw nothing. */
+  /**
+   * Runs code of the user, also after the close. It must throw nothing. The user's executor is
+   * called from the queue, too, since it may run the task at once.
+   */
   void callBack(Runnable task) {
-    if (ofUser.isEmpty()) {
-      enqueue(task);
-      return;
-    }
+    enqueue(ofUser.isEmpty() ? task : () -> handOver(task));
+  }
+
+  private void handOver(Runnable task) {
     try {
-      ofUser.get().execute(task);
+      ofUser.orElseThrow().execute(task);
     } catch (RejectedExecutionException refused) {
-      enqueue(task);
+      task.run();
     }
   }
 

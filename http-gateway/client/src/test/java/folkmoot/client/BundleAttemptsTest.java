@@ -226,8 +226,26 @@ class BundleAttemptsTest {
     cluster.threads().after(BundleAttempts.LATE, () -> afterItsTimer.complete(null));
     afterItsTimer.join();
     Optional<Call.Place> place = calls.get(1).place();
-    assertThat(cluster.partitions().of(place).leaderForBundles(place, began).isEmpty())
+    assertThat(
+            cluster
+                .partitions()
+                .of(place)
+                .leaderForBundles(Bundle.Kind.WRITES, place, began)
+                .isEmpty())
         .isEqualTo(goesAlone);
+  }
+
+  @Test
+  void aRefusedKindOfBundlesLeavesTheOthersInUse() {
+    List<BundledCall<Long>> calls = calls();
+    long began = System.nanoTime();
+    start(Bundle.Kind.APPENDS, calls, "400:not_offered");
+    assertThat(told(calls)).isEqualTo("7 7");
+    Optional<Call.Place> place = calls.get(0).place();
+    assertThat(Bundle.Kind.values())
+        .filteredOn(
+            kind -> cluster.partitions().of(place).leaderForBundles(kind, place, began).isEmpty())
+        .containsExactly(Bundle.Kind.APPENDS);
   }
 
   @Test

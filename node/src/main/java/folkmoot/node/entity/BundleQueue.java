@@ -83,8 +83,9 @@ final class BundleQueue {
       return;
     }
     PendingBundle bundle = PendingBundle.of(request, asked.get(), node.clock().nanos());
-    for (Mailbox.Address entity : bundle.entities()) {
-      if (commandsByEntity.getOrDefault(entity, 0) < Mailbox.CAPACITY) continue;
+    // The commands of an entity that has too many are left out, so the others still run.
+    bundle.entities().removeIf(each -> commandsByEntity.getOrDefault(each, 0) >= Mailbox.CAPACITY);
+    if (bundle.entities().isEmpty()) {
       bundle.answer(Mailboxes::busy);
       return;
     }

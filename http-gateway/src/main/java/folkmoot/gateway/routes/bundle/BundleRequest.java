@@ -30,7 +30,7 @@ record BundleRequest(
     Optional<IdempotencyKey> key,
     long ageMillis) {
   private static final List<String> PARAMETERS = List.of("timeout", "done");
-  private static final Pattern DONE = Pattern.compile("([0-9a-f]{2}){1,32}");
+  private static final Pattern DONE = Pattern.compile("([0-9a-fA-F]{2}){1,32}");
 
   /** Returns the kind of the bundles that a route takes. */
   static Bundle.Kind kind(Route route) {

@@ -9,9 +9,7 @@ import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Route;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -20,17 +18,12 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Submits the parts of one bundle, and counts their results. */
 final class BundleRun {
-  /** So a few bundles of a hot key do not take all places of the gateway. */
-  private static final int MAX_OPEN_PARTS = 64;
-
   private final RouteDependencies shared;
   private final BundleRoute.Accounts accounts;
   private final RequestInfo request;
   private final BundleRequest bundle;
   private final long beganNanos = System.nanoTime();
   private final BundleCalls calls;
-
-  private final Deque<Runnable> unsent = new ArrayDeque<>();
 
   BundleRun(
       RouteDependencies shared,
@@ -64,28 +57,26 @@ final class BundleRun {
     List<CompletableFuture<Bundle.Results>> results = new ArrayList<>(parts.size() + 1);
     if (!refusals.isEmpty())
       results.add(CompletableFuture.completedFuture(counted(new Bundle.Results("", refusals))));
+    PartQueues queues = new PartQueues();
     for (BundlePart part : parts) {
       CompletableFuture<Answer> answer = new CompletableFuture<>();
       results.add(
           answer.thenApplyAsync(told -> results(part, told), shared.submitter().responders()));
-      unsent.add(() -> submit(part, mayForward, answer));
+      queues.add(part.group(), onEnd -> submit(part, mayForward, answer, onEnd));
     }
-    for (int open = Math.min(parts.size(), MAX_OPEN_PARTS); open > 0; open--) submitNext();
+    queues.start();
     return results;
   }
 
-  private synchronized void submitNext() {
-    if (!unsent.isEmpty()) unsent.remove().run();
-  }
-
-  private void submit(BundlePart part, boolean mayForward, CompletableFuture<Answer> answer) {
+  private void submit(
+      BundlePart part, boolean mayForward, CompletableFuture<Answer> answer, Runnable onEnd) {
     Duration left = bundle.timeout().minusNanos(System.nanoTime() - beganNanos);
     Consumer<Answer> end =
         told -> {
           answer.complete(told);
-          submitNext();
+          onEnd.run();
         };
-    if (left.isNegative()) end.accept(new Answer.TooMany(MAX_OPEN_PARTS));
+    if (left.isNegative()) end.accept(new Answer.TooMany(PartQueues.MAX_OPEN));
     else
       part.submit(
           shared.submitter().store(),
