@@ -49,8 +49,12 @@
 
     <pekko.version>1.7.0</pekko.version>
     <pekko-http.version>1.3.0</pekko-http.version>
+    <pekko-projection.version>1.0.0</pekko-projection.version>
+    <pekko-jdbc.version>1.1.1</pekko-jdbc.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <netty.version>4.2.21.Final</netty.version>
-    <jackson.version>2.22.4</jackson.version>
+    <!-- The line of Pekko: its module for Scala refuses to start beside any other. -->
+    <jackson.version>2.21.6</jackson.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <slf4j.version>2.0.19</slf4j.version>
@@ -98,6 +102,33 @@
         <groupId>org.apache.pekko</groupId>
         <artifactId>pekko-persistence-tck_${scala.binary}</artifactId>
         <version>${pekko.version}</version>
+      </dependency>
+      <!-- Pekko Projections: the sources that FolkmootProjection reads, and for tests their providers and the runner on SQL. -->
+      <dependency>
+        <groupId>org.apache.pekko</groupId>
+        <artifactId>pekko-projection-core_${scala.binary}</artifactId>
+        <version>${pekko-projection.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.pekko</groupId>
+        <artifactId>pekko-projection-eventsourced_${scala.binary}</artifactId>
+        <version>${pekko-projection.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.pekko</groupId>
+        <artifactId>pekko-projection-jdbc_${scala.binary}</artifactId>
+        <version>${pekko-projection.version}</version>
+      </dependency>
+      <!-- The journal on PostgreSQL from which a test moves an application, and its driver. -->
+      <dependency>
+        <groupId>org.apache.pekko</groupId>
+        <artifactId>pekko-persistence-jdbc_${scala.binary}</artifactId>
+        <version>${pekko-jdbc.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.postgresql</groupId>
+        <artifactId>postgresql</artifactId>
+        <version>${postgresql.version}</version>
       </dependency>
       <!-- The HTTP server of the gateway. -->
       <dependency>

@@ -83,6 +83,11 @@
       <artifactId>pekko-persistence-query_${scala.binary}</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-projection-core_${scala.binary}</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <properties>
