@@ -1777,10 +1777,50 @@ paths:
       responses:
         "200": { $ref: "#/components/responses/Subscription" }
         default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/streams:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { $ref: "#/components/parameters/timeout" }
+    get:
+      summary: List the streams of all partitions in the order of their names, a page at a time.
+      operationId: listStreamsOfKeyspace
+      tags: [services]
+      parameters:
+        - { name: prefix, in: query, schema: { type: string }, description: "With which all names begin." }
+        - { name: after, in: query, schema: { type: string }, description: "Only the names after this one." }
+        - { name: key, in: query, schema: { type: string }, description: "The streams that have this key, without their versions." }
+        - { name: cursor, in: query, schema: { type: string }, description: "That of the page before." }
+        - { name: limit, in: query, schema: { type: integer, minimum: 1, maximum: 1000, default: 100 }, description: "The most items of the page." }
+      responses:
+        "200":
+          description: "Go on until the cursor is null, also after an empty page."
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [streams, cursor]
+                properties:
+                  streams: { type: array, items: { type: object, required: [id], properties: { id: { type: string }, version: { type: integer, format: int64 } } } }
+                  cursor: { type: [string, "null"] }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/streams/{id}:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { name: id, in: path, required: true, schema: { $ref: "#/components/schemas/StreamName" } }
+      - { $ref: "#/components/parameters/timeout" }
+    delete:
+      summary: Erase a stream with its events and keys. It takes no write until ten minutes after the end.
+      operationId: eraseStream
+      tags: [services]
+      responses:
+        "200":
+          description: "Repeat the request while more is true."
+          content: { application/json: { schema: { $ref: "#/components/schemas/Trimmed" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
   /v1/keyspaces/{keyspace}/streams/{id}/events:
     parameters:
       - { $ref: "#/components/parameters/keyspace" }
-      - { name: id, in: path, required: true, schema: { $ref: "#/components/schemas/Name" } }
+      - { name: id, in: path, required: true, schema: { $ref: "#/components/schemas/StreamName" } }
       - { $ref: "#/components/parameters/timeout" }
     post:
       summary: Append events, all or none.
@@ -1794,7 +1834,7 @@ paths:
           description: "A majority has the events."
           content: { application/json: { schema: { $ref: "#/components/schemas/Appended" } } }
         "409":
-          description: "version_mismatch, with expectedVersion and currentVersion."
+          description: "version_mismatch, with expectedVersion and currentVersion; or stream_erased."
           content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
         default: { $ref: "#/components/responses/ServiceFailure" }
     get:
@@ -1828,7 +1868,7 @@ paths:
   /v1/keyspaces/{keyspace}/streams/{id}/subscribe:
     parameters:
       - { $ref: "#/components/parameters/keyspace" }
-      - { name: id, in: path, required: true, schema: { $ref: "#/components/schemas/Name" } }
+      - { name: id, in: path, required: true, schema: { $ref: "#/components/schemas/StreamName" } }
       - { $ref: "#/components/parameters/timeout" }
     get:
       summary: Follow one stream. Its numbers are versions.
@@ -1856,6 +1896,8 @@ paths:
         - { name: partition, in: query, schema: { type: integer, minimum: 0, maximum: 255 }, description: "With several partitions, this or slices is needed." }
         - { name: slices, in: query, schema: { type: string, pattern: "^[0-9]{1,4}-[0-9]{1,4}$" }, description: "An inclusive range of the slices 0 to 1023, within one partition." }
         - { name: prefix, in: query, schema: { type: string }, description: "Only streams whose names begin so." }
+        - { name: tag, in: query, schema: { type: string }, description: "Only events whose data is an object with this text in its list tags." }
+        - { name: changes, in: query, schema: { type: boolean, default: false }, description: "The last change of each stream, instead of its events." }
         - { $ref: "#/components/parameters/eventTypes" }
         - { $ref: "#/components/parameters/lastEvent" }
       responses:
@@ -1864,7 +1906,7 @@ paths:
   /v1/keyspaces/{keyspace}/streams/{id}/keys/{key}:
     parameters:
       - { $ref: "#/components/parameters/keyspace" }
-      - { name: id, in: path, required: true, schema: { $ref: "#/components/schemas/Name" } }
+      - { name: id, in: path, required: true, schema: { $ref: "#/components/schemas/StreamName" } }
       - { $ref: "#/components/parameters/key" }
       - { $ref: "#/components/parameters/consistency" }
       - { $ref: "#/components/parameters/maxStaleness" }
@@ -1889,6 +1931,8 @@ paths:
       summary: Set a key at a stream.
       operationId: putKeyOfStream
       tags: [services]
+      parameters:
+        - { name: change, in: query, schema: { type: string, maxLength: 2048 }, description: "JSON that replaces the change of the stream in the same write." }
       requestBody: *value
       responses:
         "200": { $ref: "#/components/responses/Written" }
@@ -2953,6 +2997,7 @@ components:
         jitterMs: { type: integer, format: int32 }
         mode: *mode
     Name: { type: string, minLength: 1, maxLength: 200, description: "At most 200 bytes, without control characters." }
+    StreamName: { type: string, minLength: 1, maxLength: 255, description: "At most 255 bytes, without control characters." }
     Success:
       type: object
       required: [success]
@@ -3092,6 +3137,7 @@ components:
       additionalProperties: false
       properties:
         expectedVersion: { anyOf: [{ type: integer, format: int64, minimum: 0 }, { enum: [any, no_stream] }], default: any }
+        firstVersion: { type: integer, format: int64, minimum: 1, maximum: 9007199254740992, description: "The version of the first event, in a stream that has never had one." }
         events: { type: array, minItems: 1, maxItems: 1000, items: { $ref: "#/components/schemas/NewEvent" } }
     NewEvent:
       type: object
@@ -3113,7 +3159,7 @@ components:
       type: object
       required: [stream, version, position, type, data, at]
       properties:
-        stream: { $ref: "#/components/schemas/Name" }
+        stream: { $ref: "#/components/schemas/StreamName" }
         version: { type: integer, format: int64, description: "Its number in its stream, from 1." }
         position: { type: integer, format: int64, description: "Its number among all events, from 1." }
         type: { $ref: "#/components/schemas/Name" }
@@ -3128,6 +3174,7 @@ components:
         version: { type: integer, format: int64, description: "Of the stream." }
         events: { type: array, items: { $ref: "#/components/schemas/StreamEvent" } }
         next: { type: [integer, "null"], format: int64, description: "The from of the next page." }
+        erased: { const: true, description: "The stream takes no write, because of its erasure." }
     Trimmed:
       type: object
       required: [deleted, more]

@@ -3,19 +3,28 @@ package folkmoot.embedded;
 import static folkmoot.embedded.Nodes.within;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.client.EventFilter;
 import folkmoot.client.EventStream;
+import folkmoot.client.FolkmootException;
 import folkmoot.client.KeyspaceClient;
 import folkmoot.client.NewEvent;
 import folkmoot.client.StoredEvent;
 import folkmoot.client.Versioned;
 import folkmoot.client.WriteOptions;
+import folkmoot.node.Await;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -82,6 +91,18 @@ class StreamKeyspaceTest {
       GET ~/streams/subscribe?slices=0-1&partition=1 | | 400 | partition 0
       GET ~/streams/a/subscribe?consumer=c | | 400 | unknown_parameter
       GET /v1/streams/subscribe?follow=false | | 400 | unknown_parameter
+      POST ~/streams/a/events | {'firstVersion':0,'events':[{'type':'t'}]} | 400 | firstVersion must be a whole number from 1
+      POST ~/streams/a/events | {'firstVersion':5,'expectedVersion':4,'events':[{'type':'t'}]} | 400 | never had an event
+      PUT ~/streams/a/keys/b?change=%7B | 1 | 400 | change must be JSON
+      GET ~/streams/a/keys/b?change=1 | | 400 | unknown_parameter
+      GET ~/streams/subscribe?partition=0&changes=1 | | 400 | true or false
+      GET ~/streams?cursor=AXg | | 400 | invalid_cursor
+      GET ~/streams?after=%01 | | 400 | no control characters
+      POST ~/streams | {} | 405 | method_not_allowed
+      GET ~/streams/a | | 405 | method_not_allowed
+      DELETE ~/streams/ | | 400 | invalid_name
+      DELETE ~/streams/a%02 | | 400 | invalid_name
+      DELETE /v1/keyspaces/default/streams/a | | 400 | holds keys
       POST ~/import?partition=0 | {'key':'other','value':1} | 400 | belongs to no stream
       POST ~/import?partition=1 | {'key':'s/a','value':1} | 400 | another partition
       POST ~/import?partition=0 | {'key':'e/a\\u0001x','value':1} | 400 | names no event
@@ -105,6 +126,157 @@ class StreamKeyspaceTest {
     assertThat(within(stream.version())).isZero();
     assertThat(within(stream.delete("ж/1", WriteOptions.ifVersion(version)))).isTrue();
     assertThat(within(stream.delete("ж/1", WriteOptions.NONE))).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      If-Match      | *         | 200
+      If-Match      | "1", NOW  | 200
+      If-Match      | "1", "2"  | 412
+      If-Match      | W/NOW     | 412
+      If-None-Match | *         | 412
+      If-None-Match | "1", NOW  | 412
+      If-None-Match | "1"       | 200
+      """)
+  void aPutAtAStreamHasTheConditionsOfAnyKey(String header, String tags, int status) {
+    long now = within(shop.stream("conditions").put("k", 1, WriteOptions.NONE));
+    HttpResponse<String> answer =
+        Nodes.send(
+            node,
+            "PUT",
+            "/v1/keyspaces/shop/streams/conditions/keys/k",
+            "2",
+            header,
+            tags.replace("NOW", "\"" + now + "\""));
+    assertThat(answer.statusCode()).isEqualTo(status);
+    long stored = within(shop.stream("conditions").get("k", Integer.class)).orElseThrow().version();
+    assertThat(stored == now).isEqualTo(status == 412);
+    assertThat(answer.headers().firstValue("ETag")).contains("\"" + stored + "\"");
+  }
+
+  private static KeyspaceClient fresh(String name) {
+    within(node.client().createKeyspace(name, Map.of("content", "streams", "partitions", 2)));
+    return node.client().keyspace(name);
+  }
+
+  @Test
+  void onlyANewStreamMayBeginAtAnyVersionAndTheListHasItsPages() {
+    KeyspaceClient keyspace = fresh("begun");
+    List<NewEvent> two = List.of(new NewEvent("a", 1), new NewEvent("b", 2));
+    assertThat(within(keyspace.stream("Ϩ").beginAt(7, two))).isEqualTo(8);
+    assertThat(Collector.all(keyspace.stream("Ϩ").read(1)))
+        .map(StoredEvent::version)
+        .containsExactly(7L, 8L);
+    within(keyspace.stream("Ϩ").trim(9));
+    assertThat(Nodes.failure(keyspace.stream("Ϩ").beginAt(20, two)).code())
+        .isEqualTo("version_mismatch");
+    for (String id : List.of("a", "a b")) {
+      within(keyspace.stream(id).append(0, two));
+      within(keyspace.stream(id).put("k", 1, WriteOptions.change("1")));
+    }
+    within(keyspace.stream("only keys").put("k", 1, WriteOptions.NONE));
+    within(keyspace.stream("Ϩ").put("k2", 1, WriteOptions.NONE));
+
+    List<String> listed = new ArrayList<>();
+    for (String cursor = ""; cursor != null; ) {
+      JsonNode page =
+          within(node.client().call("GET", "/v1/keyspaces/begun/streams?limit=1" + cursor, ""));
+      page.get("streams")
+          .forEach(each -> listed.add(each.get("id").asText() + " " + each.get("version")));
+      cursor = page.get("cursor").isNull() ? null : "&cursor=" + page.get("cursor").asText();
+    }
+    assertThat(listed).containsExactly("a 2", "a b 2", "Ϩ 8");
+    assertThat(Collector.all(keyspace.streams("a"))).containsExactly("a b", "Ϩ");
+    assertThat(Collector.all(keyspace.streamsWith("k", "a"))).containsExactly("a b", "only keys");
+  }
+
+  @Test
+  void theNodeSendsOnlyTheEventsOfATag() {
+    KeyspaceClient keyspace = fresh("tagged");
+    List<Object> data =
+        List.of(
+            Map.of("tags", List.of("x", "ж \"&")),
+            Map.of("tags", "ж \"&"),
+            Map.of("in", Map.of("tags", List.of("ж \"&"))),
+            Map.of("tags", List.of()),
+            5);
+    within(
+        keyspace.stream("a")
+            .append(0, data.stream().map(each -> new NewEvent("t", each)).toList()));
+    assertThat(
+            Collector.all(keyspace.events(EventFilter.ALL.partition(0).tag("ж \"&").current(), 0)))
+        .map(StoredEvent::version)
+        .containsExactly(1L);
+  }
+
+  /** The id is that of a route, too. */
+  @Test
+  void anErasureLeavesOnlyItsMarkWhateverIsWrittenMeanwhile() {
+    KeyspaceClient keyspace = fresh("erased");
+    EventStream stream = keyspace.stream("subscribe");
+    List<NewEvent> many = Collections.nCopies(1000, new NewEvent("t", 1));
+    for (int page = 0; page < 3; page++) within(stream.append(EventStream.ANY_VERSION, many));
+    within(keyspace.stream("subscribe2").append(0, many.subList(0, 1)));
+    List<CompletableFuture<String>> writers =
+        List.of(
+            untilRefused(() -> stream.append(EventStream.ANY_VERSION, many.subList(0, 1))),
+            untilRefused(() -> stream.put(UUID.randomUUID().toString(), 1, WriteOptions.NONE)),
+            untilRefused(() -> stream.put("state", 1, WriteOptions.change("1"))));
+    Await.until("a change", () -> within(stream.get("state", Integer.class)).isPresent());
+
+    for (int time = 0; time < 2; time++) within(stream.erase());
+
+    assertThat(writers).map(Nodes::within).containsOnly("stream_erased");
+    assertThat(Nodes.failure(stream.append(0, many)).code()).isEqualTo("stream_erased");
+    assertThat(Nodes.failure(stream.beginAt(5, many)).code()).isEqualTo("stream_erased");
+    assertThat(within(stream.isErased())).isTrue();
+    assertThat(Collector.all(keyspace.streams(""))).containsExactly("subscribe2");
+    String records =
+        send("GET /v1/keyspaces/erased/export?partition=0", "").body()
+            + send("GET /v1/keyspaces/erased/export?partition=1", "").body();
+    assertThat(
+            records
+                .lines()
+                .filter(line -> line.contains("subscribe") && !line.contains("subscribe2")))
+        .singleElement()
+        .asString()
+        .contains("s/subscribe", "erased", "expiresAt");
+    assertThat(records.lines().filter(line -> line.contains("\"p/"))).hasSize(1);
+  }
+
+  private static CompletableFuture<String> untilRefused(Supplier<CompletableFuture<Long>> write) {
+    return write
+        .get()
+        .thenCompose(version -> untilRefused(write))
+        .exceptionally(failure -> ((FolkmootException) failure.getCause()).code());
+  }
+
+  @Test
+  void aHeldFormatRefusesWhatEarlierReleasesDoNotKnow(@TempDir Path folder) {
+    try (EmbeddedNode held = Nodes.ready(folder, "folkmoot.max-format = 15")) {
+      within(held.client().createKeyspace("held", Map.of("content", "streams")));
+      EventStream stream = held.client().keyspace("held").stream("a");
+      EventStream ofLongId = held.client().keyspace("held").stream("x".repeat(201));
+      List<NewEvent> one = List.of(new NewEvent("t", 1));
+      assertThat(within(stream.beginAt(3, one))).isEqualTo(3);
+      within(stream.put("k", 1, WriteOptions.ifAbsent()));
+      assertThat(
+              Stream.<CompletableFuture<?>>of(
+                  stream.erase(),
+                  stream.put("k", 2, WriteOptions.change("1")),
+                  ofLongId.append(0, one),
+                  ofLongId.put("k", 1, WriteOptions.NONE),
+                  held.client()
+                      .call(
+                          "POST",
+                          "/v1/keyspaces/held/import?partition=0",
+                          "{\"key\":\"s/b\",\"value\":\"erased\"}")))
+          .map(call -> Nodes.failure(call).code())
+          .containsOnly("not_all_updated");
+    }
   }
 
   @Test

@@ -27,9 +27,10 @@ public record Release(String name, int level) {
    * streams, and level 11 those of entities. Level 12 reads forwarded puts in binary, loads keys in
    * bulk, and keeps a large value once for its key and the history. Level 13 has the asks, answers,
    * deadlines and indexes of entities. Level 14 has bundles. Level 15 has bundles of commands to
-   * entities, and histories without the values of events.
+   * entities, and histories without the values of events. Level 16 has erasure, long names and
+   * changes in keyspaces of streams.
    */
-  public static final int LEVEL = 15;
+  public static final int LEVEL = 16;
 
   /** This version. Classes that are in no jar have no name of a build. */
   public static final Release CURRENT =

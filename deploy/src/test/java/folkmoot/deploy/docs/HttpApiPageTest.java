@@ -36,7 +36,8 @@ class HttpApiPageTest {
           "max_staleness",
           "multi_master",
           "no_stream",
-          "not_applied");
+          "not_applied",
+          "sent_events");
 
   private static final Pattern ERROR =
       Pattern.compile("(?:Responses\\.error|new BadRequest)\\([^;]*?,\\s*\"([a-z]+(?:_[a-z]+)*)\"");

@@ -86,6 +86,15 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
     return next;
   }
 
+  CompletableFuture<Event> first() {
+    return next()
+        .thenCompose(
+            events ->
+                events.orElseThrow().isEmpty()
+                    ? first()
+                    : CompletableFuture.completedFuture(events.get().get(0)));
+  }
+
   private void connect() {
     if (failure != null) return;
     Request request =

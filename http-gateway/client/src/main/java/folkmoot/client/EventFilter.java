@@ -45,6 +45,16 @@ public final class EventFilter {
     return with("types", String.join(",", types));
   }
 
+  /** Keeps the events whose data is an object with this text in its list {@code tags}. */
+  public EventFilter tag(String tag) {
+    return with("tag", tag);
+  }
+
+  /** Selects the last {@linkplain WriteOptions#change change} of each stream instead of events. */
+  public EventFilter changes() {
+    return with("changes", "true");
+  }
+
   /** Lets the publisher complete after the events that are stored when it begins. */
   public EventFilter current() {
     return with("follow", "false");

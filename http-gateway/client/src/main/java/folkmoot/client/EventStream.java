@@ -17,13 +17,15 @@ import java.util.function.BiFunction;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
-/** Calls one stream of events. Its versions begin at 1, and have no gaps. */
+/** Calls one stream of events. Its versions have no gaps, and usually begin at 1. */
 public final class EventStream {
   /** Lets an append succeed at any version. */
   public static final long ANY_VERSION = -1;
 
+  private static final String EXPECTED = "expectedVersion";
   private static final int PAGE_EVENTS = 256;
-  private static final long BEYOND_ALL = 999_999_999_999_999_999L;
+  private static final int MAX_BUNDLED_NAME_BYTES = 200;
+  static final long BEYOND_ALL = 999_999_999_999_999_999L;
 
   /** A repetition gets these if its first attempt was applied and is not remembered. */
   private static final Set<String> MAY_BE_STORED =
@@ -50,24 +52,27 @@ public final class EventStream {
    */
   public CompletableFuture<Long> append(long expectedVersion, List<NewEvent> events) {
     return append(
-        expectedVersion, events, (alone, call) -> alone.ask(call, EventStream::versionIn));
+        () ->
+            body(
+                EXPECTED,
+                expectedVersion == ANY_VERSION ? "any" : (Object) expectedVersion,
+                events),
+        (alone, call) -> alone.ask(call, EventStream::versionIn));
   }
 
   /** Appends in a bundle if it can, and else by {@code alone}. */
   private CompletableFuture<Long> append(
-      long expectedVersion,
-      List<NewEvent> events,
-      BiFunction<Calls, Supplier<Call>, CompletableFuture<Long>> alone) {
+      Supplier<String> body, BiFunction<Calls, Supplier<Call>, CompletableFuture<Long>> alone) {
     Call.Place of = place.orElseThrow();
-    if (of.key().isEmpty())
-      return alone.apply(calls, () -> events("POST", body(expectedVersion, events)));
+    if (of.key().filter(id -> id.getBytes(UTF_8).length <= MAX_BUNDLED_NAME_BYTES).isEmpty())
+      return alone.apply(calls, () -> events("POST", body.get()));
     return calls.bundled(
         of.keyspace(),
         () ->
             new Bundle.Item(
                 Bundle.Verb.APPEND,
                 of.key().get(),
-                body(expectedVersion, events).getBytes(UTF_8),
+                body.get().getBytes(UTF_8),
                 Bundle.Item.ALWAYS,
                 0),
         new BundledCall.Form<>(
@@ -84,10 +89,22 @@ public final class EventStream {
    */
   public CompletableFuture<Long> appendUnique(long expectedVersion, List<NewEvent> events) {
     if (expectedVersion == ANY_VERSION) return append(expectedVersion, events);
+    return appendUnique(() -> body(EXPECTED, expectedVersion, events), expectedVersion, events);
+  }
+
+  /**
+   * Does the same as {@link #appendUnique} for the first events of a stream, which begin at this
+   * version. It fails with {@code version_mismatch} if the stream has ever had an event.
+   */
+  public CompletableFuture<Long> beginAt(long firstVersion, List<NewEvent> events) {
+    return appendUnique(() -> body("firstVersion", firstVersion, events), firstVersion - 1, events);
+  }
+
+  private CompletableFuture<Long> appendUnique(
+      Supplier<String> body, long after, List<NewEvent> events) {
     CompletableFuture<Long> appended =
         append(
-            expectedVersion,
-            events,
+            body,
             (alone, call) ->
                 alone.ask(() -> call.get().repeated(Call.Repeat.FREELY), EventStream::versionIn));
     return Calls.cancelling(
@@ -97,7 +114,7 @@ public final class EventStream {
                 Calls.cause(failure) instanceof FolkmootException refusal
                         && MAY_BE_STORED.contains(refusal.code())
                         && refusal.outcome() == FolkmootException.Outcome.UNKNOWN
-                    ? find(expectedVersion, events, refusal)
+                    ? find(after, events, refusal)
                     : CompletableFuture.failedFuture(failure)));
   }
 
@@ -132,11 +149,11 @@ public final class EventStream {
             .equals(values.read(values.write(event.data()), JsonNode.class));
   }
 
-  private String body(long expectedVersion, List<NewEvent> events) {
+  private String body(String field, Object version, List<NewEvent> events) {
     return Values.plain(
         Map.of(
-            "expectedVersion",
-            expectedVersion == ANY_VERSION ? "any" : (Object) expectedVersion,
+            field,
+            version,
             "events",
             events.stream()
                 .map(
@@ -152,6 +169,19 @@ public final class EventStream {
   public CompletableFuture<Long> version() {
     return calls.ask(
         () -> events("GET", "").withParameter("from", BEYOND_ALL), EventStream::versionIn);
+  }
+
+  /** Returns stored events from a version on: at most so many, and fewer if they exceed 1 MiB. */
+  public CompletableFuture<List<StoredEvent>> page(long from, int limit) {
+    return calls.ask(
+        () ->
+            events("GET", "")
+                .withParameter("from", Math.max(1, from))
+                .withParameter("limit", limit),
+        response ->
+            Fields.of(response.body()).objects("events").stream()
+                .map(event -> event(event, calls.values()))
+                .toList());
   }
 
   /** Publishes the stored events from a version on, and completes. */
@@ -187,6 +217,25 @@ public final class EventStream {
     CompletableFuture<Long> deletion =
         calls.deleteAll(() -> events("DELETE", "").withParameter("before", before));
     return Calls.cancelling(deletion, deletion.thenApply(deleted -> null));
+  }
+
+  /**
+   * Removes the events, the keys and the name of a stream in a keyspace of streams. All writes to
+   * it then fail with {@code stream_erased}, until ten minutes after the end. Call it again if it
+   * fails.
+   */
+  public CompletableFuture<Void> erase() {
+    CompletableFuture<Long> deletion =
+        calls.deleteAll(
+            () -> Call.of("DELETE", path.get(), "", place).repeated(Call.Repeat.FREELY));
+    return Calls.cancelling(deletion, deletion.thenApply(deleted -> null));
+  }
+
+  /** Tells whether the stream refuses writes because of its {@linkplain #erase erasure}. */
+  public CompletableFuture<Boolean> isErased() {
+    return calls.ask(
+        () -> events("GET", "").withParameter("from", BEYOND_ALL),
+        response -> Fields.of(response.body()).flag("erased"));
   }
 
   private Call ofKey(String method, String key, String body) {

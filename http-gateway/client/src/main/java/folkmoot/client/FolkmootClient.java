@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
@@ -78,7 +79,7 @@ public interface FolkmootClient extends AutoCloseable {
   /** Describes a client of remote nodes. */
   final class Builder {
     private final List<URI> urls;
-    private String token = "";
+    private Supplier<String> token = () -> "";
     private Optional<Path> ca = Optional.empty();
     private Duration timeout = Duration.ofSeconds(5);
     private Optional<Executor> executor = Optional.empty();
@@ -91,13 +92,25 @@ public interface FolkmootClient extends AutoCloseable {
 
     /** Sets the text of an access token. */
     public Builder token(String token) {
-      this.token = token.strip();
-      if (!Text.isVisibleAscii(this.token))
-        throw new IllegalArgumentException("a token has only visible ASCII characters");
+      String checked = Credentials.checkedToken(token);
+      this.token = () -> checked;
       return this;
     }
 
-    /** Names a PEM file with the CA of the cluster. Without it, the CAs of the JVM count. */
+    /**
+     * Names a file with an access token. It may be replaced while the client runs.
+     *
+     * @throws IllegalArgumentException if it cannot be read now
+     */
+    public Builder tokenFile(Path file) {
+      this.token = Credentials.token(file);
+      return this;
+    }
+
+    /**
+     * Names a PEM file with the CA of the cluster. It may be replaced while the client runs.
+     * Without it, the CAs of the JVM count.
+     */
     public Builder ca(Path pemFile) {
       this.ca = Optional.of(pemFile);
       return this;
@@ -132,7 +145,7 @@ public interface FolkmootClient extends AutoCloseable {
      */
     public FolkmootClient build() {
       Threads threads = new Threads(executor);
-      Optional<SSLContext> tls = ca.map(HttpNodes::trusting);
+      Optional<SSLContext> tls = ca.map(Credentials::trusting);
       Duration toConnect = timeout.multipliedBy(3).dividedBy(10);
       Transport plain = new HttpNodes(urls, token, tls, toConnect, threads);
       Transport joined =

@@ -65,6 +65,11 @@ public final class HeldLock {
         });
   }
 
+  /** Stops renewing the lock, which then runs out. {@link #lost} does not complete. */
+  public void abandon() {
+    end();
+  }
+
   private CompletableFuture<?> free() {
     return calls
         .cluster()

@@ -4,8 +4,6 @@ import folkmoot.client.transport.Request;
 import folkmoot.client.transport.Response;
 import folkmoot.client.transport.Transport;
 import folkmoot.client.transport.Urls;
-import java.io.IOException;
-import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -14,12 +12,6 @@ import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -28,9 +20,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
-import javax.net.ssl.TrustManagerFactory;
 
 /** Sends each request as an HTTP request of its own, with the client of the JDK. */
 @SuppressWarnings({
@@ -39,7 +31,7 @@ import javax.net.ssl.TrustManagerFactory;
 }) // Futures count by identity.
 final class HttpNodes implements Transport {
   private final List<URI> urls;
-  private final String token;
+  private final Supplier<String> token;
   private final Set<CompletableFuture<?>> open = ConcurrentHashMap.newKeySet();
 
   /** Before Java 21, its thread ends only when nothing refers to it. */
@@ -47,7 +39,7 @@ final class HttpNodes implements Transport {
 
   HttpNodes(
       List<URI> urls,
-      String token,
+      Supplier<String> token,
       Optional<SSLContext> ca,
       Duration connectTimeout,
       Threads threads) {
@@ -83,25 +75,6 @@ final class HttpNodes implements Transport {
     return new IllegalArgumentException(
         Urls.withoutSecret(url)
             + " is not allowed: a node is http://HOST:PORT or https://HOST:PORT");
-  }
-
-  static SSLContext trusting(Path pemFile) {
-    try (InputStream pem = Files.newInputStream(pemFile)) {
-      KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-      trusted.load(null, null);
-      for (Certificate ca : CertificateFactory.getInstance("X.509").generateCertificates(pem))
-        trusted.setCertificateEntry("ca-" + trusted.size(), ca);
-      if (trusted.size() == 0) throw new IOException("it has no certificate");
-      TrustManagerFactory managers =
-          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      managers.init(trusted);
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, managers.getTrustManagers(), null);
-      return context;
-    } catch (IOException | GeneralSecurityException unusable) {
-      throw new IllegalArgumentException(
-          pemFile + " is no PEM file with a CA: " + unusable, unusable);
-    }
   }
 
   @Override
@@ -167,7 +140,8 @@ final class HttpNodes implements Transport {
                       ? HttpRequest.BodyPublishers.noBody()
                       : HttpRequest.BodyPublishers.ofByteArray(request.bytes()));
       request.headers().forEach(builder::header);
-      if (!token.isEmpty()) builder.header("Authorization", "Bearer " + token);
+      String bearer = token.get();
+      if (!bearer.isEmpty()) builder.header("Authorization", "Bearer " + bearer);
       return client.sendAsync(builder.build(), body);
     } catch (RuntimeException refused) {
       return CompletableFuture.failedFuture(new NotSent(refused.toString(), refused));

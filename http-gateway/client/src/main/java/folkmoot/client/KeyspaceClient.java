@@ -334,6 +334,43 @@ public final class KeyspaceClient {
         event -> EventStream.event(Fields.of(event.data()), calls.values()));
   }
 
+  /** Returns the position of the last event that a partition of a keyspace of streams has had. */
+  public CompletableFuture<Long> lastPosition(int partition) {
+    EventFeed feed =
+        new EventFeed(
+            calls.cluster(),
+            EventFilter.ALL.partition(partition).current().addTo(path() + "/streams/subscribe"),
+            Optional.of(Long.toString(EventStream.BEYOND_ALL)),
+            Set.of("progress"));
+    return calls.toUser(
+        feed.first().whenComplete((progress, failure) -> feed.close()),
+        progress -> Fields.of(progress.data()).requiredNumber("last"));
+  }
+
+  /**
+   * Publishes the names of the streams that have had an event, in the order of their bytes.
+   *
+   * @param after the last name that the subscriber has; empty for none
+   */
+  public Flow.Publisher<String> streams(String after) {
+    return streams(after, call -> call);
+  }
+
+  /** Does the same for the streams that have this key. */
+  public Flow.Publisher<String> streamsWith(String key, String after) {
+    return streams(after, call -> call.withParameter("key", Text.escaped(key)));
+  }
+
+  private Flow.Publisher<String> streams(String after, UnaryOperator<Call> selection) {
+    Supplier<Call> first =
+        () ->
+            selection
+                .apply(Call.of("GET", path() + "/streams", "", place(Optional.empty())))
+                .withParameter("after", Text.escaped(after))
+                .withParameter("limit", PAGE_KEYS);
+    return calls.publish(() -> pages(first, "streams"), item -> item.text("id"));
+  }
+
   /** Names an entity of a keyspace with {@code "content":"entities"}. It need not be created. */
   public <C, S, R> EntityRef<C, S, R> entity(EntityType<C, S, R> type, String id) {
     return new RemoteEntity<>(calls, name, type, Objects.requireNonNull(id, "id"));

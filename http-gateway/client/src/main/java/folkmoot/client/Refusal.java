@@ -10,6 +10,7 @@ record Refusal(Response response, FolkmootException error, Fields body) {
       Set.of(
           "precondition_failed",
           "version_mismatch",
+          "stream_erased",
           "not_an_integer",
           "out_of_range",
           "not_comparable",

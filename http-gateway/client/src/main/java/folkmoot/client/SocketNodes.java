@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -43,7 +44,7 @@ final class SocketNodes implements Transport {
   }
 
   private final List<URI> urls;
-  private final String token;
+  private final Supplier<String> token;
   private final Optional<SSLContext> ca;
   private final Duration connectTimeout;
   private final Threads threads;
@@ -53,7 +54,7 @@ final class SocketNodes implements Transport {
 
   SocketNodes(
       List<URI> urls,
-      String token,
+      Supplier<String> token,
       Optional<SSLContext> ca,
       Duration connectTimeout,
       Threads threads) {
@@ -170,7 +171,7 @@ final class SocketNodes implements Transport {
     private void run(BodyReader body) {
       try {
         NodeConnection connection = connection();
-        body.read(connection, connection.exchange(request, token), this::release);
+        body.read(connection, connection.exchange(request, token.get()), this::release);
       } catch (IOException | InterruptedException | RuntimeException | Error broken) {
         fail(broken);
       }

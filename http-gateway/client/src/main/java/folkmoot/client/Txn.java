@@ -84,6 +84,18 @@ public final class Txn {
     return new Txn(conditions, then, Stream.concat(otherwise.stream(), Stream.of(steps)).toList());
   }
 
+  /**
+   * Returns a transaction that does nothing unless this condition holds, too.
+   *
+   * @throws IllegalStateException if it has steps for the other case
+   */
+  public Txn onlyIf(Condition condition) {
+    if (!otherwise.isEmpty())
+      throw new IllegalStateException("The transaction must have no steps for otherwise");
+    return new Txn(
+        Stream.concat(conditions.stream(), Stream.of(condition)).toList(), then, otherwise);
+  }
+
   public static Condition exists(String key) {
     return new Condition(new Part(key, values -> Map.of("op", "exists")));
   }

@@ -56,6 +56,16 @@ public final class WriteOptions {
     return new WriteOptions(Map.of(), Map.of("w", w));
   }
 
+  /**
+   * Lets a put of a key at a stream also replace the change of that stream, which {@link
+   * EventFilter#changes} shows.
+   *
+   * @param json the data of the change, at most 2 KiB
+   */
+  public static WriteOptions change(String json) {
+    return new WriteOptions(Map.of(), Map.of("change", json));
+  }
+
   /** Returns both. Of two options of one kind the second counts. */
   public WriteOptions and(WriteOptions other) {
     return new WriteOptions(both(headers, other.headers), both(parameters, other.parameters));

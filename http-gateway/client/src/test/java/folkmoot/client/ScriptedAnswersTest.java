@@ -49,8 +49,8 @@ class ScriptedAnswersTest {
     server.start();
     List<URI> urls = List.of(URI.create("http://127.0.0.1:" + server.getAddress().getPort()));
     Duration patience = Duration.ofMinutes(3);
-    Transport plain = new HttpNodes(urls, "", Optional.empty(), patience, threads);
-    Transport joined = new SocketNodes(urls, "", Optional.empty(), patience, threads);
+    Transport plain = new HttpNodes(urls, () -> "", Optional.empty(), patience, threads);
+    Transport joined = new SocketNodes(urls, () -> "", Optional.empty(), patience, threads);
     client =
         DefaultClient.of(
             new HttpTransport(plain, joined, threads), threads, patience, new ObjectMapper());

@@ -45,7 +45,7 @@ class SocketNodesTest {
     nodes =
         new SocketNodes(
             List.of(URI.create("http://127.0.0.1:" + server.getLocalPort() + "/base")),
-            "secret",
+            () -> "secret",
             Optional.empty(),
             Duration.ofMinutes(3),
             threads);

@@ -19,7 +19,9 @@ class RouteTest {
     for (Route route : ROUTES)
       for (Route other : ROUTES) {
         String path = filled(route, other);
-        assertThat(Route.of(path)).as(path).isEqualTo(route);
+        assertThat(Route.of(route == Route.KEYSPACE_STREAM ? "DELETE" : "GET", path))
+            .as(path)
+            .isEqualTo(route);
       }
   }
 

@@ -115,6 +115,7 @@ final class TransactionRun {
     long before = value(versionKey).map(Counters::decode).orElse(0L);
     long version = before;
     long position = value(StreamKeys.LAST_POSITION).map(Counters::decode).orElse(0L);
+    if (StreamKeys.isOfChanges(append.key())) deleteEvent(StreamKeys.event(append.key(), before));
     for (byte[] event : append.events()) {
       String key = StreamKeys.event(append.key(), ++version);
       records.putOfEvent(key, StreamEvent.stored(++position, records.logTime(), event), index);
@@ -123,6 +124,13 @@ final class TransactionRun {
     records.putOfCounter(versionKey, Counters.encode(version), index);
     records.putOfCounter(StreamKeys.LAST_POSITION, Counters.encode(position), index);
     return new StepResult(before > 0, version(index), Counters.encode(version));
+  }
+
+  private void deleteEvent(String key) {
+    Optional<byte[]> stored = value(key);
+    if (stored.isEmpty()) return;
+    records.delete(StreamKeys.position(StreamEvent.positionOf(stored.get())));
+    records.delete(key);
   }
 
   private StepResult take(Step step) {

@@ -2,7 +2,9 @@ package folkmoot.protocol.stream;
 
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
+import folkmoot.protocol.VarInt;
 import folkmoot.protocol.data.ScanRange;
+import java.nio.ByteBuffer;
 
 /**
  * One event of a stream. It is stored as a {@link ByteWriter} writes its position, time, type and
@@ -41,6 +43,10 @@ public record StreamEvent(
 
   public static byte[] stored(long position, long atMillis, byte[] proposed) {
     return new ByteWriter().number(position).bits(atMillis).fixed(proposed).toBytes();
+  }
+
+  public static long positionOf(byte[] stored) {
+    return VarInt.get(ByteBuffer.wrap(stored));
   }
 
   public static StreamEvent of(ScanRange.Item item) {

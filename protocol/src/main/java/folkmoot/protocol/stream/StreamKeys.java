@@ -14,8 +14,11 @@ public final class StreamKeys {
   /** Under this prefix each position has the key of its event. */
   public static final String POSITIONS = "p/";
 
+  /** Under this prefix are the keys that users keep at streams. */
+  public static final String KEYS = "k/";
+
   private static final String EVENTS = "e/";
-  private static final String KEYS = "k/";
+  private static final String CHANGES = "\2";
   private static final int DIGITS = 19;
 
   private StreamKeys() {}
@@ -41,6 +44,23 @@ public final class StreamKeys {
   /** Returns the prefix of the keys that users keep at a stream. */
   public static String keysAt(String stream) {
     return KEYS + stream + '\1';
+  }
+
+  /**
+   * Returns the name of the hidden stream that tells of the last change of a key at a stream. It is
+   * in the partition of that stream, and keeps only its last event.
+   */
+  public static String changesOf(String stream) {
+    return stream + CHANGES;
+  }
+
+  public static boolean isOfChanges(String stream) {
+    return stream.endsWith(CHANGES);
+  }
+
+  /** Returns the name that users know of a stream, or of its changes. */
+  public static String idOf(String stream) {
+    return isOfChanges(stream) ? stream.substring(0, stream.length() - CHANGES.length()) : stream;
   }
 
   /**

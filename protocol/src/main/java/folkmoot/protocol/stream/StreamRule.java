@@ -33,6 +33,17 @@ public interface StreamRule {
         RESULT_BYTES);
   }
 
+  /**
+   * Appends the first events of a stream, from any version on. Its last results are those of {@link
+   * #append}.
+   */
+  default Transaction begin(String stream, long firstVersion, List<byte[]> events) {
+    Transaction append = append(stream, Optional.of(0L), events);
+    List<Step> steps = new ArrayList<>(append.then());
+    steps.add(0, new Step.Put(StreamKeys.version(stream), Counters.encode(firstVersion - 1)));
+    return new Transaction(append.compare(), steps, append.otherwise(), RESULT_BYTES);
+  }
+
   /** Deletes events. The version of their stream stays. */
   default Transaction delete(List<StreamEvent> events) {
     List<Step> steps = new ArrayList<>();

@@ -30,6 +30,7 @@ import folkmoot.protocol.saga.SagaStore;
 import folkmoot.protocol.saga.StepMarkerRule;
 import folkmoot.protocol.stream.Slices;
 import folkmoot.protocol.stream.StreamEvent;
+import folkmoot.protocol.stream.StreamFormat;
 import folkmoot.protocol.stream.StreamKeys;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,17 +72,19 @@ public record ImportRoute(PartitionRequest request) {
     List<BackupRecord> records = records(body);
     long now = System.currentTimeMillis();
     records.removeIf(record -> record.isExpiredAt(now));
-    boolean needsFormat =
-        KeyspaceContent.of(request.keyspace().settings()) == KeyspaceContent.ENTITIES
-            && records.stream()
-                .anyMatch(
-                    record ->
-                        !record.isMarker() && EntityFormat.isNeeded(record.key(), record.value()));
     return gate.require(
-        needsFormat ? EntityFormat.LEVEL : 0,
+        records.stream().filter(record -> !record.isMarker()).mapToInt(this::level).max().orElse(0),
         request.info(),
         request.timeout(),
         passed -> submit(body, records, now, isBulk));
+  }
+
+  private int level(BackupRecord record) {
+    return switch (KeyspaceContent.of(request.keyspace().settings())) {
+      case ENTITIES -> EntityFormat.isNeeded(record.key(), record.value()) ? EntityFormat.LEVEL : 0;
+      case STREAMS -> StreamFormat.levelOf(record.key(), record.value());
+      case KEYS -> 0;
+    };
   }
 
   private CompletionStage<HttpResponse> submit(
@@ -185,8 +188,8 @@ public record ImportRoute(PartitionRequest request) {
     String stream =
         StreamKeys.ownerOf(named).orElseThrow(() -> invalid("a key belongs to no stream"));
     List<Keyspace.Group> groups = request.keyspace().groups();
-    if (groups.get(Slices.partitionOf(Slices.of(stream), groups.size())) != request.group())
-      throw invalid("a stream belongs to another partition");
+    if (groups.get(Slices.partitionOf(Slices.of(StreamKeys.idOf(stream)), groups.size()))
+        != request.group()) throw invalid("a stream belongs to another partition");
     if (key.equals(StreamKeys.version(stream)) || key.startsWith(StreamKeys.keysAt(stream))) {
       JsonReader.requireValue(record.value(), maxDepth);
     } else if (!StreamKeys.isEvent(named, stream) || (isPosition && !key.matches("p/0[0-9]{18}"))) {

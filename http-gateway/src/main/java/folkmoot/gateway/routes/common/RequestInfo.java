@@ -112,7 +112,7 @@ public record RequestInfo(
     return new RequestInfo(
         method.equals("HEAD") ? "GET" : method,
         target,
-        Route.of(target.path()),
+        Route.of(method, target.path()),
         echoable(requestId) ? requestId : trace.map(TraceParent::requestId).orElseGet(ids::next),
         notOffered,
         forward,

@@ -37,6 +37,8 @@ public enum Route {
       Trait.BUNDLE),
   WATCH("/v1/keyspaces/{keyspace}/watch", Subject.KEYS, "GET", Right.DATA, Trait.FOLLOWS_DATA),
 
+  KEYSPACE_STREAMS("/v1/keyspaces/{keyspace}/streams", Subject.STREAMS, "GET", Right.DATA),
+  KEYSPACE_STREAM("/v1/keyspaces/{keyspace}/streams/{id}", Subject.STREAMS, "DELETE", Right.DATA),
   KEYSPACE_STREAM_EVENTS(
       "/v1/keyspaces/{keyspace}/streams/{id}/events",
       Subject.STREAMS,
@@ -248,7 +250,15 @@ public enum Route {
 
   /** Returns the route of a path, which is still percent-encoded. */
   public static Route of(String path) {
-    return TREE.match(path);
+    return of("GET", path);
+  }
+
+  /** Does the same for a method, since "subscribe" is also the name of a stream. */
+  public static Route of(String method, String path) {
+    Route route = TREE.match(path);
+    return route == KEYSPACE_STREAM && !method.equals("DELETE") && path.endsWith("/subscribe")
+        ? KEYSPACE_SUBSCRIPTION
+        : route;
   }
 
   public String template() {

@@ -5,7 +5,7 @@ import java.util.Objects;
 
 /**
  * Finds the route of a path in a tree of the segments of all templates. A match allocates nothing.
- * No path may match two templates.
+ * Of two templates that match a path, it finds the one whose branch was added first.
  */
 final class RouteTree {
   /** Stands for one segment of the templates that begin alike. */

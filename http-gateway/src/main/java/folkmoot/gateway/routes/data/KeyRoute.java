@@ -85,15 +85,18 @@ public final class KeyRoute {
         asked.ttlMillis().isEmpty()
             ? new Operation.Put(stored, value, concern(request, asked))
             : new Operation.PutFor(stored, value, asked.ttlMillis().get(), concern(request, asked));
-    // Another time is another request; without one it is what it was before there were times.
-    String route = asked.ttlMillis().map(ttl -> ROUTE + "?ttl=" + ttl).orElse(ROUTE);
     return gateway
         .write(
             request,
             conditional(request, put),
             asked,
-            Idempotency.of(request, route, stored, value))
+            Idempotency.of(request, routeOfPut(asked), stored, value))
         .thenApply(answer -> answers.put(request, key, value, answer));
+  }
+
+  /** Names a put for its idempotency key. Another lifetime makes it another request. */
+  public static String routeOfPut(Parameters asked) {
+    return asked.ttlMillis().map(ttl -> ROUTE + "?ttl=" + ttl).orElse(ROUTE);
   }
 
   private CompletionStage<HttpResponse> delete(RequestInfo request, String prefix, String rawKey)

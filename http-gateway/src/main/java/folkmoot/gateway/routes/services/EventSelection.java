@@ -3,6 +3,7 @@ package folkmoot.gateway.routes.services;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.EventStream;
 import folkmoot.gateway.services.StreamSubscription;
+import folkmoot.protocol.metrics.Counter;
 import folkmoot.protocol.stream.StreamEvent;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -14,6 +15,7 @@ final class EventSelection {
   private final Optional<String> stream;
   private final SortedSet<String> types;
   private final StreamFilter filter;
+  private final Counter sentEvents;
 
   /** False if it ends after the events that existed at the beginning. */
   private final boolean follows;
@@ -28,7 +30,12 @@ final class EventSelection {
 
   /** No stream stands for all streams, and no type for all types. */
   EventSelection(
-      Optional<String> stream, SortedSet<String> types, StreamFilter filter, boolean follows) {
+      Optional<String> stream,
+      SortedSet<String> types,
+      StreamFilter filter,
+      boolean follows,
+      Counter sentEvents) {
+    this.sentEvents = sentEvents;
     this.filter = filter;
     this.follows = follows;
     this.stream = stream;
@@ -68,16 +75,18 @@ final class EventSelection {
       return EventStream.written("", "progress", progress);
     }
     ByteStringBuilder all = ByteString.createBuilder();
+    boolean wantsLast = false;
     for (StreamEvent event : batch.events()) {
       long number = stream.isPresent() ? event.version() : event.position();
       if (number > passed + 1)
         all.append(EventStream.written("", "progress", progress(false).field("oldest", number)));
       passed = number;
-      if (wants(event))
-        all.append(EventStream.written(Long.toString(number), "event", StreamRoute.written(event)));
+      wantsLast = wants(event);
+      if (!wantsLast) continue;
+      all.append(EventStream.written(Long.toString(number), "event", StreamRoute.written(event)));
+      sentEvents.add(1);
     }
-    if (!wants(batch.events().get(batch.events().size() - 1))
-        || (batch.isCaughtUp() && !hasCaughtUp))
+    if (!wantsLast || (batch.isCaughtUp() && !hasCaughtUp))
       all.append(
           EventStream.written(Long.toString(passed), "progress", progress(batch.isCaughtUp())));
     return all.result();
@@ -89,6 +98,6 @@ final class EventSelection {
   }
 
   private boolean wants(StreamEvent event) {
-    return (types.isEmpty() || types.contains(event.type())) && filter.wants(event.stream());
+    return (types.isEmpty() || types.contains(event.type())) && filter.wants(event);
   }
 }

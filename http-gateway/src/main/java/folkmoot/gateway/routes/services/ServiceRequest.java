@@ -21,6 +21,7 @@ import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.WriteConcern;
+import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import java.time.Duration;
 import java.util.List;
@@ -50,8 +51,8 @@ final class ServiceRequest {
   /**
    * Creates a request.
    *
-   * @param ofStreams has {@linkplain Keyspace#only only} the partition that the request is about;
-   *     empty for the services
+   * @param ofStreams has {@linkplain Keyspace#only only} the partition that the request is about,
+   *     if that is one; empty for the services
    */
   ServiceRequest(
       RouteDependencies shared, StepGate gate, RequestInfo info, Optional<Keyspace> ofStreams)
@@ -111,6 +112,28 @@ final class ServiceRequest {
     return ofStreams.isPresent() || gate.keyspaces().find(Keyspace.SERVICES).isPresent()
         ? ask.apply(gate.keyspaces())
         : withLatestKeyspaces(ask);
+  }
+
+  /** Holds a page of a scan of all partitions. */
+  record Page(List<ScanRange.Item> items, boolean more) {
+    static Page of(ClientReply.Page page) {
+      return new Page(page.items(), page.more());
+    }
+  }
+
+  CompletionStage<HttpResponse> scanAll(ScanRange range, Continuation<Page> then)
+      throws BadRequest {
+    Operation.Scan scan = new Operation.Scan(range, ReadLevel.STRONG);
+    CompletionStage<Answer> asked =
+        shared.submitter().read(info.in(ofStreams.orElseThrow()), scan, Optional.empty(), timeout);
+    return after(
+        asked,
+        answer -> {
+          if (!(answer instanceof Answer.Merged merged))
+            return replied(asked, reply -> then.apply(Page.of((ClientReply.Page) reply)));
+          served = shared.answers().headersOf(merged, ReadLevel.STRONG);
+          return then.apply(new Page(merged.items(), merged.more()));
+        });
   }
 
   /** Goes on when this node knows all keyspaces that were created before. */

@@ -14,7 +14,9 @@ import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.gateway.routes.data.KeyRoute;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.metrics.MeterFamily;
 import folkmoot.protocol.stream.Slices;
+import folkmoot.protocol.stream.StreamFormat;
 import folkmoot.protocol.stream.StreamKeys;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -33,6 +35,7 @@ public final class ServiceRoutes {
   private final SubscriptionRoute subscriptions;
   private final SagaRoute sagas;
   private final KeyRoute keys;
+  private final ErasureRoute erasures;
 
   public ServiceRoutes(
       RouteDependencies shared, StepGate gate, Supplier<Optional<String>> leaving) {
@@ -42,7 +45,15 @@ public final class ServiceRoutes {
     KeyPoller poller = new KeyPoller(shared, leaving);
     this.locks = new LockRoute(shared, poller);
     this.streams = new StreamRoute(shared.settings().limits());
-    this.subscriptions = new SubscriptionRoute(new ServiceEvents(shared, leaving));
+    MeterFamily meters = MeterFamily.of(shared.behind().meters(), "folkmoot_streams_");
+    this.subscriptions =
+        new SubscriptionRoute(
+            new ServiceEvents(shared, leaving),
+            meters.counter("sent_events", "Events that subscriptions at this node have sent."));
+    this.erasures =
+        new ErasureRoute(
+            shared.settings().limits().scans(),
+            meters.counter("erasures", "Erasures of streams that have ended at this node."));
     this.sagas = new SagaRoute(shared.settings(), shared.behind().keyspaces(), poller);
   }
 
@@ -87,7 +98,15 @@ public final class ServiceRoutes {
       return subscriptions.servePartition(
           request(info, Optional.of(keyspace.only(filter.partition()))), filter);
     }
-    String stream = name(Route.firstSegment(rest));
+    if (route == Route.KEYSPACE_STREAMS)
+      return StreamList.serve(
+          request(info, Optional.of(keyspace)), shared.settings().limits().scans());
+    String stream =
+        Names.require(
+            PercentDecoding.decode(Route.firstSegment(rest)),
+            StreamFormat.MAX_NAME_BYTES,
+            "A name",
+            "invalid_name");
     Keyspace partition = keyspace.only(Slices.partitionOf(Slices.of(stream), partitions));
     if (route == Route.STREAM_KEY) {
       if (info.method().equals("PATCH") || info.method().equals("POST"))
@@ -95,15 +114,14 @@ public final class ServiceRoutes {
       if (info.target().parameters().containsKey("w"))
         throw BadRequest.bad(
             "A write at a stream always awaits a majority: leave w out", "invalid_w");
-      return keys.serve(
-          info.in(partition),
-          body,
-          StreamKeys.keysAt(stream),
-          rest.substring(rest.lastIndexOf('/') + 1),
-          ReadLevel.STRONG);
+      String key = rest.substring(rest.lastIndexOf('/') + 1);
+      return info.method().equals("PUT")
+          ? new StreamKeyPut(shared, info.in(partition), stream, key, body).serve(gate)
+          : keys.serve(info.in(partition), body, StreamKeys.keysAt(stream), key, ReadLevel.STRONG);
     }
     ServiceRequest request = request(info, Optional.of(partition));
     return switch (route) {
+      case KEYSPACE_STREAM -> erasures.serve(request, stream);
       case KEYSPACE_STREAM_EVENTS -> streams.serve(request, stream, body);
       case KEYSPACE_STREAM_SUBSCRIPTION -> subscriptions.serve(request, Optional.of(stream));
       default -> throw new IllegalStateException("no case for the route " + route);
@@ -120,10 +138,6 @@ public final class ServiceRoutes {
 
   /** Returns the name in {@code /v1/SERVICE/NAME}. */
   private static String name(RequestInfo info) throws BadRequest {
-    return name(Route.firstSegment(info.afterPrefix()));
-  }
-
-  private static String name(String segment) throws BadRequest {
-    return Names.require(PercentDecoding.decode(segment));
+    return Names.require(PercentDecoding.decode(Route.firstSegment(info.afterPrefix())));
   }
 }

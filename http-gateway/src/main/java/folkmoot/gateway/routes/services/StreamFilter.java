@@ -1,22 +1,43 @@
 package folkmoot.gateway.routes.services;
 
+import folkmoot.gateway.json.InvalidJson;
+import folkmoot.gateway.json.JsonReader;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Names;
 import folkmoot.gateway.routes.common.ServiceQuery;
 import folkmoot.protocol.stream.Slices;
+import folkmoot.protocol.stream.StreamEvent;
+import folkmoot.protocol.stream.StreamFormat;
+import folkmoot.protocol.stream.StreamKeys;
 import java.util.Optional;
 
-/** Holds which streams of a keyspace a subscription wants. All of them are in one partition. */
-record StreamFilter(int partition, String prefix, Slices slices) {
-  static final StreamFilter NONE = new StreamFilter(0, "", Slices.ALL);
+/**
+ * Holds which events of a keyspace a subscription wants. All of them are in one partition.
+ *
+ * @param tag one of the texts in the list {@code tags} of their data
+ * @param changes true for the changes of keys at streams, instead of their events
+ */
+record StreamFilter(
+    int partition, String prefix, Slices slices, Optional<String> tag, boolean changes) {
+  static final StreamFilter NONE = new StreamFilter(0, "", Slices.ALL, Optional.empty(), false);
 
   static StreamFilter of(ServiceQuery query, int partitions) throws BadRequest {
     String prefix = query.text("prefix").orElse("");
     if (!prefix.isEmpty())
-      Names.require(prefix, Names.MAX_BYTES, "The prefix", "invalid_parameter");
+      Names.require(prefix, StreamFormat.MAX_NAME_BYTES, "The prefix", "invalid_parameter");
     Slices slices = slices(query.text("slices"));
+    return new StreamFilter(
+        partition(query, slices, partitions),
+        prefix,
+        slices,
+        query.text("tag"),
+        query.flag("changes", false));
+  }
+
+  private static int partition(ServiceQuery query, Slices slices, int partitions)
+      throws BadRequest {
     if (query.text("partition").isPresent() && query.text("slices").isEmpty())
-      return new StreamFilter((int) query.number("partition", 0, partitions - 1), prefix, slices);
+      return (int) query.number("partition", 0, partitions - 1);
     int partition = Slices.partitionOf(slices.min(), partitions);
     if (partition != Slices.partitionOf(slices.max(), partitions))
       throw BadRequest.bad(
@@ -27,7 +48,7 @@ record StreamFilter(int partition, String prefix, Slices slices) {
           "cross_group");
     if (query.number("partition", 0, partitions - 1, partition) != partition)
       throw BadRequest.bad("These slices are in the partition " + partition, "invalid_parameter");
-    return new StreamFilter(partition, prefix, slices);
+    return partition;
   }
 
   private static Slices slices(Optional<String> text) throws BadRequest {
@@ -41,7 +62,36 @@ record StreamFilter(int partition, String prefix, Slices slices) {
         "The parameter slices must be MIN-MAX, with 0 <= MIN <= MAX <= 1023", "invalid_parameter");
   }
 
-  boolean wants(String stream) {
-    return stream.startsWith(prefix) && slices.contains(stream);
+  boolean wants(StreamEvent event) {
+    String id = StreamKeys.idOf(event.stream());
+    return StreamKeys.isOfChanges(event.stream()) == changes
+        && id.startsWith(prefix)
+        && slices.contains(id)
+        && (tag.isEmpty() || hasTag(event.data(), tag.get()));
+  }
+
+  private static boolean hasTag(byte[] data, String tag) {
+    // The depth was checked when the event was appended.
+    JsonReader reader = new JsonReader(data, Integer.MAX_VALUE);
+    try {
+      if (!reader.skipIf('{') || reader.skipIf('}')) return false;
+      do {
+        boolean isTags = reader.string().equals("tags");
+        reader.require(':');
+        if (isTags) return reader.skipIf('[') && hasText(reader, tag);
+        reader.skipValue();
+      } while (reader.skipIf(','));
+      return false;
+    } catch (InvalidJson noListOfTexts) {
+      return false;
+    }
+  }
+
+  private static boolean hasText(JsonReader list, String wanted) throws InvalidJson {
+    if (list.skipIf(']')) return false;
+    do {
+      if (list.string().equals(wanted)) return true;
+    } while (list.skipIf(','));
+    return false;
   }
 }

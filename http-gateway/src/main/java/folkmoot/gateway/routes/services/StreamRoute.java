@@ -11,7 +11,9 @@ import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.data.Counters;
 import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.stream.ErasureRule;
 import folkmoot.protocol.stream.StreamEvent;
+import folkmoot.protocol.stream.StreamFormat;
 import folkmoot.protocol.stream.StreamKeys;
 import folkmoot.protocol.stream.StreamRule;
 import java.util.List;
@@ -46,7 +48,7 @@ final class StreamRoute {
   static JsonWriter written(StreamEvent event) {
     JsonWriter body =
         new JsonWriter(event.data().length + 160)
-            .field("stream", event.stream())
+            .field("stream", StreamKeys.idOf(event.stream()))
             .field("version", event.version())
             .field("position", event.position())
             .field("type", event.type())
@@ -61,7 +63,7 @@ final class StreamRoute {
     request.query().allow();
     Append append = Append.of(body, limits);
     return request.atLevel(
-        append.level(),
+        Math.max(append.level(), StreamFormat.levelOf(stream)),
         allowed ->
             request.write(
                 append.to(stream),
@@ -100,6 +102,8 @@ final class StreamRoute {
         ClientReply.Found.class,
         counter -> {
           if (counter.isEmpty()) return request.answer(200, page(0, List.of(), false, false));
+          if (ErasureRule.isMark(counter.get().value()))
+            return request.answer(200, page(0, List.of(), false, false).field("erased", true));
           long version = Counters.decode(counter.get().value());
           long index = Math.min(counter.get().version(), counter.get().seen().index());
           return request.read(

@@ -12,6 +12,7 @@ import folkmoot.gateway.services.StreamSubscription;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.data.Counters;
+import folkmoot.protocol.metrics.Counter;
 import folkmoot.protocol.stream.StreamKeys;
 import folkmoot.protocol.stream.SubscriptionRule;
 import java.util.List;
@@ -24,7 +25,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.util.ByteString;
 
 /** Follows one stream, all streams, or a lock. */
-record SubscriptionRoute(ServiceEvents events) {
+record SubscriptionRoute(ServiceEvents events, Counter sentEvents) {
   CompletionStage<HttpResponse> watchLock(ServiceRequest request, String name) throws BadRequest {
     request.query().allow();
     return events.admit(
@@ -69,7 +70,9 @@ record SubscriptionRoute(ServiceEvents events) {
   /** Follows a partition of a keyspace of streams. */
   CompletionStage<HttpResponse> servePartition(ServiceRequest request, StreamFilter filter)
       throws BadRequest {
-    request.query().allow("from", "types", "follow", "partition", "prefix", "slices");
+    request
+        .query()
+        .allow("from", "types", "follow", "partition", "prefix", "slices", "tag", "changes");
     return serve(request, Optional.empty(), filter);
   }
 
@@ -77,7 +80,7 @@ record SubscriptionRoute(ServiceEvents events) {
       ServiceRequest request, Optional<String> stream, StreamFilter filter) throws BadRequest {
     ServiceQuery query = request.query();
     EventSelection selection =
-        new EventSelection(stream, types(query), filter, query.flag("follow", true));
+        new EventSelection(stream, types(query), filter, query.flag("follow", true), sentEvents);
     Optional<String> consumer = consumer(query);
     Optional<String> lastId = request.info().lastEventId();
     if (lastId.isPresent() && !lastId.get().matches("[0-9]{1,18}"))

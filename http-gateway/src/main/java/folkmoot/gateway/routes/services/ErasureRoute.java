@@ -1,0 +1,129 @@
+package folkmoot.gateway.routes.services;
+
+import folkmoot.gateway.GatewaySettings;
+import folkmoot.gateway.json.JsonWriter;
+import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.Responses;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.data.Transaction.Step;
+import folkmoot.protocol.metrics.Counter;
+import folkmoot.protocol.stream.ErasureRule;
+import folkmoot.protocol.stream.StreamEvent;
+import folkmoot.protocol.stream.StreamFormat;
+import folkmoot.protocol.stream.StreamKeys;
+import folkmoot.protocol.stream.StreamRule;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/**
+ * Erases a stream with its keys, as {@link ErasureRule} has it. It deletes one page after the
+ * other, until all are gone or the time is over.
+ */
+record ErasureRoute(GatewaySettings.Scans scans, Counter erasures) {
+  private static final int PAGE_RECORDS = 1000;
+
+  /** Returns the answer to a write that has met the mark. */
+  static JsonWriter refusal() {
+    return Responses.error(
+        "The stream was erased, and takes no write until "
+            + ErasureRule.QUARANTINE.toMinutes()
+            + " minutes after the end of its erasure",
+        "stream_erased");
+  }
+
+  CompletionStage<HttpResponse> serve(ServiceRequest request, String stream) throws BadRequest {
+    request.query().allow();
+    return request.atLevel(
+        StreamFormat.LEVEL,
+        allowed ->
+            request.write(
+                ErasureRule.STANDARD.begin(stream),
+                Optional.empty(),
+                marked -> new Run(request, stream).deletePage(Optional.empty())));
+  }
+
+  /** One request that has set the mark. */
+  private final class Run {
+    private final ServiceRequest request;
+    private final String stream;
+    private final Deque<String> prefixes;
+    private long deleted;
+
+    Run(ServiceRequest request, String stream) {
+      this.request = request;
+      this.stream = stream;
+      this.prefixes =
+          new ArrayDeque<>(
+              List.of(
+                  StreamKeys.keysAt(stream),
+                  StreamKeys.events(StreamKeys.changesOf(stream)),
+                  StreamKeys.events(stream)));
+    }
+
+    /** An error would say that nothing was applied, so the client is asked for more instead. */
+    CompletionStage<HttpResponse> deletePage(Optional<String> after) throws BadRequest {
+      return (prefixes.isEmpty() ? end() : scan(after))
+          .thenCompose(
+              rest ->
+                  rest.status().isSuccess()
+                      ? CompletableFuture.completedFuture(rest)
+                      : answer(true));
+    }
+
+    private CompletionStage<HttpResponse> scan(Optional<String> after) throws BadRequest {
+      boolean isOfKeys = prefixes.element().equals(StreamKeys.keysAt(stream));
+      ScanRange range =
+          new ScanRange(prefixes.element(), after, PAGE_RECORDS, scans.maxBytes())
+              .within(
+                  ScanRange.Bounds.NONE.with(
+                      isOfKeys ? ScanRange.Content.KEYS : ScanRange.Content.VALUES));
+      return request.read(
+          new Operation.Scan(range, ReadLevel.STRONG),
+          ClientReply.Page.class,
+          found -> {
+            List<ScanRange.Item> items = found.orElseThrow().items();
+            if (!found.get().more()) prefixes.remove();
+            if (items.isEmpty()) return deletePage(Optional.empty());
+            List<Step> steps =
+                isOfKeys
+                    ? items.stream().<Step>map(item -> new Step.Delete(item.key())).toList()
+                    : StreamRule.STANDARD
+                        .delete(items.stream().map(StreamEvent::of).toList())
+                        .then();
+            Optional<String> last =
+                Optional.of(items.get(items.size() - 1).key()).filter(key -> found.get().more());
+            return request.write(
+                ErasureRule.STANDARD.underMark(stream, steps),
+                Optional.empty(),
+                ran -> {
+                  if (!ran.succeeded()) return answer(true);
+                  deleted += items.size();
+                  return request.isOverdue() ? answer(true) : deletePage(last);
+                });
+          });
+    }
+
+    private CompletionStage<HttpResponse> end() throws BadRequest {
+      return request.write(
+          ErasureRule.STANDARD.end(stream),
+          Optional.empty(),
+          ran -> {
+            erasures.add(1);
+            return answer(false);
+          });
+    }
+
+    private CompletionStage<HttpResponse> answer(boolean hasMore) {
+      return request.answer(
+          200, new JsonWriter(40).field("deleted", deleted).field("more", hasMore));
+    }
+  }
+}
