@@ -16,12 +16,12 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 
 
 class Application:
-    """One JVM with 1000 EventSourcedBehaviors."""
+    """One JVM that takes orders. By default it has 1000 EventSourcedBehaviors."""
 
-    def __init__(self, path: str, settings: dict[str, str], query: str) -> None:
+    def __init__(self, path: str, settings: dict[str, str], query: str, main: str = "PersistenceLoad") -> None:
         self.process = subprocess.Popen(
             [jvm.tool("java"), "-Xms1g", "-Xmx1g", "-XX:+UseParallelGC", "-cp", path,
-             *(f"-D{name}={value}" for name, value in settings.items()), "PersistenceLoad", query],
+             *(f"-D{name}={value}" for name, value in settings.items()), main, query],
             text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
 
     def order(self, verb: str, size: int) -> int:
@@ -45,24 +45,33 @@ def class_path(cluster: systems.Cluster) -> str:
     folder, jars = cluster.folder, client_jars(cluster)
     plugins = os.path.join(HERE, "..", "..", "http-gateway", "pekko", "target", "classes")
     path = os.pathsep.join([folder, plugins, *jars, os.path.join(jvm.jars("persistence"), "*")])
-    jvm.run(jvm.tool("javac"), "-cp", path, "-d", folder, os.path.join(HERE, "persistence", "PersistenceLoad.java"))
+    jvm.run(jvm.tool("javac"), "-cp", path, "-d", folder, *glob.glob(os.path.join(HERE, "persistence", "*.java")))
     return path
 
 
-def on_folkmoot(cluster: systems.Folkmoot, path: str) -> Application:
-    urls = {f"folkmoot.pekko.urls.{node}": f"http://127.0.0.1:{port}" for node, port in enumerate(cluster.ports)}
-    return Application(path, {**urls, "pekko.persistence.journal.plugin": "folkmoot.pekko.journal"},
-                       "folkmoot.pekko.query")
+def folkmoot_settings(cluster: systems.Folkmoot) -> dict[str, str]:
+    return {f"folkmoot.pekko.urls.{node}": f"http://127.0.0.1:{port}" for node, port in enumerate(cluster.ports)}
+
+
+def on_folkmoot(cluster: systems.Folkmoot, path: str, keyspace: str = "pekko") -> Application:
+    return Application(path, {**folkmoot_settings(cluster), "folkmoot.pekko.keyspace": keyspace,
+                              "pekko.persistence.journal.plugin": "folkmoot.pekko.journal"}, "folkmoot.pekko.query")
+
+
+def jdbc_settings(postgres: Postgres) -> dict[str, str]:
+    """Creates the tables of the plug-in, unless they exist."""
+    if not postgres.sql("select to_regclass('event_journal')"):
+        with zipfile.ZipFile(glob.glob(os.path.join(jvm.jars("persistence"), "pekko-persistence-jdbc*"))[0]) as jar:
+            postgres.sql(jar.read("schema/postgres/postgres-create-schema.sql").decode())
+    slick = {"profile": "slick.jdbc.PostgresProfile$", "db.driver": "org.postgresql.Driver", "db.user": "bench",
+             "db.url": f"jdbc:postgresql://127.0.0.1:{postgres.port}/postgres?reWriteBatchedInserts=true"}
+    return {f"{plugin}.slick.{name}": value
+            for plugin in ("jdbc-journal", "jdbc-read-journal") for name, value in slick.items()}
 
 
 def on_postgres(postgres: Postgres, path: str) -> Application:
-    with zipfile.ZipFile(glob.glob(os.path.join(jvm.jars("persistence"), "pekko-persistence-jdbc*"))[0]) as jar:
-        postgres.sql(jar.read("schema/postgres/postgres-create-schema.sql").decode())
-    slick = {"profile": "slick.jdbc.PostgresProfile$", "db.driver": "org.postgresql.Driver", "db.user": "bench",
-             "db.url": f"jdbc:postgresql://127.0.0.1:{postgres.port}/postgres?reWriteBatchedInserts=true"}
-    settings = {f"{plugin}.slick.{name}": value
-                for plugin in ("jdbc-journal", "jdbc-read-journal") for name, value in slick.items()}
-    return Application(path, {**settings, "pekko.persistence.journal.plugin": "jdbc-journal"}, "jdbc-read-journal")
+    return Application(path, {**jdbc_settings(postgres), "pekko.persistence.journal.plugin": "jdbc-journal"},
+                       "jdbc-read-journal")
 
 
 class Jdbc(systems.Cluster):

@@ -35,7 +35,10 @@ public final class PersistenceLoad {
   private static final int OPEN_COMMANDS = 64;
   private static final int EVENT_BYTES = 256;
 
-  private record Persist(int events, boolean isTagged, Runnable then) {}
+  private static final int TAGS = 50;
+
+  /** Has the number of the tag of its events, from 1; or 0 for none. */
+  private record Persist(int events, int tag, Runnable then) {}
 
   private final ActorSystem system = ActorSystem.create("load");
   private final List<ActorRef<Persist>> entities =
@@ -43,7 +46,7 @@ public final class PersistenceLoad {
   private final Queue<Long> delays = new ConcurrentLinkedQueue<>();
   private boolean isQuerying;
 
-  /** An event has its time, whether it is tagged, and random bytes. */
+  /** An event has its time, the number of its tag, and random bytes. */
   private static final class Counter extends EventSourcedBehavior<Persist, byte[], Long> {
     private final Runnable onEvent;
 
@@ -65,18 +68,15 @@ public final class PersistenceLoad {
               : Effect()
                   .persist(
                       IntStream.range(0, order.events())
-                          .mapToObj(each -> event(order.isTagged()))
+                          .mapToObj(each -> event(order.tag()))
                           .toList())
                   .thenRun(order.then()::run);
     }
 
-    private static byte[] event(boolean isTagged) {
+    private static byte[] event(int tag) {
       byte[] event = new byte[EVENT_BYTES];
       ThreadLocalRandom.current().nextBytes(event);
-      return ByteBuffer.wrap(event)
-          .putLong(System.nanoTime())
-          .put((byte) (isTagged ? 1 : 0))
-          .array();
+      return ByteBuffer.wrap(event).putLong(System.nanoTime()).put((byte) tag).array();
     }
 
     @Override
@@ -89,7 +89,7 @@ public final class PersistenceLoad {
 
     @Override
     public Set<String> tagsFor(byte[] event) {
-      return event[Long.BYTES] == 1 ? Set.of("timed") : Set.of();
+      return event[Long.BYTES] == 0 ? Set.of() : Set.of("tag-" + event[Long.BYTES]);
     }
   }
 
@@ -105,6 +105,7 @@ public final class PersistenceLoad {
               + switch (verb) {
                 case "persist" -> load.eventsPerSecond(size);
                 case "query" -> load.medianDelayMicros(queryPlugin[0], size);
+                case "tags" -> load.eventsOfTags(queryPlugin[0], size);
                 default -> load.heapOfReplay(size);
               });
     }
@@ -134,7 +135,7 @@ public final class PersistenceLoad {
         .tell(
             new Persist(
                 1,
-                false,
+                0,
                 () -> {
                   if (System.nanoTime() - end >= 0) {
                     done.countDown();
@@ -150,7 +151,7 @@ public final class PersistenceLoad {
     if (!isQuerying)
       PersistenceQuery.get(system)
           .getReadJournalFor(EventsByTagQuery.class, plugin)
-          .eventsByTag("timed", Offset.noOffset())
+          .eventsByTag("tag-1", Offset.noOffset())
           .runForeach(
               seen ->
                   delays.add(System.nanoTime() - ByteBuffer.wrap((byte[]) seen.event()).getLong()),
@@ -158,7 +159,7 @@ public final class PersistenceLoad {
     isQuerying = true;
     delays.clear();
     for (int event = 0; event < 100 * seconds; event++) {
-      any().tell(new Persist(1, true, () -> {}));
+      any().tell(new Persist(1, 1, () -> {}));
       LockSupport.parkNanos(10_000_000);
     }
     for (long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(3);
@@ -168,6 +169,23 @@ public final class PersistenceLoad {
     List<Long> sorted = new ArrayList<>(delays);
     Collections.sort(sorted);
     return sorted.get(sorted.size() / 2) / 1000;
+  }
+
+  /** Writes events with one tag each, and returns how many the queries of all tags have got. */
+  private long eventsOfTags(String plugin, int eventsOfEach) {
+    EventsByTagQuery queries =
+        PersistenceQuery.get(system).getReadJournalFor(EventsByTagQuery.class, plugin);
+    List<CompletableFuture<Long>> counts = new ArrayList<>();
+    for (int tag = 1; tag <= TAGS; tag++)
+      counts.add(
+          queries
+              .eventsByTag("tag-" + tag, Offset.noOffset())
+              .take(eventsOfEach)
+              .runFold(0L, (count, event) -> count + 1, system)
+              .toCompletableFuture());
+    for (int event = 0; event < TAGS * eventsOfEach; event++)
+      any().tell(new Persist(1, 1 + event % TAGS, () -> {}));
+    return counts.stream().mapToLong(count -> count.orTimeout(5, TimeUnit.MINUTES).join()).sum();
   }
 
   /** Returns the most live bytes of the heap at ten points of a replay. */
@@ -195,7 +213,7 @@ public final class PersistenceLoad {
 
   private static void order(ActorRef<Persist> entity, int events) {
     CompletableFuture<Void> done = new CompletableFuture<>();
-    entity.tell(new Persist(events, false, () -> done.complete(null)));
+    entity.tell(new Persist(events, 0, () -> done.complete(null)));
     done.orTimeout(2, TimeUnit.MINUTES).join();
   }
 }

@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
  * <ul>
  *   <li>15000 to 18599: the four forks of Failsafe
  *   <li>18600 to 22199: the four forks of Surefire in this module
+ *   <li>22200 to 22599: the four forks of Surefire in the module {@code pekko}
  *   <li>23000 to 24999: the four forks of Surefire in the module {@code node}
  *   <li>25000 to 32199: remoting, for the first two
  * </ul>

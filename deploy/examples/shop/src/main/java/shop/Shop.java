@@ -20,6 +20,7 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.typed.ClusterSingleton;
 import org.apache.pekko.cluster.typed.SingletonActor;
+import org.apache.pekko.projection.ProjectionBehavior;
 
 /** Runs one node of the shop. {@code POST /CART/ITEM} adds an item to a cart. */
 public final class Shop {
@@ -41,7 +42,7 @@ public final class Shop {
     ClusterSingleton.get(system)
         .init(
             SingletonActor.of(Sales.create(client.keyspace("default")), "sales")
-                .withStopMessage(Done.done()));
+                .withStopMessage(ProjectionBehavior.stopMessage()));
     HttpServer server =
         HttpServer.create(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), config.getInt("shop.port")), 0);

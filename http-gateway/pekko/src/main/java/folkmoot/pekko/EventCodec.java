@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.client.NewEvent;
 import folkmoot.client.StoredEvent;
+import java.util.HashSet;
+import java.util.Set;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.journal.Tagged;
@@ -23,6 +25,8 @@ record EventCodec(Serialization serialization) {
     Object payload = event.payload() instanceof Tagged tagged ? tagged.payload() : event.payload();
     ObjectNode data = Payload.of(payload, serialization).toJson().put("writer", event.writerUuid());
     if (!event.manifest().isEmpty()) data.put("adapterManifest", event.manifest());
+    // Only a copied event has a time of its own.
+    if (event.timestamp() != 0) data.put("timestamp", event.timestamp());
     if (event.metadata().isDefined())
       data.set("metadata", Payload.of(event.metadata().get(), serialization).toJson());
     if (!(event.payload() instanceof Tagged tagged) || tagged.tags().isEmpty())
@@ -35,9 +39,14 @@ record EventCodec(Serialization serialization) {
     return event.type().equals(FILLER.type());
   }
 
-  static boolean hasTag(StoredEvent event, String tag) {
-    for (JsonNode each : event.data().path("tags")) if (each.asText().equals(tag)) return true;
-    return false;
+  static Set<String> tags(StoredEvent event) {
+    Set<String> tags = new HashSet<>();
+    event.data().path("tags").forEach(tag -> tags.add(tag.asText()));
+    return tags;
+  }
+
+  static long timestamp(StoredEvent event) {
+    return event.data().path("timestamp").asLong(event.at().toEpochMilli());
   }
 
   PersistentRepr decode(StoredEvent stored) {
@@ -51,7 +60,7 @@ record EventCodec(Serialization serialization) {
                 false,
                 ActorRef.noSender(),
                 data.path("writer").asText())
-            .withTimestamp(stored.at().toEpochMilli());
+            .withTimestamp(timestamp(stored));
     return data.has("metadata")
         ? event.withMetadata(Payload.of(data.get("metadata")).value(serialization))
         : event;

@@ -1,5 +1,6 @@
 package folkmoot.pekko;
 
+import com.typesafe.config.Config;
 import folkmoot.client.HeldLock;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +20,7 @@ import org.apache.pekko.coordination.lease.javadsl.Lease;
 public final class FolkmootLease extends Lease {
   private final LeaseSettings settings;
   private final ExtendedActorSystem system;
+  private final Config config;
   private final Turns turns = new Turns();
 
   /** Holds a lock with the callback for its loss. */
@@ -35,9 +37,18 @@ public final class FolkmootLease extends Lease {
   /** It stays after a failed release, so that a second one can free the lock. */
   private volatile Grant grant;
 
+  private volatile boolean hasEnded;
+
   public FolkmootLease(LeaseSettings settings, ExtendedActorSystem system) {
     this.settings = settings;
     this.system = system;
+    this.config = PluginSettings.announced(system, settings.leaseConfig(), "lease");
+    // The client of a FolkmootSetup outlives the actor system.
+    system.registerOnTermination(
+        () -> {
+          hasEnded = true;
+          abandon();
+        });
   }
 
   @Override
@@ -76,13 +87,22 @@ public final class FolkmootLease extends Lease {
   /** The client releases a grant that comes after the timeout. */
   private CompletableFuture<Optional<Grant>> take() {
     return inTime(
-            Connection.of(system)
-                .client()
+            Connections.of(system)
+                .client(config)
                 .lock(
                     settings.leaseName(),
                     settings.ownerName(),
                     settings.timeoutSettings().getHeartbeatTimeout()))
-        .thenApply(held -> held.map(lock -> grant = new Grant(lock)));
+        .thenApply(held -> held.map(lock -> grant = new Grant(lock)))
+        .whenComplete(
+            (held, failure) -> {
+              if (hasEnded) abandon();
+            });
+  }
+
+  private void abandon() {
+    Grant present = grant;
+    if (present != null) present.lock.abandon();
   }
 
   private void watch(Grant held, Consumer<Optional<Throwable>> callback) {

@@ -27,15 +27,21 @@ import scala.concurrent.Future;
  */
 public final class Journal extends AsyncWriteJournal {
   private final ActorSystem system = context().system();
-  private final Connection connection = Connection.of(system);
   private final EventCodec codec = new EventCodec(SerializationExtension.get(system));
   private final Turns turns = new Turns();
-  private final Config config;
+  private final RecentIds<Gap> gaps = new RecentIds<>();
+  private final Connection connection;
   private final long maxWriteBytes;
 
-  public Journal(Config config) {
-    this.config = config;
+  /**
+   * A recovery has found a snapshot that is ahead of the journal, as after a change of journals.
+   */
+  private record Gap(long ofJournal, long ofSnapshot) {}
+
+  public Journal(Config config, String id) {
+    this.connection = Connections.of(system).keyspace(PluginSettings.announced(system, config, id));
     this.maxWriteBytes = config.getBytes("max-write-size");
+    Connections.of(system).journal(id).complete(config);
   }
 
   @Override
@@ -56,7 +62,7 @@ public final class Journal extends AsyncWriteJournal {
 
   private CompletableFuture<Long> append(String id, WriteBatch batch) {
     return turns
-        .take(id, () -> connection.stream(config, id).thenCompose(batch::appendTo))
+        .take(id, () -> connection.stream(id).thenCompose(stream -> append(id, batch, stream)))
         .exceptionallyCompose(
             failure ->
                 CompletableFuture.failedFuture(
@@ -69,18 +75,48 @@ public final class Journal extends AsyncWriteJournal {
                         : failure));
   }
 
+  /** Only the first write after a recovery may pass over a gap. */
+  private CompletableFuture<Long> append(String id, WriteBatch batch, EventStream stream) {
+    return gaps.remove(id)
+        .filter(gap -> gap.ofSnapshot() == batch.after())
+        .map(gap -> batch.appendOverGaps(stream, gap.ofJournal()))
+        .orElseGet(() -> batch.appendTo(stream));
+  }
+
   /** An actor that restarts must not recover before its last write has ended. */
   @Override
-  public Future<Long> doAsyncReadHighestSequenceNr(String id, long from) {
+  public Future<Long> doAsyncReadHighestSequenceNr(String id, long ofSnapshot) {
     return Stages.toScala(
-        turns.take(id, () -> connection.stream(config, id).thenCompose(EventStream::version)));
+        turns.take(
+            id,
+            () -> connection.stream(id).thenCompose(stream -> highest(id, stream, ofSnapshot))));
+  }
+
+  private CompletableFuture<Long> highest(String id, EventStream stream, long ofSnapshot) {
+    gaps.remove(id);
+    return stream
+        .version()
+        .thenCompose(
+            version ->
+                version >= ofSnapshot
+                    ? CompletableFuture.completedFuture(version)
+                    : stream
+                        .isErased()
+                        .thenApply(
+                            isErased -> {
+                              if (isErased)
+                                throw new IllegalStateException(
+                                    id + " has been erased since its snapshot was taken");
+                              gaps.put(id, new Gap(version, ofSnapshot));
+                              return version;
+                            }));
   }
 
   @Override
   public Future<Void> doAsyncReplayMessages(
       String id, long from, long to, long max, Consumer<PersistentRepr> replay) {
     return Stages.toScala(
-        connection.stream(config, id)
+        connection.stream(id)
             .thenCompose(
                 stream ->
                     events(stream.read(from), to)
@@ -99,7 +135,7 @@ public final class Journal extends AsyncWriteJournal {
   @Override
   public Future<Void> doAsyncDeleteMessagesTo(String id, long to) {
     return Stages.toScala(
-        connection.stream(config, id)
+        connection.stream(id)
             .thenCompose(
                 stream ->
                     turns

@@ -10,8 +10,8 @@ public final class QueryProvider implements ReadJournalProvider {
   private final FolkmootReadJournal forJava;
   private final ScalaReadJournal forScala;
 
-  public QueryProvider(ExtendedActorSystem system, Config config) {
-    forJava = new FolkmootReadJournal(system, config);
+  public QueryProvider(ExtendedActorSystem system, Config config, String id) {
+    forJava = new FolkmootReadJournal(system, config, id);
     forScala = new ScalaReadJournal(forJava, Persistence.get(system));
   }
 

@@ -1,18 +1,27 @@
 package folkmoot.pekko;
 
+import java.time.Instant;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.scaladsl.CurrentEventsByPersistenceIdQuery;
 import org.apache.pekko.persistence.query.scaladsl.CurrentEventsByTagQuery;
+import org.apache.pekko.persistence.query.scaladsl.CurrentPersistenceIdsQuery;
 import org.apache.pekko.persistence.query.scaladsl.EventsByPersistenceIdQuery;
 import org.apache.pekko.persistence.query.scaladsl.EventsByTagQuery;
+import org.apache.pekko.persistence.query.scaladsl.PagedPersistenceIdsQuery;
+import org.apache.pekko.persistence.query.scaladsl.PersistenceIdsQuery;
 import org.apache.pekko.persistence.query.typed.scaladsl.CurrentEventsBySliceQuery;
+import org.apache.pekko.persistence.query.typed.scaladsl.EventTimestampQuery;
 import org.apache.pekko.persistence.query.typed.scaladsl.EventsBySliceQuery;
+import org.apache.pekko.persistence.query.typed.scaladsl.LoadEventQuery;
 import org.apache.pekko.stream.scaladsl.Source;
+import scala.Option;
 import scala.collection.immutable.Range;
 import scala.collection.immutable.Seq;
+import scala.concurrent.Future;
+import scala.jdk.javaapi.OptionConverters;
 
 /** Offers the queries of {@link FolkmootReadJournal} with the types of Scala. */
 public final class ScalaReadJournal
@@ -21,7 +30,12 @@ public final class ScalaReadJournal
         EventsByTagQuery,
         CurrentEventsByTagQuery,
         EventsBySliceQuery,
-        CurrentEventsBySliceQuery {
+        CurrentEventsBySliceQuery,
+        EventTimestampQuery,
+        LoadEventQuery,
+        PersistenceIdsQuery,
+        CurrentPersistenceIdsQuery,
+        PagedPersistenceIdsQuery {
   private final FolkmootReadJournal queries;
   private final Persistence persistence;
 
@@ -73,5 +87,36 @@ public final class ScalaReadJournal
   @Override
   public Seq<Range> sliceRanges(int count) {
     return persistence.sliceRanges(count);
+  }
+
+  @Override
+  public Future<Option<Instant>> timestampOf(String id, long sequenceNr) {
+    return Stages.toScala(queries.timestampOf(id, sequenceNr).thenApply(OptionConverters::toScala));
+  }
+
+  @Override
+  public <E> Future<org.apache.pekko.persistence.query.typed.EventEnvelope<E>> loadEnvelope(
+      String id, long sequenceNr) {
+    return Stages.toScala(queries.loadEnvelope(id, sequenceNr));
+  }
+
+  @Override
+  public Source<String, NotUsed> persistenceIds() {
+    return queries.persistenceIds().asScala();
+  }
+
+  @Override
+  public Source<String, NotUsed> currentPersistenceIds() {
+    return queries.currentPersistenceIds().asScala();
+  }
+
+  @Override
+  public Source<String, NotUsed> currentPersistenceIds(Option<String> afterId, long limit) {
+    return queries.currentPersistenceIds(OptionConverters.toJava(afterId), limit).asScala();
+  }
+
+  /** See {@link FolkmootReadJournal#lastOffset}. */
+  public Future<Offset> lastOffset(int partition) {
+    return Stages.toScala(queries.lastOffset(partition));
   }
 }

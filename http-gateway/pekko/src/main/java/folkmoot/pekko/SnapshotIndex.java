@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
  * written and until they are deleted, so a crash leaves none behind.
  */
 record SnapshotIndex(EventStream stream) {
-  private static final String KEY = "snapshots";
+  static final String KEY = "snapshots";
   private static final int MAX_CONFLICTS = 10;
 
   enum State {

@@ -20,17 +20,18 @@ import scala.runtime.BoxedUnit;
 
 /** Keeps snapshots in keys at the stream of their persistence id. Only Pekko creates it. */
 public final class SnapshotStore extends org.apache.pekko.persistence.snapshot.japi.SnapshotStore {
-  private final Connection connection = Connection.of(context().system());
   private final Serialization serialization = SerializationExtension.get(context().system());
   private final Executor dispatcher = context().dispatcher();
   private final Turns turns = new Turns();
-  private final Config config;
+  private final Connection connection;
   private final int maxKept;
   private final long maxBytes;
   private SnapshotMetadata failedSave;
 
-  public SnapshotStore(Config config) {
-    this.config = config;
+  public SnapshotStore(Config config, String id) {
+    this.connection =
+        Connections.of(context().system())
+            .keyspace(PluginSettings.announced(context().system(), config, id));
     this.maxKept = config.getInt("max-snapshots");
     this.maxBytes = config.getBytes("max-size");
     if (maxKept < 1 || maxKept > 1000)
@@ -42,7 +43,7 @@ public final class SnapshotStore extends org.apache.pekko.persistence.snapshot.j
     return turns.take(
         id,
         () ->
-            connection.stream(config, id)
+            connection.stream(id)
                 .thenCompose(stream -> operation.apply(new Snapshots(new SnapshotIndex(stream)))));
   }
 

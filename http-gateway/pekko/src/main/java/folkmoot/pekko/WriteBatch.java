@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.client.EventStream;
 import folkmoot.client.NewEvent;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -91,6 +92,11 @@ final class WriteBatch {
     return bytes;
   }
 
+  /** Returns the sequence number that its first event follows. */
+  long after() {
+    return appends.get(0).expectedVersion();
+  }
+
   /** Appends in order, and ends at the first failure. */
   CompletableFuture<Long> appendTo(EventStream stream) {
     CompletableFuture<Long> all = CompletableFuture.completedFuture(0L);
@@ -98,5 +104,27 @@ final class WriteBatch {
       all =
           all.thenCompose(before -> stream.appendUnique(append.expectedVersion(), append.events()));
     return all;
+  }
+
+  /** Does the same after a lower version, and gives fillers to the numbers that have no event. */
+  CompletableFuture<Long> appendOverGaps(EventStream stream, long version) {
+    CompletableFuture<Long> all = CompletableFuture.completedFuture(version);
+    for (Append append : appends)
+      all =
+          all.thenCompose(
+              before -> appendOverGap(stream, before, append.expectedVersion(), append.events()));
+    return all;
+  }
+
+  /** Appends events after a number, to a stream whose version may be lower. */
+  static CompletableFuture<Long> appendOverGap(
+      EventStream stream, long version, long after, List<NewEvent> events) {
+    if (version >= after) return stream.appendUnique(after, events);
+    if (version == 0) return stream.beginAt(after + 1, events);
+    return stream
+        .appendUnique(
+            version,
+            Collections.nCopies((int) Math.min(MAX_EVENTS, after - version), EventCodec.FILLER))
+        .thenCompose(filled -> appendOverGap(stream, filled, after, events));
   }
 }

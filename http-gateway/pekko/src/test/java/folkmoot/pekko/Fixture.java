@@ -8,6 +8,7 @@ import folkmoot.embedded.EmbeddedNode;
 import folkmoot.protocol.access.AccessTokens;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,14 +17,19 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.persistence.query.PersistenceQuery;
+import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.testkit.javadsl.TestKit;
 
 /** Runs one node for all tests of a JVM, and starts applications that use it. */
 final class Fixture {
   static final Duration PATIENCE = Duration.ofMinutes(3);
   static final Path FOLDER = folder();
   static final EmbeddedNode NODE = start();
+
+  private static long nextPort = ProcessHandle.current().pid() * 10;
 
   private Fixture() {}
 
@@ -78,16 +84,54 @@ final class Fixture {
                 """
             folkmoot.pekko.timeout = 3m
             folkmoot.pekko.journal.circuit-breaker.call-timeout = 3m
+            folkmoot.pekko.snapshot-store.circuit-breaker.call-timeout = 3m
+            pekko.persistence.journal-plugin-fallback.recovery-event-timeout = 3m
             pekko.persistence.journal.plugin = "folkmoot.pekko.journal"
             pekko.persistence.snapshot-store.plugin = "folkmoot.pekko.snapshot-store"
             pekko.persistence.state.plugin = "folkmoot.pekko.state"
             pekko.test.single-expect-default = 3m
             pekko.loglevel = OFF
-            """));
+            """))
+        .withFallback(ConfigFactory.defaultReferenceUnresolved())
+        .resolve();
   }
 
   static ActorSystem application(String keyspace, String more) {
     return ActorSystem.create("application", config(keyspace, more));
+  }
+
+  static FolkmootReadJournal queries(ActorSystem of) {
+    return PersistenceQuery.get(of)
+        .getReadJournalFor(FolkmootReadJournal.class, FolkmootReadJournal.IDENTIFIER);
+  }
+
+  @SuppressWarnings("unchecked")
+  static FolkmootStateStore<Object> states(ActorSystem of, String id) {
+    return DurableStateStoreRegistry.get(of).getDurableStateStoreFor(FolkmootStateStore.class, id);
+  }
+
+  /** Returns a port that Linux gives to no other socket. Each fork of Surefire has a hundred. */
+  static synchronized int freePort() {
+    for (int tried = 0; tried < 100; tried++) {
+      int port =
+          22_200 + (Integer.getInteger("test.fork", 1) - 1) % 4 * 100 + (int) (nextPort++ % 100);
+      try (ServerSocket probe = new ServerSocket(port)) {
+        return probe.getLocalPort();
+      } catch (IOException taken) {
+        // The next one may be free.
+      }
+    }
+    throw new IllegalStateException("no port is free");
+  }
+
+  /** Repeats an assertion until it holds. */
+  static void eventually(ActorSystem system, Runnable assertion) {
+    new TestKit(system)
+        .awaitAssert(
+            () -> {
+              assertion.run();
+              return null;
+            });
   }
 
   static void stop(ActorSystem system) {

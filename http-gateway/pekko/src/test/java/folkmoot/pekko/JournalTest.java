@@ -16,7 +16,13 @@ import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 class JournalTest {
-  private static final ActorSystem system = Fixture.application("journal", "");
+  private static final ActorSystem system =
+      Fixture.application(
+          "journal",
+          """
+  inmem = ${pekko.persistence.journal.inmem}
+  elsewhere = ${folkmoot.pekko.snapshot-store} { keyspace = elsewhere }
+  """);
 
   @AfterAll
   static void stop() {
@@ -78,9 +84,48 @@ class JournalTest {
 
   @Test
   void anIdAboveTheLimitFailsWithTheLimit() {
-    Writer writer = new Writer(system, "x".repeat(201));
-    assertThat(writer.write(1, List.of("a")).toString()).contains("failed", "1 to 200 bytes");
-    assertThat(writer.replay(ALL).toString()).contains("ReplayMessagesFailure", "1 to 200 bytes");
+    Writer writer = new Writer(system, "x".repeat(256));
+    assertThat(writer.write(1, List.of("a")).toString()).contains("failed", "1 to 255 bytes");
+    assertThat(writer.replay(ALL).toString()).contains("ReplayMessagesFailure", "1 to 255 bytes");
+  }
+
+  @Test
+  void anEntityGoesOnAfterASnapshotThatIsAheadOfTheJournal() {
+    Note before = Note.start(system, "moved", "inmem", "elsewhere");
+    before.add("a!");
+    before.add();
+    Note first = Note.start(system, "moved", "", "elsewhere");
+    Note second = Note.start(system, "moved", "", "elsewhere");
+    assertThat(List.of(first.add(), second.add())).containsOnly("a!");
+    assertThat(first.add("b")).isEqualTo("a!b");
+    assertThat(second.add("other")).isEqualTo("stopped");
+    assertThat(new Writer(system, "moved").replay(ALL)).containsExactly("b", 2L);
+
+    before.add("b", "c", "d!");
+    before.add();
+    assertThat(Note.start(system, "moved", "", "elsewhere").add("e")).isEqualTo("a!bcd!e");
+    assertThat(new Writer(system, "moved").replay(ALL)).containsExactly("b", "e", 5L);
+  }
+
+  @Test
+  void anErasedEntityFailsAndDoesNotComeBack() {
+    Note running = Note.start(system, "ann@example.org");
+    running.add("a!");
+    Note elsewhere = Note.start(system, "bob@example.org", "", "elsewhere");
+    elsewhere.add("a!");
+    assertThat(List.of(running.add(), elsewhere.add())).containsOnly("a!");
+    for (String id : List.of("ann@example.org", "bob@example.org"))
+      within(Fixture.NODE.client().keyspace("journal").stream(id).erase());
+
+    assertThat(running.add("b")).isEqualTo("stopped");
+    assertThat(Note.start(system, "ann@example.org").add()).isEmpty();
+    assertThat(Note.start(system, "bob@example.org", "", "elsewhere").add()).isEqualTo("stopped");
+    assertThat(
+            Fixture.failure(
+                Fixture.states(system, "").upsertObject("ann@example.org", 1, "late", "")))
+        .hasMessageContaining("stream_erased");
+    assertThat(Fixture.all(Fixture.queries(system).currentPersistenceIds(), system))
+        .noneMatch(id -> id.contains("@"));
   }
 
   @Test

@@ -4,19 +4,15 @@ import static folkmoot.pekko.Fixture.failure;
 import static folkmoot.pekko.Fixture.within;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.Config;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.FutureTask;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.BootstrapSetup;
+import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.coordination.lease.LeaseException;
 import org.apache.pekko.coordination.lease.javadsl.Lease;
 import org.apache.pekko.coordination.lease.javadsl.LeaseProvider;
@@ -69,10 +65,10 @@ class LeaseTest {
         Fixture.application(
             "unused",
             """
-            folkmoot.pekko.urls = ["http://127.0.0.1:%d"]
+            folkmoot.pekko.urls = ["%s"]
             folkmoot.pekko.lease { heartbeat-timeout = %2$ds, lease-operation-timeout = %2$ds }
             """
-                .formatted(link.port(), ttlSeconds));
+                .formatted(link.url(), ttlSeconds));
     try {
       String name = "cut " + ttlSeconds;
       Lease ann = lease(cutOff, name, "ann");
@@ -93,42 +89,28 @@ class LeaseTest {
   }
 
   @Test
+  void theLeaseOfAnActorSystemThatHasEndedRunsOut() {
+    Config config =
+        Fixture.config(
+            "unused",
+            "folkmoot.pekko.lease { heartbeat-timeout = 3s, lease-operation-timeout = 3m }");
+    ActorSystem ending =
+        ActorSystem.create(
+            "ending",
+            ActorSystemSetup.create(
+                BootstrapSetup.create(config), FolkmootSetup.create(Fixture.NODE.client())));
+    Lease ann = lease(ending, "ended", "ann");
+    assertThat(within(ann.acquire())).isTrue();
+    Fixture.stop(ending);
+    var next = Fixture.NODE.client().lock("ended", "bob", Fixture.PATIENCE, Fixture.PATIENCE);
+    assertThat(within(next)).isPresent();
+    assertThat(ann.checkLease()).isFalse();
+  }
+
+  @Test
   void aNameAboveTheLimitFailsWithTheLimit() {
     assertThat(failure(lease(system, "x".repeat(201), "ann").acquire()))
         .isInstanceOf(LeaseException.class)
         .hasMessageContaining("200 bytes");
-  }
-
-  /** Passes connections on to the node until it is cut. */
-  private static final class Link {
-    private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-    private final Queue<Socket> sockets = new ConcurrentLinkedQueue<>();
-
-    Link(int target) throws IOException {
-      inThread(
-          () -> {
-            while (true) {
-              Socket client = server.accept();
-              Socket node = new Socket(InetAddress.getLoopbackAddress(), target);
-              sockets.addAll(List.of(client, node));
-              if (server.isClosed()) cut();
-              inThread(() -> client.getInputStream().transferTo(node.getOutputStream()));
-              inThread(() -> node.getInputStream().transferTo(client.getOutputStream()));
-            }
-          });
-    }
-
-    private static void inThread(Callable<?> untilCut) {
-      new Thread(new FutureTask<>(untilCut)).start();
-    }
-
-    int port() {
-      return server.getLocalPort();
-    }
-
-    void cut() throws IOException {
-      server.close();
-      for (Socket socket : sockets) socket.close();
-    }
   }
 }

@@ -10,25 +10,36 @@ import folkmoot.client.KeyspaceClient;
 import folkmoot.client.NewEvent;
 import folkmoot.client.StoredEvent;
 import folkmoot.client.Versioned;
+import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.persistence.journal.EventSeq;
 import org.apache.pekko.persistence.journal.ReadEventAdapter;
 import org.apache.pekko.persistence.journal.Tagged;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.PersistenceQuery;
+import org.apache.pekko.persistence.query.typed.javadsl.EventTimestampQuery;
+import org.apache.pekko.persistence.query.typed.javadsl.LoadEventQuery;
+import org.apache.pekko.projection.eventsourced.javadsl.EventSourcedProvider;
 import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.SinkQueueWithCancel;
 import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import scala.Option;
 
 @Tag("slow")
 @Tag("long")
@@ -48,18 +59,13 @@ folkmoot.pekko.journal.event-adapter-bindings { "java.lang.Integer" = twice }
 
   private static final Offset START = Offset.noOffset();
 
-  private final FolkmootReadJournal queries = of(system);
+  private final FolkmootReadJournal queries = Fixture.queries(system);
 
   public static final class Twice implements ReadEventAdapter {
     @Override
     public EventSeq fromJournal(Object event, String manifest) {
       return EventSeq.create("first " + event, "second " + event);
     }
-  }
-
-  private static FolkmootReadJournal of(ActorSystem application) {
-    return PersistenceQuery.get(application)
-        .getReadJournalFor(FolkmootReadJournal.class, FolkmootReadJournal.IDENTIFIER);
   }
 
   private static List<Object> events(Source<EventEnvelope, ?> source) {
@@ -110,6 +116,30 @@ folkmoot.pekko.journal.event-adapter-bindings { "java.lang.Integer" = twice }
   }
 
   @Test
+  void pekkoProjectionsFindWhatTheyNeedBySlices() {
+    new Writer(system, "single|1").write(1, List.of("a"), List.of(new Object()), List.of("c"));
+    var provider =
+        EventSourcedProvider.eventsBySlices(
+            Adapter.toTyped(system), FolkmootReadJournal.IDENTIFIER, "single", 0, 1023);
+    var last =
+        all(
+                within(provider.source(() -> CompletableFuture.completedFuture(Optional.empty())))
+                    .take(2),
+                system)
+            .get(1);
+    LoadEventQuery loader = (LoadEventQuery) provider;
+    assertThat(within(loader.loadEnvelope("single|1", 3))).isEqualTo(last);
+    EventTimestampQuery times = (EventTimestampQuery) provider;
+    assertThat(within(times.timestampOf("single|1", 3)))
+        .contains(Instant.ofEpochMilli(last.timestamp()));
+    for (long missing : List.of(0L, 2L, 4L)) {
+      assertThat(failure(loader.loadEnvelope("single|1", missing)))
+          .isInstanceOf(NoSuchElementException.class);
+      assertThat(within(times.timestampOf("single|1", missing))).isEmpty();
+    }
+  }
+
+  @Test
   void anOffsetThatCannotBeRightFails() {
     assertThat(failure(queries.eventsByTag("red", Offset.sequence(1L << 40)).run(system)))
         .hasMessageContaining("ahead of the stream");
@@ -124,7 +154,7 @@ folkmoot.pekko.journal.event-adapter-bindings { "java.lang.Integer" = twice }
     ActorSystem parted =
         Fixture.application("parted", "folkmoot.pekko.new-keyspace.partitions = 2");
     try {
-      FolkmootReadJournal bySlices = of(parted);
+      FolkmootReadJournal bySlices = Fixture.queries(parted);
       List<String> ids =
           IntStream.range(0, 16).mapToObj(number -> "cart|" + number * 7919).toList();
       new Writer(parted, "carts|other type").write(1, List.of("foreign"));
@@ -165,6 +195,69 @@ folkmoot.pekko.journal.event-adapter-bindings { "java.lang.Integer" = twice }
           .hasMessageContaining("one of the 2 partitions");
     } finally {
       Fixture.stop(parted);
+    }
+  }
+
+  @Test
+  void idsAndTagsSpanPartitions() {
+    ActorSystem parted =
+        Fixture.application(
+            "listed",
+            """
+        folkmoot.pekko.new-keyspace.partitions = 2
+        query-0 = ${folkmoot.pekko.query} { partition = 0 }
+        query-1 = ${folkmoot.pekko.query} { partition = 1 }
+        """);
+    try {
+      // Their slices are 97, 98, 1000 and 54.
+      List<String> ids = List.of("a", "b", "Ϩ", "ж");
+      for (String id : ids) new Writer(parted, id).write(1, List.of(new Tagged(id, Set.of("all"))));
+      new Writer(parted, "b").deleteTo(1);
+      ScalaReadJournal inScala =
+          PersistenceQuery.get(parted).readJournalFor(FolkmootReadJournal.IDENTIFIER);
+      assertThat(all(inScala.currentPersistenceIds().asJava(), parted)).isEqualTo(ids);
+      assertThat(all(inScala.currentPersistenceIds(Option.apply("a"), 2).asJava(), parted))
+          .containsExactly("b", "Ϩ");
+      assertThat(
+              Stream.of("query-0", "query-1")
+                  .map(
+                      id ->
+                          PersistenceQuery.get(parted)
+                              .getReadJournalFor(FolkmootReadJournal.class, id))
+                  .map(ofPartition -> events(ofPartition.currentEventsByTag("all", START))))
+          .containsExactly(List.of("a", "ж"), List.of("Ϩ"));
+
+      SinkQueueWithCancel<String> live =
+          inScala.persistenceIds().asJava().runWith(Sink.queue(), parted);
+      for (String id : ids) assertThat(within(live.pull())).contains(id);
+      new Writer(parted, "a").write(2, List.of("again"));
+      within(
+          Fixture.NODE.client().keyspace("listed").stream("copied")
+              .beginAt(7, List.of(EventCodec.FILLER)));
+      assertThat(within(live.pull())).contains("copied");
+    } finally {
+      Fixture.stop(parted);
+    }
+  }
+
+  @Test
+  void aNodeOfAnEarlierReleaseServesTagsToo() throws IOException {
+    new Writer(system, "mixed")
+        .write(
+            1,
+            List.of(
+                new Tagged("a", Set.of("odd")),
+                new Tagged("b", Set.of("even")),
+                new Tagged("c", Set.of("odd"))));
+    Link older = new Link(Fixture.NODE.httpPort(), request -> request.replace("tag=", "tab="));
+    ActorSystem behind =
+        Fixture.application("queries", "folkmoot.pekko.urls = [\"" + older.url() + "\"]");
+    try {
+      assertThat(events(Fixture.queries(behind).currentEventsByTag("odd", START)))
+          .containsExactly("a", "c");
+    } finally {
+      Fixture.stop(behind);
+      older.cut();
     }
   }
 

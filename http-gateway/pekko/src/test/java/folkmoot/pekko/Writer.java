@@ -18,7 +18,10 @@ import scala.jdk.javaapi.CollectionConverters;
  * Plays a persistent actor: it speaks the protocol of the journal, without the repairs that a real
  * one would make.
  */
-record Writer(ActorSystem system, String id) {
+record Writer(ActorSystem system, String id, ActorRef journal) {
+  Writer(ActorSystem system, String id) {
+    this(system, id, Persistence.get(system).journalFor("", ConfigFactory.empty()));
+  }
 
   /**
    * Writes each list as an atomic write, and returns one result for each event: "stored", or why it
@@ -71,9 +74,5 @@ record Writer(ActorSystem system, String id) {
     TestKit probe = new TestKit(system);
     journal().tell(new JournalProtocol.DeleteMessagesTo(id, number, probe.getRef()), null);
     probe.expectMsg(new DeleteMessagesSuccess(number));
-  }
-
-  private ActorRef journal() {
-    return Persistence.get(system).journalFor("", ConfigFactory.empty());
   }
 }

@@ -1,0 +1,188 @@
+package folkmoot.pekko;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import folkmoot.client.KeyspaceClient;
+import folkmoot.pekko.JournalCopier.Plugins;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Flow;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.persistence.Persistence;
+import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
+import org.apache.pekko.persistence.state.javadsl.DurableStateUpdateStore;
+import org.apache.pekko.serialization.Serialization;
+import org.apache.pekko.serialization.SerializationExtension;
+import org.apache.pekko.stream.javadsl.Source;
+
+/**
+ * Holds what a {@link JournalCopier} is told, and finds the plug-ins and the ids of each kind of
+ * data.
+ */
+final class CopyPlan {
+  enum Kind {
+    EVENTS,
+    SNAPSHOTS,
+    STATES
+  }
+
+  record Job(Kind kind, Source<String, ?> ids, CopiedPart part) {}
+
+  private static final Set<String> OUR_CLASSES =
+      Set.of(Journal.class.getName(), SnapshotStore.class.getName(), StateStore.class.getName());
+
+  final ExtendedActorSystem system;
+  private final Plugins from;
+  private final Plugins to;
+  private final Serialization serialization;
+  Optional<Source<String, ?>> ids = Optional.empty();
+  Optional<Source<String, ?>> stateIds = Optional.empty();
+  Optional<BiFunction<String, Object, Set<String>>> tags = Optional.empty();
+  Optional<BiFunction<String, Object, String>> stateTag = Optional.empty();
+  boolean overEarlierCopy;
+
+  CopyPlan(ExtendedActorSystem system, Plugins from, Plugins to) {
+    this.system = system;
+    this.from = from;
+    this.to = to;
+    this.serialization = SerializationExtension.get(system);
+  }
+
+  List<Job> jobs() {
+    List<Job> jobs = new ArrayList<>();
+    if (isCopied(from.journal(), to.journal())) jobs.add(events());
+    if (isCopied(from.snapshots(), to.snapshots())) jobs.add(snapshots());
+    if (isCopied(from.states(), to.states())) jobs.add(states());
+    return jobs;
+  }
+
+  private boolean isCopied(String source, String target) {
+    if (source.isEmpty()) return false;
+    for (String id : List.of(source, target))
+      if (id.isEmpty() || !system.settings().config().hasPath(id + ".class"))
+        throw new IllegalArgumentException("The actor system has no plug-in \"" + id + "\"");
+    if (source.equals(target)
+        || (ours(source).isPresent() && connection(source).equals(connection(target))))
+      throw new IllegalArgumentException(source + " and " + target + " have the same data");
+    return true;
+  }
+
+  /** Returns the settings of a plug-in of Folkmoot. */
+  private Optional<Config> ours(String id) {
+    return Optional.of(system.settings().config().getConfig(id))
+        .filter(own -> OUR_CLASSES.contains(own.getString("class")))
+        .map(own -> PluginSettings.of(system, own, id));
+  }
+
+  private Optional<Connection> connection(String id) {
+    return ours(id).map(Connections.of(system)::keyspace);
+  }
+
+  /** A keyspace that is missing must fail the copy, and must not be created. */
+  private Optional<Source<String, ?>> listed(
+      String id, Function<KeyspaceClient, Flow.Publisher<String>> list) {
+    return connection(id)
+        .map(
+            source ->
+                Stages.later(() -> source.describe().thenApply(exists -> source.names(list))));
+  }
+
+  private static <T> T given(Optional<T> value, String method, String plugin) {
+    return value.orElseThrow(
+        () ->
+            new IllegalArgumentException(
+                "The plug-in "
+                    + plugin
+                    + " cannot tell this itself: call JournalCopier."
+                    + method));
+  }
+
+  private Source<String, ?> journalIds() {
+    return given(
+        ids.or(
+            () ->
+                Optional.of(from.journal())
+                    .filter(id -> !id.isEmpty())
+                    .flatMap(id -> listed(id, keyspace -> keyspace.streams("")))),
+        "ids",
+        from.journal());
+  }
+
+  private Job events() {
+    CopiedJournal source =
+        streams(from.journal())
+            .orElseGet(() -> plugin(from.journal(), given(tags, "tags", from.journal())));
+    CopiedJournal target =
+        streams(to.journal()).orElseGet(() -> plugin(to.journal(), (id, event) -> Set.of()));
+    return new Job(
+        Kind.EVENTS, journalIds(), new EventCopy(source, target, serialization, overEarlierCopy));
+  }
+
+  private Optional<CopiedJournal> streams(String id) {
+    return ours(id)
+        .map(
+            settings ->
+                new CopiedStreams(
+                    Connections.of(system).keyspace(settings),
+                    new EventCodec(serialization),
+                    settings.getBytes("max-write-size")));
+  }
+
+  private CopiedJournal plugin(String id, BiFunction<String, Object, Set<String>> tagsOfEvent) {
+    return new CopiedPlugin(
+        new PluginActor(system, CopiedPlugin.withoutAdapters(system, id)), tagsOfEvent);
+  }
+
+  private Job snapshots() {
+    long maxBytes =
+        ours(to.snapshots()).map(settings -> settings.getBytes("max-size")).orElse(Long.MAX_VALUE);
+    return new Job(
+        Kind.SNAPSHOTS,
+        ids.or(
+                () ->
+                    listed(
+                        from.snapshots(), keyspace -> keyspace.streamsWith(SnapshotIndex.KEY, "")))
+            .orElseGet(this::journalIds),
+        new SnapshotCopy(
+            snapshotStore(from.snapshots()),
+            snapshotStore(to.snapshots()),
+            serialization,
+            maxBytes,
+            overEarlierCopy));
+  }
+
+  private PluginActor snapshotStore(String id) {
+    return new PluginActor(
+        system, Persistence.get(system).snapshotStoreFor(id, ConfigFactory.empty()));
+  }
+
+  private Job states() {
+    BiFunction<String, Object, String> tag =
+        ours(from.states()).isPresent()
+            ? (id, state) -> ""
+            : given(stateTag, "stateTag", from.states());
+    return new Job(
+        Kind.STATES,
+        given(
+            stateIds.or(
+                () -> listed(from.states(), keyspace -> keyspace.streamsWith(StoredState.KEY, ""))),
+            "stateIds",
+            from.states()),
+        new StateCopy(
+            stateStore(from.states()),
+            stateStore(to.states()),
+            serialization,
+            tag,
+            overEarlierCopy));
+  }
+
+  @SuppressWarnings("unchecked") // The copier takes states of any class.
+  private DurableStateUpdateStore<Object> stateStore(String id) {
+    return DurableStateStoreRegistry.get(system)
+        .getDurableStateStoreFor(DurableStateUpdateStore.class, id);
+  }
+}

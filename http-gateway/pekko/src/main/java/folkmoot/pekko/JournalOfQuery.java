@@ -1,0 +1,56 @@
+package folkmoot.pekko;
+
+import com.typesafe.config.Config;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.persistence.Persistence;
+import org.apache.pekko.persistence.journal.EventAdapters;
+
+/** Holds the keyspace and the event adapters of the journal that a read journal reads. */
+record JournalOfQuery(Connection connection, EventAdapters adapters) {
+
+  /**
+   * Finds the block of the journal: as it runs, within that of the query, or in the settings of the
+   * actor system. Else it waits for the journal, which gets its settings at run time.
+   */
+  static CompletableFuture<JournalOfQuery> find(ActorSystem system, Config query, String queryId) {
+    String id = journalId(system, query, queryId);
+    Config known = query.withFallback(system.settings().config());
+    CompletableFuture<Config> running = Connections.of(system).journal(id);
+    Duration timeout = PluginSettings.of(system, query, queryId).getDuration("timeout");
+    return (running.isDone() || !known.hasPath(id)
+            ? running.copy()
+            : CompletableFuture.completedFuture(known.getConfig(id)))
+        .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+        .handle(
+            (journal, late) -> {
+              if (late != null)
+                throw new IllegalStateException(
+                    "The journal "
+                        + id
+                        + " of "
+                        + queryId
+                        + " does not run, and has no settings: put its block into those of the actor system, or into that of the query");
+              Config settings =
+                  PluginSettings.withoutEmptyKeyspace(query)
+                      .withFallback(PluginSettings.of(system, journal, id));
+              return new JournalOfQuery(
+                  Connections.of(system).keyspace(settings),
+                  Persistence.get(system).adaptersFor(id, journal.atPath(id)));
+            });
+  }
+
+  private static String journalId(ActorSystem system, Config query, String queryId) {
+    if (!query.getString("journal").isEmpty()) return query.getString("journal");
+    // A block that is given at run time may be a copy of all settings, too.
+    return PluginSettings.parentOf(queryId)
+            .filter(
+                parent ->
+                    PluginSettings.copyAround(system, queryId).isPresent()
+                        || Connections.of(system).journal(parent + ".journal").isDone())
+            .orElse(PluginSettings.ROOT)
+        + ".journal";
+  }
+}

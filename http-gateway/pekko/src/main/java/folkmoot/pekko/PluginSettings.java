@@ -1,0 +1,78 @@
+package folkmoot.pekko;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigUtil;
+import java.util.List;
+import java.util.Optional;
+import org.apache.pekko.actor.ActorSystem;
+
+/** Completes the block of a plug-in with the settings that all plug-ins share. */
+final class PluginSettings {
+  static final String ROOT = "folkmoot.pekko";
+
+  private PluginSettings() {}
+
+  /** Returns the settings of a plug-in, and warns of what its user may not expect. */
+  static Config announced(ActorSystem system, Config own, String id) {
+    Config settings = of(system, own, id);
+    if (!settings.getBoolean("warn-of-earlier-data")) return settings;
+    Config defaults = system.settings().config().getConfig(ROOT);
+    String earlier = withoutEmptyKeyspace(own).withFallback(defaults).getString("keyspace");
+    if (!hasDefaultNodes(system, settings) || !settings.getString("keyspace").equals(earlier))
+      system
+          .log()
+          .warning(
+              "The plug-in {} has its own urls or keyspace, which earlier releases of Folkmoot ignored."
+                  + " What it stored with them is in the keyspace {} at the nodes of folkmoot.pekko.urls:"
+                  + " JournalCopier copies it. To end this warning, set warn-of-earlier-data = off",
+              id,
+              earlier);
+    else if (parentOf(id).isPresent() && copyAround(system, id).isEmpty() && !namesKeyspace(own))
+      system
+          .log()
+          .warning(
+              "The plug-in {} uses the keyspace {} of folkmoot.pekko. It sees a block around it only if"
+                  + " that is a copy of folkmoot.pekko in the settings of the actor system: put other settings"
+                  + " into its own block. To end this warning, set warn-of-earlier-data = off",
+              id,
+              earlier);
+    return settings;
+  }
+
+  static Config of(ActorSystem system, Config own, String id) {
+    Config all = system.settings().config();
+    return withoutEmptyKeyspace(own)
+        .withFallback(all.getConfig(copyAround(system, id).orElse(ROOT)))
+        .withFallback(all.getConfig(ROOT));
+  }
+
+  static Config withoutEmptyKeyspace(Config own) {
+    return namesKeyspace(own) ? own : own.withoutPath("keyspace");
+  }
+
+  private static boolean namesKeyspace(Config own) {
+    return own.hasPath("keyspace") && !own.getString("keyspace").isEmpty();
+  }
+
+  static boolean hasDefaultNodes(ActorSystem system, Config settings) {
+    return settings
+        .getStringList("urls")
+        .equals(system.settings().config().getStringList(ROOT + ".urls"));
+  }
+
+  /**
+   * Returns the path of the copy of all settings that a plug-in is in. Any other block around it
+   * may have a keyspace or URLs that mean something else.
+   */
+  static Optional<String> copyAround(ActorSystem system, String id) {
+    return parentOf(id)
+        .filter(parent -> system.settings().config().hasPath(parent + ".new-keyspace"));
+  }
+
+  static Optional<String> parentOf(String id) {
+    List<String> path = ConfigUtil.splitPath(id);
+    return path.size() < 2
+        ? Optional.empty()
+        : Optional.of(ConfigUtil.joinPath(path.subList(0, path.size() - 1)));
+  }
+}

@@ -1,0 +1,130 @@
+package folkmoot.pekko;
+
+import static folkmoot.pekko.Fixture.failure;
+import static folkmoot.pekko.Fixture.within;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.typesafe.config.ConfigFactory;
+import folkmoot.pekko.JournalCopier.Phase;
+import folkmoot.pekko.JournalCopier.Plugins;
+import folkmoot.pekko.JournalCopier.Progress;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.persistence.Persistence;
+import org.apache.pekko.persistence.journal.Tagged;
+import org.apache.pekko.stream.javadsl.Source;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("slow")
+@Tag("long")
+class CopierTest {
+  private static final ActorSystem system =
+      Fixture.application(
+          "copier",
+          """
+          second = ${folkmoot.pekko} { keyspace = copier-second, new-keyspace.partitions = 2 }
+          strict = ${folkmoot.pekko} { keyspace = copier-strict, snapshot-store.max-size = 4 }
+          missing = ${folkmoot.pekko} { keyspace = copier-missing }
+          same = ${folkmoot.pekko}
+          """);
+
+  private static final String MEMORY = "pekko.persistence.journal.inmem";
+
+  @AfterAll
+  static void stop() {
+    Fixture.stop(system);
+  }
+
+  private static Plugins plugins(String block) {
+    return new Plugins(block + ".journal", block + ".snapshot-store", block + ".state");
+  }
+
+  private static Writer writer(String journal, String id) {
+    return new Writer(
+        system, id, Persistence.get(system).journalFor(journal, ConfigFactory.empty()));
+  }
+
+  @Test
+  void aCopyBetweenKeyspacesNeedsNoHelpAndKeepsEveryNumber() {
+    new Writer(system, "gaps")
+        .write(
+            1,
+            List.of(new Object()),
+            List.of(new Tagged("a", Set.of("red"))),
+            Collections.nCopies(1001, "rejected"),
+            List.of("b"),
+            List.of(new Object()));
+    Note.start(system, "only a snapshot", MEMORY, "").add("a!");
+    Fixture.eventually(
+        system, () -> assertThat(Note.start(system, "only a snapshot").add()).isEqualTo("a!"));
+    Memo.write(system, "gone", "", "a", Memo.DELETE);
+    within(Fixture.states(system, "folkmoot.pekko.state").getObject("gone"));
+
+    for (int run = 0; run < 2; run++)
+      assertThat(within(JournalCopier.of(system, Plugins.FOLKMOOT, plugins("second")).run()))
+          .isEqualTo(new Progress(Phase.COMPARE, 2, 1, 0));
+    assertThat(writer("second.journal", "gaps").replay(10)).containsExactly("a", "b", 1005L);
+    assertThat(
+            Note.start(system, "only a snapshot", "second.journal", "second.snapshot-store")
+                .add("b"))
+        .isEqualTo("a!b");
+    assertThat(within(Fixture.states(system, "second.state").getObject("gone")).revision())
+        .isEqualTo(2);
+  }
+
+  @Test
+  void allThatDoesNotFitIsNamedBeforeAnythingIsWritten() {
+    List<String> ids =
+        List.of("sound", "x".repeat(256), "line\nbreak", "large", "other", "ahead", "snapshot");
+    for (String id : ids)
+      writer(MEMORY, id).write(1, List.of(id.equals("large") ? new byte[800 << 10] : "a"));
+    writer("strict.journal", "other").write(1, List.of("b"));
+    writer("strict.journal", "ahead").write(1, List.of("a", "b"));
+    Note large = Note.start(system, "snapshot", MEMORY, "second.snapshot-store");
+    large.add("large!");
+    large.add();
+
+    JournalCopier.Failed failed =
+        (JournalCopier.Failed)
+            failure(
+                JournalCopier.of(
+                        system, new Plugins(MEMORY, "second.snapshot-store", ""), plugins("strict"))
+                    .ids(Source.from(ids))
+                    .tags((id, event) -> Set.of())
+                    .parallelism(1)
+                    .run());
+    assertThat(failed.phase()).isEqualTo(Phase.CHECK);
+    assertThat(String.join("\n", failed.problems()))
+        .containsSubsequence(
+            "xx\": ",
+            "1 to 255 bytes",
+            "\"line\\nbreak\"",
+            "\"large\": the event 1 does not fit",
+            "\"other\": the target has another event 1",
+            "\"ahead\": the target has numbers up to 2",
+            "\"snapshot\": the snapshot has 7 bytes")
+        .doesNotContain("sound");
+    assertThat(writer("strict.journal", "sound").replay(1)).containsExactly(0L);
+  }
+
+  @Test
+  void aDescriptionThatWouldLoseDataIsRefused() {
+    JournalCopier fromMemory =
+        JournalCopier.of(system, new Plugins(MEMORY, "", ""), Plugins.FOLKMOOT);
+    assertThatThrownBy(fromMemory::run).hasMessageContaining("JournalCopier.tags");
+    assertThatThrownBy(fromMemory.tags((id, event) -> Set.of())::run)
+        .hasMessageContaining("JournalCopier.ids");
+    assertThatThrownBy(JournalCopier.of(system, Plugins.FOLKMOOT, plugins("same"))::run)
+        .hasMessageContaining("the same data");
+    assertThatThrownBy(JournalCopier.of(system, Plugins.FOLKMOOT, plugins("none"))::run)
+        .hasMessageContaining("no plug-in \"none.journal\"");
+    for (int run = 0; run < 2; run++)
+      assertThat(failure(JournalCopier.of(system, plugins("missing"), Plugins.FOLKMOOT).run()))
+          .hasMessageContaining("keyspace_not_found");
+  }
+}
