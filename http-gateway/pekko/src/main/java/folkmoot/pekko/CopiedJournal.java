@@ -24,8 +24,8 @@ interface CopiedJournal {
   /** Writes events after the highest number so far. They may have gaps. */
   void write(String id, long highest, List<PersistentRepr> events);
 
-  /** Tells whether it can have numbers after its last event, as those of rejected ones. */
-  boolean hasFillers();
+  /** Only Folkmoot shows tags, and has fillers for the numbers after the last event. */
+  boolean isFolkmoot();
 
   /** Raises the highest number. Without fillers that takes an event, which must then be deleted. */
   void raise(String id, long highest, long to);

@@ -87,7 +87,7 @@ record CopiedPlugin(PluginActor journal, BiFunction<String, Object, Set<String>>
   }
 
   @Override
-  public boolean hasFillers() {
+  public boolean isFolkmoot() {
     return false;
   }
 

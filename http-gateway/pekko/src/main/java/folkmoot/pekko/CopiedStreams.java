@@ -65,7 +65,7 @@ record CopiedStreams(Connection connection, EventCodec codec, long maxWriteBytes
   }
 
   @Override
-  public boolean hasFillers() {
+  public boolean isFolkmoot() {
     return true;
   }
 

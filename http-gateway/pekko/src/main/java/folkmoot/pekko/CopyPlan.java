@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.Flow;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
@@ -82,13 +83,20 @@ final class CopyPlan {
     return ours(id).map(Connections.of(system)::keyspace);
   }
 
-  /** A keyspace that is missing must fail the copy, and must not be created. */
   private Optional<Source<String, ?>> listed(
       String id, Function<KeyspaceClient, Flow.Publisher<String>> list) {
-    return connection(id)
-        .map(
-            source ->
-                Stages.later(() -> source.describe().thenApply(exists -> source.names(list))));
+    return connection(id).map(source -> source.names(list));
+  }
+
+  /** A keyspace of the source that is missing must fail the copy, and must not be created. */
+  private Job job(Kind kind, String source, Source<String, ?> itsIds, CopiedPart part) {
+    Source<String, NotUsed> all = itsIds.mapMaterializedValue(any -> NotUsed.notUsed());
+    return new Job(
+        kind,
+        connection(source)
+            .map(ours -> Stages.later(() -> ours.describe().thenApply(exists -> all)))
+            .orElse(all),
+        part);
   }
 
   private static <T> T given(Optional<T> value, String method, String plugin) {
@@ -118,8 +126,11 @@ final class CopyPlan {
             .orElseGet(() -> plugin(from.journal(), given(tags, "tags", from.journal())));
     CopiedJournal target =
         streams(to.journal()).orElseGet(() -> plugin(to.journal(), (id, event) -> Set.of()));
-    return new Job(
-        Kind.EVENTS, journalIds(), new EventCopy(source, target, serialization, overEarlierCopy));
+    return job(
+        Kind.EVENTS,
+        from.journal(),
+        journalIds(),
+        new EventCopy(source, target, serialization, overEarlierCopy));
   }
 
   private Optional<CopiedJournal> streams(String id) {
@@ -140,8 +151,9 @@ final class CopyPlan {
   private Job snapshots() {
     long maxBytes =
         ours(to.snapshots()).map(settings -> settings.getBytes("max-size")).orElse(Long.MAX_VALUE);
-    return new Job(
+    return job(
         Kind.SNAPSHOTS,
+        from.snapshots(),
         ids.or(
                 () ->
                     listed(
@@ -165,8 +177,9 @@ final class CopyPlan {
         ours(from.states()).isPresent()
             ? (id, state) -> ""
             : given(stateTag, "stateTag", from.states());
-    return new Job(
+    return job(
         Kind.STATES,
+        from.states(),
         given(
             stateIds.or(
                 () -> listed(from.states(), keyspace -> keyspace.streamsWith(StoredState.KEY, ""))),

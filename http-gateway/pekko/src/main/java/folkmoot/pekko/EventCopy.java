@@ -6,10 +6,12 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongConsumer;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.journal.Tagged;
 import org.apache.pekko.serialization.Serialization;
+import scala.jdk.javaapi.CollectionConverters;
 import scala.jdk.javaapi.OptionConverters;
 
 /**
@@ -95,7 +97,7 @@ record EventCopy(
     }
     if (!hadEvents && written == highest) return;
     long firstKept = first(source, id).orElse(highest + 1);
-    if (written < highest && (target.hasFillers() || firstKept > highest))
+    if (written < highest && (target.isFolkmoot() || firstKept > highest))
       target.raise(id, written, highest);
     if (first(target, id).orElse(firstKept) < firstKept) target.deleteTo(id, firstKept - 1);
   }
@@ -109,7 +111,7 @@ record EventCopy(
     Events wanted = new Events(source, id);
     Events found = new Events(target, id);
     // The numbers of rejected events at the end are free again in other journals.
-    boolean mayEndEarlier = !target.hasFillers() && wanted.hasNext();
+    boolean mayEndEarlier = !target.isFolkmoot() && wanted.hasNext();
     compareUpTo(Long.MAX_VALUE - 1, wanted, found, counter);
     require(
         found.highest == wanted.highest || (mayEndEarlier && found.highest < wanted.highest),
@@ -125,7 +127,12 @@ record EventCopy(
       long number = Math.min(wanted.number(), found.number());
       require(wanted.number() == number, onlyInTarget(number));
       require(found.number() == number, "the target has passed over the event " + number);
-      require(isSame(wanted.take(), found.take()), "the target has another event " + number);
+      PersistentRepr original = wanted.take();
+      PersistentRepr copy = found.take();
+      require(isSame(original, copy), "the target has another event " + number);
+      require(
+          !target.isFolkmoot() || tags(original).equals(tags(copy)),
+          "the event " + number + " has other tags in the target");
     }
   }
 
@@ -141,6 +148,12 @@ record EventCopy(
         && metadata.isPresent() == other.metadata().isDefined()
         && (metadata.isEmpty()
             || CopiedPart.isSame(metadata.get(), other.metadata().get(), serialization));
+  }
+
+  private static Set<String> tags(PersistentRepr event) {
+    return event.payload() instanceof Tagged tagged
+        ? CollectionConverters.asJava(tagged.tags())
+        : Set.of();
   }
 
   private static Object payload(PersistentRepr event) {

@@ -151,11 +151,9 @@ public final class FolkmootStateStore<A>
         .runWith(Sink.head(), system);
   }
 
-  /** The key is the truth. A later revision is left to its own change, if it has one. */
+  /** The key is the truth. It may be newer than the change, or erased. */
   private Optional<DurableStateChange<A>> told(StoredEvent change, StoredState state) {
-    boolean isReplaced =
-        state.hasChange() && state.revision() != change.data().path("revision").asLong();
-    if (isReplaced || state.version() == 0) return Optional.empty();
+    if (state.version() == 0) return Optional.empty();
     Offset offset = Offset.sequence(change.position());
     long time = change.at().toEpochMilli();
     return Optional.of(

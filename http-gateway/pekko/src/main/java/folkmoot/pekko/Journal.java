@@ -26,6 +26,10 @@ import scala.concurrent.Future;
  * Only Pekko creates it.
  */
 public final class Journal extends AsyncWriteJournal {
+  private static final String ORDER = "write-response-global-order";
+  private static final String SINGLE_THREAD =
+      "pekko.persistence.dispatchers.default-plugin-dispatcher";
+
   private final ActorSystem system = context().system();
   private final EventCodec codec = new EventCodec(SerializationExtension.get(system));
   private final Turns turns = new Turns();
@@ -42,6 +46,12 @@ public final class Journal extends AsyncWriteJournal {
     this.connection = Connections.of(system).keyspace(PluginSettings.announced(system, config, id));
     this.maxWriteBytes = config.getBytes("max-write-size");
     Connections.of(system).journal(id).complete(config);
+    if (!config.getString("plugin-dispatcher").equals(SINGLE_THREAD)
+        && config.hasPath(ORDER)
+        && !config.getBoolean(ORDER))
+      system
+          .log()
+          .warning("The journal {} has its own plugin-dispatcher, and so needs {} = on", id, ORDER);
   }
 
   @Override
@@ -77,10 +87,16 @@ public final class Journal extends AsyncWriteJournal {
 
   /** Only the first write after a recovery may pass over a gap. */
   private CompletableFuture<Long> append(String id, WriteBatch batch, EventStream stream) {
-    return gaps.remove(id)
-        .filter(gap -> gap.ofSnapshot() == batch.after())
-        .map(gap -> batch.appendOverGaps(stream, gap.ofJournal()))
-        .orElseGet(() -> batch.appendTo(stream));
+    Optional<Gap> gap = gaps.remove(id).filter(found -> found.ofSnapshot() == batch.after());
+    if (gap.isEmpty()) return batch.appendTo(stream);
+    system
+        .log()
+        .warning(
+            "{} goes on after its snapshot at {}, although the journal has its events only up to {}",
+            id,
+            gap.get().ofSnapshot(),
+            gap.get().ofJournal());
+    return batch.appendOverGaps(stream, gap.get().ofJournal());
   }
 
   /** An actor that restarts must not recover before its last write has ended. */

@@ -2,6 +2,7 @@ package folkmoot.pekko;
 
 import com.typesafe.config.Config;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.ActorSystem;
@@ -44,13 +45,13 @@ record JournalOfQuery(Connection connection, EventAdapters adapters) {
 
   private static String journalId(ActorSystem system, Config query, String queryId) {
     if (!query.getString("journal").isEmpty()) return query.getString("journal");
-    // A block that is given at run time may be a copy of all settings, too.
-    return PluginSettings.parentOf(queryId)
-            .filter(
-                parent ->
-                    PluginSettings.copyAround(system, queryId).isPresent()
-                        || Connections.of(system).journal(parent + ".journal").isDone())
-            .orElse(PluginSettings.ROOT)
-        + ".journal";
+    Optional<String> copy = PluginSettings.copyAround(system, queryId);
+    if (copy.isEmpty() && PluginSettings.parentOf(queryId).isPresent())
+      system
+          .log()
+          .warning(
+              "The query {} reads folkmoot.pekko.journal. Name a journal in its setting journal to end this warning",
+              queryId);
+    return copy.orElse(PluginSettings.ROOT) + ".journal";
   }
 }

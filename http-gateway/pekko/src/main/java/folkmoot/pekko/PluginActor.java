@@ -7,15 +7,15 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.apache.pekko.actor.AbstractActor;
+import org.apache.pekko.actor.AbstractActorWithTimers;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.PoisonPill;
 import org.apache.pekko.actor.Props;
-import org.apache.pekko.actor.ReceiveTimeout;
 
 /** Sends requests to the actor of a journal or a snapshot store, as a persistent actor would. */
 record PluginActor(ExtendedActorSystem system, ActorRef plugin) {
-  private static final Duration SILENCE = Duration.ofMinutes(5);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   /** Returns the replies up to the last one, which {@code areAll} recognizes. */
   List<Object> exchange(Function<ActorRef, Object> request, Predicate<List<Object>> areAll) {
@@ -32,7 +32,7 @@ record PluginActor(ExtendedActorSystem system, ActorRef plugin) {
     return exchange(request, replies -> true).get(0);
   }
 
-  private static final class Collector extends AbstractActor {
+  private static final class Collector extends AbstractActorWithTimers {
     private final Predicate<List<Object>> areAll;
     private final CompletableFuture<List<Object>> result;
     private final List<Object> replies = new ArrayList<>();
@@ -40,15 +40,13 @@ record PluginActor(ExtendedActorSystem system, ActorRef plugin) {
     Collector(Predicate<List<Object>> areAll, CompletableFuture<List<Object>> result) {
       this.areAll = areAll;
       this.result = result;
-      getContext().setReceiveTimeout(SILENCE);
+      // A receive timeout would leave a cancelled timer behind for each reply.
+      getTimers().startSingleTimer(PATIENCE, PoisonPill.getInstance(), PATIENCE);
     }
 
     @Override
     public Receive createReceive() {
-      return receiveBuilder()
-          .match(ReceiveTimeout.class, silence -> getContext().stop(getSelf()))
-          .matchAny(this::onReply)
-          .build();
+      return receiveBuilder().matchAny(this::onReply).build();
     }
 
     private void onReply(Object reply) {

@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
+import org.apache.pekko.japi.pf.PFBuilder;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.projection.javadsl.SourceProvider;
 import org.apache.pekko.stream.javadsl.Source;
@@ -33,6 +34,7 @@ final class ProjectionRun<E> {
   private long version;
   private long position;
   private long done;
+  private Optional<Throwable> failure = Optional.empty();
 
   ProjectionRun(
       KeyspaceClient view,
@@ -56,13 +58,27 @@ final class ProjectionRun<E> {
         .thenApply(
             envelopes ->
                 withoutDone(envelopes)
+                    .recoverWithRetries(
+                        1,
+                        new PFBuilder<Throwable, Source<E, NotUsed>>()
+                            .matchAny(this::endAt)
+                            .build())
                     .via(new WholeEvents<>(provider::extractOffset))
                     .batchWeighted(
                         batchSize,
                         event -> (long) event.size(),
                         event -> event,
                         ProjectionRun::joined)
-                    .mapAsync(1, this::commit));
+                    .mapAsync(1, this::commit)
+                    .concatLazy(
+                        Source.lazySource(
+                            () -> failure.map(Source::<Done>failed).orElse(Source.empty()))));
+  }
+
+  /** A failure of the source would drop the sound events before it, so it is told after them. */
+  private Source<E, NotUsed> endAt(Throwable cause) {
+    failure = Optional.of(cause);
+    return Source.empty();
   }
 
   private static <E> List<E> joined(List<E> first, List<E> second) {

@@ -70,8 +70,13 @@ record StateCopy(
         isEarlier || isCopy(wanted, found),
         "the target has another state, with the revision " + found.revision());
     if (wanted.value().isEmpty()) return;
-    if (target instanceof FolkmootStateStore)
-      requireFits(Payload.of(wanted.value().get(), serialization), tag(id, wanted));
+    if (target instanceof FolkmootStateStore<Object> ours) {
+      String tag = tag(id, wanted);
+      requireFits(Payload.of(wanted.value().get(), serialization), tag);
+      require(
+          isEarlier || tag.equals(Stages.await(ours.states().read(id)).tag()),
+          "the state has another tag in the target");
+    }
     counter.accept(1);
   }
 

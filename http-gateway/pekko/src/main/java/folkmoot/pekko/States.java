@@ -13,7 +13,7 @@ import org.apache.pekko.persistence.state.exception.DeleteRevisionException;
 /** Reads and writes durable states, each in a key at the stream of its persistence id. */
 final class States {
   /** For so long writes have no change after a cluster has refused one. */
-  private static final Duration WITHOUT_CHANGES = Duration.ofSeconds(10);
+  private static final Duration WITHOUT_CHANGES = Duration.ofSeconds(1);
 
   private final Connection connection;
   private final LoggingAdapter log;
@@ -79,10 +79,7 @@ final class States {
         id,
         stream ->
             StoredState.read(stream)
-                .thenCompose(
-                    stored ->
-                        write(
-                            stream, withChange -> stored.next(revision, value, tag, withChange))));
+                .thenCompose(stored -> write(stream, stored.next(revision, value, tag))));
   }
 
   /** Writes the revision after the stored one, which must be {@code revision} if that is given. */
@@ -105,10 +102,7 @@ final class States {
                           long next = stored.revision() + 1;
                           if (revision.orElse(next) != next)
                             throw conflict.apply(wrongRevision(id, stored, revision.getAsLong()));
-                          return write(
-                              stream,
-                              withChange ->
-                                  stored.next(next, value, tag.orElse(stored.tag()), withChange));
+                          return write(stream, stored.next(next, value, tag.orElse(stored.tag())));
                         }))
         .exceptionallyCompose(
             failure ->
@@ -133,11 +127,10 @@ final class States {
   }
 
   /** Writes with a change, unless a node is older or the format is held. */
-  private CompletableFuture<Long> write(EventStream stream, Function<Boolean, StoredState> state) {
-    if (System.nanoTime() - changesFromNanos < 0) return state.apply(false).writeTo(stream);
+  private CompletableFuture<Long> write(EventStream stream, StoredState state) {
+    if (System.nanoTime() - changesFromNanos < 0) return state.writeTo(stream, false);
     return state
-        .apply(true)
-        .writeTo(stream)
+        .writeTo(stream, true)
         .exceptionallyCompose(
             failure -> {
               if (!Connection.hasCode(failure, "not_all_updated")
@@ -148,7 +141,7 @@ final class States {
                 log.warning(
                     "Queries will not see the changes of durable states that are written before the cluster allows format 16: {}",
                     Stages.cause(failure).getMessage());
-              return state.apply(false).writeTo(stream);
+              return state.writeTo(stream, false);
             });
   }
 }

@@ -13,11 +13,9 @@ import java.util.concurrent.CompletableFuture;
  * Holds a durable state as its key has it. A deleted one keeps its revision, so a writer from
  * before cannot bring it back.
  *
- * @param hasChange the write of this revision has also replaced the change of its stream
  * @param version of the key; 0 if there is none
  */
-record StoredState(
-    long revision, Optional<Payload> value, String tag, boolean hasChange, long version) {
+record StoredState(long revision, Optional<Payload> value, String tag, long version) {
   static final String KEY = "state";
 
   static CompletableFuture<StoredState> read(EventStream stream) {
@@ -25,9 +23,7 @@ record StoredState(
         .get(KEY, JsonNode.class)
         .thenApply(
             found ->
-                found
-                    .map(StoredState::of)
-                    .orElse(new StoredState(0, Optional.empty(), "", false, 0)));
+                found.map(StoredState::of).orElse(new StoredState(0, Optional.empty(), "", 0)));
   }
 
   private static StoredState of(Versioned<JsonNode> key) {
@@ -36,32 +32,29 @@ record StoredState(
         json.path("revision").asLong(),
         Optional.ofNullable(json.get("value")).map(Payload::of),
         json.path("tag").asText(),
-        json.path("hasChange").asBoolean(),
         key.version());
   }
 
   /** Returns what replaces it. */
-  StoredState next(
-      long nextRevision, Optional<Payload> nextValue, String nextTag, boolean withChange) {
-    return new StoredState(nextRevision, nextValue, nextTag, withChange, version);
+  StoredState next(long nextRevision, Optional<Payload> nextValue, String nextTag) {
+    return new StoredState(nextRevision, nextValue, nextTag, version);
   }
 
   /** Writes it, unless the key has changed since it was read. */
-  CompletableFuture<Long> writeTo(EventStream stream) {
+  CompletableFuture<Long> writeTo(EventStream stream, boolean withChange) {
     WriteOptions unchanged =
         version == 0 ? WriteOptions.ifAbsent() : WriteOptions.ifVersion(version);
-    ObjectNode change = JsonNodeFactory.instance.objectNode().put("revision", revision);
+    ObjectNode change = JsonNodeFactory.instance.objectNode();
     if (!tag.isEmpty()) change.putArray("tags").add(tag);
     return stream.put(
         KEY,
         toJson(),
-        hasChange ? unchanged.and(WriteOptions.change(change.toString())) : unchanged);
+        withChange ? unchanged.and(WriteOptions.change(change.toString())) : unchanged);
   }
 
-  ObjectNode toJson() {
+  private ObjectNode toJson() {
     ObjectNode json = JsonNodeFactory.instance.objectNode().put("revision", revision);
     if (!tag.isEmpty()) json.put("tag", tag);
-    if (hasChange) json.put("hasChange", true);
     value.ifPresent(payload -> json.set("value", payload.toJson()));
     return json;
   }

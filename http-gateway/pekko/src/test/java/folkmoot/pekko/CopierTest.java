@@ -80,11 +80,20 @@ class CopierTest {
   @Test
   void allThatDoesNotFitIsNamedBeforeAnythingIsWritten() {
     List<String> ids =
-        List.of("sound", "x".repeat(256), "line\nbreak", "large", "other", "ahead", "snapshot");
+        List.of(
+            "sound",
+            "x".repeat(256),
+            "line\nbreak",
+            "large",
+            "other",
+            "ahead",
+            "tagged",
+            "snapshot");
     for (String id : ids)
       writer(MEMORY, id).write(1, List.of(id.equals("large") ? new byte[800 << 10] : "a"));
     writer("strict.journal", "other").write(1, List.of("b"));
     writer("strict.journal", "ahead").write(1, List.of("a", "b"));
+    writer("strict.journal", "tagged").write(1, List.of(new Tagged("a", Set.of("red"))));
     Note large = Note.start(system, "snapshot", MEMORY, "second.snapshot-store");
     large.add("large!");
     large.add();
@@ -107,6 +116,7 @@ class CopierTest {
             "\"large\": the event 1 does not fit",
             "\"other\": the target has another event 1",
             "\"ahead\": the target has numbers up to 2",
+            "\"tagged\": the event 1 has other tags",
             "\"snapshot\": the snapshot has 7 bytes")
         .doesNotContain("sound");
     assertThat(writer("strict.journal", "sound").replay(1)).containsExactly(0L);
@@ -124,7 +134,11 @@ class CopierTest {
     assertThatThrownBy(JournalCopier.of(system, Plugins.FOLKMOOT, plugins("none"))::run)
         .hasMessageContaining("no plug-in \"none.journal\"");
     for (int run = 0; run < 2; run++)
-      assertThat(failure(JournalCopier.of(system, plugins("missing"), Plugins.FOLKMOOT).run()))
+      assertThat(
+              failure(
+                  JournalCopier.of(system, plugins("missing"), Plugins.FOLKMOOT)
+                      .ids(Source.single("a"))
+                      .run()))
           .hasMessageContaining("keyspace_not_found");
   }
 }

@@ -5,6 +5,7 @@ import static folkmoot.pekko.Fixture.within;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.client.KeyspaceClient;
+import folkmoot.client.NewEvent;
 import folkmoot.client.Txn;
 import folkmoot.client.Versioned;
 import java.io.IOException;
@@ -142,6 +143,25 @@ class ProjectionTest {
                               .map(EventEnvelope::getEvent)))));
     assertEachCountsOnce(view, "number/", 2);
     assertEachCountsOnce(view, "within/", 1);
+  }
+
+  @Test
+  void anUnreadableEventStopsItAfterAllThatCameBefore() {
+    new Writer(system, "broken|1").write(1, List.of("a", "b"));
+    within(
+        Fixture.NODE.client().keyspace("projected").stream("broken|1")
+            .append(2, List.of(new NewEvent("foreign", 1))));
+    var projection =
+        Adapter.spawnAnonymous(
+            system,
+            FolkmootProjection.exactlyOnce(
+                view,
+                "offset of broken",
+                bySlices(system, "broken"),
+                10,
+                envelopes -> counting("broken/", envelopes.stream().map(EventEnvelope::getEvent))));
+    assertEachCountsOnce(view, "broken/", 2);
+    projection.tell(ProjectionBehavior.stopMessage());
   }
 
   private record Session(Connection connection) implements JdbcSession {

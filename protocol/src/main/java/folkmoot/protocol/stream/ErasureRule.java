@@ -12,9 +12,8 @@ import java.util.List;
 
 /**
  * Makes the transactions that erase a stream. The first one replaces its version with a mark. From
- * then on the stream has no events for its readers, and every write to it fails. The mark begins to
- * expire only when all is deleted, so no new event meets an old one, even if an erasure is given
- * up.
+ * then on the stream has the version 0, and every write to it fails. The mark begins to expire only
+ * when all is deleted, so no new event meets an old one, even if an erasure is given up.
  */
 public interface ErasureRule {
   ErasureRule STANDARD = new ErasureRule() {};

@@ -68,12 +68,12 @@ record ErasureRoute(GatewaySettings.Scans scans, Counter erasures) {
                   StreamKeys.events(stream)));
     }
 
-    /** An error would say that nothing was applied, so the client is asked for more instead. */
+    /** An error would hide what has been deleted, so the next request gets it. */
     CompletionStage<HttpResponse> deletePage(Optional<String> after) throws BadRequest {
       return (prefixes.isEmpty() ? end() : scan(after))
           .thenCompose(
               rest ->
-                  rest.status().isSuccess()
+                  rest.status().isSuccess() || deleted == 0
                       ? CompletableFuture.completedFuture(rest)
                       : answer(true));
     }

@@ -141,7 +141,7 @@ final class StreamKeyPut {
   }
 
   private List<Comparison> comparisons(long matched) {
-    List<Comparison> all = new ArrayList<>(ErasureRule.STANDARD.guard(stream));
+    List<Comparison> all = new ArrayList<>();
     if (condition.ifMatch().isPresent()) {
       all.add(Comparison.of(stored, Relation.EXISTS));
       if (!condition.ifMatch().get().any())
@@ -152,6 +152,8 @@ final class StreamKeyPut {
       for (long version : condition.ifNoneMatch().get().versions())
         if (version > 0) all.add(Comparison.ofVersion(stored, Relation.NE, version));
     }
+    // Reports of conflicts name the key of the first comparison.
+    all.addAll(ErasureRule.STANDARD.guard(stream));
     return all;
   }
 
