@@ -56,7 +56,7 @@ final class CopyPlan {
   List<Job> jobs() {
     List<Job> jobs = new ArrayList<>();
     if (isCopied(from.journal(), to.journal())) jobs.add(events());
-    if (isCopied(from.snapshots(), to.snapshots())) jobs.add(snapshots());
+    if (isCopied(from.snapshots(), to.snapshots())) jobs.addAll(snapshots());
     if (isCopied(from.states(), to.states())) jobs.add(states());
     return jobs;
   }
@@ -148,23 +148,31 @@ final class CopyPlan {
         new PluginActor(system, CopiedPlugin.withoutAdapters(system, id)), tagsOfEvent);
   }
 
-  private Job snapshots() {
+  private List<Job> snapshots() {
     long maxBytes =
         ours(to.snapshots()).map(settings -> settings.getBytes("max-size")).orElse(Long.MAX_VALUE);
-    return job(
-        Kind.SNAPSHOTS,
-        from.snapshots(),
-        ids.or(
-                () ->
-                    listed(
-                        from.snapshots(), keyspace -> keyspace.streamsWith(SnapshotIndex.KEY, "")))
-            .orElseGet(this::journalIds),
+    SnapshotCopy copy =
         new SnapshotCopy(
             snapshotStore(from.snapshots()),
             snapshotStore(to.snapshots()),
             serialization,
             maxBytes,
-            overEarlierCopy));
+            overEarlierCopy);
+    Source<String, ?> withSnapshots =
+        ids.or(
+                () ->
+                    listed(
+                        from.snapshots(), keyspace -> keyspace.streamsWith(SnapshotIndex.KEY, "")))
+            .orElseGet(this::journalIds);
+    Job present = job(Kind.SNAPSHOTS, from.snapshots(), withSnapshots, copy);
+    boolean mayHaveDeleted =
+        overEarlierCopy
+            && ids.isEmpty()
+            && !from.journal().isEmpty()
+            && ours(from.journal()).isPresent();
+    return mayHaveDeleted
+        ? List.of(present, job(Kind.SNAPSHOTS, from.snapshots(), journalIds(), copy.ofDeleted()))
+        : List.of(present);
   }
 
   private PluginActor snapshotStore(String id) {

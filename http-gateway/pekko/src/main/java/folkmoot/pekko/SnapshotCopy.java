@@ -5,6 +5,7 @@ import static folkmoot.pekko.CopiedPart.require;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.function.LongConsumer;
+import org.apache.pekko.persistence.DeleteSnapshotsFailure;
 import org.apache.pekko.persistence.SaveSnapshotFailure;
 import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotProtocol;
@@ -16,7 +17,7 @@ import scala.jdk.javaapi.OptionConverters;
  * Copies the last snapshot of a persistence id.
  *
  * @param maxBytes the largest snapshot that the target takes
- * @param overEarlierCopy the target may have an older snapshot
+ * @param overEarlierCopy the target may have an older snapshot, or one that the source has deleted
  */
 record SnapshotCopy(
     PluginActor source,
@@ -26,7 +27,7 @@ record SnapshotCopy(
     boolean overEarlierCopy)
     implements CopiedPart {
 
-  private static Optional<SelectedSnapshot> last(PluginActor store, String id) {
+  static Optional<SelectedSnapshot> last(PluginActor store, String id) {
     Object reply =
         store.ask(
             self ->
@@ -55,7 +56,7 @@ record SnapshotCopy(
     require(
         found.isEmpty()
             || isSame(wanted, found)
-            || (overEarlierCopy && number(found) < number(wanted)),
+            || (overEarlierCopy && number(found) != number(wanted)),
         "the target has another snapshot, at the number " + number(found));
     if (wanted.isEmpty()) return;
     int bytes = Payload.of(wanted.get().snapshot(), serialization).bytes().length;
@@ -66,12 +67,42 @@ record SnapshotCopy(
   @Override
   public void copy(String id, LongConsumer counter) {
     Optional<SelectedSnapshot> wanted = last(source, id);
+    if (overEarlierCopy) deleteAbove(number(wanted), id);
     if (wanted.isEmpty() || number(wanted) == number(last(target, id))) return;
     if (target.ask(
             self ->
                 new SnapshotProtocol.SaveSnapshot(wanted.get().metadata(), wanted.get().snapshot()))
         instanceof SaveSnapshotFailure failure) throw new CompletionException(failure.cause());
     counter.accept(1);
+  }
+
+  /** A snapshot that the source has deleted would bring back the state of deleted events. */
+  private void deleteAbove(long number, String id) {
+    if (number(last(target, id)) <= number) return;
+    SnapshotSelectionCriteria above =
+        SnapshotSelectionCriteria.create(Long.MAX_VALUE, Long.MAX_VALUE, number + 1, 0);
+    if (target.ask(self -> new SnapshotProtocol.DeleteSnapshots(id, above))
+        instanceof DeleteSnapshotsFailure failure) throw new CompletionException(failure.cause());
+  }
+
+  /** Returns this copy for the ids of which the source has no snapshot, and so does not list. */
+  CopiedPart ofDeleted() {
+    return new CopiedPart() {
+      @Override
+      public void check(String id, LongConsumer counter) {}
+
+      @Override
+      public void copy(String id, LongConsumer counter) {
+        if (last(source, id).isEmpty()) deleteAbove(-1, id);
+      }
+
+      @Override
+      public void compare(String id, LongConsumer counter) {
+        require(
+            last(source, id).isPresent() || last(target, id).isEmpty(),
+            "a deleted snapshot is left");
+      }
+    };
   }
 
   @Override

@@ -11,9 +11,14 @@ import folkmoot.pekko.JournalCopier.Plugins;
 import folkmoot.pekko.JournalCopier.Progress;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.persistence.Persistence;
+import org.apache.pekko.persistence.SelectedSnapshot;
+import org.apache.pekko.persistence.SnapshotProtocol;
+import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.apache.pekko.persistence.journal.Tagged;
 import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.AfterAll;
@@ -30,6 +35,8 @@ class CopierTest {
           second = ${folkmoot.pekko} { keyspace = copier-second, new-keyspace.partitions = 2 }
           strict = ${folkmoot.pekko} { keyspace = copier-strict, snapshot-store.max-size = 4 }
           missing = ${folkmoot.pekko} { keyspace = copier-missing }
+          there = ${folkmoot.pekko} { keyspace = copier-there }
+          back = ${folkmoot.pekko} { keyspace = copier-back }
           same = ${folkmoot.pekko}
           """);
 
@@ -140,5 +147,32 @@ class CopierTest {
                       .ids(Source.single("a"))
                       .run()))
           .hasMessageContaining("keyspace_not_found");
+  }
+
+  @Test
+  void aCopyOverAnEarlierOneDeletesTheSnapshotsThatTheSourceHasDeleted() {
+    Note closed = Note.start(system, "closed", "there.journal", "there.snapshot-store");
+    closed.add("a!");
+    Fixture.eventually(system, () -> assertThat(lastSnapshot("there", "closed")).isNotEmpty());
+    within(JournalCopier.of(system, plugins("there"), plugins("back")).run());
+    assertThat(lastSnapshot("back", "closed")).isNotEmpty();
+    snapshots("there")
+        .ask(
+            self ->
+                new SnapshotProtocol.DeleteSnapshots("closed", SnapshotSelectionCriteria.latest()));
+
+    within(JournalCopier.of(system, plugins("there"), plugins("back")).overEarlierCopy().run());
+
+    assertThat(lastSnapshot("back", "closed")).isEmpty();
+  }
+
+  private static PluginActor snapshots(String block) {
+    return new PluginActor(
+        (ExtendedActorSystem) system,
+        Persistence.get(system).snapshotStoreFor(block + ".snapshot-store", ConfigFactory.empty()));
+  }
+
+  private static Optional<SelectedSnapshot> lastSnapshot(String block, String id) {
+    return SnapshotCopy.last(snapshots(block), id);
   }
 }
