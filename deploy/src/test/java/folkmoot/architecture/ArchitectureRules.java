@@ -226,6 +226,7 @@ final class ArchitectureRules {
                         // The API of CRDT keyspaces has routes of its own.
                         "folkmoot.protocol.engine.crdt",
                         "folkmoot.protocol.faults",
+                        "folkmoot.protocol.hold",
                         "folkmoot.protocol.call",
                         "folkmoot.protocol.lock",
                         "folkmoot.protocol.saga",

@@ -98,8 +98,8 @@ final class GatewayActor implements Flights.Owner {
     Consumer<Answer> answer =
         stats.isPresent() ? stats.get().observe(submit, group.order(), now) : submit.answer();
     boolean isAsk = submit.operation() instanceof Operation.Ask;
-    if (underWay() >= settings.limits().maxInFlight()
-        || (isAsk && asks >= settings.limits().maxAsks())) {
+    int places = settings.limits().maxInFlight() * (submit.operation().releasesKeys() ? 2 : 1);
+    if (underWay() >= places || (isAsk && asks >= settings.limits().maxAsks())) {
       flights.finish(answer, tooMany());
       return Behaviors.same();
     }

@@ -7,6 +7,7 @@ import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.Comparison;
 import folkmoot.protocol.engine.Feature;
 import folkmoot.protocol.entity.CommandBundle;
+import folkmoot.protocol.hold.HoldCommand;
 import folkmoot.protocol.merge.Breadth;
 import java.util.Optional;
 
@@ -20,6 +21,9 @@ final class OperationTraits {
   static boolean isAboutData(Operation operation) {
     if (operation instanceof Operation.EngineCall call)
       return call.changes() || call.verb().equals(Feature.READ.label());
+    // A transaction across partitions counts once.
+    if (operation instanceof Operation.Holding holding)
+      return holding.command() instanceof HoldCommand.Decide;
     return !(operation instanceof Operation.Describe);
   }
 

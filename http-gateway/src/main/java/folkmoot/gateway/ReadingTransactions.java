@@ -2,6 +2,7 @@ package folkmoot.gateway;
 
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.hold.HoldCommand;
 import folkmoot.protocol.watch.HistoryBounds;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -24,8 +25,14 @@ final class ReadingTransactions {
 
   /** Returns how many bytes the result of an operation may have, or 0 if it is small. */
   static int resultBytes(Operation operation) {
-    if (!(operation instanceof Operation.Transact transact)) return 0;
-    Transaction transaction = transact.transaction();
+    if (operation instanceof Operation.Holding holding
+        && holding.command() instanceof HoldCommand.Hold hold) return resultBytes(hold.share());
+    return operation instanceof Operation.Transact transact
+        ? resultBytes(transact.transaction())
+        : 0;
+  }
+
+  private static int resultBytes(Transaction transaction) {
     if (transaction.mostResultBytes() < HistoryBounds.LARGE_VALUE_BYTES) return 0;
     boolean reads =
         Stream.concat(transaction.steps(true).stream(), transaction.steps(false).stream())

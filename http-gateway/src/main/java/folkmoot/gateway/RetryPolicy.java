@@ -16,6 +16,8 @@ import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.hold.HoldReplies;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -28,6 +30,9 @@ import java.util.function.Function;
  * client is never told that the write was not applied.
  */
 final class RetryPolicy {
+  /** A held key is tried up to the deadline, but not so late that no answer could come. */
+  private static final long LAST_ATTEMPT_NANOS = Duration.ofMillis(150).toNanos();
+
   private final String self;
   private final GatewaySettings.Waits waits;
 
@@ -118,7 +123,9 @@ final class RetryPolicy {
       RequestState before, Served by, String reason, boolean isUncertain, long now) {
     boolean here = by.nodeId().equals(self);
     Served shown = here ? by : before.last().orElse(by);
-    long giveUp = giveUp(before, isUncertain, now);
+    boolean isHeld = HoldReplies.KEY_HELD_REASON.equals(reason) && !before.uncertain();
+    long giveUp =
+        isHeld ? before.deadline() - LAST_ATTEMPT_NANOS : giveUp(before, isUncertain, now);
     RequestState state = before.turnedAway(shown, Optional.ofNullable(reason), isUncertain, giveUp);
     Optional<String> hint = by.leaderId().filter(leader -> !leader.equals(by.nodeId()));
     if (!state.mayForward() && reason == null)

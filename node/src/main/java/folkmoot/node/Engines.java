@@ -52,7 +52,7 @@ public final class Engines {
         new RaftEngine.Dependencies(
             environment.settings().raft(),
             new RaftEngine.Rules(
-                rules.raft(), rules.membership(), rules.failover(), rules.backOff()),
+                rules.raft(), rules.membership(), rules.failover(), rules.backOff(), rules.holds()),
             host,
             peers,
             guardian.raftNotices(),

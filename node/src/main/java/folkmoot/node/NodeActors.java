@@ -3,7 +3,9 @@ package folkmoot.node;
 import folkmoot.gateway.AttemptAges;
 import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
+import folkmoot.gateway.client.Coordinator;
 import folkmoot.gateway.client.FanOutBudget;
+import folkmoot.gateway.client.HoldResolver;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.outgoing.ParticipantClient;
 import folkmoot.gateway.services.ServiceClient;
@@ -89,6 +91,7 @@ public final class NodeActors {
   final SagaMeters sagaMeters;
 
   private final Guardian guardian;
+  private final HoldResolver resolver;
   private final NodeEnvironment environment;
   private final ActorRef<HeartbeatSender.Command> heartbeats;
   private final HeartbeatTargets heartbeatTargets;
@@ -151,14 +154,17 @@ public final class NodeActors {
             GroupStorage.create(journal, environment.stateOwner()),
             "group-storage",
             environment.threads(NodeEnvironment.Pool.STATE_MACHINE));
-    gateway = startGateway();
+    long life = environment.random().nextLong();
+    gateway = startGateway(life);
     reads.countUntil(task -> gateway.tell(new Gateway.Run(task)));
     client =
         new StoreClient(
             self(),
             gateway,
             keyspaces,
-            new FanOutBudget(environment.settings().gateway().limits().maxInFlight()));
+            new FanOutBudget(environment.settings().gateway().limits().maxInFlight()),
+            new Coordinator(environment.rules().holds(), environment.clock()::nanos, life));
+    resolver = new HoldResolver(client);
     sagaMeters = new SagaMeters(environment.meters());
     Participants participants = environment.participants(guardian.system(), guardian);
     sagas = startSagas(participants);
@@ -206,14 +212,14 @@ public final class NodeActors {
     return new EngineRouter(keyspaces, started);
   }
 
-  private ActorRef<Gateway.Command> startGateway() {
+  private ActorRef<Gateway.Command> startGateway(long life) {
     long incarnation = environment.incarnation();
     // The log contains these numbers, so no other incarnation of this node may use the same ones.
     AtomicLong requestNumbers = new AtomicLong(incarnation << 32);
     ActorRef<Forward> forwarder =
         start(
             Forwarder.create(
-                ForwarderSettings.of(self(), incarnation, environment.random().nextLong()),
+                ForwarderSettings.of(self(), incarnation, life),
                 transport,
                 new Forwarder.Dependencies(this::execute, peers::incarnation),
                 environment.meters()),
@@ -351,6 +357,8 @@ public final class NodeActors {
               .orElseGet(() -> new Gateway.LeaderUnknown(changed.group())));
     } else if (notice instanceof RaftReplica.Announced announced) {
       tellCatalog(new Keyspaces.Announced(announced.value()));
+    } else if (notice instanceof RaftReplica.Overdue overdue) {
+      resolver.resolve(overdue.group(), overdue.left());
     } else if (notice instanceof RaftReplica.CaughtUp) {
       tellCatalog(new Keyspaces.CaughtUp());
     } else if (notice instanceof RaftReplica.UpToDate copy

@@ -3,6 +3,7 @@ package folkmoot.node;
 import folkmoot.node.journal.JournalRule;
 import folkmoot.protocol.Rules;
 import folkmoot.protocol.catalog.CatalogRule;
+import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.pbft.PbftRules;
 import folkmoot.protocol.placement.RemovalRule;
 import folkmoot.protocol.quorum.QuorumRules;
@@ -23,7 +24,8 @@ public record NodeRules(
     RemovalRule removal,
     SagaRules sagas,
     PbftRules pbft,
-    QuorumRules quorum) {
+    QuorumRules quorum,
+    HoldRules holds) {
   public static final NodeRules STANDARD =
       new NodeRules(
           RaftRules.paper(),
@@ -35,7 +37,8 @@ public record NodeRules(
           RemovalRule.STRICT,
           SagaRules.STANDARD,
           PbftRules.paper(),
-          QuorumRules.standard());
+          QuorumRules.standard(),
+          HoldRules.STANDARD);
 
   /** Returns these rules with one component replaced; its type says which. */
   public NodeRules with(Object rules) {

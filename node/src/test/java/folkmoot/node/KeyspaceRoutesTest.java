@@ -137,11 +137,15 @@ class KeyspaceRoutesTest {
             .collect(Collectors.joining(",", "{'updates':{", "}}"));
     String plain = http.create("untagged", "'partitions':4");
     assertThat(http.get(plain).get("partitionBy").asText()).isEqualTo("key");
-    assertThat(http.refused(400, "cross_group", "POST " + plain + "/batch", batch))
-        .contains("partitionBy");
+    assertThat(http.send(400, "POST " + plain + "/batch", batch, "X-Forward", "never").toString())
+        .contains("cross_group", "partitionBy");
     String path = http.create("tagged", "'partitions':4,'partitionBy':'tag'");
-    http.send(200, "POST " + path + "/batch", batch);
-    http.refused(400, "cross_group", "POST " + path + "/batch", batch.replace("{ann}", "{}{ann}"));
+    assertThat(http.send(200, "POST " + path + "/batch", batch).get("version").asLong())
+        .isPositive();
+    assertThat(
+            http.send(200, "POST " + path + "/batch", batch.replace("{ann}", "{}{ann}"))
+                .has("versions"))
+        .isTrue();
     JsonNode page = http.get(path + "/keys?prefix={ann}");
     assertThat(page.get("items")).hasSize(20);
     assertThat(page.get("index").isNumber()).as("one partition has answered").isTrue();

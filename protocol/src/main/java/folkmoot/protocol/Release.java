@@ -28,9 +28,9 @@ public record Release(String name, int level) {
    * bulk, and keeps a large value once for its key and the history. Level 13 has the asks, answers,
    * deadlines and indexes of entities. Level 14 has bundles. Level 15 has bundles of commands to
    * entities, and histories without the values of events. Level 16 has erasure, long names and
-   * changes in keyspaces of streams.
+   * changes in keyspaces of streams. Level 17 has transactions and cuts across partitions.
    */
-  public static final int LEVEL = 16;
+  public static final int LEVEL = 17;
 
   /** This version. Classes that are in no jar have no name of a build. */
   public static final Release CURRENT =

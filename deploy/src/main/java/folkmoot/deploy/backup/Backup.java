@@ -2,11 +2,13 @@ package folkmoot.deploy.backup;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
 import folkmoot.gateway.json.ByteSearch;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.hold.HoldCommand;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -22,8 +24,20 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Writes the keyspaces of a running cluster to a file, one partition after the other. */
+/**
+ * Writes the keyspaces of a running cluster to a file, one partition after the other. The
+ * partitions of a Raft keyspace are read from a cut.
+ */
 public final class Backup {
+  private static final int ATTEMPTS = 3;
+
+  /**
+   * Says what a backup is to be like.
+   *
+   * @param keyspaces their names; none stands for all
+   */
+  public record Options(List<String> keyspaces, boolean compresses, boolean cuts) {}
+
   private final Gaps gaps = new Gaps();
   private final ClusterAccess cluster;
   private final BackupWriter writer;
@@ -34,6 +48,9 @@ public final class Backup {
    */
   private final FileChannel spool;
 
+  /** A node of an earlier release, or one that holds the format, has refused a cut. */
+  private boolean lacksFormat;
+
   private Backup(ClusterAccess cluster, BackupWriter writer, FileChannel spool, Terminal terminal) {
     this.cluster = cluster;
     this.writer = writer;
@@ -41,14 +58,24 @@ public final class Backup {
     this.terminal = terminal;
   }
 
-  /**
-   * Makes a backup, and reads it back.
-   *
-   * @param chosen the names of keyspaces; none stands for all
-   */
-  public static Manifest write(
-      ClusterAccess cluster, List<String> chosen, Path file, boolean compresses, Terminal terminal)
+  /** Makes a backup, and reads it back. It begins the file again if a cut is lost. */
+  public static Manifest write(ClusterAccess cluster, Options options, Path file, Terminal terminal)
       throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        Manifest manifest = writeOnce(cluster, options, file, terminal);
+        readBack(file, terminal);
+        return manifest;
+      } catch (OpenCut.Lost lost) {
+        if (attempt == ATTEMPTS)
+          throw Failure.unavailable(
+              ATTEMPTS + " attempts have failed: " + Terminal.plain(lost.getMessage()));
+      }
+    }
+  }
+
+  private static Manifest writeOnce(
+      ClusterAccess cluster, Options options, Path file, Terminal terminal) throws IOException {
     Path spooled = Files.createTempFile(file.toAbsolutePath().getParent(), "moot-", ".part");
     try (FileChannel spool =
             FileChannel.open(
@@ -56,12 +83,15 @@ public final class Backup {
                 StandardOpenOption.READ,
                 StandardOpenOption.WRITE,
                 StandardOpenOption.DELETE_ON_CLOSE);
-        BackupWriter writer = new BackupWriter(file, compresses)) {
-      writer.finish(new Backup(cluster, writer, spool, terminal).all(chosen));
+        BackupWriter writer = new BackupWriter(file, options.compresses())) {
+      Backup backup = new Backup(cluster, writer, spool, terminal);
+      Manifest manifest = backup.all(options);
+      boolean mayGoBack = backup.lacksFormat || cluster.isHeldBelow(HoldCommand.LEVEL);
+      writer.finish(mayGoBack ? manifest.forEarlierReleases() : manifest);
+      return manifest;
     } catch (UncheckedIOException failed) {
       throw failed.getCause();
     }
-    return readBack(file, terminal);
   }
 
   static Manifest readBack(Path file, Terminal terminal) throws IOException {
@@ -71,7 +101,8 @@ public final class Backup {
     }
   }
 
-  private Manifest all(List<String> chosen) throws IOException {
+  private Manifest all(Options options) throws IOException {
+    List<String> chosen = options.keyspaces();
     String began = Instant.ofEpochMilli(System.currentTimeMillis()).toString();
     // The services sort first. So the keyspaces have every step that the record of a saga names.
     SortedSet<String> names = new TreeSet<>(chosen);
@@ -82,7 +113,10 @@ public final class Backup {
     List<Manifest.Entry> keyspaces = new ArrayList<>();
     List<String> leftOut = new ArrayList<>();
     for (String name : names) {
-      Optional<Manifest.Entry> entry = keyspace(name);
+      Optional<Manifest.Entry> entry =
+          options.cuts() && hasSeveralPartitions(name)
+              ? fromCut(name)
+              : keyspace(name, Optional.empty());
       if (entry.isEmpty() && !chosen.isEmpty())
         throw Failure.usage("--keyspace " + name + ": its strategy has no export");
       entry.ifPresentOrElse(keyspaces::add, () -> leftOut.add(name));
@@ -90,18 +124,56 @@ public final class Backup {
     return gaps.manifest(began, keyspaces, leftOut);
   }
 
-  private Optional<Manifest.Entry> keyspace(String name) throws IOException {
+  private boolean hasSeveralPartitions(String name) {
+    return cluster.get(name, ClusterAccess.path(name)).json().path("groups").size() > 1;
+  }
+
+  private Optional<Manifest.Entry> fromCut(String name) throws IOException {
+    HttpAnswer answer;
+    try {
+      answer = cluster.post(name, OpenCut.path(name));
+    } catch (Failure noCut) {
+      // Damage may have cost a partition its majority. Then the rest must be saved.
+      Optional<Manifest.Entry> entry = keyspace(name, Optional.empty());
+      if (!gaps.has(name)) throw new OpenCut.Lost(noCut.getMessage());
+      return entry;
+    }
+    if (ClusterAccess.isError(answer, "not_all_updated")
+        || ClusterAccess.isError(answer, "not_found")) {
+      lacksFormat = true;
+      terminal.complain(
+          Terminal.plain(
+              name
+                  + " gets no cut: "
+                  + (answer.status() == 404 ? "the node has an earlier release" : answer.error())));
+    } else if (!ClusterAccess.isError(answer, "not_offered")) {
+      String id = ClusterAccess.requireOk(name, answer).json().path("cut").asText();
+      try (OpenCut cut = new OpenCut(cluster, name, id)) {
+        return keyspace(name, Optional.of(cut));
+      }
+    }
+    return keyspace(name, Optional.empty());
+  }
+
+  private Optional<Manifest.Entry> keyspace(String name, Optional<OpenCut> cut) throws IOException {
     List<Manifest.Part> parts = new ArrayList<>();
+    boolean isAllOfCut = true;
     while (true) {
-      Optional<Manifest.Entry> spooled = spoolBestCopy(name, parts.size());
+      Optional<Manifest.Entry> spooled = spoolBestCopy(name, parts.size(), cut);
       if (spooled.isEmpty()) return spooled;
       Manifest.Entry entry = spooled.get();
       writer.add(name, parts.size(), Channels.newInputStream(spool.position(0)));
       parts.addAll(entry.partitions());
+      isAllOfCut &= entry.consistent();
       if (!keyspaceId(parts.get(0)).equals(keyspaceId(parts.get(parts.size() - 1))))
         throw Failure.unavailable(name + " was dropped and created again during the backup");
-      if (parts.size() >= entry.settings().path("partitions").asInt())
-        return Optional.of(new Manifest.Entry(name, entry.kind(), entry.settings(), parts));
+      if (parts.size() < entry.settings().path("partitions").asInt()) continue;
+      boolean isConsistent =
+          entry.kind() == ExportKind.SNAPSHOT
+              && (isAllOfCut || parts.size() == 1)
+              && !gaps.has(name);
+      return Optional.of(
+          new Manifest.Entry(name, entry.kind(), entry.settings(), parts, isConsistent));
     }
   }
 
@@ -110,11 +182,12 @@ public final class Backup {
   }
 
   /** Asks each node for an intact copy, and then takes what is intact of the latest one. */
-  private Optional<Manifest.Entry> spoolBestCopy(String name, int partition) {
+  private Optional<Manifest.Entry> spoolBestCopy(
+      String name, int partition, Optional<OpenCut> cut) {
     cluster.turnTo(name, partition);
     for (int tried = 0; tried < cluster.size(); tried++) {
       try {
-        return ClusterAccess.repeating(() -> spool(name, partition, false));
+        return ClusterAccess.repeating(() -> spool(name, partition, false, cut));
       } catch (Export.Damaged damaged) {
         cluster.turnToNext();
       } catch (Failure noLeader) {
@@ -123,13 +196,14 @@ public final class Backup {
         break;
       }
     }
-    return ClusterAccess.repeating(() -> spool(name, partition, true));
+    return ClusterAccess.repeating(() -> spool(name, partition, true, Optional.empty()));
   }
 
-  private Optional<Manifest.Entry> spool(String name, int partition, boolean skipsDamage) {
+  private Optional<Manifest.Entry> spool(
+      String name, int partition, boolean skipsDamage, Optional<OpenCut> cut) {
     try {
       OutputStream out = Channels.newOutputStream(spool.truncate(0));
-      Export export = Export.forBackup(cluster, name, partition, skipsDamage);
+      Export export = Export.forBackup(cluster, name, partition, skipsDamage, cut);
       if (export.isRefused("not_offered")) return Optional.empty();
       if (name.equals(Keyspace.SERVICES) && export.isRefused("keyspace_not_found"))
         return Optional.of(unusedServices());

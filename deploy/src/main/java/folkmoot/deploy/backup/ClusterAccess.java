@@ -143,6 +143,17 @@ public final class ClusterAccess implements Closeable {
     return settled(about, reads.deliver("GET", path, new byte[0]));
   }
 
+  /** Does the same for a request that changes no data. */
+  HttpAnswer post(String about, String path) {
+    return settled(about, reads.deliver("POST", path, new byte[0]));
+  }
+
+  /** Tells whether the cluster keeps the way back open to a release that lacks a format level. */
+  boolean isHeldBelow(int level) {
+    JsonNode format = get("the status", "/status").json().path("format");
+    return format.isMissingNode() || format.path("heldAt").asInt(level) < level;
+  }
+
   static HttpAnswer settled(String about, RetryingClient.Delivery delivery) {
     if (delivery.settled()) return delivery.last().orElseThrow().answer();
     throw Failure.unavailable(Terminal.plain(about + ": " + delivery.reason().orElseThrow()));

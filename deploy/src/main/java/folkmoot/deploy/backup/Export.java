@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Reads the export of one partition, page by page. */
 final class Export {
@@ -22,15 +23,27 @@ final class Export {
   private final String keyspace;
   private final String path;
   private final String purpose;
+  private final boolean hasCut;
   private HttpAnswer first;
   private JsonNode head;
 
   /** Asks for the first page. */
-  private Export(ClusterAccess cluster, String keyspace, int partition, String purpose) {
+  private Export(
+      ClusterAccess cluster,
+      String keyspace,
+      int partition,
+      String purpose,
+      Optional<OpenCut> cut) {
+    this.hasCut = cut.isPresent();
     this.cluster = cluster;
     this.keyspace = keyspace;
     this.path =
-        ClusterAccess.path(keyspace) + "/export?purpose=" + purpose + "&partition=" + partition;
+        ClusterAccess.path(keyspace)
+            + "/export?purpose="
+            + purpose
+            + "&partition="
+            + partition
+            + cut.map(open -> "&cut=" + open.id()).orElse("");
     this.purpose = purpose;
     this.first = cluster.get(keyspace, path);
     if (isRefused("not_found"))
@@ -45,15 +58,19 @@ final class Export {
 
   /** Asks the node to which the cluster was turned. */
   static Export forBackup(
-      ClusterAccess cluster, String keyspace, int partition, boolean skipsDamage) {
-    return new Export(cluster, keyspace, partition, skipsDamage ? "salvage" : "backup");
+      ClusterAccess cluster,
+      String keyspace,
+      int partition,
+      boolean skipsDamage,
+      Optional<OpenCut> cut) {
+    return new Export(cluster, keyspace, partition, skipsDamage ? "salvage" : "backup", cut);
   }
 
   /** Returns all that a partition has at any copy; nothing if its keyspace does not exist. */
   static Records forComparison(
       ClusterAccess cluster, String keyspace, int partition, ExportKind kind) {
     cluster.turnTo(keyspace, partition);
-    Export export = new Export(cluster, keyspace, partition, "comparison");
+    Export export = new Export(cluster, keyspace, partition, "comparison", Optional.empty());
     if (export.isRefused("keyspace_not_found")) return () -> null;
     Deque<byte[]> lines = new ArrayDeque<>();
     return () -> {
@@ -96,6 +113,8 @@ final class Export {
             : cluster.get(
                 keyspace, path + "&" + KeyPath.query("cursor", head.get("cursor").asText()));
     first = null;
+    if (hasCut && ClusterAccess.isError(answer, "export_lost"))
+      throw new OpenCut.Lost("the cut of " + keyspace + " was lost");
     if (ClusterAccess.isError(answer, "export_lost"))
       throw new ClusterAccess.Interrupted("the export of " + keyspace + " was lost");
     if (purpose.equals("backup") && ClusterAccess.isError(answer, DamagedCopy.CODE))
@@ -133,6 +152,7 @@ final class Export {
     Manifest.Part part =
         new Manifest.Part(
             head.path("group").asText(), head.path("index").asLong(), records, absent());
-    return new Manifest.Entry(keyspace, kind(), (ObjectNode) head.get("settings"), List.of(part));
+    return new Manifest.Entry(
+        keyspace, kind(), (ObjectNode) head.get("settings"), List.of(part), hasCut);
   }
 }

@@ -1,5 +1,6 @@
 package folkmoot.deploy.backup;
 
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -11,7 +12,14 @@ final class Gaps {
 
   private final Set<String> sentences = new LinkedHashSet<>();
 
+  private final Set<String> damaged = new HashSet<>();
+
+  boolean has(String keyspace) {
+    return damaged.contains(keyspace);
+  }
+
   void add(String keyspace, int partition, String missing) {
+    damaged.add(keyspace);
     sentences.add(
         "partition "
             + partition

@@ -28,8 +28,21 @@ public record Manifest(
 
   static final String FILE = "manifest.json";
 
-  /** Describes one keyspace. */
-  public record Entry(String name, ExportKind kind, ObjectNode settings, List<Part> partitions) {
+  /**
+   * Describes one keyspace.
+   *
+   * @param consistent all its records are of one instant, and none is missing
+   */
+  public record Entry(
+      String name,
+      ExportKind kind,
+      ObjectNode settings,
+      List<Part> partitions,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean consistent) {
+    Entry(String name, ExportKind kind, ObjectNode settings, List<Part> partitions) {
+      this(name, kind, settings, partitions, false);
+    }
+
     public long records() {
       return partitions.stream().mapToLong(Part::records).sum();
     }
@@ -47,11 +60,25 @@ public record Manifest(
     return keyspace + "/" + partition + ".jsonl";
   }
 
+  /** Returns this without the field that releases below format 17 refuse. */
+  Manifest forEarlierReleases() {
+    List<Entry> plain =
+        keyspaces.stream()
+            .map(each -> new Entry(each.name(), each.kind(), each.settings(), each.partitions()))
+            .toList();
+    return new Manifest(format, createdAt, plain, leftOut, gaps);
+  }
+
   /** Returns a sentence for each thing that the backup may lack. */
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>(gaps);
     leftOut.forEach(name -> warnings.add(name + " is left out: its strategy has no export"));
     for (Entry keyspace : keyspaces) {
+      if (keyspace.kind() == ExportKind.SNAPSHOT
+          && keyspace.partitions().size() > 1
+          && !keyspace.consistent())
+        warnings.add(
+            keyspace.name() + " is not of one instant: its partitions were read without a cut");
       Set<String> absent = new TreeSet<>();
       keyspace.partitions().forEach(part -> absent.addAll(part.absent()));
       if (!absent.isEmpty())

@@ -28,14 +28,11 @@ import java.util.function.Supplier;
  * The workload of the example bank. Clients repeat each command with its key until it is answered,
  * so the final balance and the number of bookings of each account are known exactly.
  */
-public final class Bank implements Check.Clients {
+public final class Bank implements JudgedClients {
   private static final String TYPE = "bank-account";
   private static final long FUNDS = 1_000_000_000;
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final int LONGEST_DELAY_MILLIS = 2000;
-
-  /** A promise, and whether it has held. */
-  public record Finding(String promise, boolean held, String text) {}
 
   /** A command that was answered with the number of its booking. */
   private record Booking(int account, long number, long invokedNanos, long returnedNanos) {}
@@ -209,16 +206,10 @@ public final class Bank implements Check.Clients {
   }
 
   private void find(String promise, List<String> wrong) {
-    findings.add(
-        new Finding(
-            promise,
-            wrong.isEmpty(),
-            wrong.isEmpty()
-                ? "holds"
-                : "VIOLATED " + wrong.size() + " times, first by " + wrong.get(0)));
+    findings.add(Finding.of(promise, wrong));
   }
 
-  /** Returns the verdicts, once the check has ended. */
+  @Override
   public List<Finding> findings() {
     return List.copyOf(findings);
   }

@@ -1,5 +1,6 @@
 package folkmoot.deploy.check;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.cluster.Cluster;
 import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.cluster.NodeProcess;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -35,6 +37,9 @@ public final class Check {
     Runnable client(int number, BooleanSupplier over);
 
     long operations();
+
+    /** Judges the values of a cut, which was asked for and answered at these times. */
+    default void onCut(long invokedNanos, long returnedNanos, Map<String, JsonNode> values) {}
 
     /** All is put right, and the clients have ended. */
     void end();

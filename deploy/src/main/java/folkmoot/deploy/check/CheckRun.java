@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 
@@ -33,7 +34,7 @@ public final class CheckRun {
   public static final String PAGE = "check.html";
 
   /** What a nemesis can do. */
-  public static final List<String> KINDS = List.of("kill", "pause", "partition");
+  public static final List<String> KINDS = List.of("kill", "pause", "partition", "cut");
 
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT);
@@ -77,32 +78,41 @@ public final class CheckRun {
   public CheckReport drive(
       Home home, Cluster cluster, Installation installation, Workload workload, Troubles troubles)
       throws IOException {
-    Check check = prepare(home, cluster, installation, workload, troubles);
+    Check check = prepare(home, cluster, installation, workload, troubles, Optional.empty());
     Files.createDirectories(folder);
     return keep(check.run(), cluster, workload, troubles);
   }
 
-  /**
-   * Drives the cluster with the clients of a bank, which judges by itself. Returns the number of
-   * faults.
-   */
+  /** Drives the cluster with clients that judge by themselves. Returns the number of faults. */
   public int drive(
       Home home,
       Cluster cluster,
       Installation installation,
       Workload workload,
       Troubles troubles,
-      Bank bank) {
-    return prepare(home, cluster, installation, workload, troubles).run(bank).faults().size();
+      JudgedClients clients) {
+    return prepare(home, cluster, installation, workload, troubles, Optional.of(clients))
+        .run(clients)
+        .faults()
+        .size();
   }
 
   private Check prepare(
-      Home home, Cluster cluster, Installation installation, Workload workload, Troubles troubles) {
+      Home home,
+      Cluster cluster,
+      Installation installation,
+      Workload workload,
+      Troubles troubles,
+      Optional<JudgedClients> clients) {
     requireAll(cluster, troubles.kinds());
     Nemesis.Rhythm rhythm = new Nemesis.Rhythm(troubles.calm(), troubles.lasts());
     Check check =
         new Check(
-            cluster, workload, troubles(home, cluster, installation, troubles), rhythm, terminal);
+            cluster,
+            workload,
+            troubles(home, cluster, installation, troubles, new Cuts(workload, clients)),
+            rhythm,
+            terminal);
     stop = check::stop;
     return check;
   }
@@ -141,7 +151,7 @@ public final class CheckRun {
   }
 
   private List<FaultType> troubles(
-      Home home, Cluster cluster, Installation installation, Troubles troubles) {
+      Home home, Cluster cluster, Installation installation, Troubles troubles, Cuts cuts) {
     List<FaultType> all = new ArrayList<>();
     for (String kind : troubles.kinds()) {
       all.add(
@@ -149,6 +159,7 @@ public final class CheckRun {
             case "kill" -> new Kills(home, cluster, installation, terminal);
             case "pause" -> new Pauses();
             case "partition" -> new Partitions(troubles.lasts().plusSeconds(30));
+            case "cut" -> cuts;
             default -> throw new IllegalArgumentException("no trouble: " + kind);
           });
     }

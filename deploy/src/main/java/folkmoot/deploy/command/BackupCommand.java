@@ -36,6 +36,11 @@ final class BackupCommand extends BackupFileCommand {
   boolean compresses;
 
   @Option(
+      names = "--no-cut",
+      description = "Pauses no writes; the partitions are then not of one instant.")
+  boolean hasNoCut;
+
+  @Option(
       names = "--data-dir",
       paramLabel = "FOLDER",
       description =
@@ -96,7 +101,8 @@ final class BackupCommand extends BackupFileCommand {
   private Manifest read(Path into, Terminal terminal) throws IOException {
     if (dataDir != null) return FolderBackup.write(dataDir, keyspaces, into, compresses, terminal);
     try (ClusterAccess cluster = connect()) {
-      return Backup.write(cluster, keyspaces, into, compresses, terminal);
+      return Backup.write(
+          cluster, new Backup.Options(keyspaces, compresses, !hasNoCut), into, terminal);
     }
   }
 

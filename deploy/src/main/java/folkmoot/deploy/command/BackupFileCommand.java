@@ -1,5 +1,6 @@
 package folkmoot.deploy.command;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.deploy.backup.ClusterAccess;
 import folkmoot.deploy.backup.Manifest;
@@ -86,9 +87,11 @@ abstract class BackupFileCommand extends MootCommand {
       Terminal terminal) {
     ObjectNode result = object().put("createdAt", manifest.createdAt());
     ObjectNode records = result.putObject("records");
+    ArrayNode listed = result.putArray("keyspaces");
     keyspaces.forEach(
         (name, entry) -> {
           records.put(name, entry.records());
+          listed.addObject().put("name", name).put("consistent", entry.consistent());
           terminal.say(
               Terminal.plain(name)
                   + ": "

@@ -6,7 +6,9 @@ import folkmoot.deploy.check.Bank;
 import folkmoot.deploy.check.CheckReport;
 import folkmoot.deploy.check.CheckRun;
 import folkmoot.deploy.check.CheckedKeyspace;
+import folkmoot.deploy.check.JudgedClients;
 import folkmoot.deploy.check.Offer;
+import folkmoot.deploy.check.Transactions;
 import folkmoot.deploy.check.Workload;
 import folkmoot.deploy.cluster.Cluster;
 import folkmoot.deploy.terminal.ExitCode;
@@ -60,6 +62,12 @@ final class CheckCommand extends MootCommand {
           "Keyspace of the keys (default). One of entities gets the workload of the example bank, with an account for each key.")
   String keyspace = CheckedKeyspace.DEFAULT;
 
+  @Option(
+      names = "--workload",
+      paramLabel = "NAME",
+      description = "keys, or transactions on several keys, which may be in any partitions (keys).")
+  String workloadName = "keys";
+
   @Option(names = "--seconds", paramLabel = "S", description = "How long clients ask (30).")
   int seconds = 30;
 
@@ -101,7 +109,7 @@ final class CheckCommand extends MootCommand {
       names = "--nemesis",
       split = ",",
       paramLabel = "TROUBLE",
-      description = "kill, pause, partition, in turn (none).")
+      description = "kill, pause, partition, cut (that of a backup), in turn (none).")
   List<String> nemesis = List.of();
 
   @Option(
@@ -166,20 +174,24 @@ final class CheckCommand extends MootCommand {
     Workload workload = workload(checked);
     Interruption interruption = new Interruption(run::stop, LAST_WORD);
     try {
-      if (checked.hasEntities()) {
+      boolean hasTransactions = workloadName.equals("transactions");
+      if (checked.hasEntities() || hasTransactions) {
         if (out != null || !levels.isEmpty())
-          throw Failure.usage("--out, --levels: not with a keyspace of entities");
-        Bank bank = new Bank(cluster.nodes(), workload);
-        return tell(
-            bank,
+          throw Failure.usage(
+              "--out, --levels: not with a keyspace of entities, or with transactions");
+        JudgedClients judged =
+            hasTransactions
+                ? new Transactions(cluster.nodes(), workload)
+                : new Bank(cluster.nodes(), workload);
+        int faults =
             run.drive(
                 surroundings.home(),
                 cluster,
                 surroundings.installation(),
                 workload,
                 troubles,
-                bank),
-            terminal);
+                judged);
+        return tell(judged, hasTransactions ? "requests" : "commands", faults, terminal);
       }
       CheckReport checkReport =
           run.drive(surroundings.home(), cluster, surroundings.installation(), workload, troubles);
@@ -192,7 +204,8 @@ final class CheckCommand extends MootCommand {
   private void requireValidWorkload() {
     requireBetween("--seconds", seconds, 1, 86_400);
     requireBetween("--clients", clients, 1, 200);
-    requireBetween("--keys", keys, 1, 10_000);
+    requireOneOf("--workload", workloadName, List.of("keys", "transactions"));
+    requireBetween("--keys", keys, 1, workloadName.equals("keys") ? 10_000 : Transactions.MAX_KEYS);
     requireBetween("--pause", pauseMillis, 0, 60_000);
     requireBetween("--timeout", timeoutMillis, 10, 30_000);
     requireBetween("--fault-interval", calmMillis, 0, 600_000);
@@ -278,17 +291,24 @@ final class CheckCommand extends MootCommand {
     return code;
   }
 
-  private static ExitCode tell(Bank bank, int faults, Terminal terminal) {
-    long violations = bank.findings().stream().filter(finding -> !finding.held()).count();
+  private static ExitCode tell(JudgedClients clients, String unit, int faults, Terminal terminal) {
+    long violations = clients.findings().stream().filter(finding -> !finding.held()).count();
     terminal.say(
-        bank.operations() + " commands, " + faults + " faults, " + violations + " violations");
+        clients.operations()
+            + " "
+            + unit
+            + ", "
+            + faults
+            + " faults, "
+            + violations
+            + " violations");
     ObjectNode json =
         object()
-            .put("operations", bank.operations())
+            .put("operations", clients.operations())
             .put("faults", faults)
             .put("violations", violations);
     ArrayNode verdicts = json.putArray("verdicts");
-    for (Bank.Finding finding : bank.findings()) {
+    for (JudgedClients.Finding finding : clients.findings()) {
       terminal.say(finding.promise() + ": " + finding.text());
       verdicts
           .addObject()

@@ -30,7 +30,7 @@ final class SimulateCommand extends MootCommand {
       paramLabel = "STRATEGY",
       description =
           "raft, pbft with members that lie, quorum, merge, services, locks, membership, alter,"
-              + " bundles, ranges, entities, or that of a plug-in (raft).")
+              + " bundles, ranges, transactions, entities, or that of a plug-in (raft).")
   String strategy = "raft";
 
   @Option(names = "--seeds", paramLabel = "A..B", description = "Which seeds (1..100), or one.")

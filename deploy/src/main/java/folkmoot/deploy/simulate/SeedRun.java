@@ -81,6 +81,7 @@ public final class SeedRun {
           case "alter" -> groups(GroupsSimulation.Plan.withAlteredKeyspaces());
           case "ranges" -> groups(GroupsSimulation.Plan.withRanges());
           case "bundles" -> groups(GroupsSimulation.Plan.withBundles());
+          case "transactions" -> groups(GroupsSimulation.Plan.withTransactions());
           case "services" -> groups(GroupsSimulation.Plan.withServices());
           case "membership" -> groups(GroupsSimulation.Plan.withMembershipChanges());
           default -> plugin();
@@ -146,8 +147,8 @@ public final class SeedRun {
     List<String> hints =
         new ArrayList<>(
             List.of(
-                "raft, pbft, quorum, merge, services, locks, membership, alter, bundles, ranges or"
-                    + " entities"));
+                "raft, pbft, quorum, merge, services, locks, membership, alter, bundles, ranges,"
+                    + " transactions or entities"));
     List<Plugin> plugins = Plugins.find(ConfigFactory.load(), hints::add).all();
     for (Plugin plugin : plugins) {
       for (EngineType type : plugin.types())

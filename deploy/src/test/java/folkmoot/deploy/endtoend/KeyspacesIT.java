@@ -228,15 +228,16 @@ class KeyspacesIT {
   }
 
   @Test
-  void allOrNothingIsForOnePartition() {
+  void allOrNothingIsAlsoForSeveralPartitions() {
     create(0, "{'name':'spread','partitions':8}");
     String updates = "{'updates':{'a':1,'b':1,'c':1,'d':1,'e':1,'f':1,'g':1,'h':1}}";
-    HttpAnswer refused = send(0, "POST", KEYSPACES + "/spread/batch", updates);
-    assertThat(refused.status()).as(refused.text()).isEqualTo(400);
-    assertThat(refused.json().path("outcome").asText()).isEqualTo("not_applied");
+    HttpAnswer written = send(0, "POST", KEYSPACES + "/spread/batch", updates);
+    assertThat(written.status()).as(written.text()).isEqualTo(200);
     String steps = "{'then':[{'get':{'key':'a'}},{'get':{'key':'b'}},{'get':{'key':'c'}}]}";
     HttpAnswer across = send(1, "POST", KEYSPACES + "/spread/txn", steps);
-    assertThat(across.json().path("code").asText()).as(across.text()).isEqualTo("cross_group");
+    assertThat(across.json().findValuesAsText("value"))
+        .as(across.text())
+        .containsExactly("1", "1", "1");
     String one = "{'then':[{'put':{'key':'a','value':1}},{'get':{'key':'a'}}]}";
     for (int node = 0; node < 3; node++)
       assertThat(send(node, "POST", KEYSPACES + "/spread/txn", one).status()).isEqualTo(200);

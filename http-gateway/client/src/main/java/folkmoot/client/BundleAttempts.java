@@ -147,8 +147,9 @@ final class BundleAttempts implements Cluster.Open {
       unanswered.clear(at);
       if (result.status() == 200 || (result.status() == 404 && result.body().length == 0)) {
         finish(at, call -> call.succeed(result));
-      } else if (result.status() == Bundle.Result.SEND_ALONE && mayBeLeftOut()) {
-        // A slow entity or a pause of its host does not end the bundles of the others.
+      } else if (result.status() == Bundle.Result.SEND_ALONE) {
+        // The stored answer of the bundle keeps every attempt from taking this call.
+        // A held key, a slow entity or a pause of its host does not end the bundles of the others.
         if (key.isEmpty() || ++leftOut > part.results().size() / 2)
           keyspace.pauseBundles(calls.get(at).place());
         sendAlone(at);
@@ -161,11 +162,6 @@ final class BundleAttempts implements Cluster.Open {
     late.cancel(false);
     if (!unanswered.isEmpty())
       late = cluster.threads().timer(LATE, () -> locked(this::avoidOpenPartitions));
-  }
-
-  /** The receipt of a bundle of commands keeps every attempt from taking one that it lacks. */
-  private boolean mayBeLeftOut() {
-    return bundle.kind() == Bundle.Kind.READS || bundle.kind() == Bundle.Kind.COMMANDS;
   }
 
   private void onRefusal(int at, Refusal refusal) {

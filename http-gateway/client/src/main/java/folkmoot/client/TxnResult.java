@@ -24,9 +24,17 @@ public final class TxnResult {
     return answer.flag("succeeded");
   }
 
-  /** Returns the version of all keys that it has written. */
+  /**
+   * Returns the version of all keys that it has written. That is 0 if its keys are in several
+   * partitions: see {@link #version(int)}.
+   */
   public long version() {
     return answer.number("version");
+  }
+
+  /** Returns the version that a put or an increment has written, or a get has found; else 0. */
+  public long version(int step) {
+    return steps.get(step).has("version") ? steps.get(step).number("version") : 0;
   }
 
   /** Returns false if the key of a get, a delete or an extend did not exist. */

@@ -6,8 +6,8 @@ import folkmoot.protocol.data.ScanRange;
 import java.util.List;
 
 /**
- * Limits the scans and range deletions that ask several partitions at once, so that they leave room
- * for other requests. Any thread may call it.
+ * Limits the scans, range deletions and transactions that ask several partitions at once, so that
+ * they leave room for other requests. Any thread may call it.
  */
 public final class FanOutBudget {
   static final Answer NO_ROOM = refusal("held_bytes");
@@ -49,15 +49,23 @@ public final class FanOutBudget {
   }
 
   /** One partition has given its last answer. */
-  synchronized void leave() {
-    partitions--;
+  void leave() {
+    leave(1);
+  }
+
+  synchronized void leave(int count) {
+    partitions -= count;
   }
 
   /** Returns how much items count while they are held. A few small ones do not count. */
   static long weight(List<ScanRange.Item> items) {
     long sum = 0;
     for (ScanRange.Item item : items) sum += ITEM_BYTES + item.key().length() + item.value().length;
-    return sum > SMALL_BYTES ? sum : 0;
+    return weight(sum);
+  }
+
+  static long weight(long bytes) {
+    return bytes > SMALL_BYTES ? bytes : 0;
   }
 
   /** Counts items of this weight, unless others have used up the room. */

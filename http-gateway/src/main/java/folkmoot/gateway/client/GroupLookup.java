@@ -6,9 +6,7 @@ import folkmoot.protocol.client.Operation;
 import java.util.Collection;
 import java.util.List;
 
-/**
- * Finds the group of an operation from its keys. All keys of an operation must belong to one group.
- */
+/** Finds the groups of an operation from its keys. */
 public final class GroupLookup {
   private GroupLookup() {}
 
@@ -29,7 +27,7 @@ public final class GroupLookup {
             + groups.size()
             + " partitions of \""
             + keyspace.name()
-            + "\": an atomic request needs keys of one partition. In a keyspace with \"partitionBy\":\"tag\", keys with the same {tag} share one");
+            + "\": here an atomic request needs keys of one partition. In a keyspace with \"partitionBy\":\"tag\", keys with the same {tag} share one");
   }
 
   private static Collection<String> keys(Operation operation) {

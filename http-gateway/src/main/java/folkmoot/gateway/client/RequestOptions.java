@@ -33,6 +33,10 @@ public record RequestOptions(
         timeout, SessionToken.EMPTY, Optional.empty(), Optional.empty(), mayForward, false, trace);
   }
 
+  public RequestOptions withTimeout(Duration other) {
+    return new RequestOptions(other, token, key, region, mayForward, isDefaultConcern, trace);
+  }
+
   public RequestOptions withToken(SessionToken seen) {
     return new RequestOptions(timeout, seen, key, region, mayForward, isDefaultConcern, trace);
   }

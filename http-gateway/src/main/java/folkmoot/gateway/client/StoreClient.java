@@ -8,9 +8,12 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.WriteConcern;
+import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.engine.EngineType;
+import folkmoot.protocol.hold.HoldCommand;
 import folkmoot.protocol.token.SessionToken;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -29,13 +32,18 @@ import org.apache.pekko.actor.typed.ActorRef;
  * @param self the id of this node
  */
 public record StoreClient(
-    String self, ActorRef<Gateway.Command> gateway, KeyspaceCache keyspaces, FanOutBudget fanOut) {
+    String self,
+    ActorRef<Gateway.Command> gateway,
+    KeyspaceCache keyspaces,
+    FanOutBudget fanOut,
+    Coordinator coordinator) {
   /** Waits until a replica has applied what the token names; the key does not matter. */
   private static final Operation BARRIER = new Operation.Read("-", ReadLevel.SESSION, 0);
 
   /**
-   * Does an operation in the partition of its keys. Keys of several partitions are refused. A scan
-   * of several partitions is answered with {@link Answer.Merged}.
+   * Does an operation in the partition of its keys. Keys of several partitions are refused, unless
+   * the operation {@link #crossesPartitions} and the cluster has the format for that. A scan of
+   * several partitions is answered with {@link Answer.Merged}.
    */
   public void execute(
       Keyspace keyspace, Operation operation, RequestOptions options, Consumer<Answer> answer) {
@@ -47,7 +55,32 @@ public record StoreClient(
 
     if (groups.size() == 1)
       submit(groups.get(0).id(), fitted(operation, groups.get(0)), options, answer);
+    else if (mayCross(keyspace, options.mayForward()) && keyspaces.level() >= HoldCommand.LEVEL)
+      new CrossTransaction(this, keyspace, asTransaction(operation), options, answer).start();
     else answer.accept(new Answer.Replied(GroupLookup.refusal(keyspace, groups)));
+  }
+
+  /**
+   * Tells whether a batch or a transaction runs across partitions. Its answer is then a {@link
+   * ClientReply.Ran} with the version 0.
+   */
+  public boolean crossesPartitions(Keyspace keyspace, Operation operation, boolean mayForward) {
+    return GroupLookup.groups(keyspace, operation).size() > 1 && mayCross(keyspace, mayForward);
+  }
+
+  private boolean mayCross(Keyspace keyspace, boolean mayForward) {
+    return mayForward && keyspaces.types().of(keyspace).filter(EngineType::hasHolds).isPresent();
+  }
+
+  private static Operation.Transact asTransaction(Operation operation) {
+    if (!(operation instanceof Operation.PutAll all)) return (Operation.Transact) operation;
+    List<Transaction.Step> puts = new ArrayList<>(all.updates().size());
+    all.updates().forEach((key, value) -> puts.add(new Transaction.Step.Put(key, value)));
+    return new Operation.Transact(new Transaction(List.of(), puts, List.of(), 0), all.concern());
+  }
+
+  void submit(String group, HoldCommand command, RequestOptions options, Consumer<Answer> answer) {
+    submit(group, new Operation.Holding(command, new WriteConcern.Majority()), options, answer);
   }
 
   /** Scans these groups. A success is always {@link Answer.Merged}. */

@@ -81,7 +81,7 @@ final class DataRoutes {
     this.offers = new Offers(directory.types());
     this.keys = new KeyRoute(settings, gateway, answers);
     this.largeValues = new LargeValues(gate);
-    this.batches = new BatchRoute(settings, gateway, answers);
+    this.batches = new BatchRoute(settings, gateway, answers, gate);
     this.scans =
         new ScanRoute(
             settings,

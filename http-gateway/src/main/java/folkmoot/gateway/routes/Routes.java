@@ -159,6 +159,7 @@ final class Routes {
       case KEYSPACE -> keyspaces.one(request, text, request.afterPrefix());
       case MULTI -> multi.serve(request, text);
       case EXPORT -> backups.export(request.reading());
+      case CUTS, CUT_RENEWAL, CUT_END -> backups.cut(request, text);
       case IMPORT -> backups.load(request, text);
       case VERIFY -> backups.verify(request);
       case CONFLICTS -> conflicts.serve(request.reading());

@@ -14,6 +14,7 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,7 +53,8 @@ class FanOutTest {
           "node-1",
           gateway.getRef(),
           new KeyspaceCache(FakeCatalog.TYPES),
-          new FanOutBudget(2 * PARTITIONS, PAGE_BYTES));
+          new FanOutBudget(2 * PARTITIONS, PAGE_BYTES),
+          new Coordinator(HoldRules.STANDARD, System::nanoTime, 1));
 
   @Test
   void theOrderOfTheAnswersDoesNotChangeThePage() {

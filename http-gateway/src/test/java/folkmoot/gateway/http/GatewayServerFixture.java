@@ -16,6 +16,7 @@ import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.PeerLocations;
 import folkmoot.gateway.TestSettings;
+import folkmoot.gateway.client.Coordinator;
 import folkmoot.gateway.client.FanOutBudget;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.metrics.PrometheusMeters;
@@ -31,6 +32,7 @@ import folkmoot.protocol.client.FaultRequest;
 import folkmoot.protocol.client.Forward;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.client.WatchRequest;
+import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.once.IdempotencyRule;
 import java.io.IOException;
 import java.io.InputStream;
@@ -135,7 +137,8 @@ final class GatewayServerFixture implements AutoCloseable {
             settings.self().nodeId(),
             gateway,
             keyspaces,
-            new FanOutBudget(settings.limits().maxInFlight()));
+            new FanOutBudget(settings.limits().maxInFlight()),
+            new Coordinator(HoldRules.STANDARD, System::nanoTime, 1));
     services = new ServiceClient(store, watch -> {});
     ActorRef<CatalogRequest> catalog = kit.spawn(FakeCatalog.create(keyspaces, ready));
     ActorRef<WatchRequest> watching = kit.spawn(watches.create());

@@ -10,6 +10,7 @@ import folkmoot.gateway.FakeCatalog;
 import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.TestSettings;
+import folkmoot.gateway.client.Coordinator;
 import folkmoot.gateway.client.FanOutBudget;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.routes.common.Backends;
@@ -17,6 +18,7 @@ import folkmoot.gateway.server.GatewayServer;
 import folkmoot.protocol.FormatHolds;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.WatchRequest;
+import folkmoot.protocol.hold.HoldRules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -175,7 +177,8 @@ class NodeTest {
                                   "node-1",
                                   nobody,
                                   new KeyspaceCache(FakeCatalog.TYPES),
-                                  new FanOutBudget(1)),
+                                  new FanOutBudget(1),
+                                  new Coordinator(HoldRules.STANDARD, System::nanoTime, 1)),
                               door.kit.<CatalogRequest>createTestProbe().getRef(),
                               door.kit.<WatchRequest>createTestProbe().getRef(),
                               Optional.empty(),

@@ -30,6 +30,7 @@ final class Leader extends ReplicaRole {
   private final long term;
   private final Reconfiguration reconfiguration;
   private final TimeKeeper time;
+  private final HoldDeadlines holdDeadlines;
   private final FollowerTable followers;
   private final Quiescence quiescence;
   private final QuorumContact contact;
@@ -64,7 +65,10 @@ final class Leader extends ReplicaRole {
         new LeadershipTransfer(replica, term, followers, contact::answers, this::stepDown);
     this.rounds =
         new LeaderRounds(replica, followers, replicators, quiescence, this::configuration);
-    this.writes = new LeaderWrites(replica, followers, proposals, transfer, this::configuration);
+    this.writes =
+        new LeaderWrites(
+            replica, followers, proposals, transfer, this::configuration, () -> hasCaughtUp);
+    this.holdDeadlines = new HoldDeadlines(replica, proposals);
     this.snapshotScheduler = new SnapshotScheduler(replica, term, followers, contact::answers);
   }
 
@@ -118,6 +122,7 @@ final class Leader extends ReplicaRole {
     replicators.stopAll();
     rounds.refuseReads();
     proposals.refuseAll();
+    writes.parked().refuseAll();
     pending.leadershipLost(
         Configuration.majority(configuration().size()),
         replica.clock().nanos() + replica.timing().checkQuorum().toNanos());
@@ -207,7 +212,8 @@ final class Leader extends ReplicaRole {
         && hasAll.test(replica.self())
         && configuration().isQuorum(voter -> quiescence.isThere(voter) && hasAll.test(voter))
         && replicators.peers().stream().allMatch(hasAll.or(peer -> !quiescence.isThere(peer)))
-        && rounds.waitingReads() + proposals.size() + pending.size() == 0
+        && rounds.waitingReads() + waitingProposals() + pending.size() == 0
+        && replica.holds().state().isEmpty()
         && !transfer.isUnderWay();
   }
 
@@ -334,6 +340,17 @@ final class Leader extends ReplicaRole {
       }
     }
     writes.answer();
+    writes.parked().onApplied();
+  }
+
+  @Override
+  void onHolds() {
+    writes.parked().onHolds();
+  }
+
+  @Override
+  void onPeerDown(String nodeId) {
+    holdDeadlines.onPeerDown(nodeId);
   }
 
   /** How much is remembered of changes stands in the log: what this leader was told is to go. */
@@ -382,7 +399,7 @@ final class Leader extends ReplicaRole {
 
   @Override
   int waitingProposals() {
-    return proposals.size();
+    return proposals.size() + writes.parked().size();
   }
 
   @Override
@@ -439,6 +456,8 @@ final class Leader extends ReplicaRole {
     long now = replica.clock().nanos();
     rounds.expireReads(now);
     time.sweep(hasCaughtUp);
+    writes.parked().resume();
+    if (hasCaughtUp && !transfer.isUnderWay()) holdDeadlines.sweep();
     tellLags();
     contact.noteSilence(now);
     if (!contact.holds(now)) stepDown("no majority answers");

@@ -6,7 +6,9 @@ import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.token.Point;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.SortedSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Decides which writes of clients a leader accepts, and when they have enough copies. */
@@ -14,8 +16,10 @@ final class LeaderWrites {
   private final Replica replica;
   private final FollowerTable followers;
   private final Proposals proposals;
+  private final ParkedWrites parked;
   private final LeadershipTransfer transfer;
   private final Supplier<Configuration> configuration;
+  private final BooleanSupplier hasCaughtUp;
 
   /**
    * @param configuration returns the voters whose copies count
@@ -25,22 +29,37 @@ final class LeaderWrites {
       FollowerTable followers,
       Proposals proposals,
       LeadershipTransfer transfer,
-      Supplier<Configuration> configuration) {
+      Supplier<Configuration> configuration,
+      BooleanSupplier hasCaughtUp) {
+    this.hasCaughtUp = hasCaughtUp;
     this.replica = replica;
     this.followers = followers;
     this.proposals = proposals;
+    this.parked = new ParkedWrites(replica, this::propose);
     this.transfer = transfer;
     this.configuration = configuration;
   }
 
-  /** Proposes the write, or tells the client why not. */
+  ParkedWrites parked() {
+    return parked;
+  }
+
+  /** Proposes the write, at once or when its keys are free, or tells the client why not. */
   void accept(ClientRequest request, Operation.Write write) {
-    if (proposals.joins(request, write)) return;
+    if (!proposals.joins(request, write)) parked.add(request, write);
+  }
+
+  private OptionalLong propose(ClientRequest request, Operation.Write write, boolean isFree) {
+    // Until it has applied an entry of its term, a leader does not know all holds in its log.
+    boolean isCertain =
+        replica.holdRules().hold().mayAnswerEarly(isFree && hasCaughtUp.getAsBoolean());
     if (!DiskAdmission.of(replica).admits(write)) replica.clients().diskFull(request);
     else if (replica.rebuild().isOn()) replica.clients().unavailable(request, StateRebuild.REASON);
     else if (transfer.isUnderWay())
       replica.clients().unavailable(request, "The leader is transferring its leadership");
-    else if (followsSession(request)) proposals.add(request, write);
+    else if (followsSession(request) && proposals.add(request, write, isCertain))
+      return OptionalLong.of(proposals.lastIndex());
+    return OptionalLong.empty();
   }
 
   /** Refuses the request and returns false if this log lacks what the client has seen. */

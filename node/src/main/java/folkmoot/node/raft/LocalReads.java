@@ -2,21 +2,25 @@ package folkmoot.node.raft;
 
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.statemachine.StateMachineRef;
+import folkmoot.node.store.StateStore;
 import folkmoot.node.time.Clock;
 import folkmoot.protocol.backup.DamagedCopy;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
+import folkmoot.protocol.hold.HoldReplies;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogTerms;
 import folkmoot.protocol.raft.SeenRule.Verdict;
 import folkmoot.protocol.token.SessionToken;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -40,6 +44,11 @@ final class LocalReads {
   private final Supplier<ClientReply.Served> served;
   private final SortedMap<Long, List<PendingRead>> waiting = new TreeMap<>();
   private final SortedMap<Long, PendingRead> asked = new TreeMap<>();
+  private final HeldReads held;
+
+  /** The reads among {@link #asked} that have waited for holds, and so wait for no others. */
+  private final Set<Long> released = new HashSet<>();
+
   private long token;
   private int size;
 
@@ -48,7 +57,9 @@ final class LocalReads {
       AppliedTermIndex terms,
       StalenessTracker staleness,
       Clock clock,
-      Supplier<ClientReply.Served> served) {
+      Supplier<ClientReply.Served> served,
+      HeldReads held) {
+    this.held = held;
     this.stateMachine = stateMachine;
     this.terms = terms;
     this.staleness = staleness;
@@ -57,7 +68,7 @@ final class LocalReads {
   }
 
   int size() {
-    return size + asked.size();
+    return size + asked.size() + held.size();
   }
 
   /** Returns the highest index that a read waits for; 0 if none waits. */
@@ -136,8 +147,21 @@ final class LocalReads {
     else stateMachine.read(token, ((Operation.Read) read.query()).key());
   }
 
+  /** The holds of the state have changed. */
+  void onHolds() {
+    for (PendingRead read : held.released()) {
+      ask(read);
+      released.add(token);
+    }
+  }
+
+  private boolean waitsForHold(long readToken, PendingRead read) {
+    return (released.isEmpty() || !released.remove(readToken)) && held.keeps(read);
+  }
+
   void answered(StateMachine.KeyRead answer) {
     PendingRead read = asked.remove(answer.token());
+    if (waitsForHold(answer.token(), read)) return;
     ClientReply.Given given = given(read, answer.appliedIndex(), answer.behind());
     read.replyTo()
         .tell(
@@ -153,12 +177,14 @@ final class LocalReads {
 
   void answered(StateMachine.RangeScanned answer) {
     PendingRead read = asked.remove(answer.token());
+    if (waitsForHold(answer.token(), read)) return;
+    StateStore.Page page = held.beforeHeldKey(read.query(), answer.page());
     read.replyTo()
         .tell(
             new ClientReply.Page(
                 read.requestId(),
-                answer.page().items(),
-                answer.page().more(),
+                page.items(),
+                page.more(),
                 answer.shownIndex(),
                 given(read, answer.appliedIndex(), answer.behind()),
                 served.get()));
@@ -166,9 +192,12 @@ final class LocalReads {
 
   /** A follower names its leader, whose copy the gateway asks next. */
   void damaged(long readToken) {
-    PendingRead read = asked.remove(readToken);
-    read.replyTo()
-        .tell(new ClientReply.Unavailable(read.requestId(), DamagedCopy.OF_A_READ, served.get()));
+    released.remove(readToken);
+    refuse(asked.remove(readToken), DamagedCopy.OF_A_READ);
+  }
+
+  private void refuse(PendingRead read, String reason) {
+    read.replyTo().tell(new ClientReply.Unavailable(read.requestId(), reason, served.get()));
   }
 
   private ClientReply.Given given(PendingRead read, long appliedIndex, SessionToken behind) {
@@ -191,6 +220,7 @@ final class LocalReads {
 
   /** Forgets reads whose client no longer waits, and sends away those that wait for long. */
   void expire(long nowNanos) {
+    held.overdue(nowNanos).forEach(read -> refuse(read, HoldReplies.KEY_HELD_REASON));
     takeOut(read -> read.isExpired(nowNanos));
     if (waiting.isEmpty()) return;
     ClientReply.Served now = served.get();

@@ -82,24 +82,35 @@ final class Proposals {
     add(new Proposal(kind, command, Optional.empty()));
   }
 
-  /** Proposes a client's write, or refuses it. */
-  void add(ClientRequest request, Operation.Write write) {
+  /** Returns the index that the last proposal will have in the log. */
+  long lastIndex() {
+    return replica.log().lastIndex() + waiting.size();
+  }
+
+  /**
+   * Proposes a client's write, or refuses it and returns false.
+   *
+   * @param isCertain no hold and no freeze can stop it
+   */
+  boolean add(ClientRequest request, Operation.Write write, boolean isCertain) {
     AckRequirement required = awaited(request.mark(), write);
+    if (required.early() && !isCertain) required = AckRequirement.committed(majority());
     Optional<ClientReply> refusal = refusal(request, required);
     if (refusal.isPresent()) {
       boolean full = refusal.get() instanceof ClientReply.Overloaded;
       replica.meters().refused(full ? Reason.WRITES_WAITING : Reason.INVALID);
       request.replyTo().tell(refusal.get());
-      return;
+      return false;
     }
-    byte[] command = command(request.mark(), write, required.copies());
-    Optional<Aged> aged =
-        lateAttempts.of(request).map(late -> new Aged(late, write, required.copies()));
+    int copies = required.copies();
+    byte[] command = command(request.mark(), write, copies);
+    Optional<Aged> aged = lateAttempts.of(request).map(late -> new Aged(late, write, copies));
     Waiters waiters = new Waiters(request, required, replica.clients().deadline(request));
     pending.underWay().begins(waiters);
     needAllFollowers |= required.local() || required.copies() > majority();
     Client client = new Client(request.clientId(), request.requestId(), keys(write), waiters, aged);
     add(new Proposal(LogEntry.Kind.COMMAND, command, Optional.of(client)));
+    return true;
   }
 
   private byte[] command(Mark mark, Operation.Write write, int copies) {
@@ -114,14 +125,16 @@ final class Proposals {
   /**
    * True if this very write is under way, whose answer is then told to this request, too: by
    * another attempt of its gateway, or by another request with its idempotency key. One that awaits
-   * more copies is no repetition.
+   * more copies is no repetition, nor is the step of another coordinator.
    */
   boolean joins(ClientRequest request, Operation.Write write) {
     AckRequirement required = awaited(request.mark(), write);
     if (required.early() || required.local() || required.copies() < majority()) return false;
     Optional<Waiters> sameWrite = pending.underWay().sameWrite(request.mark());
     Optional<Waiters> same =
-        sameWrite.isPresent() ? sameWrite : pending.underWay().sameRequest(request.mark());
+        sameWrite.isPresent() || write instanceof Operation.Holding
+            ? sameWrite
+            : pending.underWay().sameRequest(request.mark());
     if (same.isEmpty() || same.get().isFull()) return false;
     if (required.copies() > same.get().copies()) return false;
     replica.meters().repetitionsJoined.add(1);
@@ -202,6 +215,7 @@ final class Proposals {
       return Optional.of(
           new ClientReply.Refused(request.requestId(), "unsettled_session_token", reason));
     }
+    if (request.operation().releasesKeys()) return Optional.empty();
     if (pending.bytes() + waitingBytes >= replica.settings().limits().uncommittedBytes()) {
       return Optional.of(new ClientReply.Overloaded(request.requestId(), "uncommitted_bytes", 100));
     }

@@ -18,6 +18,7 @@ import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.engine.raft.RaftStrategy;
+import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.raft.BackOffRule;
 import folkmoot.protocol.raft.FailoverRule;
 import folkmoot.protocol.raft.MembershipRules;
@@ -48,7 +49,11 @@ public final class RaftEngine implements Engine, KeepsStates {
 
   /** The rules by which its replicas decide. */
   public record Rules(
-      RaftRules raft, MembershipRules membership, FailoverRule failover, BackOffRule backOff) {}
+      RaftRules raft,
+      MembershipRules membership,
+      FailoverRule failover,
+      BackOffRule backOff,
+      HoldRules holds) {}
 
   /**
    * @param node is told who leads the groups, and what becomes of the catalog
@@ -202,7 +207,8 @@ public final class RaftEngine implements Engine, KeepsStates {
             Optional.of(shared.timeouts()),
             new StartSupport(
                 Optional.ofNullable(shared.leaders().plan().leaders().get(group.id())),
-                () -> notices.tell(new RaftReplica.UpToDate(group.id())))));
+                () -> notices.tell(new RaftReplica.UpToDate(group.id()))),
+            dependencies.rules().holds()));
   }
 
   private RaftSettings.Memory memoryOf(Keyspace.Group group, EngineContext context) {

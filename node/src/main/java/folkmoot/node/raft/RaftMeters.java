@@ -61,6 +61,7 @@ final class RaftMeters {
   final Distribution commitLatency;
   final Distribution applyLatency;
   final Distribution replicationLag;
+  final Gauge holds;
   private final Map<GaugeName, Gauge> levels = new EnumMap<>(GaugeName.class);
   private final Map<Reason, Counter> refusals = new EnumMap<>(Reason.class);
   private final Map<Role, Gauge> roles = new EnumMap<>(Role.class);
@@ -96,6 +97,9 @@ final class RaftMeters {
         family.seconds(
             "replication_lag",
             "Time from an append at the leader until a follower has confirmed it.");
+    holds =
+        MeterFamily.of(meters, "folkmoot_", "group", group)
+            .gauge("holds", "Shares of transactions across partitions whose keys are held.");
     for (GaugeName level : GaugeName.values())
       levels.put(level, family.gauge(level.name, level.help));
     for (Reason reason : Reason.values()) {

@@ -10,6 +10,8 @@ import folkmoot.node.transport.Transport;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientRequest;
+import folkmoot.protocol.hold.HoldRules;
+import folkmoot.protocol.hold.HoldState;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.monitor.EngineReport;
 import folkmoot.protocol.raft.FailoverRule;
@@ -147,7 +149,8 @@ public final class RaftReplica {
       MembershipSupport membership,
       WriteLoad load,
       Optional<Timeouts> timeouts,
-      StartSupport start) {
+      StartSupport start,
+      HoldRules holds) {
 
     /** Of a replica that backs off by itself, and that nothing waits for. */
     public Dependencies(
@@ -181,7 +184,8 @@ public final class RaftReplica {
           membership,
           load,
           Optional.empty(),
-          StartSupport.NONE);
+          StartSupport.NONE,
+          HoldRules.STANDARD);
     }
   }
 
@@ -266,6 +270,9 @@ public final class RaftReplica {
 
   /** This copy is no founder, and has the data of its group now. */
   record Filled(String group, ActorRef<StateMachine.Command> stateMachine) implements Notice {}
+
+  /** This replica leads, and needs other partitions to end these holds and decisions. */
+  public record Overdue(String group, HoldState left) implements Notice {}
 
   /** Replica and state machine are closed. */
   public record Closed(String group) implements Notice {}

@@ -6,6 +6,7 @@ import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.statemachine.StateMachineRef;
 import folkmoot.node.time.Clock;
 import folkmoot.node.transport.Transport;
+import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.raft.BackOffRule;
 import folkmoot.protocol.raft.Configuration;
@@ -48,6 +49,7 @@ final class Replica {
   private final AppliedTermIndex terms;
   private final StalenessTracker staleness;
   private final LogClock logClock;
+  private final KnownHolds holds = new KnownHolds();
   private final LocalReads reads;
   private final RequestHandler clients;
   private final PendingWrites pending;
@@ -114,7 +116,12 @@ final class Replica {
     this.logClock = new LogClock(dependencies.clock(), state.logMillis());
     this.reads =
         new LocalReads(
-            stateMachine, terms, staleness, dependencies.clock(), () -> clients().served());
+            stateMachine,
+            terms,
+            staleness,
+            dependencies.clock(),
+            () -> clients().served(),
+            new HeldReads(holdRules().hold(), holds));
     this.clients = new RequestHandler(this, reads);
     this.pending = new PendingWrites(rules.answer(), rules.repetition(), clients::served);
     pending.versionBaseIs(state.versionBase());
@@ -225,6 +232,14 @@ final class Replica {
 
   RaftRules rules() {
     return rules;
+  }
+
+  HoldRules holdRules() {
+    return dependencies.holds();
+  }
+
+  KnownHolds holds() {
+    return holds;
   }
 
   Clock clock() {

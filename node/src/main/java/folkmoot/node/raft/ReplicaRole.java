@@ -266,6 +266,9 @@ abstract class ReplicaRole {
 
   abstract void onRetryReads();
 
+  /** The holds of the state have changed. The entries that did it are reported next. */
+  void onHolds() {}
+
   /** The process of another node has ended. */
   void onPeerDown(String nodeId) {}
 

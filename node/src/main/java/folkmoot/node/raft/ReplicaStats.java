@@ -171,7 +171,12 @@ final class ReplicaStats {
             role.leaderId(),
             stages,
             terms,
-            role.followerLags()));
+            role.followerLags(),
+            false,
+            replica.holds().state().holds().stream()
+                .findFirst()
+                .filter(any -> role.shown() == Role.LEADER)
+                .map(oldest -> replica.logClock().millis() - oldest.sinceMillis())));
   }
 
   /** Tells how far the followers of this leader are behind. */

@@ -63,6 +63,11 @@ final class StorageEventHandler {
       nextExpiryMillis = known.atMillis();
     } else if (event instanceof StateMachine.HistoryKept kept) {
       historyKept = kept.bounds();
+    } else if (event instanceof StateMachine.HoldsKnown known) {
+      replica.holds().become(known.state());
+      replica.meters().holds.set(known.state().holds().size());
+      replica.reads().onHolds();
+      replica.role().onHolds();
     } else if (event instanceof StateMachine.Summary summary) {
       replica.stats().summarized(summary);
     } else if (event instanceof StateMachine.Flushed flushed) {

@@ -8,6 +8,7 @@ import folkmoot.node.store.StateStore.Versioned;
 import folkmoot.node.store.StateStores;
 import folkmoot.protocol.Internal;
 import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.hold.HoldState;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.raft.ConfigurationEntry;
 import folkmoot.protocol.raft.LogEntry;
@@ -46,6 +47,8 @@ import org.apache.pekko.actor.typed.Behavior;
  *     <td>a new value of the key that the node observes: the catalog</td></tr>
  * <tr><td>HistoryKept</td><td>StateMachine</td><td>replica</td>
  *     <td>the size of the watch history; precedes its Applied</td></tr>
+ * <tr><td>HoldsKnown</td><td>StateMachine</td><td>Raft replica</td>
+ *     <td>the holds have changed; precedes the Applied and the reads of that state</td></tr>
  * <tr><td>Flushed</td><td>StateMachine</td><td>replica</td>
  *     <td>a restart no longer needs the log up to this index</td></tr>
  * <tr><td>ReadKey → KeyRead</td><td>replica</td><td>StateMachine</td><td>read one key</td></tr>
@@ -268,6 +271,9 @@ public final class StateMachine {
 
   /** So much is remembered of changes; {@link HistoryBounds#DEFAULT} until it is told. */
   public record HistoryKept(HistoryBounds bounds) implements Event {}
+
+  /** These are the holds of the state; there are none until it is told. */
+  public record HoldsKnown(HoldState state) implements Event {}
 
   /** The state up to this index survives a crash; ascending. */
   public record Flushed(long flushedIndex) implements Event {}

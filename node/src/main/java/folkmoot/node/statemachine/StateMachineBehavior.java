@@ -208,6 +208,8 @@ final class StateMachineBehavior {
   }
 
   private Behavior<Command> read(long token, LongSupplier read) {
+    // Later changes are told when they are applied.
+    reporter.holds();
     if (reads.isPresent())
       reads
           .get()
@@ -240,7 +242,7 @@ final class StateMachineBehavior {
     reader.answerWaiting();
     reporter.changed(formedBefore);
     store.afterApply();
-    if (!entries.isEmpty())
+    if (!entries.isEmpty() && outcomes.get(outcomes.size() - 1).kind() != Outcome.Kind.ABORTED)
       StoreCommandCodec.checkpoint(entries.get(entries.size() - 1).command())
           .ifPresent(exports::open);
     flusher.applied(entries, announced);

@@ -11,6 +11,7 @@ import folkmoot.node.statemachine.StateMachine.Opened;
 import folkmoot.node.statemachine.StateMachine.Result;
 import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StateStore.Versioned;
+import folkmoot.protocol.hold.HoldState;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogPosition;
@@ -34,6 +35,7 @@ final class StateReporter {
   private long reportedExpiry = Long.MAX_VALUE;
 
   private HistoryBounds reportedBounds = HistoryBounds.DEFAULT;
+  private HoldState reportedHolds = HoldState.NONE;
 
   /**
    * @param announcedKey the key whose every new value the replica is told
@@ -74,7 +76,16 @@ final class StateReporter {
             store.versionBase()));
   }
 
+  /** Tells the holds if they have changed, so that the replica has them for what it hears next. */
+  @SuppressWarnings("ReferenceEquality") // The store keeps the object until something changes.
+  void holds() {
+    if (store.holds() == reportedHolds) return;
+    reportedHolds = store.holds();
+    replica.tell(new StateMachine.HoldsKnown(reportedHolds));
+  }
+
   void applied(List<LogEntry> entries, List<Outcome> outcomes) {
+    holds();
     if (!store.historyBounds().equals(reportedBounds)) {
       reportedBounds = store.historyBounds();
       replica.tell(new HistoryKept(reportedBounds));
@@ -108,6 +119,7 @@ final class StateReporter {
   }
 
   void installed() {
+    holds();
     LogPosition end = new LogPosition(store.appliedTerm(), store.appliedIndex());
     replica.tell(
         new Installed(

@@ -58,6 +58,8 @@ public record WriteCommands(
       return new StoreCommand.When(when.condition(), (StoreCommand.Single) change(when.write()));
     if (write instanceof Operation.Checkpoint checkpoint)
       return new StoreCommand.Checkpoint(checkpoint.id());
+    if (write instanceof Operation.Holding holding)
+      return new StoreCommand.Holding(holding.command());
     if (write instanceof Operation.Rebase rebase) return new StoreCommand.Rebase(rebase.base());
     if (write instanceof Operation.Increment add)
       return new StoreCommand.Increment(add.key(), add.by());

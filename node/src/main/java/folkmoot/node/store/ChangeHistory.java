@@ -37,6 +37,7 @@ final class ChangeHistory {
   private boolean headIsUnsaved;
   private long index;
   private int count;
+  private long version;
 
   /**
    * Reads what the records say.
@@ -111,7 +112,15 @@ final class ChangeHistory {
   /** The changes that follow are those of this entry. */
   void at(long entryIndex) {
     index = entryIndex;
+    version = entryIndex;
     count = 0;
+  }
+
+  /** Notes changes whose puts have the version of an earlier entry. */
+  void withVersion(long earlier, Runnable changes) {
+    version = earlier;
+    changes.run();
+    version = index;
   }
 
   /**
@@ -140,7 +149,7 @@ final class ChangeHistory {
     Position position = new Position(index, ++count);
     if (growing == null) growing = new HistoryPage(position);
     int before = growing.size();
-    growing.add(position, kind, stored, 1, value);
+    growing.add(position, kind, stored, 1, value, version);
     events++;
     bytes += growing.size() - before;
     isUnsaved = true;

@@ -4,6 +4,7 @@ import folkmoot.node.store.StateStore.Change;
 import folkmoot.node.store.StateStore.Versioned;
 import folkmoot.protocol.once.OnceRules;
 import folkmoot.protocol.once.Outcome;
+import folkmoot.protocol.store.StateRules;
 import folkmoot.protocol.store.StoreCommand;
 import java.nio.ByteBuffer;
 import java.util.function.Supplier;
@@ -17,15 +18,17 @@ final class Deduplicator {
   private final OnceRules rules;
   private final Sessions sessions;
   private final IdempotencyKeys keys;
+  private final Holds holds;
   private long logTime;
   private long timeIndex;
   private boolean timeUnsaved;
 
   /** Reads what the records say. */
-  Deduplicator(OnceRules rules, RecordStateStore store) {
-    this.rules = rules;
-    this.sessions = new Sessions(rules.session(), store);
-    this.keys = new IdempotencyKeys(rules.idempotency(), store);
+  Deduplicator(StateRules rules, RecordStateStore store, Holds holds) {
+    this.rules = rules.once();
+    this.sessions = new Sessions(this.rules.session(), store);
+    this.keys = new IdempotencyKeys(this.rules.idempotency(), rules.holds().hold(), store);
+    this.holds = holds;
     store.each(RecordLayout.TIME, (key, stored) -> readTime(stored));
   }
 
@@ -43,7 +46,7 @@ final class Deduplicator {
   Outcome apply(Change entry, StateBatch records) {
     long index = entry.index();
     StoreCommand command = entry.command().orElse(null);
-    if (command instanceof StoreCommand.Change change) return records.add(change, index);
+    if (command instanceof StoreCommand.Change change) return holds.apply(change, entry, records);
     if (command instanceof StoreCommand.Once once) return apply(once, entry, records);
     if (command instanceof StoreCommand.OpenSession asked)
       return sessions.open(index, asked, logTime);
@@ -66,7 +69,7 @@ final class Deduplicator {
   /** A gateway's repetition is known before a client's: it repeats what its own first came to. */
   private Outcome apply(StoreCommand.Once once, Change entry, StateBatch records) {
     long index = entry.index();
-    Supplier<Outcome> change = () -> records.add(once.change(), index);
+    Supplier<Outcome> change = () -> holds.apply(once.change(), entry, records);
     Supplier<Outcome> keyed =
         once.keyed()
             .<Supplier<Outcome>>map(key -> () -> keys.apply(key, index, logTime, records, change))

@@ -2,6 +2,7 @@ package folkmoot.node.store;
 
 import folkmoot.node.store.StateStore.Versioned;
 import folkmoot.protocol.VarInt;
+import folkmoot.protocol.hold.HoldRule;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.once.IdempotencyRule;
 import folkmoot.protocol.once.Keyed;
@@ -37,13 +38,15 @@ final class IdempotencyKeys {
   private static final int READS_PER_KEY = 16;
 
   private final IdempotencyRule rule;
+  private final HoldRule holdRule;
   private final RecordStateStore store;
   private Deque<Kept> oldestFirst;
 
   /** The number of keys that are newer than all of {@link #oldestFirst}. */
   private int onDiskOnly;
 
-  IdempotencyKeys(IdempotencyRule rule, RecordStateStore store) {
+  IdempotencyKeys(IdempotencyRule rule, HoldRule holdRule, RecordStateStore store) {
+    this.holdRule = holdRule;
     this.rule = rule;
     this.store = store;
     load(Map.of());
@@ -114,13 +117,14 @@ final class IdempotencyKeys {
     if (keyed.ageMillis().isPresent()
         && rule.mayBeForgotten(keyed.ageMillis().get(), span(keyed, logTime, records)))
       return Outcome.refused(Outcome.Kind.KEY_FORGOTTEN, index);
+    Outcome outcome = change.get();
+    if (!holdRule.answersRequest(outcome.kind())) return outcome;
     // Not at the head although it is over: keys before it were to be kept longer.
     if (known.isPresent()) {
       if (onDiskOnly > 0) load(records.changed());
       oldestFirst.removeIf(kept -> kept.name().equals(keyed.name()));
     }
     while (size() >= keyed.keeping().most()) forgetOldest(records);
-    Outcome outcome = change.get();
     long until = logTime + keyed.keeping().millis();
     Outcome.First first = new Outcome.First(keyed.copies(), keyed.leader());
     if (onDiskOnly > 0) onDiskOnly++;

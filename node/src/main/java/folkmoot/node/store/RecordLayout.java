@@ -26,6 +26,8 @@ import java.util.Optional;
  *   <li>5: markers of saga steps: the byte 255 and a name. The value is like that of a key that
  *       expires, and its version is the number of the marker. No UTF-8 has that byte, so expiry
  *       times tell markers from keys.
+ *   <li>6: holds and decisions, each under the index of a hold, and a freeze; see {@link
+ *       HoldTable}.
  * </ul>
  *
  * <p>Other first bytes are free for later use.
@@ -37,6 +39,7 @@ final class RecordLayout {
   private static final byte COMMANDS = 2;
   private static final byte EXPIRIES = 3;
   private static final byte CHANGES = 4;
+  private static final byte HOLDING = 6;
   private static final byte[] MARKERS = {5, (byte) 0xff};
   static final int VERSION_BYTES = Long.BYTES;
 
@@ -89,6 +92,14 @@ final class RecordLayout {
 
   /** In front of the position of the first change of a page. */
   static final byte[] HISTORY_PAGES = {CHANGES, 'p'};
+
+  /** In front of the index of a hold. */
+  static final byte[] HOLDS = {HOLDING, 'h'};
+
+  /** In front of the index of the hold at the home, which the decision has replaced. */
+  static final byte[] DECISIONS = {HOLDING, 'd'};
+
+  static final byte[] FREEZE = {HOLDING, 'f'};
 
   private RecordLayout() {}
 
@@ -177,6 +188,10 @@ final class RecordLayout {
 
   static byte[] session(long number) {
     return behind(SESSIONS, Long.BYTES).putLong(number).array();
+  }
+
+  static byte[] indexed(byte[] prefix, long index) {
+    return behind(prefix, Long.BYTES).putLong(index).array();
   }
 
   static long sessionNumber(byte[] stored) {

@@ -3,6 +3,7 @@ package folkmoot.node.store;
 import folkmoot.node.store.RecordLayout.Progress;
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.hold.HoldState;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.raft.ConfigurationEntry;
 import folkmoot.protocol.store.StateRules;
@@ -31,6 +32,7 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
   private final StateRules rules;
   private Progress progress = Progress.START;
   private Optional<StoreCommand.FormCluster> formation = Optional.empty();
+  private Holds holds;
   private Deduplicator deduplicator;
   private Expiries expiries;
   private TermStarts terms;
@@ -95,7 +97,8 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
   }
 
   private void remember() {
-    deduplicator = new Deduplicator(rules.once(), this);
+    holds = new Holds(rules, this);
+    deduplicator = new Deduplicator(rules, this, holds);
     expiries = new Expiries(rules.data().expiry(), this);
     terms = new TermStarts(this);
     history = new ChangeHistory(rules.watch(), this, progress.applied().index());
@@ -214,14 +217,28 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
   public final Optional<Versioned> get(String key) {
     checkOpen();
     return Optional.ofNullable(value(RecordLayout.userKey(key)))
-        .filter(this::isAlive)
+        .filter(record -> !isOver(record) || keepsAlive(key))
         .map(this::withBase);
   }
 
-  private boolean isAlive(byte[] head) {
+  private boolean isOver(byte[] head) {
     long until = RecordLayout.until(head);
-    return until == RecordLayout.NEVER
-        || !rules.data().expiry().isOver(until, deduplicator.logTime());
+    return until != RecordLayout.NEVER
+        && rules.data().expiry().isOver(until, deduplicator.logTime());
+  }
+
+  private boolean isAlive(byte[] key, byte[] head) {
+    return !isOver(head) || keepsAlive(RecordLayout.userKeyText(key));
+  }
+
+  @Override
+  public final boolean keepsAlive(String key) {
+    return holds.keepsAlive(key);
+  }
+
+  @Override
+  public final HoldState holds() {
+    return holds.state();
   }
 
   @Override
@@ -250,7 +267,7 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
           return new Page(items, true);
         byte[] record = records.value();
         scannedBytes += record.length;
-        if (!isAlive(record)) continue;
+        if (!isAlive(key, record)) continue;
         if (found++ == range.limit()) return new Page(items, true);
         ScanRange.Item item = item(key, record, range.content());
         Optional<ScanRange.Item> target =
@@ -322,7 +339,7 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
           && RecordLayout.isUserKey(records.key())) {
         byte[] record = records.value();
         scannedBytes += record.length;
-        if (isAlive(record)) keys.add(RecordLayout.userKeyText(records.key()));
+        if (isAlive(records.key(), record)) keys.add(RecordLayout.userKeyText(records.key()));
       }
     }
     return keys;

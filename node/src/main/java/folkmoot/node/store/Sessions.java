@@ -80,7 +80,8 @@ final class Sessions {
           case NO_SESSION -> Outcome.refused(Outcome.Kind.NO_SESSION, index);
         };
     if (session == null || verdict == SessionRule.Verdict.FORGOTTEN) return outcome;
-    if (verdict == SessionRule.Verdict.APPLY) session.answered(turn.sequence(), outcome);
+    if (verdict == SessionRule.Verdict.APPLY && !outcome.kind().mayBeTriedAgain())
+      session.answered(turn.sequence(), outcome);
     session.heard(turn.lowest(), index, logTime);
     session.forgetBelow(rule.neededFrom(session.lowest()));
     unsaved.add(turn.session());

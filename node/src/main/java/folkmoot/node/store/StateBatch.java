@@ -5,7 +5,6 @@ import folkmoot.protocol.data.IncrementRule;
 import folkmoot.protocol.data.Told;
 import folkmoot.protocol.data.VersionRule;
 import folkmoot.protocol.membership.FormationRule;
-import folkmoot.protocol.once.BundleOutcomes;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.store.StoreCommand.FormCluster;
@@ -16,7 +15,6 @@ import folkmoot.protocol.watch.EventRule.Deed;
 import folkmoot.protocol.watch.HistoryBounds;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
@@ -48,6 +46,9 @@ final class StateBatch {
      * null if there is no such record. Good until the next call; spares reading a large value.
      */
     byte[] head(byte[] key);
+
+    /** Tells whether a hold keeps a key alive; unlike the records, as the batch has left it. */
+    boolean keepsAlive(String key);
 
     /** Returns false if it is certain that no key of a user is one of these, or between them. */
     default boolean mayHaveAny(byte[] first, byte[] last) {
@@ -173,7 +174,7 @@ final class StateBatch {
     return hasEvents;
   }
 
-  /** Adds a change of keys. */
+  /** Adds a change of keys that {@link Holds} has let through. */
   Outcome add(StoreCommand.Change change, long index) {
     if (change instanceof StoreCommand.Put put) {
       put(put.key(), put.value(), index);
@@ -189,21 +190,13 @@ final class StateBatch {
       all.updates().forEach((key, value) -> put(key, value, index));
       return Outcome.done(index, all.updates().size());
     }
-    if (change instanceof StoreCommand.Bundle bundle) return add(bundle, index);
     if (change instanceof StoreCommand.Load load) return load(load.keys().updates(), index);
     if (change instanceof StoreCommand.When when) return add(when, index);
-    if (change instanceof StoreCommand.After after) return add(after, index);
     if (change instanceof StoreCommand.Increment add) return add(add, index);
     if (change instanceof StoreCommand.Checkpoint) return Outcome.nothing(index);
     if (change instanceof StoreCommand.Rebase rebase) return add(rebase, index);
     return new TransactionRun(rules, this, index)
         .run(((StoreCommand.Transact) change).transaction());
-  }
-
-  private Outcome add(StoreCommand.Bundle bundle, long index) {
-    List<Outcome> outcomes = new ArrayList<>(bundle.changes().size());
-    for (StoreCommand.Change change : bundle.changes()) outcomes.add(add(change, index));
-    return BundleOutcomes.join(outcomes, index);
   }
 
   /** One search of the store mostly shows that all keys are new. */
@@ -225,12 +218,19 @@ final class StateBatch {
     return Outcome.done(index, updates.size());
   }
 
-  /** Also if it changes nothing: who is told so has come after it. */
-  private Outcome add(StoreCommand.After after, long index) {
+  /** The state depends on this in other groups from now on. */
+  void dependOn(SessionToken seen) {
     SessionToken before = RecordLayout.behind(value(RecordLayout.BEHIND));
-    SessionToken more = before.and(after.seen());
+    SessionToken more = before.and(seen);
     if (!more.equals(before)) set(RecordLayout.BEHIND, RecordLayout.behind(more));
-    return add(after.change(), index);
+  }
+
+  /** Makes changes as if at the time of an earlier entry, and with its index as their version. */
+  void asOf(long earlierMillis, long version, Runnable changes) {
+    long now = logTime;
+    logTime = earlierMillis;
+    history.withVersion(version, changes);
+    logTime = now;
   }
 
   private Outcome add(StoreCommand.Rebase rebase, long index) {
@@ -394,10 +394,20 @@ final class StateBatch {
     return expiries.first(from, logTime);
   }
 
-  /** Takes away what expires by this record, unless it was put anew since. */
+  /** Takes away a user's key whose time is over. */
+  void expireIfOver(String key) {
+    byte[] stored = RecordLayout.userKey(key);
+    byte[] head = head(stored);
+    if (head != null && !isAlive(head))
+      expire(RecordLayout.expiry(RecordLayout.until(head), stored));
+  }
+
+  /** Takes away what expires by this record, unless it was put anew since, or is held. */
   void expire(byte[] expiry) {
     forget(expiry);
     byte[] stored = RecordLayout.expiring(expiry);
+    if (RecordLayout.isUserKey(stored) && before.keepsAlive(RecordLayout.userKeyText(stored)))
+      return;
     byte[] head = head(stored);
     if (head == null || RecordLayout.until(head) != RecordLayout.expiresAt(expiry)) return;
     if (RecordLayout.isUserKey(stored)) {

@@ -4,6 +4,7 @@ import folkmoot.protocol.Internal;
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.VersionRule;
+import folkmoot.protocol.hold.HoldState;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.raft.ConfigurationEntry;
 import folkmoot.protocol.raft.LogEntry;
@@ -233,6 +234,12 @@ public interface StateStore extends AutoCloseable {
   /** Lets go of the store without flushing; flush first to keep what is applied. */
   @Override
   void close();
+
+  /** Returns the holds, decisions and freeze: the same object until one of them changes. */
+  @Internal
+  default HoldState holds() {
+    return HoldState.NONE;
+  }
 
   /** Returns true if damage was found in this state. Its intact records can still be read. */
   @Internal

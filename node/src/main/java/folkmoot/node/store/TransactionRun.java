@@ -58,8 +58,13 @@ final class TransactionRun {
     return Outcome.telling(kind, index, changes, Told.steps(results));
   }
 
+  /** Makes the changes of steps that were rehearsed before. */
+  void write(List<Step> steps) {
+    for (Step step : steps) if (!(step instanceof Step.Get)) take(step);
+  }
+
   /** All of them are made, so that what cannot be compared is told whatever the others come to. */
-  private Optional<Boolean> judge(List<Comparison> comparisons) {
+  Optional<Boolean> judge(List<Comparison> comparisons) {
     boolean all = true;
     for (Comparison each : comparisons) {
       boolean byValue = each.value().isPresent();
@@ -82,7 +87,7 @@ final class TransactionRun {
   }
 
   /** Returns why the steps cannot run. There is no rollback, so this tries them on an overlay. */
-  private Optional<Outcome.Kind> rehearse(List<Step> steps, int mostResultBytes) {
+  Optional<Outcome.Kind> rehearse(List<Step> steps, int mostResultBytes) {
     Map<String, Optional<byte[]>> overlay = new HashMap<>();
     Function<String, Optional<byte[]>> value =
         key -> overlay.containsKey(key) ? overlay.get(key) : value(key);

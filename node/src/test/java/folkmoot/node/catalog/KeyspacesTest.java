@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
+import folkmoot.gateway.client.Coordinator;
 import folkmoot.gateway.client.FanOutBudget;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.node.engine.EngineRouter;
@@ -26,6 +27,7 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.data.Precondition;
 import folkmoot.protocol.engine.EngineTypes;
+import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.placement.RemovalRule;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
@@ -62,7 +64,12 @@ class KeyspacesTest {
             new Keyspaces.Dependencies(
                 SELF,
                 ALONE,
-                new StoreClient(SELF.nodeId(), gateway.getRef(), cache, new FanOutBudget(1)),
+                new StoreClient(
+                    SELF.nodeId(),
+                    gateway.getRef(),
+                    cache,
+                    new FanOutBudget(1),
+                    new Coordinator(HoldRules.STANDARD, System::nanoTime, 1)),
                 new EngineRouter(cache, List.of()),
                 kit.<GroupStorage.Command>createTestProbe().getRef(),
                 kit.<Watches.Command>createTestProbe().getRef(),

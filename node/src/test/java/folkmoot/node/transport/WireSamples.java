@@ -25,6 +25,10 @@ import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.faults.Fault;
 import folkmoot.protocol.faults.FaultKind;
 import folkmoot.protocol.faults.FaultMessage;
+import folkmoot.protocol.hold.Branch;
+import folkmoot.protocol.hold.HoldCommand;
+import folkmoot.protocol.hold.HoldId;
+import folkmoot.protocol.hold.HoldRef;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.membership.FoundingRule;
 import folkmoot.protocol.membership.Hello;
@@ -74,6 +78,7 @@ import java.util.stream.Stream;
 
 /** At least one message of every kind, and the largest that there are. */
 final class WireSamples {
+  private static final HoldRef HOLD = new HoldRef("shop.2.0", new HoldId(2, 7, -1));
   static final Voter N1 = new Voter("node-1", "disk-a");
   static final Voter N2 = new Voter("node-2", "disk-ß");
   static final int MEBIBYTE = 1024 * 1024;
@@ -310,6 +315,26 @@ final class WireSamples {
                 new Operation.Put("k", json, new WriteConcern.Majority()),
                 new Operation.Transact(transaction(json), new WriteConcern.Majority())),
             new WriteConcern.All()),
+        new Operation.Holding(
+            new HoldCommand.Hold(-1, transaction(json), Optional.of(HOLD), "node-1", 1000, true),
+            new WriteConcern.Majority()),
+        new Operation.Holding(
+            new HoldCommand.Decide(HOLD.id(), Branch.THEN, List.of(HOLD), json, List.of(HOLD.id())),
+            new WriteConcern.Majority()),
+        new Operation.Holding(
+            new HoldCommand.EndHold(HOLD.id(), Branch.ABORT), new WriteConcern.Majority()),
+        new Operation.Holding(
+            new HoldCommand.Resolve(HOLD.id(), HOLD), new WriteConcern.Majority()),
+        new Operation.Holding(
+            new HoldCommand.Forget(List.of(HOLD.id())), new WriteConcern.Majority()),
+        new Operation.Holding(new HoldCommand.Probe(true), new WriteConcern.Majority()),
+        new Operation.Holding(new HoldCommand.Freeze(-2, 1000), new WriteConcern.Majority()),
+        new Operation.Holding(
+            new HoldCommand.Thaw(
+                HOLD.id(),
+                List.of(new HoldCommand.EndHold(HOLD.id(), Branch.OTHERWISE)),
+                Optional.of(-3L)),
+            new WriteConcern.Majority()),
         new Operation.Checkpoint(-1, new WriteConcern.Majority()),
         new Operation.Rebase(1_798_000_000_000_000L, new WriteConcern.Majority()),
         merge(new Update.Increment(Long.MAX_VALUE), new Breadth.Local()),

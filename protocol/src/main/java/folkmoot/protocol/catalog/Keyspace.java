@@ -1,5 +1,6 @@
 package folkmoot.protocol.catalog;
 
+import folkmoot.protocol.Internal;
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.raft.Voter;
 import java.util.ArrayList;
@@ -270,8 +271,13 @@ public record Keyspace(
 
   /** The group that keeps this key. */
   public Group groupOf(String key) {
-    if (groups.size() == 1) return groups.get(0);
-    return groups.get(Partitioning.of(settings).partitionOf(key, groups.size()));
+    return groups.get(partitionOf(key));
+  }
+
+  /** Returns the number of the partition that keeps a key. */
+  @Internal
+  public int partitionOf(String key) {
+    return groups.size() == 1 ? 0 : Partitioning.of(settings).partitionOf(key, groups.size());
   }
 
   /** Returns this keyspace as if it had only one of its partitions, so that all keys go there. */

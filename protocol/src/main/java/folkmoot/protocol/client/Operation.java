@@ -8,6 +8,7 @@ import folkmoot.protocol.Internal;
 import folkmoot.protocol.data.Precondition;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.hold.HoldCommand;
 import folkmoot.protocol.merge.Breadth;
 import folkmoot.protocol.merge.Update;
 import java.util.Collections;
@@ -35,6 +36,7 @@ import java.util.TreeMap;
   @JsonSubTypes.Type(value = Operation.Increment.class, name = "increment"),
   @JsonSubTypes.Type(value = Operation.Transact.class, name = "transact"),
   @JsonSubTypes.Type(value = Operation.Checkpoint.class, name = "checkpoint"),
+  @JsonSubTypes.Type(value = Operation.Holding.class, name = "holding"),
   @JsonSubTypes.Type(value = Operation.Load.class, name = "load"),
   @JsonSubTypes.Type(value = Operation.Rebase.class, name = "rebase"),
   @JsonSubTypes.Type(value = Operation.OpenSession.class, name = "open-session"),
@@ -56,6 +58,11 @@ public sealed interface Operation {
         || this instanceof Merge
         || this instanceof DeleteMerged
         || this instanceof Ask;
+  }
+
+  /** Tells whether it ends a hold or a freeze. Others wait for it, so it has reserved places. */
+  default boolean releasesKeys() {
+    return this instanceof Holding holding && holding.command().releases();
   }
 
   /** An operation that changes nothing, and is served by one replica. */
@@ -271,6 +278,14 @@ public sealed interface Operation {
     @Override
     public Bundle awaiting(WriteConcern other) {
       return new Bundle(writes, other);
+    }
+  }
+
+  /** Takes a step of a transaction or a cut across partitions. It needs format level 17. */
+  record Holding(HoldCommand command, WriteConcern concern) implements Write {
+    @Override
+    public Holding awaiting(WriteConcern other) {
+      return new Holding(command, other);
     }
   }
 

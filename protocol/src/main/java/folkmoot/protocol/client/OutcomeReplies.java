@@ -2,6 +2,7 @@ package folkmoot.protocol.client;
 
 import folkmoot.protocol.client.ClientReply.Undone.Why;
 import folkmoot.protocol.data.Told;
+import folkmoot.protocol.hold.HoldReplies;
 import folkmoot.protocol.once.Keyed;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.token.Point;
@@ -36,10 +37,10 @@ public record OutcomeReplies(
               at,
               served,
               firstLeader);
-      case SUCCEEDED, OTHERWISE ->
+      case SUCCEEDED, OTHERWISE, HOLD_REPLY ->
           new ClientReply.Ran(
               requestId,
-              outcome.kind() == Outcome.Kind.SUCCEEDED,
+              outcome.kind() != Outcome.Kind.OTHERWISE,
               told(outcome).steps(),
               outcome.version(),
               copiesTold,
@@ -69,6 +70,11 @@ public record OutcomeReplies(
               Keyed.FORGOTTEN,
               "The Idempotency-Key of the first attempt may have been forgotten",
               served);
+      case HELD -> new ClientReply.Unavailable(requestId, HoldReplies.KEY_HELD_REASON, served);
+      case ABORTED ->
+          new ClientReply.Conflict(
+              requestId, HoldReplies.ABORTED, "The hold or the freeze has ended", served);
+      case TOO_MANY_HOLDS -> new ClientReply.Overloaded(requestId, "open_transactions", 1000);
       case NO_SESSION, FORGOTTEN ->
           otherRequest
               // The session belongs to the other request; of this one nothing was appended.

@@ -243,4 +243,10 @@ public interface EngineType {
   default boolean hasBundles() {
     return false;
   }
+
+  /** Returns true if its engine takes {@link Operation.Holding}. */
+  @Internal
+  default boolean hasHolds() {
+    return false;
+  }
 }

@@ -311,6 +311,13 @@ final class Diagnosis {
         "Spread the value over several keys, or use a crdt keyspace. If one client causes it, set folkmoot.gateway.client-rate.");
   }
 
+  RunbookStep stuckHolds() {
+    return ofAlert(
+        "held keys",
+        AlertType.HOLD_STUCK,
+        "Another partition of that keyspace has no majority, or a disk is full. Bring its nodes back, and the keys are freed.");
+  }
+
   RunbookStep stuckSagas() {
     return ofAlert(
         "stuck sagas",

@@ -71,6 +71,7 @@ final class Measurements {
       case SLOW_READS -> slowest(seen, "reads", report -> operations(report, false));
       case SLOW_WRITES -> slowest(seen, "writes", report -> operations(report, true));
       case SLOW_CONSENSUS -> slowest(seen, "commits", report -> List.of(report.host().consensus()));
+      case HOLD_STUCK -> oldestHold();
       case SAGA_STUCK -> stuckSagas();
       case ENTITY_HOST_STUCK -> stuckEntityHosts();
       case ENTITY_PARKED -> parkedCommands();
@@ -237,6 +238,20 @@ final class Measurements {
                       + " of its entries.");
         }
     return worst;
+  }
+
+  private Measurement oldestHold() {
+    Measurement oldest = new Measurement(0, "No transaction holds a key.");
+    for (NodeReport report : reports.values())
+      for (ReplicaReport replica : report.groups().replicas().values()) {
+        long millis = replica.oldestHoldMs().orElse(0L);
+        if (millis > oldest.value())
+          oldest =
+              new Measurement(
+                  millis,
+                  "A transaction has held keys of " + replica.group() + " for " + millis + " ms.");
+      }
+    return oldest;
   }
 
   private Measurement conflicts() {

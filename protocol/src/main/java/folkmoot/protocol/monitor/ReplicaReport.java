@@ -1,5 +1,7 @@
 package folkmoot.protocol.monitor;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import folkmoot.protocol.Internal;
 import folkmoot.protocol.client.Role;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +16,8 @@ import java.util.Optional;
  * @param peers how far other replicas are behind, if this one knows
  * @param refusesWrites whether its disk or its clock keeps a replica without a leader from taking
  *     writes
+ * @param oldestHoldMs for how long the oldest hold of a transaction has lasted, if this replica
+ *     leads
  */
 public record ReplicaReport(
     String group,
@@ -23,7 +27,8 @@ public record ReplicaReport(
     List<Stage> stages,
     List<Term> terms,
     List<Peer> peers,
-    boolean refusesWrites)
+    boolean refusesWrites,
+    @Internal @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> oldestHoldMs)
     implements EngineReport {
   /** The entries up to this stage can no longer be lost. */
   public static final String COMMITTED = "committed";
@@ -43,10 +48,24 @@ public record ReplicaReport(
    */
   public record Peer(String node, long behind, long lagMs, boolean snapshot) {}
 
+  @Internal
   public ReplicaReport {
     stages = List.copyOf(stages);
     terms = List.copyOf(terms);
     peers = List.copyOf(peers);
+  }
+
+  /** Describes a replica without holds. */
+  public ReplicaReport(
+      String group,
+      Role role,
+      long term,
+      Optional<String> leader,
+      List<Stage> stages,
+      List<Term> terms,
+      List<Peer> peers,
+      boolean refusesWrites) {
+    this(group, role, term, leader, stages, terms, peers, refusesWrites, Optional.empty());
   }
 
   /** Describes a replica that refuses no writes for reasons of its own. */
@@ -62,7 +81,8 @@ public record ReplicaReport(
   }
 
   public ReplicaReport refusingWrites(boolean refuses) {
-    return new ReplicaReport(group, role, term, leader, stages, terms, peers, refuses);
+    return new ReplicaReport(
+        group, role, term, leader, stages, terms, peers, refuses, oldestHoldMs);
   }
 
   /** Describes a replica of a group that has neither a leader nor a log. */

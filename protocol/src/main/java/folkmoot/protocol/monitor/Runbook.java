@@ -71,7 +71,7 @@ public enum Runbook {
               copies.step());
       case CONSISTENCY ->
           List.of(check.order(), copies.step(), check.votes(), check.history(), check.damage());
-      case CONTENTION -> List.of(check.conflicts(), check.hotKeys());
+      case CONTENTION -> List.of(check.conflicts(), check.hotKeys(), check.stuckHolds());
       case STUCK_SAGAS -> List.of(check.stuckSagas());
       case ENTITIES ->
           List.of(

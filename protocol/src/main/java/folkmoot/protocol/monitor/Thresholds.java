@@ -26,6 +26,7 @@ public record Thresholds(
           ENTITY_INDEX_FAILED,
           CRDT_MEMORY ->
           0;
+      case HOLD_STUCK -> Duration.ofSeconds(30).toMillis();
       case HOT_KEY -> keyWritesPerSecond;
       case SPLIT_BRAIN,
           ORDER_VIOLATION,

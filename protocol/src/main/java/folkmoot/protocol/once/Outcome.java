@@ -44,7 +44,15 @@ public record Outcome(
     /** A transaction that reads more than it may. */
     RESULTS_TOO_LARGE(12),
     /** A repetition is not applied, since the key of its first attempt may have been forgotten. */
-    KEY_FORGOTTEN(13);
+    KEY_FORGOTTEN(13),
+    /** A key is held, or the partition is frozen; nothing was applied. */
+    HELD(14),
+    /** The hold or the freeze that it needs has ended; nothing was applied. */
+    ABORTED(15),
+    /** The partition has too many holds and decisions; nothing was applied. */
+    TOO_MANY_HOLDS(16),
+    /** A step of a transaction or a cut across partitions; told is its encoded answer. */
+    HOLD_REPLY(17, true);
 
     private final byte code;
     private final boolean tells;
@@ -65,7 +73,16 @@ public record Outcome(
 
     /** True of a command that was judged on its own: no repetition, and neither key nor session. */
     public boolean isOwn() {
-      return this != KEY_REUSED && this != KEY_FORGOTTEN && this != NO_SESSION && this != FORGOTTEN;
+      return this != KEY_REUSED
+          && this != KEY_FORGOTTEN
+          && this != NO_SESSION
+          && this != FORGOTTEN
+          && !mayBeTriedAgain();
+    }
+
+    /** Tells whether a repetition is judged anew, so that no session or key remembers this. */
+    public boolean mayBeTriedAgain() {
+      return this == HELD || this == ABORTED || this == TOO_MANY_HOLDS;
     }
 
     public byte code() {

@@ -96,6 +96,7 @@ public interface RequestRule {
         && !mayAppend(transact.transaction(), mostEvents))
       return Optional.of("it appends to a stream");
     if (once.change() instanceof StoreCommand.Bundle) return Optional.of("a write is a bundle");
+    if (once.change() instanceof StoreCommand.Holding) return Optional.of("a write holds keys");
     if (once.change() instanceof StoreCommand.Load)
       return Optional.of("a write bypasses the history");
     return once.change() instanceof StoreCommand.After

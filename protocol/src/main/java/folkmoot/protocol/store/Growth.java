@@ -1,6 +1,7 @@
 package folkmoot.protocol.store;
 
 import folkmoot.protocol.data.Transaction.Step;
+import folkmoot.protocol.hold.HoldCommand;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -10,12 +11,15 @@ public final class Growth {
 
   /**
    * Returns true if the command may store a value. Deletes do not, nor does the bookkeeping of a
-   * group, which has limits of its own.
+   * group, which has limits of its own. The values of a share count when it is held.
    */
   public static boolean addsData(StoreCommand command) {
     StoreCommand bare = bare(command);
     if (bare instanceof StoreCommand.Bundle bundle)
       return bundle.changes().stream().anyMatch(Growth::addsData);
+    if (bare instanceof StoreCommand.Holding holding)
+      return holding.command() instanceof HoldCommand.Hold hold
+          && addsData(new StoreCommand.Transact(hold.share()));
     if (bare instanceof StoreCommand.Transact transact)
       return Stream.concat(
               transact.transaction().then().stream(), transact.transaction().otherwise().stream())

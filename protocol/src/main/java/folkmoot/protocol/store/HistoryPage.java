@@ -20,11 +20,15 @@ import java.util.Optional;
  * higher than that of the one before it, the kind in a byte, the key and, of a put, the value, each
  * with its length; the numbers are of variable length. Where the first is stands beside the page.
  *
+ * <p>A put whose version is that of a hold has a kind of its own, followed by how many entries
+ * earlier that is.
+ *
  * <p>A stored page may end before the bytes of its last value. It then refers to the value that the
  * key has.
  */
 public final class HistoryPage {
-  private static final int MOST_BYTES_OF_NUMBERS = 9 + 1 + 5 + 5;
+  private static final int MOST_BYTES_OF_NUMBERS = 9 + 1 + 9 + 5 + 5;
+  private static final byte HELD_PUT = 3;
 
   private final Position first;
   private ByteBuffer bytes;
@@ -74,10 +78,18 @@ public final class HistoryPage {
    * @param keyOffset where in {@code key} its UTF-8 bytes begin
    */
   public void add(Position position, Kind kind, byte[] key, int keyOffset, byte[] value) {
+    add(position, kind, key, keyOffset, value, position.index());
+  }
+
+  /** The same for a change whose version may be that of an earlier entry. */
+  public void add(
+      Position position, Kind kind, byte[] key, int keyOffset, byte[] value, long version) {
     Invariants.check(last.isBefore(position), "%s comes after %s", position, last);
     reserve(MOST_BYTES_OF_NUMBERS + key.length + value.length);
     VarInt.put(bytes, position.index() - last.index());
-    bytes.put((byte) kind.ordinal());
+    if (kind == Kind.PUT && version < position.index())
+      VarInt.put(bytes.put(HELD_PUT), position.index() - version);
+    else bytes.put((byte) kind.ordinal());
     VarInt.put(bytes, key.length - keyOffset);
     bytes.put(key, keyOffset, key.length - keyOffset);
     if (kind == Kind.PUT) {
@@ -110,7 +122,7 @@ public final class HistoryPage {
     ByteBuffer from = ByteBuffer.wrap(stored);
     while (from.hasRemaining()) {
       VarInt.get(from);
-      boolean isPut = from.get() == Kind.PUT.ordinal();
+      boolean isPut = skipKind(from);
       int keyAt = from.position();
       skip(from);
       if (isPut && skip(from) > 0) return Optional.of(block(from.position(keyAt)));
@@ -165,12 +177,19 @@ public final class HistoryPage {
       long further = VarInt.get(from);
       index += further;
       count = further == 0 ? count + 1 : 1;
-      boolean isPut = from.get() == Kind.PUT.ordinal();
+      boolean isPut = skipKind(from);
       skip(from);
       if (isPut) referred = skip(from);
       events++;
     }
     return new Extent(events, encoded.length + referred, new Position(index, count));
+  }
+
+  /** Goes past the kind of a change. Returns true if that is a put. */
+  private static boolean skipKind(ByteBuffer from) {
+    byte number = from.get();
+    if (number == HELD_PUT) VarInt.get(from);
+    return number == HELD_PUT || number == Kind.PUT.ordinal();
   }
 
   /** Goes past a key or a value. Returns its length if the page ends before it, and else 0. */
@@ -183,12 +202,14 @@ public final class HistoryPage {
 
   private static ChangeEvent read(Position position, ByteBuffer from) {
     byte number = from.get();
-    if (number < 0 || number >= KINDS.length)
+    if (number < 0 || number > HELD_PUT)
       throw new IllegalArgumentException("unknown kind of change: " + number);
-    Kind kind = KINDS[number];
+    Optional<Long> heldEntries =
+        number == HELD_PUT ? Optional.of(VarInt.get(from)) : Optional.empty();
+    Kind kind = number == HELD_PUT ? Kind.PUT : KINDS[number];
     String key = new String(block(from), StandardCharsets.UTF_8);
     byte[] value = kind == Kind.PUT ? block(from) : ChangeEvent.NOTHING;
-    return new ChangeEvent(position, kind, key, value);
+    return new ChangeEvent(position, kind, key, value, heldEntries);
   }
 
   private static final Kind[] KINDS = Kind.values();

@@ -3,6 +3,7 @@ package folkmoot.protocol.store;
 import folkmoot.protocol.data.Precondition;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.VersionRule;
+import folkmoot.protocol.hold.HoldCommand;
 import folkmoot.protocol.once.Keeping;
 import folkmoot.protocol.once.Keyed;
 import folkmoot.protocol.once.Turn;
@@ -89,6 +90,9 @@ public sealed interface StoreCommand {
 
   /** Changes nothing. Each copy opens a snapshot here, so that their states can be compared. */
   record Checkpoint(long id) implements Change {}
+
+  /** Takes a step of a transaction or a cut across partitions. */
+  record Holding(HoldCommand command) implements Change {}
 
   /** Raises the base of all versions to this one at least, see {@link VersionRule}. */
   record Rebase(long base) implements Change {

@@ -1,6 +1,7 @@
 package folkmoot.protocol.store;
 
 import folkmoot.protocol.VarInt;
+import folkmoot.protocol.hold.HoldCommand;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.once.Keeping;
 import folkmoot.protocol.once.Keyed;
@@ -48,11 +49,12 @@ public final class StoreCommandCodec {
   private static final byte OPEN_OWNED_SESSION = 15;
   private static final byte CONFIGURE = 16;
   private static final byte REBASE = 17;
-  private static final byte CHECKPOINT = 18;
+  static final byte CHECKPOINT = 18;
   private static final byte LOAD = 19;
   private static final byte KEEP_REFERRING_HISTORY = 20;
   private static final byte BUNDLE = 21;
   private static final byte KEEP_HISTORY_WITHOUT_EVENTS = 22;
+  private static final byte HOLDING = 23;
 
   private static final int HAS_TURN = 1;
   private static final int HAS_KEY = 2;
@@ -60,13 +62,19 @@ public final class StoreCommandCodec {
 
   private StoreCommandCodec() {}
 
-  /** Returns the id of a checkpoint. Nearly all other commands are told apart by one byte. */
+  /**
+   * Returns the id of the snapshot that a checkpoint or a thaw opens. Nearly all other commands are
+   * told apart by one byte.
+   */
   public static OptionalLong checkpoint(byte[] command) {
     int tag = command.length - Long.BYTES - 1;
-    return tag > 0
-            && command[tag] == CHECKPOINT
-            && Growth.bare(decode(command)) instanceof StoreCommand.Checkpoint checkpoint
-        ? OptionalLong.of(checkpoint.id())
+    if (tag <= 0 || command[tag] != CHECKPOINT) return OptionalLong.empty();
+    StoreCommand bare = Growth.bare(decode(command));
+    if (bare instanceof StoreCommand.Checkpoint checkpoint) return OptionalLong.of(checkpoint.id());
+    return bare instanceof StoreCommand.Holding holding
+            && holding.command() instanceof HoldCommand.Thaw thaw
+            && thaw.snapshot().isPresent()
+        ? OptionalLong.of(thaw.snapshot().get())
         : OptionalLong.empty();
   }
 
@@ -112,6 +120,8 @@ public final class StoreCommandCodec {
     if (command instanceof StoreCommand.Increment add) return 12 + utf8Length(add.key());
     if (command instanceof StoreCommand.Transact all)
       return TransactionCodec.size(all.transaction());
+    if (command instanceof StoreCommand.Holding holding)
+      return 4 + HoldCommandCodec.encode(holding.command()).length;
     if (command instanceof StoreCommand.KeepHistory keep)
       return VarInt.size(keep.bounds().events()) + VarInt.size(keep.bounds().bytes());
     if (command instanceof StoreCommand.Configure configure)
@@ -185,6 +195,8 @@ public final class StoreCommandCodec {
       into.put(REBASE).putLong(rebase.base());
     } else if (command instanceof StoreCommand.Transact all) {
       TransactionCodec.write(all.transaction(), into.put(TRANSACT));
+    } else if (command instanceof StoreCommand.Holding holding) {
+      block(into.put(HOLDING), HoldCommandCodec.encode(holding.command()));
     } else if (command instanceof StoreCommand.KeepHistory keep) {
       if (keep.bounds().omitsEvents()) into.put(KEEP_HISTORY_WITHOUT_EVENTS);
       else into.put(keep.bounds().refers() ? KEEP_REFERRING_HISTORY : KEEP_HISTORY);
@@ -323,6 +335,7 @@ public final class StoreCommandCodec {
       case REBASE -> new StoreCommand.Rebase(from.getLong());
       case INCREMENT -> new StoreCommand.Increment(text(from), from.getLong());
       case TRANSACT -> new StoreCommand.Transact(TransactionCodec.read(from));
+      case HOLDING -> new StoreCommand.Holding(HoldCommandCodec.decode(block(from)));
       default -> throw new IllegalArgumentException("unknown kind of store command: " + kind);
     };
   }

@@ -1,16 +1,32 @@
 package folkmoot.protocol.watch;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * One change of one key, as a watcher is told of it. Equal by content.
  *
- * @param position of who has seen it; its index is that of the entry which made it, the version of
- *     a value that was put
+ * @param position of who has seen it; its index is that of the entry which made it
  * @param value JSON in UTF-8 as it was put; empty of what is not a put; not to be changed
+ * @param heldEntries of a put across partitions: so many entries before this one its key was held
  */
-public record ChangeEvent(Position position, Kind kind, String key, byte[] value) {
+public record ChangeEvent(
+    Position position,
+    Kind kind,
+    String key,
+    byte[] value,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> heldEntries) {
+  public ChangeEvent(Position position, Kind kind, String key, byte[] value) {
+    this(position, kind, key, value, Optional.empty());
+  }
+
+  /** Returns the version of a value that was put, or else the index of the change. */
+  public long version() {
+    return position.index() - heldEntries.orElse(0L);
+  }
+
   /** What happened to the key. */
   public enum Kind {
     /** It has this value now. */
@@ -37,6 +53,7 @@ public record ChangeEvent(Position position, Kind kind, String key, byte[] value
         && position.equals(that.position)
         && kind == that.kind
         && key.equals(that.key)
+        && heldEntries.equals(that.heldEntries)
         && Arrays.equals(value, that.value);
   }
 

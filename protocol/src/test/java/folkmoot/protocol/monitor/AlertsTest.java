@@ -46,6 +46,23 @@ class AlertsTest {
       case COPY_DIFFERS -> cluster.node(2).checks = Checks.NONE.withDamage(Optional.of("Other."));
       case MINORITY -> cluster.cut(1, 2);
       case NO_LEADER -> cluster.replica(1, GROUP, 8, 0);
+      case HOLD_STUCK ->
+          cluster
+              .node(3)
+              .replicas
+              .compute(
+                  GROUP,
+                  (group, was) ->
+                      new ReplicaReport(
+                          group,
+                          was.role(),
+                          was.term(),
+                          was.leader(),
+                          was.stages(),
+                          was.terms(),
+                          was.peers(),
+                          false,
+                          Optional.of(30_001L)));
       case SAGA_STUCK -> cluster.node(3).stuckSagas = Optional.of(1);
       case ENTITY_HOST_STUCK ->
           cluster.node(2).entities = Optional.of(new NodeReport.Entities(0, List.of("account")));

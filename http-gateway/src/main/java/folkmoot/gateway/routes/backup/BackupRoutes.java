@@ -45,11 +45,14 @@ public final class BackupRoutes {
 
   public CompletionStage<HttpResponse> export(RequestInfo request) throws BadRequest {
     ServiceQuery query = new ServiceQuery(request.target().parameters());
-    query.allow("partition", "cursor", "purpose");
+    query.allow("partition", "cursor", "purpose", "cut");
     String purpose = query.text("purpose").orElse("backup");
     if (!List.of("backup", "comparison", "salvage").contains(purpose))
       throw BadRequest.bad(
           "The parameter purpose must be backup, comparison or salvage", "invalid_parameter");
+    if (purpose.equals("salvage") && query.text("cut").isPresent())
+      throw BadRequest.bad(
+          "purpose=salvage reads the present state, and takes no cut", "invalid_parameter");
     Optional<ExportMeters> counted =
         purpose.equals("backup") ? Optional.of(meters) : Optional.empty();
     return withKeyspace(
@@ -59,10 +62,14 @@ public final class BackupRoutes {
   private CompletionStage<HttpResponse> page(
       PartitionRequest request, Optional<ExportMeters> counted) throws BadRequest {
     ExportAnswer answer = new ExportAnswer(request, counted);
-    Continuation<List<String>> read =
-        request.kind() == ExportKind.SNAPSHOT
-            ? new SnapshotExport(request, answer)::page
-            : new CopiesExport(request, answer)::page;
+    Optional<String> cut = request.query().text("cut");
+    Continuation<List<String>> read;
+    if (cut.isPresent()) read = new CutExport(request, answer, cut.get())::page;
+    else
+      read =
+          request.kind() == ExportKind.SNAPSHOT
+              ? new SnapshotExport(request, answer)::page
+              : new CopiesExport(request, answer)::page;
     List<String> cursor = answer.cursor();
     if (!pages.tryAcquire()) return answer.busy();
     return request
@@ -119,6 +126,19 @@ public final class BackupRoutes {
         request,
         keyspace ->
             new ImportRoute(PartitionRequest.of(shared, request, keyspace)).renewVersions(gate));
+  }
+
+  /** Takes, renews or closes a cut. */
+  public CompletionStage<HttpResponse> cut(RequestInfo request, Body body) throws BadRequest {
+    request.route().requireMethod(request.method());
+    ServiceQuery query = new ServiceQuery(request.target().parameters());
+    query.allow();
+    Duration timeout = query.timeout(shared.settings().waits());
+    byte[] text = CutRoute.read(body);
+    return withKeyspace(
+        request,
+        keyspace ->
+            new CutRoute(shared, gate).serve(request.in(keyspace), keyspace, text, timeout));
   }
 
   /** Compares the copies of a keyspace. */

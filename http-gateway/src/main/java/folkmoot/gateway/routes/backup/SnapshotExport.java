@@ -80,12 +80,19 @@ record SnapshotExport(PartitionRequest request, ExportAnswer answer) {
     return (skipsDamage() ? asked.with(ExportRequest.Purpose.SALVAGE) : asked).asScan();
   }
 
-  /** Another attempt at this copy would fail as well, so the answer is no 503. */
   private static Answer requireIntact(Answer told) throws BadRequest {
-    if (told instanceof Answer.CannotServe no && DamagedCopy.isCauseOf(no.reason()))
-      throw new BadRequest(
-          409, no.reason() + ". Ask another node, or use purpose=salvage", DamagedCopy.CODE);
+    Optional<BadRequest> damage = damage(told);
+    if (damage.isPresent()) throw damage.get();
     return told;
+  }
+
+  /** Another attempt at this copy would fail as well, so the answer is no 503. */
+  static Optional<BadRequest> damage(Answer told) {
+    return told instanceof Answer.CannotServe no && DamagedCopy.isCauseOf(no.reason())
+        ? Optional.of(
+            new BadRequest(
+                409, no.reason() + ". Ask another node, or use purpose=salvage", DamagedCopy.CODE))
+        : Optional.empty();
   }
 
   private boolean membersMayLie() {

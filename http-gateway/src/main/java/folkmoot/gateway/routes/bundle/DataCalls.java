@@ -141,6 +141,9 @@ final class DataCalls implements BundleCalls {
       return withoutBody(position, 200, written.version());
     if (reply instanceof ClientReply.Counted counted)
       return withoutBody(position, 200, counted.value());
+    // This outcome is stored with the others, so no repetition of the bundle applies the write.
+    if (reply instanceof ClientReply.Unavailable)
+      return withoutBody(position, Bundle.Result.SEND_ALONE, 0);
     if (reply instanceof ClientReply.Absent) return withoutBody(position, 404, 0);
     if (reply instanceof ClientReply.Ran ran) {
       if (ran.succeeded()) return withoutBody(position, 200, Append.version(ran));

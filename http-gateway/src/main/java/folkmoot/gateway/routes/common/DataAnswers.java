@@ -14,8 +14,10 @@ import folkmoot.protocol.client.Role;
 import folkmoot.protocol.data.Precondition;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.entity.EntityRefusals;
+import folkmoot.protocol.hold.HoldReplies;
 import folkmoot.protocol.once.Keyed;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
@@ -159,7 +161,12 @@ public final class DataAnswers {
         served);
   }
 
-  public HttpResponse batch(RequestInfo request, Answer answer) {
+  /** Answers a batch of these keys, in their order. */
+  public HttpResponse batch(RequestInfo request, Collection<String> keys, Answer answer) {
+    if (reply(answer) instanceof ClientReply.Ran ran) {
+      List<HttpHeader> served = headersOfSuccess(request, answer).orElseThrow();
+      return responses.json(request, 200, TransactionResults.ofBatch(keys, ran), served);
+    }
     if (!(reply(answer) instanceof ClientReply.Written written)) return failure(request, answer);
     JsonWriter body =
         new JsonWriter(60)
@@ -304,6 +311,7 @@ public final class DataAnswers {
 
   private static String code(Answer.CannotServe no) {
     if (no.reason().equals(RangeDeletion.LATE_SCAN)) return "timeout";
+    if (no.reason().equals(HoldReplies.KEY_HELD_REASON)) return HoldReplies.KEY_HELD;
     if (DamagedCopy.isCauseOf(no.reason())) return DamagedCopy.CODE;
     if (EntityRefusals.isNoHost(no.reason())) return "no_entity_host";
     return no.reason().equals(ClientReply.DiskFull.REASON) ? "disk_full" : "unavailable";

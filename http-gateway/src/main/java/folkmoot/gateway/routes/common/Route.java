@@ -115,6 +115,20 @@ public enum Route {
   MULTI("/v1/multi", Subject.BULK, "POST", Right.ANY_TOKEN),
   EXPORT(
       "/v1/keyspaces/{keyspace}/export", Subject.BULK, "GET", Right.DATA, Trait.OPERATES_CLUSTER),
+  CUTS(
+      "/v1/keyspaces/{keyspace}/cuts", Subject.BULK, "POST", Right.READING, Trait.OPERATES_CLUSTER),
+  CUT_RENEWAL(
+      "/v1/keyspaces/{keyspace}/cuts/renew",
+      Subject.BULK,
+      "POST",
+      Right.READING,
+      Trait.OPERATES_CLUSTER),
+  CUT_END(
+      "/v1/keyspaces/{keyspace}/cuts/close",
+      Subject.BULK,
+      "POST",
+      Right.READING,
+      Trait.OPERATES_CLUSTER),
   IMPORT(
       "/v1/keyspaces/{keyspace}/import",
       Subject.BULK,

@@ -6,6 +6,8 @@ import folkmoot.protocol.data.StepResult;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
 
 /** Writes what a transaction came to: for each step an object that is named as the step is. */
@@ -21,6 +23,18 @@ final class TransactionResults {
         .field("succeeded", ran.succeeded())
         .objects("results", results)
         .field("version", ran.version());
+  }
+
+  /** Writes what a batch across partitions came to. */
+  static JsonWriter ofBatch(Collection<String> keys, ClientReply.Ran ran) {
+    JsonWriter versions = new JsonWriter(32 * keys.size());
+    Iterator<StepResult> results = ran.results().iterator();
+    for (String key : keys) versions.field(key, results.next().version());
+    return new JsonWriter(60)
+        .field("success", true)
+        .field("count", keys.size())
+        .field("version", 0)
+        .raw("versions", versions.toBytes());
   }
 
   private static JsonWriter result(Step step, StepResult result) {

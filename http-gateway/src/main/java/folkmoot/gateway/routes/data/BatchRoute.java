@@ -9,10 +9,12 @@ import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.Parameters;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Route;
+import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.gateway.routes.common.StoreCalls;
+import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.WriteConcern;
-import java.util.SortedMap;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
@@ -30,8 +32,11 @@ public final class BatchRoute {
   private final GatewaySettings settings;
   private final StoreCalls gateway;
   private final DataAnswers answers;
+  private final StepGate gate;
 
-  public BatchRoute(GatewaySettings settings, StoreCalls gateway, DataAnswers answers) {
+  public BatchRoute(
+      GatewaySettings settings, StoreCalls gateway, DataAnswers answers, StepGate gate) {
+    this.gate = gate;
     this.settings = settings;
     this.gateway = gateway;
     this.answers = answers;
@@ -44,19 +49,25 @@ public final class BatchRoute {
     WriteConcern concern = asked.concern(request.keyspace(), settings.quorums());
     GatewaySettings.Limits limits = settings.limits();
     byte[] text = body.bytes(limits.maxBatchBytes(), "Batch");
-    SortedMap<String, byte[]> updates = BatchBody.parse(text, limits);
-    int keys = updates.size() > FEW_KEYS ? updates.size() : 0;
+    Operation.PutAll batch = new Operation.PutAll(BatchBody.parse(text, limits), concern);
+    Optional<IdempotencyKey> key = Idempotency.of(request, "batch", "", text);
+    return gate.require(
+        gateway.levelForKeys(request, batch),
+        request,
+        asked.timeout(),
+        passed -> write(request, batch, asked, key));
+  }
+
+  private CompletionStage<HttpResponse> write(
+      RequestInfo request, Operation.PutAll batch, Parameters asked, Optional<IdempotencyKey> key)
+      throws BadRequest {
+    int keys = batch.updates().size() > FEW_KEYS ? batch.updates().size() : 0;
     if (keys > 0 && heldKeys.get() >= MAX_KEYS_OF_NODE)
       return CompletableFuture.completedFuture(answers.busy(request, "held_bytes", 1));
-    CompletionStage<Answer> written =
-        gateway.write(
-            request,
-            new Operation.PutAll(updates, concern),
-            asked,
-            Idempotency.of(request, "batch", "", text));
+    CompletionStage<Answer> written = gateway.write(request, batch, asked, key);
     heldKeys.addAndGet(keys);
     return written
         .whenComplete((answer, failure) -> heldKeys.addAndGet(-keys))
-        .thenApply(answer -> answers.batch(request, answer));
+        .thenApply(answer -> answers.batch(request, batch.updates().keySet(), answer));
   }
 }

@@ -23,7 +23,7 @@ record RaftEvents(EventIds ids, Function<ChangeEvent, WatchRoute.Shown> shown)
     JsonWriter data =
         new JsonWriter(event.size() + 40).field("type", type).field("key", event.key());
     if (event.kind() == Kind.PUT) data.raw("value", event.value());
-    return new WatchRoute.Shown(type, data.field("version", event.position().index()));
+    return new WatchRoute.Shown(type, data.field("version", event.version()));
   }
 
   /** So the client has an id before anything has happened. */

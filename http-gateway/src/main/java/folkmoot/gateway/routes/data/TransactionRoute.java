@@ -41,6 +41,10 @@ public final class TransactionRoute {
     Operation.Transact operation =
         new Operation.Transact(transaction, asked.concern(request.keyspace(), settings.quorums()));
     Optional<IdempotencyKey> key = Idempotency.of(request, "txn", "", text);
+    int level = gateway.levelForKeys(request, operation);
+    if (level > Transaction.NEW_STEPS_LEVEL)
+      return gate.require(
+          level, request, asked.timeout(), passed -> run(request, operation, asked, key));
     return transaction.hasNewSteps()
         ? gate.pass(request, false, asked.timeout(), catalog -> run(request, operation, asked, key))
         : run(request, operation, asked, key);

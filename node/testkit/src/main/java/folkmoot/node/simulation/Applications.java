@@ -149,7 +149,7 @@ final class Applications {
       lowestBySession.merge(turn.session(), turn.lowest(), Math::max);
     }
     if (first == null && !refused) {
-      byPlace.put(place, outcome);
+      if (!outcome.kind().mayBeTriedAgain()) byPlace.put(place, outcome);
       return false;
     }
     log.check(
@@ -167,6 +167,15 @@ final class Applications {
     if (outcome.kind() == Outcome.Kind.KEY_FORGOTTEN) {
       log.check(
           mayBeForgotten(keyed, known), "thesis §6.3: the key of %s must be remembered", entry);
+      return;
+    }
+    if (outcome.version() == entry.index()
+        && (outcome.kind().mayBeTriedAgain() || outcome.kind() == Outcome.Kind.HOLD_REPLY)) {
+      log.check(
+          !mustBeRemembered(keyed, known),
+          "thesis §6.3: %s comes to %s, which hides its first answer",
+          entry,
+          outcome);
       return;
     }
     log.check(
@@ -214,11 +223,16 @@ final class Applications {
     return keyed.ageMillis().filter(age -> nowMillis - millis <= age).isPresent();
   }
 
+  private boolean mustBeRemembered(Keyed keyed, Answered known) {
+    return known != null
+        && nowMillis < known.untilMillis()
+        && keysSince(known) < keyed.keeping().most();
+  }
+
   /** A key goes at the end of its time, or when a full table of newer ones has come. */
   private boolean mayBeForgotten(Keyed keyed, Answered known) {
     Keeping keeping = keyed.keeping();
-    if (known != null && nowMillis < known.untilMillis() && keysSince(known) < keeping.most())
-      return false;
+    if (mustBeRemembered(keyed, known)) return false;
     return keyed.ageMillis().filter(age -> age >= keeping.millis()).isPresent()
         || keyedEntries.values().stream().filter(at -> isWithinAge(keyed, at)).count()
             >= keeping.most();

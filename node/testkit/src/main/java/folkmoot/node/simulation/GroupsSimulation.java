@@ -7,6 +7,7 @@ import folkmoot.node.raft.RaftSettings;
 import folkmoot.protocol.catalog.CatalogRule;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.PlacementSettings;
+import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.placement.RemovalRule;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.MembershipRules;
@@ -55,7 +56,9 @@ public final class GroupsSimulation extends SimulationDriver {
     /** Ranges of keys with tags are scanned and deleted, and copies are compared. */
     RANGES,
     /** Users send bundles, lose answers, and repeat them at other nodes. */
-    BUNDLES
+    BUNDLES,
+    /** Users run transactions across partitions, and take cuts. */
+    TRANSACTIONS
   }
 
   /**
@@ -79,6 +82,7 @@ public final class GroupsSimulation extends SimulationDriver {
       boolean hasServices,
       ServiceRules services,
       BundleRule bundles,
+      HoldRules holds,
       Extra extra) {
 
     /** By the rules of the papers. */
@@ -108,6 +112,10 @@ public final class GroupsSimulation extends SimulationDriver {
       return of(1, Duration.ofSeconds(10), false, false, Extra.BUNDLES);
     }
 
+    public static Plan withTransactions() {
+      return of(1, Duration.ofSeconds(10), false, false, Extra.TRANSACTIONS);
+    }
+
     public static Plan withAlteredKeyspaces() {
       return of(3, Duration.ofSeconds(10), false, false, Extra.ALTER);
     }
@@ -127,6 +135,7 @@ public final class GroupsSimulation extends SimulationDriver {
           hasServices,
           ServiceRules.STANDARD,
           BundleRule.STANDARD,
+          HoldRules.STANDARD,
           extra);
     }
   }
@@ -141,6 +150,7 @@ public final class GroupsSimulation extends SimulationDriver {
   private final GroupsWorld groups;
   private final GroupsSettled settled;
   private final Optional<SimulatedOperator.Scene> scene;
+  private Optional<TransactionJudge> transactions = Optional.empty();
   private Optional<SimulatedOperator> operator = Optional.empty();
 
   private GroupsSimulation(long seed, Plan plan, Optional<Consumer<String>> trace) {
@@ -176,6 +186,7 @@ public final class GroupsSimulation extends SimulationDriver {
             .with(plan.catalog())
             .with(plan.membership())
             .with(plan.removal())
+            .with(plan.holds())
             .with(plan.services().sagas());
     cluster =
         new RaftCluster(
@@ -206,6 +217,7 @@ public final class GroupsSimulation extends SimulationDriver {
 
   @Override
   void disturb() {
+    if (plan.extra() == Extra.TRANSACTIONS) transactions = Optional.of(startTransactions());
     for (int client = 1; client <= plan.clients(); client++)
       start(new KeyspaceClient(cluster, client, groups));
     if (plan.extra() == Extra.ALTER) {
@@ -234,6 +246,19 @@ public final class GroupsSimulation extends SimulationDriver {
     go(plan.faulty());
   }
 
+  /** The faults begin when the users have, since few transactions get through them. */
+  private TransactionJudge startTransactions() {
+    TransactionJudge judge =
+        new TransactionJudge(
+            new ServicesWorld(world, cluster, catalogs, invariants, lots.of("transactions", 0)),
+            faults::onStep);
+    judge.begin();
+    for (int step = 0; step < 50 && !judge.hasBegun() && log.none(); step++)
+      go(Duration.ofMillis(100));
+    go(Duration.ofSeconds(1));
+    return judge;
+  }
+
   private SimulatedOperator startOperator(SimulatedOperator.Scene kind) {
     log.note("%s, founded by %s, %s", kind, hosting.founders(), hosting.placement());
     if (kind != SimulatedOperator.Scene.DAMAGE) cluster.spareDisks();
@@ -253,6 +278,7 @@ public final class GroupsSimulation extends SimulationDriver {
                     each.isDone() ? settled.unfinished() : List.of("the operator has no answer")));
     if (plan.extra() == Extra.ALTER) await(settled::unfinished);
     hosting.services().ifPresent(services -> await(services::unfinished));
+    transactions.ifPresent(judge -> await(judge::unfinished));
     settled.beginQuiet();
     go(QUIET);
     if (log.none()) settled.inspect(cluster.system());
@@ -271,6 +297,7 @@ public final class GroupsSimulation extends SimulationDriver {
 
   @Override
   void judge() {
+    transactions.ifPresent(TransactionJudge::judge);
     settled.judge();
     hosting.services().ifPresent(SimulatedServices::judge);
     groups.histories().forEach(this::judgeGroup);
@@ -352,10 +379,7 @@ public final class GroupsSimulation extends SimulationDriver {
 
   /** A value says for which group it is: none gets into another, nor into the next of its name. */
   private void judgeOrigin(String group, LogEntry entry) {
-    StoreCommand command = History.command(entry).orElse(null);
-    if (command instanceof StoreCommand.Once once) command = once.change();
-    if (command instanceof StoreCommand.After after) command = after.change();
-    if (!(command instanceof StoreCommand.Put put)) return;
+    if (!(History.change(entry).orElse(null) instanceof StoreCommand.Put put)) return;
     String value = new String(put.value(), StandardCharsets.UTF_8);
     log.check(
         value.endsWith(GroupsWorld.FOR + group + "\""),

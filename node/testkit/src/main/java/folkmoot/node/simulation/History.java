@@ -340,4 +340,11 @@ final class History {
         ? Optional.of(StoreCommandCodec.decode(entry.command()))
         : Optional.empty();
   }
+
+  /** Returns the command of an entry without the marks of its session and its dependencies. */
+  static Optional<StoreCommand> change(LogEntry entry) {
+    return command(entry)
+        .map(command -> command instanceof StoreCommand.Once once ? once.change() : command)
+        .map(command -> command instanceof StoreCommand.After after ? after.change() : command);
+  }
 }

@@ -91,6 +91,7 @@ final class KeyTimeline {
   }
 
   private void note(StoreCommand command, Outcome outcome, long index) {
+    if (outcome.kind() == Outcome.Kind.HELD) return;
     if (command instanceof StoreCommand.Bundle bundle && outcome.told().isPresent()) {
       List<StepResult> steps = outcome.told().get().steps();
       for (int at = 0; at < steps.size(); at++)

@@ -19,7 +19,8 @@ final class ShortMemory {
     return new StateRules(
         rules.once(),
         rules.data(),
-        new WatchRules(watch.event(), few(watch.history()), watch.resume(), watch.delivery()));
+        new WatchRules(watch.event(), few(watch.history()), watch.resume(), watch.delivery()),
+        rules.holds());
   }
 
   private static HistoryRule few(HistoryRule rule) {

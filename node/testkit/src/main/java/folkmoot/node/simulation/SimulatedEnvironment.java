@@ -121,7 +121,7 @@ class SimulatedEnvironment implements NodeEnvironment {
   }
 
   StateRules stateRules() {
-    return rules.raft().state();
+    return Rules.replace(rules.raft().state(), rules.holds());
   }
 
   Participants participants() {

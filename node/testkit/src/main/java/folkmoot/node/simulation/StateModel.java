@@ -3,6 +3,7 @@ package folkmoot.node.simulation;
 import folkmoot.node.store.SortedMapStateStore;
 import folkmoot.node.store.StateStore;
 import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.hold.HoldState;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.store.StateRules;
@@ -46,6 +47,12 @@ final class StateModel {
     return store
         .scan(new ScanRange(prefix, Optional.empty(), Integer.MAX_VALUE, Integer.MAX_VALUE))
         .items();
+  }
+
+  /** Returns the holds after all committed entries. */
+  HoldState holds() {
+    applyThrough(committed.size());
+    return store.holds();
   }
 
   private void applyThrough(long index) {

@@ -1,5 +1,6 @@
 package folkmoot.protocol.engine.raft;
 
+import folkmoot.protocol.Internal;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.InvalidSetting;
@@ -177,6 +178,12 @@ public enum RaftStrategy implements EngineType {
 
   @Override
   public boolean hasBundles() {
+    return true;
+  }
+
+  @Override
+  @Internal
+  public boolean hasHolds() {
     return true;
   }
 }

@@ -1,0 +1,105 @@
+package folkmoot.gateway.client;
+
+import folkmoot.gateway.Answer;
+import folkmoot.protocol.ByteReader;
+import folkmoot.protocol.ByteWriter;
+import folkmoot.protocol.backup.ExportPage;
+import folkmoot.protocol.backup.ExportRequest;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.ReadLevel;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Names the snapshots of a cut.
+ *
+ * @param firstGroup tells a keyspace from a later one with its name
+ * @param indices of the last entry in the snapshot of each partition
+ */
+public record CutId(String firstGroup, long snapshot, List<Long> indices) {
+  /** Lies behind all records: a read from here only keeps a snapshot open. */
+  private static final String PAST_RECORDS = "fe";
+
+  public String text() {
+    ByteWriter into = new ByteWriter().text(firstGroup).bits(snapshot);
+    return Base64.getUrlEncoder()
+        .withoutPadding()
+        .encodeToString(into.list(indices, into::number).toBytes());
+  }
+
+  /** Returns nothing if the text is not that of a cut. */
+  public static Optional<CutId> parse(String text) {
+    try {
+      return Optional.of(
+          ByteReader.readAll(
+              Base64.getUrlDecoder().decode(text),
+              from -> new CutId(from.text(), from.bits(), from.list(from::number))));
+    } catch (IllegalArgumentException malformed) {
+      return Optional.empty();
+    }
+  }
+
+  public boolean isOf(Keyspace keyspace) {
+    return keyspace.groups().get(0).id().equals(firstGroup)
+        && keyspace.groups().size() == indices.size();
+  }
+
+  /** Returns the read of a page. It waits for the entry of the cut, and opens no snapshot. */
+  public Operation read(int partition, String from) {
+    long index = indices.get(partition);
+    return new Operation.Scan(
+        new ExportRequest(snapshot, index, from).asScan(),
+        ReadLevel.EVENTUAL,
+        index,
+        Optional.empty());
+  }
+
+  /** Keeps the snapshots of all copies open, and tells whether each partition still has one. */
+  public void renew(
+      StoreClient store, Keyspace keyspace, Duration timeout, Consumer<Boolean> then) {
+    askAllCopies(store, keyspace, PAST_RECORDS, timeout, then);
+  }
+
+  /** Closes the snapshots. A copy that does not hear of it closes its own after a while. */
+  public void close(StoreClient store, Keyspace keyspace, Duration timeout, Runnable then) {
+    askAllCopies(store, keyspace, ExportRequest.END, timeout, any -> then.run());
+  }
+
+  /** Goes on as soon as one copy of each partition has confirmed, so a dead node delays nothing. */
+  private void askAllCopies(
+      StoreClient store, Keyspace keyspace, String from, Duration timeout, Consumer<Boolean> then) {
+    Countdown partitions = new Countdown(indices.size(), then);
+    for (int partition = 0; partition < indices.size(); partition++) {
+      Keyspace.Group group = keyspace.groups().get(partition);
+      Set<String> unanswered = new HashSet<>(group.nodes());
+      for (String node : group.nodes())
+        store.submitAt(
+            group.id(),
+            node,
+            read(partition, from),
+            timeout,
+            answer -> {
+              if (!unanswered.remove(node)) return;
+              boolean isOpen = page(answer).isPresent();
+              if (isOpen) unanswered.clear();
+              if (unanswered.isEmpty()) partitions.count(isOpen);
+            });
+    }
+  }
+
+  /** Returns the page that a copy has read; nothing if it lacks the cut, or has not answered. */
+  public static Optional<ExportPage> page(Answer answer) {
+    return answer.clientReply().orElse(null) instanceof ClientReply.Page page
+            && !page.items().isEmpty()
+        ? Optional.of(ExportPage.of(page.items().get(0)))
+            .filter(read -> read.status() == ExportPage.Status.READ)
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,82 @@
+package folkmoot.gateway.routes.backup;
+
+import folkmoot.gateway.client.Cut;
+import folkmoot.gateway.client.CutId;
+import folkmoot.gateway.client.StoreClient;
+import folkmoot.gateway.json.JsonWriter;
+import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.Body;
+import folkmoot.gateway.routes.common.JsonFields;
+import folkmoot.gateway.routes.common.RequestInfo;
+import folkmoot.gateway.routes.common.Route;
+import folkmoot.gateway.routes.common.RouteDependencies;
+import folkmoot.gateway.routes.common.StepGate;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.engine.EngineType;
+import folkmoot.protocol.hold.HoldCommand;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/** Takes, renews and closes the cuts of a keyspace. */
+record CutRoute(RouteDependencies shared, StepGate gate) {
+  private static final int MAX_BODY_BYTES = 8 << 10;
+
+  CompletionStage<HttpResponse> serve(
+      RequestInfo request, Keyspace keyspace, byte[] body, Duration timeout) throws BadRequest {
+    if (gate.keyspaces().types().of(keyspace).filter(EngineType::hasHolds).isEmpty())
+      throw BadRequest.bad("A cut needs a keyspace of Raft groups", "not_offered");
+    if (request.route() == Route.CUTS)
+      return gate.require(
+          HoldCommand.LEVEL, request, timeout, passed -> take(request, keyspace, timeout));
+    CutId cut = parse(JsonFields.of(body, "invalid_parameter", 1, "cut").string("cut"), keyspace);
+    CompletableFuture<Boolean> isDone = new CompletableFuture<>();
+    StoreClient store = shared.submitter().store();
+    if (request.route() == Route.CUT_END)
+      cut.close(store, keyspace, timeout, () -> isDone.complete(true));
+    else cut.renew(store, keyspace, timeout, isDone::complete);
+    return isDone.thenApply(
+        success ->
+            success
+                ? shared.responses().json(request, 200, new JsonWriter(20).field("success", true))
+                : shared.responses().refusal(request, lost()));
+  }
+
+  static byte[] read(Body body) throws BadRequest {
+    return body.bytes(MAX_BODY_BYTES, "Body");
+  }
+
+  private CompletionStage<HttpResponse> take(
+      RequestInfo request, Keyspace keyspace, Duration timeout) {
+    CompletableFuture<Cut.Result> result = new CompletableFuture<>();
+    new Cut(shared.submitter().store(), keyspace, timeout, result::complete).start();
+    return result.thenApply(
+        ended -> {
+          if (!(ended instanceof Cut.Taken taken))
+            return shared.answers().failure(request, ((Cut.Failed) ended).why());
+          JsonWriter body =
+              new JsonWriter(200)
+                  .field("cut", taken.id().text())
+                  .field("partitions", keyspace.groups().size())
+                  .field("pausedMs", taken.pausedMillis());
+          return shared.responses().json(request, 201, body);
+        });
+  }
+
+  static CutId parse(String text, Keyspace keyspace) throws BadRequest {
+    CutId cut =
+        CutId.parse(text)
+            .orElseThrow(
+                () ->
+                    BadRequest.bad(
+                        "The cut must be one that POST /cuts has answered", "invalid_parameter"));
+    if (!cut.isOf(keyspace)) throw lost();
+    return cut;
+  }
+
+  static BadRequest lost() {
+    return new BadRequest(
+        410, "No copy of a partition has this cut any more: take a new one", "export_lost");
+  }
+}

@@ -1,0 +1,230 @@
+package folkmoot.node;
+
+import static folkmoot.node.JsonCalls.json;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import folkmoot.gateway.Answer;
+import folkmoot.gateway.Gateway;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.WriteConcern;
+import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.hold.Branch;
+import folkmoot.protocol.hold.HoldCommand;
+import folkmoot.protocol.hold.HoldReplies;
+import folkmoot.protocol.token.SessionToken;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Uses transactions, batches and cuts across partitions over HTTP, on three nodes. */
+@Tag("slow")
+@Tag("long")
+@Timeout(600)
+class CrossPartitionTest {
+  private static final List<String> KEYS = List.of("a", "b", "c", "d", "e", "f", "g", "h");
+  private static LocalNodes nodes;
+  private static JsonCalls http;
+
+  @BeforeAll
+  static void start(@TempDir Path folder) throws IOException {
+    nodes = new LocalNodes(3, folder, Map.of("folkmoot.raft.batch-delay", "1ms"));
+    http = new JsonCalls(nodes, 0);
+  }
+
+  @AfterAll
+  static void stop() throws IOException {
+    nodes.close();
+  }
+
+  private static String batch(int value) {
+    return KEYS.stream()
+        .map(key -> "'" + key + "':" + value)
+        .collect(Collectors.joining(",", "{'updates':{", "}}"));
+  }
+
+  private static String steps(String template) {
+    return KEYS.stream().map(template::formatted).collect(Collectors.joining(",", "[", "]"));
+  }
+
+  @Test
+  void aTransactionIsWholeAndItsVersionsAreThoseOfKeysAndEvents() throws IOException {
+    String path = http.create("whole", "'partitions':4");
+    JsonNode written = http.send(200, "POST " + path + "/batch", batch(1));
+    assertThat(written.get("version").asLong()).isZero();
+    for (String key : KEYS)
+      assertThat(http.get(path + "/keys/" + key).get("version"))
+          .isEqualTo(written.get("versions").get(key));
+
+    String increments =
+        "{'compare':[{'key':'h','op':'eq','value':1}],'then':"
+            + steps("{'increment':{'key':'%s','by':1}}")
+            + ",'else':"
+            + steps("{'get':{'key':'%s'}}")
+            + "}";
+    JsonNode first;
+    try (Socket watch = http.open("GET " + path + "/watch?prefix=h", "")) {
+      Iterator<String> events = JsonCalls.events(watch);
+      assertThat(events.next()).startsWith("progress");
+      first = http.at(1).send(200, "POST " + path + "/txn", increments, "Idempotency-Key", "once");
+      assertThat(
+              Stream.generate(events::next)
+                  .filter(event -> event.startsWith("put"))
+                  .findFirst()
+                  .orElseThrow())
+          .contains("'value':2,'version':" + first.at("/results/7/increment/version") + "}");
+    }
+    HttpResponse<String> again =
+        http.at(2).exchange("POST " + path + "/txn", increments, "Idempotency-Key", "once");
+    assertThat(json(again.body())).isEqualTo(first);
+    assertThat(again.headers().firstValue("Idempotent-Replay")).contains("true");
+    assertThat(
+            http.send(409, "POST " + path + "/txn", increments + " ", "Idempotency-Key", "once")
+                .get("code")
+                .asText())
+        .isEqualTo("idempotency_key_reused");
+    JsonNode otherwise = http.send(200, "POST " + path + "/txn?w=1", increments);
+    assertThat(otherwise.get("succeeded").asBoolean()).isFalse();
+    assertThat(otherwise.findValuesAsText("value")).hasSize(8).containsOnly("2");
+  }
+
+  @Test
+  void aRefusalInOnePartitionChangesNone() {
+    String path = http.create("refused", "'partitions':4");
+    http.send(200, "PUT " + path + "/keys/h", "'text'");
+    String increments = "{'then':" + steps("{'increment':{'key':'%s','by':1}}") + "}";
+    http.send(409, "POST " + path + "/txn", increments, "Idempotency-Key", "refused");
+    http.send(200, "DELETE " + path + "/keys/h", "");
+
+    assertThat(
+            http.send(409, "POST " + path + "/txn", increments, "Idempotency-Key", "refused")
+                .get("code")
+                .asText())
+        .isEqualTo("not_an_integer");
+    assertThat(
+            http.send(400, "POST " + path + "/txn", increments, "X-Forward", "never")
+                .get("code")
+                .asText())
+        .isEqualTo("cross_group");
+    assertThat(http.get(path + "/keys").get("items")).isEmpty();
+  }
+
+  @Test
+  void aHeldKeyIsRefusedAtTheDeadlineAndOthersGoOn() {
+    String path = http.create("held", "'partitions':1");
+    String group = http.get(path).at("/groups/0/id").asText();
+    Transaction share =
+        new Transaction(
+            List.of(), List.of(new Transaction.Step.Put("a", new byte[] {'1'})), List.of(), 0);
+    ClientReply held =
+        submit(
+            group,
+            new HoldCommand.Hold(1, share, Optional.empty(), "nobody", Integer.MAX_VALUE, true));
+
+    for (int node = 0; node < 3; node++)
+      for (String request : List.of("PUT %s/keys/a?", "GET %s/keys/a?", "GET %s/keys?"))
+        // A busy machine may leave an attempt unanswered, which is a 504.
+        awaitKeyHeld(http.at(node), request.formatted(path) + "timeout=600");
+    http.send(200, "PUT " + path + "/keys/b", "2");
+    assertThat(http.get(path + "/keys?prefix=b").get("items")).hasSize(1);
+    http.send(404, "GET " + path + "/keys/a?consistency=eventual", "");
+    assertThat(nodes.send("GET", 0, "/metrics", "").body())
+        .contains("folkmoot_holds{group=\"" + group + "\"");
+
+    submit(
+        group,
+        new HoldCommand.EndHold(
+            HoldReplies.rehearsal(((ClientReply.Ran) held).results()).id(), Branch.THEN));
+    http.send(200, "GET " + path + "/keys/a", "");
+  }
+
+  private static void awaitKeyHeld(JsonCalls at, String request) {
+    Await.until(
+        request,
+        () -> {
+          HttpResponse<String> answer = at.exchange(request, request.startsWith("PUT") ? "3" : "");
+          assertThat(answer.statusCode()).isIn(503, 504);
+          return answer.body().contains("\"key_held\"");
+        });
+  }
+
+  private static ClientReply submit(String group, HoldCommand command) {
+    CompletableFuture<Answer> answer = new CompletableFuture<>();
+    Adapter.toClassic(nodes.system(0))
+        .actorSelection("/user/gateway")
+        .tell(
+            new Gateway.Submit(
+                group,
+                new Operation.Holding(command, new WriteConcern.Majority()),
+                false,
+                true,
+                Duration.ofSeconds(30),
+                Optional.empty(),
+                SessionToken.EMPTY,
+                "",
+                Optional.empty(),
+                answer::complete),
+            null);
+    return answer.join().clientReply().orElseThrow();
+  }
+
+  @Test
+  void aCutStaysAsItWasAtEveryNodeUntilItIsClosed() {
+    String path = http.create("cut", "'partitions':4");
+    http.send(200, "POST " + path + "/batch", batch(1));
+    JsonNode taken = http.send(201, "POST " + path + "/cuts", "");
+    String body = "{'cut':'" + taken.get("cut").asText() + "'}";
+    String export = "GET " + path + "/export?cut=" + taken.get("cut").asText() + "&partition=";
+    assertThat(taken.get("partitions").asInt()).isEqualTo(4);
+    http.send(200, "POST " + path + "/batch", batch(2));
+    http.at(1).send(200, "POST " + path + "/cuts/renew", body);
+
+    for (int node = 0; node < 3; node++) {
+      List<String> lines = new ArrayList<>();
+      for (int partition = 0; partition < 4; partition++)
+        http.at(node).exchange(export + partition, "").body().lines().skip(1).forEach(lines::add);
+      assertThat(lines).hasSize(8).allMatch(line -> line.endsWith("\"value\":1}"));
+    }
+
+    http.at(2).send(200, "POST " + path + "/cuts/close", body);
+    Await.until("all copies close it", () -> http.exchange(export + 0, "").statusCode() == 410);
+    http.refused(410, "export_lost", "POST " + path + "/cuts/renew", body);
+    http.refused(410, "export_lost", "POST /v1/keyspaces/default/cuts/renew", body);
+    http.refused(400, "invalid_parameter", "POST " + path + "/cuts/close", "{'cut':'?'}");
+    http.refused(
+        400, "not_offered", "POST " + http.create("merged", "'strategy':'crdt'") + "/cuts", "");
+  }
+
+  @Test
+  void cutsComeOnceASecondAndFourAtATime() {
+    String path = http.create("many", "'partitions':2");
+    AtomicInteger taken = new AtomicInteger();
+    Await.until(
+        "a cut is refused",
+        () -> {
+          HttpResponse<String> answer = http.exchange("POST " + path + "/cuts", "");
+          if (answer.statusCode() == 201) taken.incrementAndGet();
+          return answer.statusCode() == 429 && answer.body().contains("\"exports\"");
+        });
+    assertThat(taken.get()).isBetween(1, 4);
+  }
+}

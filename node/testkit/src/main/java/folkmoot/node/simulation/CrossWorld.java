@@ -1,0 +1,75 @@
+package folkmoot.node.simulation;
+
+import folkmoot.gateway.Answer;
+import folkmoot.gateway.client.RequestOptions;
+import folkmoot.gateway.client.StoreClient;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.WriteConcern;
+import folkmoot.protocol.hold.HoldCommand;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/**
+ * Lets the users of a keyspace with several partitions ask any node that has the format of holds.
+ */
+record CrossWorld(ServicesWorld world, Keyspace keyspace) {
+  static final Duration TIMEOUT = Duration.ofSeconds(2);
+  static final RequestOptions OPTIONS = RequestOptions.of(TIMEOUT);
+  static final WriteConcern MAJORITY = new WriteConcern.Majority();
+
+  long nowNanos() {
+    return world.around().time().nowNanos();
+  }
+
+  /** Makes a call at any node, and goes on once. Nothing comes if the node has died. */
+  <T> void ask(
+      Duration patience, BiConsumer<StoreClient, Consumer<T>> call, Consumer<Optional<T>> then) {
+    Optional<StoreClient> store =
+        world
+            .anyNode()
+            .map(node -> node.actors.client)
+            .filter(client -> client.keyspaces().find(keyspace.name()).isPresent())
+            .filter(client -> client.keyspaces().level() >= HoldCommand.LEVEL);
+    if (store.isEmpty()) {
+      world.within(50, () -> ask(patience, call, then));
+      return;
+    }
+    AtomicBoolean isTold = new AtomicBoolean();
+    Consumer<Optional<T>> once =
+        told -> {
+          if (!isTold.getAndSet(true)) then.accept(told);
+        };
+    call.accept(store.get(), told -> once.accept(Optional.of(told)));
+    world.after(patience.plusMillis(500), () -> once.accept(Optional.empty()));
+  }
+
+  void execute(Operation operation, RequestOptions options, Consumer<Answer> then) {
+    this.<Answer>ask(
+        options.timeout(),
+        (store, answer) -> store.execute(keyspace, operation, options, answer),
+        answer -> then.accept(answer.orElseGet(Answer.Timeout::new)));
+  }
+
+  static boolean mayBeApplied(Answer answer) {
+    return answer instanceof Answer.Timeout
+        || answer.clientReply().filter(reply -> !reply.nothingApplied()).isPresent();
+  }
+
+  /** Returns the first key with a prefix that is in a partition. */
+  String keyIn(int partition, String prefix) {
+    return IntStream.iterate(0, number -> number + 1)
+        .mapToObj(number -> prefix + number)
+        .filter(key -> keyspace.partitionOf(key) == partition)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  RaftInvariants invariants(Keyspace.Group group) {
+    return world.invariants().find(group.id()).orElseThrow();
+  }
+}

@@ -1,0 +1,91 @@
+package folkmoot.node.simulation;
+
+import folkmoot.gateway.Answer;
+import folkmoot.gateway.client.Cut;
+import folkmoot.gateway.client.CutId;
+import folkmoot.protocol.backup.BackupRecord;
+import folkmoot.protocol.backup.ExportPage;
+import folkmoot.protocol.backup.ExportRequest;
+import folkmoot.protocol.catalog.Keyspace;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Takes one cut after the other, reads it at any copies, and hands its records to a judge. */
+final class CutUser {
+  /** Judges a cut, which was asked for and answered at these times. */
+  interface Judge {
+    void judge(long invokedNanos, long returnedNanos, List<BackupRecord> records);
+  }
+
+  private final CrossWorld cross;
+  private final Judge judge;
+
+  CutUser(CrossWorld cross, Judge judge) {
+    this.cross = cross;
+    this.judge = judge;
+  }
+
+  void next() {
+    if (!cross.world().isHealed()) cross.world().within(600, this::cut);
+  }
+
+  private void cut() {
+    long invoked = cross.nowNanos();
+    cross.<Cut.Result>ask(
+        CrossWorld.TIMEOUT.multipliedBy(2),
+        (store, result) -> new Cut(store, cross.keyspace(), CrossWorld.TIMEOUT, result).start(),
+        result -> {
+          long returned = cross.nowNanos();
+          if (result.orElse(null) instanceof Cut.Taken taken) {
+            List<BackupRecord> records = new ArrayList<>();
+            read(
+                taken.id(),
+                0,
+                ExportRequest.START,
+                records,
+                () -> judge.judge(invoked, returned, records));
+          } else {
+            next();
+          }
+        });
+  }
+
+  private void read(
+      CutId cut, int partition, String from, List<BackupRecord> into, Runnable onWhole) {
+    if (partition == cut.indices().size()) {
+      cross.world().count("cut_read");
+      onWhole.run();
+      close(cut);
+      return;
+    }
+    Duration patience = Duration.ofMillis(300);
+    Keyspace.Group group = cross.keyspace().groups().get(partition);
+    String node =
+        List.copyOf(group.nodes()).get(cross.world().chance().nextInt(group.nodes().size()));
+    cross.<Answer>ask(
+        patience,
+        (store, answer) ->
+            store.submitAt(group.id(), node, cut.read(partition, from), patience, answer),
+        answer -> {
+          ExportPage page = answer.flatMap(CutId::page).orElse(null);
+          if (page == null) {
+            if (cross.world().chance().nextInt(4) == 0) close(cut);
+            else read(cut, partition, from, into, onWhole);
+            return;
+          }
+          into.addAll(page.records());
+          if (page.next().equals(ExportRequest.END))
+            read(cut, partition + 1, ExportRequest.START, into, onWhole);
+          else read(cut, partition, page.next(), into, onWhole);
+        });
+  }
+
+  private void close(CutId cut) {
+    cross.<Boolean>ask(
+        CrossWorld.TIMEOUT,
+        (store, done) ->
+            cut.close(store, cross.keyspace(), CrossWorld.TIMEOUT, () -> done.accept(true)),
+        any -> next());
+  }
+}

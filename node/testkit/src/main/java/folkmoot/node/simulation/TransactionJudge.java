@@ -1,0 +1,294 @@
+package folkmoot.node.simulation;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import folkmoot.gateway.Answer;
+import folkmoot.gateway.client.RequestOptions;
+import folkmoot.node.store.SortedMapStateStore;
+import folkmoot.node.store.StateStore;
+import folkmoot.protocol.backup.BackupRecord;
+import folkmoot.protocol.catalog.Catalog;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.KeyspaceSettings;
+import folkmoot.protocol.checker.check.CounterOrder;
+import folkmoot.protocol.checker.check.CounterOrder.Access;
+import folkmoot.protocol.client.CatalogRequest;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.client.WriteConcern;
+import folkmoot.protocol.data.Comparison;
+import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.data.Transaction.Step;
+import folkmoot.protocol.engine.raft.RaftStrategy;
+import folkmoot.protocol.hold.HoldCommand;
+import folkmoot.protocol.hold.HoldState;
+import folkmoot.protocol.once.Outcome;
+import folkmoot.protocol.raft.LogEntry;
+import folkmoot.protocol.raft.Voter;
+import folkmoot.protocol.store.HistoryPage;
+import folkmoot.protocol.store.StoreCommand;
+import folkmoot.protocol.token.Point;
+import folkmoot.protocol.watch.ChangeEvent;
+import folkmoot.protocol.watch.Position;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Runs transactions and cuts on a keyspace of three partitions, and judges them. Beside the {@link
+ * CounterUser}s, one user renews leases that are about to expire, and one has puts answered early.
+ * Nodes are hit right after each kind of command, and old holds are sent once more.
+ */
+final class TransactionJudge {
+  private static final String KEYSPACE = "crossed";
+  private static final int PARTITIONS = 3;
+  private static final int USERS = 4;
+  private static final byte[] ONE = {'1'};
+
+  private final ServicesWorld world;
+  private final Consumer<Voter> hit;
+  private final CounterOrder order = new CounterOrder();
+  private final Set<CounterUser.Written> versions = new LinkedHashSet<>();
+  private final List<CounterUser> users = new ArrayList<>();
+  private final List<String> counters = new ArrayList<>();
+  private final List<Point> answeredEarly = new ArrayList<>();
+  private final Map<String, Integer> entriesSeen = new TreeMap<>();
+  private final Map<String, Integer> commandsSeen = new TreeMap<>();
+  private CrossWorld cross;
+  private int leases;
+
+  /**
+   * @param hit may crash a node or cut it off
+   */
+  TransactionJudge(ServicesWorld world, Consumer<Voter> hit) {
+    this.world = world;
+    this.hit = hit;
+  }
+
+  /** Creates the keyspace, raises the format, and then starts the users. */
+  void begin() {
+    Catalog catalog = world.catalogs().latest();
+    if (catalog.find(KEYSPACE).isPresent() && catalog.level() >= HoldCommand.LEVEL) {
+      start(catalog.find(KEYSPACE).get());
+      return;
+    }
+    KeyspaceSettings settings =
+        new KeyspaceSettings(
+            RaftStrategy.RAFT.strategy(), KeyspaceSettings.USUAL, PARTITIONS, new TreeSet<>());
+    world.tellCatalog(
+        catalog.find(KEYSPACE).isEmpty()
+            ? new CatalogRequest.Create(
+                KEYSPACE, settings, CrossWorld.TIMEOUT, world.system().nobody())
+            : new CatalogRequest.RaiseLevel(
+                HoldCommand.LEVEL, CrossWorld.TIMEOUT, world.system().nobody()));
+    world.within(100, this::begin);
+  }
+
+  boolean hasBegun() {
+    return cross != null;
+  }
+
+  private void start(Keyspace keyspace) {
+    cross = new CrossWorld(world, keyspace);
+    for (int counter = 0; counter < 2 * PARTITIONS; counter++)
+      counters.add(cross.keyIn(counter % PARTITIONS, "c" + counter + "-"));
+    for (int user = 0; user < USERS; user++)
+      users.add(new CounterUser(cross, counters, order, versions, "user " + user));
+    users.forEach(CounterUser::next);
+    new CutUser(cross, this::onCut).next();
+    lease();
+    putEarly();
+    followLogs();
+  }
+
+  private void onCut(long invoked, long returned, List<BackupRecord> records) {
+    Map<String, Long> sums = new TreeMap<>();
+    counters.forEach(counter -> sums.put(counter, 0L));
+    records.forEach(
+        record ->
+            sums.computeIfPresent(record.key(), (key, none) -> CounterUser.sum(record.value())));
+    order.answered(
+        "cut at " + invoked / 1_000_000 + " ms",
+        invoked,
+        returned,
+        sums.entrySet().stream()
+            .map(each -> new Access(each.getKey(), false, each.getValue()))
+            .toList());
+  }
+
+  /** A lease that a transaction has found and extended must be there afterwards. */
+  private void lease() {
+    if (world.isHealed()) return;
+    String lease = cross.keyIn(world.chance().nextInt(2), "lease" + ++leases + "-");
+    Transaction renewal =
+        new Transaction(
+            List.of(Comparison.of(lease, Comparison.Relation.EXISTS)),
+            List.of(new Step.Extend(lease, Duration.ofDays(30).toMillis()), new Step.Get(note())),
+            List.of(),
+            1 << 10);
+    cross.execute(
+        new Operation.PutFor(lease, ONE, 5 + world.chance().nextInt(60), CrossWorld.MAJORITY),
+        CrossWorld.OPTIONS,
+        put ->
+            cross.execute(
+                new Operation.Transact(renewal, CrossWorld.MAJORITY),
+                CrossWorld.OPTIONS,
+                renewed -> {
+                  if (renewed.clientReply().orElse(null) instanceof ClientReply.Ran ran
+                      && ran.succeeded()) requireAlive(lease);
+                  world.within(150, this::lease);
+                }));
+  }
+
+  private void requireAlive(String lease) {
+    world.count("lease_renewed");
+    cross.execute(
+        new Operation.Read(lease, ReadLevel.STRONG, 0),
+        CrossWorld.OPTIONS,
+        read ->
+            world
+                .log()
+                .check(
+                    !(read.clientReply().orElse(null) instanceof ClientReply.Absent),
+                    "transactions: the renewed %s is gone",
+                    lease));
+  }
+
+  private String note() {
+    return cross.keyIn(PARTITIONS - 1, "note");
+  }
+
+  /** The short timeout keeps the put from waiting at the leader. */
+  private void putEarly() {
+    if (world.isHealed()) return;
+    cross.execute(
+        new Operation.Put(
+            note(),
+            ("\"" + GroupsWorld.FOR + cross.keyspace().groupOf(note()).id() + "\"").getBytes(UTF_8),
+            new WriteConcern.Copies(1)),
+        RequestOptions.of(Duration.ofMillis(250)),
+        answer -> {
+          answer
+              .clientReply()
+              .map(ClientReply::seen)
+              .filter(Point::provisional)
+              .ifPresent(answeredEarly::add);
+          world.within(100, this::putEarly);
+        });
+  }
+
+  private void followLogs() {
+    if (world.isHealed()) return;
+    world.after(Duration.ofMillis(2), this::followLogs);
+    for (Keyspace.Group group : cross.keyspace().groups()) {
+      List<LogEntry> committed = cross.invariants(group).committed();
+      for (LogEntry entry :
+          committed.subList(entriesSeen.getOrDefault(group.id(), 0), committed.size()))
+        if (History.change(entry).orElse(null) instanceof StoreCommand.Holding holding)
+          onCommitted(group, entry, holding.command());
+      entriesSeen.put(group.id(), committed.size());
+    }
+  }
+
+  /** Each kind is hit about as often as the others, however rare it is. */
+  private void onCommitted(Keyspace.Group group, LogEntry entry, HoldCommand command) {
+    String kind = command.getClass().getSimpleName();
+    if (world.chance().nextInt(commandsSeen.merge(kind, 1, Integer::sum)) < 2) {
+      world.count("aimed_at_" + kind.toLowerCase(Locale.ROOT));
+      boolean isAtSender = world.chance().nextBoolean();
+      List<Voter> targets =
+          world.cluster().members().stream()
+              .map(machine -> machine.voter)
+              .filter(
+                  voter ->
+                      isAtSender
+                          ? voter.nodeId().equals(entry.clientId())
+                          : group.isAt(voter.nodeId()))
+              .toList();
+      if (!targets.isEmpty()) hit.accept(targets.get(world.chance().nextInt(targets.size())));
+    }
+    if (command instanceof HoldCommand.Hold hold
+        && hold.home().isPresent()
+        && world.chance().nextInt(15) == 0) sendLateCopy(group, hold);
+  }
+
+  private void sendLateCopy(Keyspace.Group group, HoldCommand.Hold hold) {
+    Operation copy =
+        new Operation.Holding(
+            new HoldCommand.Hold(
+                hold.nonce() + 1, hold.share(), hold.home(), hold.coordinator(), 0, true),
+            CrossWorld.MAJORITY);
+    world.count("late_hold");
+    cross.<Answer>ask(
+        CrossWorld.TIMEOUT,
+        (store, answer) -> store.submit(group.id(), copy, CrossWorld.OPTIONS, answer),
+        any -> {});
+  }
+
+  /** Returns what must end once all is healed. */
+  List<String> unfinished() {
+    if (cross == null) return List.of("the keyspace is not created");
+    List<String> open = new ArrayList<>();
+    if (!users.stream().allMatch(CounterUser::isDone)) open.add("a user has no answer");
+    for (Keyspace.Group group : cross.keyspace().groups()) {
+      HoldState left = cross.invariants(group).snapshots().model().holds();
+      if (!left.isEmpty()) open.add(group.id() + " has " + left);
+    }
+    return open;
+  }
+
+  void judge() {
+    order.judge().forEach(wrong -> world.log().violated("strict serializability: %s", wrong));
+    RaftInvariants ofNote = cross.invariants(cross.keyspace().groupOf(note()));
+    for (Point at : answeredEarly)
+      world
+          .log()
+          .check(
+              at.index() > ofNote.committed().size()
+                  || ofNote.committed().get((int) at.index() - 1).term() != at.term()
+                  || ofNote
+                      .outcome(at.index())
+                      .filter(outcome -> outcome.kind() == Outcome.Kind.HELD)
+                      .isEmpty(),
+              "transactions: the put at %s was answered early, and then refused",
+              at);
+    Set<CounterUser.Written> watched = new HashSet<>();
+    for (Keyspace.Group group : cross.keyspace().groups())
+      watch(cross.invariants(group).committed(), watched);
+    for (CounterUser.Written written : versions)
+      world.log().check(watched.contains(written), "watch: no event has %s", written);
+  }
+
+  /**
+   * Collects the events of the counters that a log gives. Each sum must come once, in its order.
+   */
+  private void watch(List<LogEntry> log, Set<CounterUser.Written> into) {
+    Map<String, Long> sums = new TreeMap<>();
+    try (StateStore store = SortedMapStateStore.open(new SortedMapStateStore.Medium())) {
+      for (LogEntry entry : log) {
+        store.apply(List.of(StateStore.Change.of(entry)));
+        for (StateStore.ChangePage page :
+            store.changes(Position.behind(entry.index() - 1), 1 << 20).pages())
+          for (ChangeEvent event : HistoryPage.decode(page.first(), page.changes())) {
+            if (event.position().index() != entry.index() || !counters.contains(event.key()))
+              continue;
+            long sum = sums.merge(event.key(), 1L, Long::sum);
+            world
+                .log()
+                .check(
+                    CounterUser.sum(event.value()) == sum, "watch: %s should have %d", event, sum);
+            into.add(new CounterUser.Written(event.key(), sum, event.version()));
+          }
+      }
+    }
+  }
+}

@@ -1,0 +1,24 @@
+package folkmoot.protocol.hold;
+
+/** Decides what makes the snapshots of a cut those of one instant. */
+public interface CutRule {
+  /** A freeze also stops decisions and the ends of holds. */
+  default boolean passesFreeze(HoldCommand command) {
+    return command instanceof HoldCommand.Thaw || command instanceof HoldCommand.Probe;
+  }
+
+  /** There must be an instant at which all partitions are frozen. */
+  default boolean mayThaw(int frozen, int partitions) {
+    return frozen == partitions;
+  }
+
+  /** A freeze that has lapsed has let writes in. */
+  default boolean isOfCut(boolean isStillFrozen) {
+    return isStillFrozen;
+  }
+
+  /** Tells whether a snapshot gets the shares of transactions that were decided before the cut. */
+  default boolean includesDecided() {
+    return true;
+  }
+}

@@ -1,0 +1,48 @@
+package folkmoot.protocol.hold;
+
+import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.once.Outcome;
+import java.util.Set;
+
+/** Decides what a hold stops. */
+public interface HoldRule {
+  /** Returns the keys to hold. Those that are only compared count, or there would be write skew. */
+  default Set<String> keys(Transaction share) {
+    return share.keys();
+  }
+
+  /** Tells whether a read waits for a hold, which may be that of a transaction that is answered. */
+  default boolean readWaits(ReadLevel level) {
+    return level != ReadLevel.EVENTUAL && level != ReadLevel.CONSISTENT_PREFIX;
+  }
+
+  /** Tells whether a read of many keys ends before one that a single read would wait for. */
+  default boolean stopsBundledRead() {
+    return true;
+  }
+
+  /** Tells whether a hold stops a write that travels in a bundle. */
+  default boolean stopsBundledWrite() {
+    return true;
+  }
+
+  /** Tells whether a held key outlives its time. A share must come to what was rehearsed. */
+  default boolean stopsTime() {
+    return true;
+  }
+
+  /**
+   * Tells whether a write may be answered before the log has decided it.
+   *
+   * @param isFree the leader knows all holds and freezes before the write, and none stops it
+   */
+  default boolean mayAnswerEarly(boolean isFree) {
+    return isFree;
+  }
+
+  /** Tells whether an outcome is stored under the idempotency key of its request. */
+  default boolean answersRequest(Outcome.Kind kind) {
+    return !kind.mayBeTriedAgain() && kind != Outcome.Kind.HOLD_REPLY;
+  }
+}
