@@ -477,7 +477,8 @@ paths:
         The comparisons are of the state before; a step sees those before it. Values are compared as JSON - numbers by value, objects
         without order (what nests deeper than 512, byte by byte). A key that is not there has version 0, equals no value (`ne` holds) and is neither before nor behind one.
         What only reads goes through the log as well. At most 128 comparisons, 128 steps in each list, 256 KiB of values read,
-        and a body as large as a batch, unless set otherwise.
+        and a body as large as a batch, unless set otherwise. In a Raft keyspace the keys may be in any partitions;
+        the version of the answer is then 0.
       operationId: transaction
       requestBody:
         required: true
@@ -695,7 +696,8 @@ paths:
               schema:
                 type: object
                 required: [success, count, version]
-                properties: { success: { const: true }, count: { type: integer, format: int32 }, version: { type: integer, format: int64 } }
+                properties: { success: { const: true }, count: { type: integer, format: int32 }, version: { type: integer, format: int64, description: It is 0 across partitions. },
+                  versions: { type: object, description: "Across partitions, the version of each key.", additionalProperties: { type: integer, format: int64 } } }
         "400": { $ref: "#/components/responses/Refused" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }
@@ -713,6 +715,7 @@ paths:
       - $ref: "#/components/parameters/timeout"
       - { name: partition, in: query, schema: { type: integer, format: int32, minimum: 0, default: 0 } }
       - { name: cursor, in: query, description: From the page before., schema: { type: string } }
+      - { name: cut, in: query, description: Reads this cut instead of the present state., schema: { type: string } }
       - { name: purpose, in: query, description: Only a backup counts in the metrics. A salvage skips damaged records., schema: { enum: [backup, comparison, salvage], default: backup } }
     get:
       summary: A page of one partition, for a backup. The keyspace may be _services.
@@ -730,6 +733,71 @@ paths:
         "429": { $ref: "#/components/responses/Busy" }
         "503": { $ref: "#/components/responses/Unserved" }
         "504": { description: No answer before the deadline. }
+  /v1/keyspaces/{keyspace}/cuts:
+    parameters:
+      - $ref: "#/components/parameters/keyspace"
+      - $ref: "#/components/parameters/timeout"
+    post:
+      summary: Open snapshots of one instant in all partitions of a Raft keyspace. Its writes pause briefly.
+      operationId: takeCut
+      responses:
+        "201":
+          description: The cut is kept for 30 s.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [cut, partitions, pausedMs]
+                properties: { cut: { type: string }, partitions: { type: integer, format: int32 }, pausedMs: { type: integer, format: int64 } }
+        "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/OtherPage" }
+        "404": { $ref: "#/components/responses/NoKeyspace" }
+        "409": { description: A node needs a newer release. Or the format is held. }
+        "429": { $ref: "#/components/responses/Busy" }
+        "503": { $ref: "#/components/responses/Unserved" }
+  /v1/keyspaces/{keyspace}/cuts/renew:
+    parameters:
+      - $ref: "#/components/parameters/keyspace"
+      - $ref: "#/components/parameters/timeout"
+    post:
+      summary: Keep a cut for another 30 s.
+      operationId: renewCut
+      requestBody:
+        required: true
+        content: { application/json: { schema: { type: object, required: [cut], additionalProperties: false, properties: { cut: { type: string } } } } }
+      responses:
+        "200":
+          description: It is done.
+          content: { application/json: { schema: { type: object, required: [success], properties: { success: { const: true } } } } }
+        "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/OtherPage" }
+        "404": { $ref: "#/components/responses/NoKeyspace" }
+        "410": { description: A partition has no copy with this cut. }
+        "429": { $ref: "#/components/responses/Busy" }
+        "503": { $ref: "#/components/responses/Unserved" }
+  /v1/keyspaces/{keyspace}/cuts/close:
+    parameters:
+      - $ref: "#/components/parameters/keyspace"
+      - $ref: "#/components/parameters/timeout"
+    post:
+      summary: End a cut.
+      operationId: closeCut
+      requestBody:
+        required: true
+        content: { application/json: { schema: { type: object, required: [cut], additionalProperties: false, properties: { cut: { type: string } } } } }
+      responses:
+        "200":
+          description: It is done.
+          content: { application/json: { schema: { type: object, required: [success], properties: { success: { const: true } } } } }
+        "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/OtherPage" }
+        "404": { $ref: "#/components/responses/NoKeyspace" }
+        "410": { description: A partition has no copy with this cut. }
+        "429": { $ref: "#/components/responses/Busy" }
+        "503": { $ref: "#/components/responses/Unserved" }
   /v1/keyspaces/{keyspace}/bundles/reads:
     parameters:
       - $ref: "#/components/parameters/keyspace"

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -103,6 +104,63 @@ class EntitiesIT {
     JsonNode check =
         moot("check --keyspace bank --seconds 3 --clients 4 --nemesis kill --fault-interval 1000"
                 + " --fault-duration 1000 --json")
+            .json();
+    assertThat(check.get("verdicts").findValuesAsText("verdict"))
+        .containsExactly("pass", "pass", "pass");
+    assertThat(check.get("operations").asInt()).isGreaterThan(10);
+  }
+
+  @Test
+  @Order(2)
+  void aBackupUnderTransfersRestoresToTheExactSum() {
+    moot("keyspace create busy --content entities --partitions 4");
+    String file = ground.file("busy.backup").toString();
+    for (int account = 0; account < 8; account++)
+      moot(
+          "entity ask busy bank-account a"
+              + account
+              + " Deposit {'amount':1000000} --retry-for 60");
+    LocalClusterExtension.Command backup =
+        ground.start(Map.of(), "backup", file, "--keyspace=busy", "--json");
+    Poll.until(
+        "the backup has ended",
+        () -> {
+          IntStream.range(0, 64)
+              .parallel()
+              .forEach(
+                  turn ->
+                      Http.send(
+                          ground.port(2),
+                          "POST",
+                          "/v1/keyspaces/busy/entities/bank-account/a" + turn % 8 + "/Transfer",
+                          "{\"to\":\"a" + turn / 8 + "\",\"amount\":" + (turn + 1) + "}"));
+          return !backup.process().isAlive();
+        });
+    assertThat(LocalClusterExtension.await(backup).json().at("/keyspaces/0/consistent").asBoolean())
+        .isTrue();
+
+    moot("restore " + file + " --keyspace busy=calm");
+    Poll.untilAsserted(
+        () ->
+            assertThat(
+                    Http.get(ground.port(2), "/v1/keyspaces/calm/entities/bank-account")
+                        .json()
+                        .findValues("balance")
+                        .stream()
+                        .mapToLong(JsonNode::asLong)
+                        .sum())
+                .isEqualTo(8_000_000));
+    assertThat(moot("backup " + file + " --keyspace busy --no-cut").err())
+        .contains("not of one instant");
+  }
+
+  @Test
+  @Order(2)
+  void transactionsAndCutsAreSerializableWhileANodeIsKilled() {
+    moot("keyspace create shop --partitions 4");
+    JsonNode check =
+        moot("check --keyspace shop --workload transactions --seconds 3 --clients 6 --nemesis cut,kill"
+                + " --fault-interval 1000 --fault-duration 500 --json")
             .json();
     assertThat(check.get("verdicts").findValuesAsText("verdict"))
         .containsExactly("pass", "pass", "pass");

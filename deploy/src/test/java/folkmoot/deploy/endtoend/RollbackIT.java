@@ -94,14 +94,30 @@ class RollbackIT {
     awaitFormat(
         "{\"inUse\":6,\"heldAt\":6,\"heldBy\":[\"node-1\",\"node-2\",\"node-3\",\"node-4\"],"
             + "\"wayBackOpen\":true}");
+    String backup = assertNothingCrossesPartitions("is held");
     restartAll(old, Map.of());
     assertNothingLost();
+    moot(old, "restore", backup, "--keyspace", "parts=again");
     awaitAnswer("GET", "/key/lost", "", "\"value\":2,");
 
     moot(old, "down");
     requireSuccess(ground.moot(NO_HOLD, "up", "--timeout", "" + PATIENCE.toSeconds()));
     assertCopiesEqual();
     assertNothingLost();
+  }
+
+  /** Returns a backup that was made without a cut. */
+  private String assertNothingCrossesPartitions(String reason) {
+    awaitAnswer(
+        "POST", "/v1/keyspaces", "{\"name\":\"parts\",\"partitions\":2}", "keyspace_exists");
+    awaitAnswer("PUT", "/v1/keyspaces/parts/keys/a", "1", "\"success\":true");
+    String batch = "{\"updates\":{\"a\":1,\"b\":1,\"c\":1,\"d\":1,\"e\":1,\"f\":1}}";
+    awaitAnswer("POST", "/v1/keyspaces/parts/batch", batch, reason);
+    String file = ground.file("parts.zip").toString();
+    Said backup = ground.moot("backup", file, "--keyspace", "parts,raft");
+    requireSuccess(backup);
+    assertThat(backup.err()).contains(reason, "parts is not of one instant");
+    return file;
   }
 
   private void start(Path release) {
@@ -134,6 +150,8 @@ class RollbackIT {
       restart(version, node, settings);
       assertThat(nodesOf(version)).isEqualTo(node);
       if (node == NODES / 2) JoinedCalls.assertEachCountsOnce(ports);
+      if (node == NODES - 1 && settings.equals(NO_HOLD))
+        assertNothingCrossesPartitions("a newer release on node-4");
     }
     data.forEach(each -> each.grow(ports.get(0)));
     writers.forEach(KeyWriter::awaitMoreWrites);

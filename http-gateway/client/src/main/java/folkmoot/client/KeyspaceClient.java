@@ -171,7 +171,7 @@ public final class KeyspaceClient {
                     response -> Fields.of(response.body()).requiredNumber("value"))));
   }
 
-  /** Runs a transaction. All its keys must be in one partition. */
+  /** Runs a transaction. In a Raft keyspace its keys may be in any partitions. */
   public CompletableFuture<TxnResult> transact(Txn txn) {
     return calls.ask(
         () -> Call.of("POST", path() + "/txn", txn.body(calls.values()), place(txn.anyKey())),

@@ -37,6 +37,11 @@ public final class TxnResult {
     return steps.get(step).has("version") ? steps.get(step).number("version") : 0;
   }
 
+  /** Returns how many steps it has done. */
+  public int steps() {
+    return steps.size();
+  }
+
   /** Returns false if the key of a get, a delete or an extend did not exist. */
   public boolean found(int step) {
     return !steps.get(step).has("found") || steps.get(step).flag("found");

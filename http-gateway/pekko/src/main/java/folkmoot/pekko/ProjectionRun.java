@@ -122,7 +122,7 @@ final class ProjectionRun<E> {
                     "The offset "
                         + key
                         + " has been moved meanwhile, or a condition of the handler has failed");
-              version = result.version();
+              version = result.version(result.steps() - 1);
               return Done.done();
             });
   }
