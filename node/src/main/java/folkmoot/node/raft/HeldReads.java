@@ -3,6 +3,7 @@ package folkmoot.node.raft;
 import folkmoot.node.store.StateStore;
 import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.hold.HoldId;
 import folkmoot.protocol.hold.HoldRule;
@@ -39,7 +40,7 @@ final class HeldReads {
 
   /** Returns true if a read that has just run must wait, and then run again. */
   boolean keeps(PendingRead read) {
-    if (!known.hasHolds() || !rule.readWaits(read.query().level())) return false;
+    if (!known.hasHolds() || !waits(read.query())) return false;
     List<HoldId> holds = List.of();
     if (read.query() instanceof Operation.Read one) holds = known.of(one.key()).stream().toList();
     if (read.query() instanceof Operation.Scan scan && ExportRequest.of(scan.range()).isEmpty())
@@ -47,12 +48,16 @@ final class HeldReads {
     return !holds.isEmpty() && waiting.add(new Waiting(read, holds));
   }
 
+  private boolean waits(Operation.Query query) {
+    return rule.readWaits(
+        query.level() == ReadLevel.EVENTUAL || query.level() == ReadLevel.CONSISTENT_PREFIX);
+  }
+
   /** Ends a read of many keys before the first held one. The client sends the others alone. */
   StateStore.Page beforeHeldKey(Operation.Query query, StateStore.Page page) {
     if (!known.hasHolds()
-        || !(query instanceof Operation.ReadMany
-            && rule.readWaits(query.level())
-            && rule.stopsBundledRead())) return page;
+        || !(query instanceof Operation.ReadMany && waits(query) && rule.stopsBundledRead()))
+      return page;
     List<ScanRange.Item> free =
         page.items().stream().takeWhile(item -> known.of(item.key()).isEmpty()).toList();
     return new StateStore.Page(free, page.more() || free.size() < page.items().size());

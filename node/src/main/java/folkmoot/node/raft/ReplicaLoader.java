@@ -137,6 +137,8 @@ final class ReplicaLoader {
     } else if (report.event() instanceof StateMachine.Announced announced) {
       catalog = Optional.of(announced.value());
       return Behaviors.same();
+    } else {
+      return later(report);
     }
     return serveIfOpen();
   }

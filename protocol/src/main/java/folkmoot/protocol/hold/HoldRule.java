@@ -1,6 +1,5 @@
 package folkmoot.protocol.hold;
 
-import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.once.Outcome;
 import java.util.Set;
@@ -12,9 +11,13 @@ public interface HoldRule {
     return share.keys();
   }
 
-  /** Tells whether a read waits for a hold, which may be that of a transaction that is answered. */
-  default boolean readWaits(ReadLevel level) {
-    return level != ReadLevel.EVENTUAL && level != ReadLevel.CONSISTENT_PREFIX;
+  /**
+   * Tells whether a read waits for a hold, which may be that of a transaction that is answered.
+   *
+   * @param mayBeStale its level promises nothing about what it sees
+   */
+  default boolean readWaits(boolean mayBeStale) {
+    return !mayBeStale;
   }
 
   /** Tells whether a read of many keys ends before one that a single read would wait for. */

@@ -2,7 +2,6 @@ package folkmoot.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.hold.CutRule;
 import folkmoot.protocol.hold.Decision;
@@ -59,6 +58,12 @@ class TransactionSimulationTest {
             "aimed_at_freeze",
             "aimed_at_thaw");
     assertThat(GroupsSimulation.run(1, PLAN)).as("the same seed").isEqualTo(reports.get(0));
+  }
+
+  /** A replica starts by installing a snapshot that has holds. */
+  @Test
+  void aSeedThatHasFailedPasses() {
+    assertThat(GroupsSimulation.run(55, PLAN).violations()).isEmpty();
   }
 
   static Stream<MutantHunt> hunts() {
@@ -144,7 +149,7 @@ class TransactionSimulationTest {
             "hold: reads do not wait",
             new HoldRule() {
               @Override
-              public boolean readWaits(ReadLevel level) {
+              public boolean readWaits(boolean mayBeStale) {
                 return false;
               }
             }),
