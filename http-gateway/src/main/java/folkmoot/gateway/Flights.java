@@ -5,6 +5,7 @@ import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Forward;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Mark;
+import folkmoot.protocol.hold.HoldReplies;
 import folkmoot.protocol.once.Turn;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -89,8 +90,20 @@ final class Flights {
       pending.askedNode().ifPresent(node -> group.answered(node, reply));
     if (reply instanceof ClientReply.Ran ran)
       pending.journey().place().ifPresent(place -> group.session().remembers(place, ran.results()));
-    take(policy.onReply(pending.journey(), reply, now), pending.journey(), pending.client(), now);
+    NextAction action =
+        reply instanceof ClientReply.Unavailable refusal && keepsOutReaders(pending, refusal)
+            ? new NextAction.Finish(new Answer.CannotServe(refusal.reason(), refusal.served()))
+            : policy.onReply(pending.journey(), reply, now);
+    take(action, pending.journey(), pending.client(), now);
     return Optional.of(group);
+  }
+
+  /** Tells whether a transaction waits for a held key in the room that others need for results. */
+  private static boolean keepsOutReaders(PendingRequest pending, ClientReply.Unavailable refusal) {
+    return refusal.reason().equals(HoldReplies.KEY_HELD_REASON)
+        && !pending.journey().uncertain()
+        && pending.client().group().readers().hasWaiting()
+        && ReadingTransactions.resultBytes(pending.journey().operation()) > 0;
   }
 
   /** Repeats the requests that were sent to this node, if they are safe to repeat. */
@@ -189,11 +202,13 @@ final class Flights {
   void ask(RequestState state, PendingRequest.Client client, Optional<String> node, long now) {
     Optional<Turn> turn = state.place().flatMap(client.group().session()::turn);
     if (state.place().isPresent() && turn.isEmpty()) {
-      NextAction end =
+      // Only this write has lost its place, so the session goes on.
+      take(
           state.uncertain()
               ? new NextAction.Finish(new Answer.Timeout())
-              : new NextAction.NewSession(state);
-      take(end, state, client, now);
+              : new NextAction.NewSession(state),
+          client,
+          now);
       return;
     }
     long number = keep(state, client, node);

@@ -8,7 +8,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -44,25 +43,19 @@ final class ReadingTransactions {
     waiting.add(request);
   }
 
+  boolean hasWaiting() {
+    return !waiting.isEmpty();
+  }
+
   /** Returns the next transaction if there is room for its result, which is then reserved. */
   Optional<PendingRequest> next() {
     if (waiting.isEmpty() || reservedBytes >= MAX_RESULT_BYTES) return Optional.empty();
-    PendingRequest next = waiting.remove();
-    int bytes = resultBytes(next.journey().operation());
-    reservedBytes += bytes;
-    PendingRequest.Client client = next.client();
-    Consumer<Answer> answer = client.answer().andThen(ended -> reservedBytes -= bytes);
-    return Optional.of(
-        new PendingRequest(
-            next.journey(),
-            new PendingRequest.Client(
-                client.group(),
-                client.key(),
-                client.arrivedNanos(),
-                client.seen(),
-                client.trace(),
-                answer),
-            Optional.empty()));
+    reservedBytes += resultBytes(waiting.element().journey().operation());
+    return Optional.of(waiting.remove());
+  }
+
+  void release(PendingRequest ended) {
+    reservedBytes -= resultBytes(ended.journey().operation());
   }
 
   /** Removes and returns the waiting transactions that match. */

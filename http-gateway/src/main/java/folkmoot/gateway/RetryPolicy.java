@@ -31,7 +31,7 @@ import java.util.function.Function;
  */
 final class RetryPolicy {
   /** A held key is tried up to the deadline, but not so late that no answer could come. */
-  private static final long LAST_ATTEMPT_NANOS = Duration.ofMillis(150).toNanos();
+  static final long LAST_ATTEMPT_NANOS = Duration.ofMillis(150).toNanos();
 
   private final String self;
   private final GatewaySettings.Waits waits;

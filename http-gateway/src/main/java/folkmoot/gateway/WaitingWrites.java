@@ -3,6 +3,7 @@ package folkmoot.gateway;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.WriteConcern;
+import folkmoot.protocol.hold.HoldReplies;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +45,33 @@ final class WaitingWrites {
   void startReaders(GroupState group, long now) {
     for (var next = group.readers().next(); next.isPresent(); next = group.readers().next()) {
       waiting--;
-      enter(next.get().journey(), next.get().client(), now);
+      PendingRequest reader = next.get();
+      PendingRequest.Client client = reader.client();
+      enter(
+          reader.journey(),
+          new PendingRequest.Client(
+              group,
+              client.key(),
+              client.arrivedNanos(),
+              client.seen(),
+              client.trace(),
+              answer -> onReaderEnded(reader, answer)),
+          now);
+    }
+  }
+
+  /** A reader whose key is held goes behind the others, which may need other keys. */
+  private void onReaderEnded(PendingRequest reader, Answer answer) {
+    ReadingTransactions readers = reader.client().group().readers();
+    readers.release(reader);
+    if (answer instanceof Answer.CannotServe refusal
+        && refusal.reason().equals(HoldReplies.KEY_HELD_REASON)
+        && readers.hasWaiting()
+        && reader.journey().deadline() - nanoClock.getAsLong() > RetryPolicy.LAST_ATTEMPT_NANOS) {
+      waiting++;
+      readers.add(reader);
+    } else {
+      reader.client().answer().accept(answer);
     }
   }
 

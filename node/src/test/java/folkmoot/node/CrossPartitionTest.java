@@ -1,4 +1,8 @@
 package folkmoot.node;
+import folkmoot.protocol.hold.HoldRef;
+import java.util.stream.IntStream;
+import folkmoot.protocol.hold.HoldId;
+import folkmoot.protocol.once.Outcome;
 
 import static folkmoot.node.JsonCalls.json;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -129,7 +133,7 @@ class CrossPartitionTest {
   }
 
   @Test
-  void aHeldKeyIsRefusedAtTheDeadlineAndOthersGoOn() {
+  void aHeldKeyIsRefusedAtTheDeadlineAndOthersGoOn() throws IOException {
     String path = http.create("held", "'partitions':1");
     String group = http.get(path).at("/groups/0/id").asText();
     Transaction share =
@@ -145,6 +149,11 @@ class CrossPartitionTest {
         // A busy machine may leave an attempt unanswered, which is a 504.
         awaitKeyHeld(http.at(node), request.formatted(path) + "timeout=600");
     http.send(200, "PUT " + path + "/keys/b", "2");
+    List<Socket> blocked = new ArrayList<>();
+    for (int reader = 0; reader < 40; reader++) blocked.add(http.open("POST " + path + "/txn", "{'then':[{'get':{'key':'a'}}]}"));
+    Await.until("they wait at the leader", () -> IntStream.range(0, 3).anyMatch(node -> nodes.metrics(node, group).value("folkmoot_raft_proposals") >= 32));
+    http.send(200, "POST " + path + "/txn?timeout=20000", "{'then':[{'get':{'key':'b'}}]}");
+    for (Socket socket : blocked) socket.close();
     assertThat(http.get(path + "/keys?prefix=b").get("items")).hasSize(1);
     http.send(404, "GET " + path + "/keys/a?consistency=eventual", "");
     assertThat(nodes.send("GET", 0, "/metrics", "").body())
@@ -155,6 +164,23 @@ class CrossPartitionTest {
         new HoldCommand.EndHold(
             HoldReplies.rehearsal(((ClientReply.Ran) held).results()).id(), Branch.THEN));
     http.send(200, "GET " + path + "/keys/a", "");
+  }
+
+  @Test
+  void aDecisionGoesAlthoughARecoveryHasLostItsOtherHold() {
+    String path = http.create("recovered", "'partitions':2");
+    List<String> groups = http.get(path).get("groups").findValuesAsText("id");
+    Transaction share = new Transaction(List.of(), List.of(new Transaction.Step.Get("a")), List.of(), 9);
+    ClientReply held = submit(groups.get(0), new HoldCommand.Hold(1, share, Optional.empty(), "nobody", Integer.MAX_VALUE, true));
+    HoldId home = HoldReplies.rehearsal(((ClientReply.Ran) held).results()).id();
+    HoldRef lost = new HoldRef(groups.get(1), new HoldId(99, 1, 1));
+    submit(groups.get(1), new HoldCommand.Probe(false));
+    submit(groups.get(0), new HoldCommand.Decide(home, Branch.THEN, List.of(lost), HoldReplies.encode(Outcome.nothing(0)), List.of()));
+
+    http.send(201, "POST " + path + "/cuts", "");
+    Await.until(
+        "the decision is dropped",
+        () -> HoldReplies.decision(((ClientReply.Ran) submit(groups.get(0), new HoldCommand.Resolve(home, lost))).results()).isEmpty());
   }
 
   private static void awaitKeyHeld(JsonCalls at, String request) {

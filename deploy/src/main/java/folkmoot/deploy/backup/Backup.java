@@ -133,10 +133,9 @@ public final class Backup {
     try {
       answer = cluster.post(name, OpenCut.path(name));
     } catch (Failure noCut) {
-      // Damage may have cost a partition its majority. Then the rest must be saved.
-      Optional<Manifest.Entry> entry = keyspace(name, Optional.empty());
-      if (!gaps.has(name)) throw new OpenCut.Lost(noCut.getMessage());
-      return entry;
+      // Damage or a full disk may prevent a cut for long. Then a backup is needed most.
+      terminal.complain(Terminal.plain("there is no cut of " + noCut.getMessage()));
+      return keyspace(name, Optional.empty());
     }
     if (ClusterAccess.isError(answer, "not_all_updated")
         || ClusterAccess.isError(answer, "not_found")) {

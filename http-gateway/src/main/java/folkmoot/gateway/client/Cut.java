@@ -147,7 +147,8 @@ public final class Cut {
               ? HoldCommand.Thaw.withoutCut(freeze)
               : new HoldCommand.Thaw(
                   freeze, decided.getOrDefault(group, List.of()), Optional.of(snapshot)),
-          whileFrozen.withToken(decidedAfter.getOrDefault(group, SessionToken.EMPTY)),
+          whileFrozen.withToken(
+              decidedAfter.getOrDefault(group, SessionToken.EMPTY).without(group)),
           answer -> {
             written(answer).ifPresent(done -> indices.set(partition, done.version()));
             ended.count(failure.isEmpty());

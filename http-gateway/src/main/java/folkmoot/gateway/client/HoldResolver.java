@@ -101,7 +101,10 @@ public final class HoldResolver {
           });
   }
 
-  /** Ends one or more holds, and tells whether all their partitions have confirmed that. */
+  /**
+   * Ends one or more holds, and tells whether all their partitions have confirmed that. A partition
+   * is not sent its own entry of the token: it would refuse forever if a recovery has lost that.
+   */
   static void end(
       StoreClient store,
       List<HoldRef> holds,
@@ -113,7 +116,7 @@ public final class HoldResolver {
       store.submit(
           hold.group(),
           new HoldCommand.EndHold(hold.id(), branch),
-          RequestOptions.of(TIMEOUT).withToken(seen),
+          RequestOptions.of(TIMEOUT).withToken(seen.without(hold.group())),
           answer -> all.count(answer.clientReply().orElse(null) instanceof ClientReply.Written));
   }
 

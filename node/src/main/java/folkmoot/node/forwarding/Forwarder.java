@@ -5,6 +5,7 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Forward;
 import folkmoot.protocol.client.Forwarded;
+import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.metrics.Meters;
 import java.time.Duration;
 import java.util.Iterator;
@@ -130,7 +131,7 @@ public final class Forwarder {
     ClientRequest request = carry.forward().request();
     Duration timeLeft = bounded(request.timeLeft());
     if (timeLeft.isZero()) return Behaviors.same();
-    if (asked.size() == settings.inFlight()) {
+    if (asked.size() >= places(request.operation())) {
       request.replyTo().tell(overloaded(request.requestId()));
       return Behaviors.same();
     }
@@ -176,7 +177,7 @@ public final class Forwarder {
       context.getLog().debug("passed over a repeated request of {}", request.fromNode());
       return;
     }
-    if (served.size() == settings.inFlight()) {
+    if (served.size() >= places(request.operation())) {
       answer(new Served(received.fromAddress(), request, ticks), overloaded(request.requestId()));
       return;
     }
@@ -253,6 +254,11 @@ public final class Forwarder {
     ClientReply theirs = ReplyNumbering.reply(reply, request.requestId());
     transport.tell(
         new Transport.SendTo(waiting.address(), new Forwarded.Reply(request.forwardId(), theirs)));
+  }
+
+  /** Those that wait for a held key must leave room for what frees it. */
+  private long places(Operation operation) {
+    return settings.inFlight() * (operation.releasesKeys() ? 2L : 1L);
   }
 
   private Duration bounded(Duration timeLeft) {

@@ -49,6 +49,7 @@ final class ReplicaLoader {
   private ActorRef<StateMachine.Command> stateMachine;
   private Journal.Opened log;
   private Optional<StateStore.Versioned> catalog = Optional.empty();
+  private Optional<StateMachine.HoldsKnown> holds = Optional.empty();
   private StateMachine.Opened state;
 
   private ReplicaLoader(
@@ -137,8 +138,9 @@ final class ReplicaLoader {
     } else if (report.event() instanceof StateMachine.Announced announced) {
       catalog = Optional.of(announced.value());
       return Behaviors.same();
-    } else {
-      return later(report);
+    } else if (report.event() instanceof StateMachine.HoldsKnown known) {
+      holds = Optional.of(known);
+      return Behaviors.same();
     }
     return serveIfOpen();
   }
@@ -215,7 +217,9 @@ final class ReplicaLoader {
             state.appliedIndex(),
             durable.term());
     catalog.ifPresent(replica.catalogCatchUp()::announce);
-    return stash.unstashAll(replica.begin());
+    Behavior<Command> begun = replica.begin();
+    holds.ifPresent(replica.storageEvents()::onStateMachine);
+    return stash.unstashAll(begun);
   }
 
   /** What the state has is committed: a damaged log that ends before that begins anew after it. */
