@@ -1,8 +1,4 @@
 package folkmoot.node;
-import folkmoot.protocol.hold.HoldRef;
-import java.util.stream.IntStream;
-import folkmoot.protocol.hold.HoldId;
-import folkmoot.protocol.once.Outcome;
 
 import static folkmoot.node.JsonCalls.json;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,7 +12,10 @@ import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.hold.Branch;
 import folkmoot.protocol.hold.HoldCommand;
+import folkmoot.protocol.hold.HoldId;
+import folkmoot.protocol.hold.HoldRef;
 import folkmoot.protocol.hold.HoldReplies;
+import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.token.SessionToken;
 import java.io.IOException;
 import java.net.Socket;
@@ -31,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.junit.jupiter.api.AfterAll;
@@ -150,8 +150,13 @@ class CrossPartitionTest {
         awaitKeyHeld(http.at(node), request.formatted(path) + "timeout=600");
     http.send(200, "PUT " + path + "/keys/b", "2");
     List<Socket> blocked = new ArrayList<>();
-    for (int reader = 0; reader < 40; reader++) blocked.add(http.open("POST " + path + "/txn", "{'then':[{'get':{'key':'a'}}]}"));
-    Await.until("they wait at the leader", () -> IntStream.range(0, 3).anyMatch(node -> nodes.metrics(node, group).value("folkmoot_raft_proposals") >= 32));
+    for (int reader = 0; reader < 40; reader++)
+      blocked.add(http.open("POST " + path + "/txn", "{'then':[{'get':{'key':'a'}}]}"));
+    Await.until(
+        "they wait at the leader",
+        () ->
+            IntStream.range(0, 3)
+                .anyMatch(node -> nodes.metrics(node, group).sum("folkmoot_raft_proposals") >= 32));
     http.send(200, "POST " + path + "/txn?timeout=20000", "{'then':[{'get':{'key':'b'}}]}");
     for (Socket socket : blocked) socket.close();
     assertThat(http.get(path + "/keys?prefix=b").get("items")).hasSize(1);
@@ -170,17 +175,28 @@ class CrossPartitionTest {
   void aDecisionGoesAlthoughARecoveryHasLostItsOtherHold() {
     String path = http.create("recovered", "'partitions':2");
     List<String> groups = http.get(path).get("groups").findValuesAsText("id");
-    Transaction share = new Transaction(List.of(), List.of(new Transaction.Step.Get("a")), List.of(), 9);
-    ClientReply held = submit(groups.get(0), new HoldCommand.Hold(1, share, Optional.empty(), "nobody", Integer.MAX_VALUE, true));
+    Transaction share =
+        new Transaction(List.of(), List.of(new Transaction.Step.Get("a")), List.of(), 9);
+    ClientReply held =
+        submit(
+            groups.get(0),
+            new HoldCommand.Hold(1, share, Optional.empty(), "nobody", Integer.MAX_VALUE, true));
     HoldId home = HoldReplies.rehearsal(((ClientReply.Ran) held).results()).id();
     HoldRef lost = new HoldRef(groups.get(1), new HoldId(99, 1, 1));
     submit(groups.get(1), new HoldCommand.Probe(false));
-    submit(groups.get(0), new HoldCommand.Decide(home, Branch.THEN, List.of(lost), HoldReplies.encode(Outcome.nothing(0)), List.of()));
+    submit(
+        groups.get(0),
+        new HoldCommand.Decide(
+            home, Branch.THEN, List.of(lost), HoldReplies.encode(Outcome.nothing(0)), List.of()));
 
     http.send(201, "POST " + path + "/cuts", "");
     Await.until(
         "the decision is dropped",
-        () -> HoldReplies.decision(((ClientReply.Ran) submit(groups.get(0), new HoldCommand.Resolve(home, lost))).results()).isEmpty());
+        () ->
+            HoldReplies.decision(
+                    ((ClientReply.Ran) submit(groups.get(0), new HoldCommand.Resolve(home, lost)))
+                        .results())
+                .isEmpty());
   }
 
   private static void awaitKeyHeld(JsonCalls at, String request) {

@@ -17,7 +17,6 @@ import folkmoot.node.simulation.Selection;
 import folkmoot.node.simulation.Shrinker;
 import folkmoot.node.simulation.Simulation;
 import folkmoot.protocol.engine.EngineType;
-import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.pbft.PbftRules;
 import folkmoot.protocol.raft.RaftRules;
 import java.time.Duration;
@@ -171,7 +170,7 @@ public final class SeedRun {
     requireOnlyCommon();
     requireRaft("--nodes", asked.nodes() != null);
     requireRaft("--seconds", asked.seconds() != null);
-    EntitySimulation.Plan plan = new EntitySimulation.Plan(EntityRules.STANDARD, selection());
+    EntitySimulation.Plan plan = EntitySimulation.Plan.withCuts(selection());
     return (seed, trace) -> EntitySimulation.run(seed, plan, trace);
   }
 

@@ -101,7 +101,7 @@ final class CrossTransaction {
     }
   }
 
-  private void hold(int partition, boolean waits, Runnable then) {
+  private void hold(int partition, boolean isAskedAlone, Runnable then) {
     boolean isHome = partition == byPartition.firstKey();
     HoldCommand hold =
         new HoldCommand.Hold(
@@ -110,7 +110,7 @@ final class CrossTransaction {
             isHome ? Optional.empty() : Optional.of(holdAt(byPartition.firstKey())),
             store.self(),
             patienceMillis,
-            waits);
+            store.coordinator().rules().hold().mayWait(isAskedAlone));
     submit(
         partition,
         hold,

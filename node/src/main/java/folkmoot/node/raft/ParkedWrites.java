@@ -208,8 +208,10 @@ final class ParkedWrites {
         continue;
       }
       if (!isFree) keepTicket(parked.asked().request(), next.getKey());
-      each.remove();
-      bytes -= parked.bytes();
+      if (replica.holdRules().hold().leavesQueue(isFree)) {
+        each.remove();
+        bytes -= parked.bytes();
+      }
       propose(parked.asked(), aged(parked.asked().request(), now - parked.sinceNanos()), isFree);
     }
   }

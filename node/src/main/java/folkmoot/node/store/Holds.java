@@ -77,7 +77,7 @@ final class Holds {
     if (command instanceof HoldCommand.Freeze freeze)
       return freeze(new HoldId(entry.term(), index, freeze.nonce()), freeze, records);
     if (command instanceof HoldCommand.Thaw thaw) return thaw(thaw, index, records);
-    if (command instanceof HoldCommand.EndHold end) end(end.id(), end.branch(), records);
+    if (command instanceof HoldCommand.EndHold end) end(end.id(), end.branch(), index, records);
     if (command instanceof HoldCommand.Forget forget)
       forget.finished().forEach(home -> table.forget(home, records));
     return Outcome.nothing(index);
@@ -95,7 +95,7 @@ final class Holds {
     decide.finished().forEach(home -> table.forget(home, records));
     if (!rules.decision().mayCommit(table.hold(decide.id()).isPresent()))
       return Outcome.refused(Outcome.Kind.ABORTED, index);
-    end(decide.id(), decide.branch(), records);
+    end(decide.id(), decide.branch(), index, records);
     if (decide.branch() != Branch.ABORT)
       table.add(
           new Decision(decide.id(), decide.branch(), decide.others(), records.logTime()), records);
@@ -103,7 +103,7 @@ final class Holds {
   }
 
   private Outcome resolve(HoldCommand.Resolve resolve, long index, StateBatch records) {
-    end(resolve.home(), Branch.ABORT, records);
+    end(resolve.home(), Branch.ABORT, index, records);
     return HoldReplies.of(
         table
             .decision(resolve.home())
@@ -111,14 +111,14 @@ final class Holds {
         index);
   }
 
-  private void end(HoldId id, Branch branch, StateBatch records) {
+  private void end(HoldId id, Branch branch, long index, StateBatch records) {
     OpenHold hold = table.hold(id).orElse(null);
     if (hold == null) return;
     Transaction share = table.remove(hold, records);
     if (branch != Branch.ABORT)
       records.asOf(
           rules.hold().stopsTime() ? hold.sinceMillis() : records.logTime(),
-          id.index(),
+          rules.hold().versionOfEvent(id.index(), index),
           () ->
               new TransactionRun(data, records, id.index())
                   .write(share.steps(branch == Branch.THEN)));
@@ -135,7 +135,8 @@ final class Holds {
     boolean isStillFrozen =
         table.freeze().filter(open -> open.id().equals(thaw.freeze())).isPresent();
     if (!rules.cut().isOfCut(isStillFrozen)) return Outcome.refused(Outcome.Kind.ABORTED, index);
-    for (HoldCommand.EndHold decided : thaw.decided()) end(decided.id(), decided.branch(), records);
+    for (HoldCommand.EndHold decided : thaw.decided())
+      end(decided.id(), decided.branch(), index, records);
     if (isStillFrozen) table.thaw(records);
     return Outcome.nothing(index);
   }

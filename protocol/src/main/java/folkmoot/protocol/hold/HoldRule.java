@@ -44,6 +44,21 @@ public interface HoldRule {
     return isFree;
   }
 
+  /** Tells whether a parked write leaves the queue when it is proposed. The log may refuse it. */
+  default boolean leavesQueue(boolean isFree) {
+    return true;
+  }
+
+  /** Tells whether a hold may wait for a key. Those that are asked for at once could deadlock. */
+  default boolean mayWait(boolean isAskedAlone) {
+    return isAskedAlone;
+  }
+
+  /** Returns the version in the event of a put, which must be that of the key. */
+  default long versionOfEvent(long holdIndex, long endIndex) {
+    return holdIndex;
+  }
+
   /** Tells whether an outcome is stored under the idempotency key of its request. */
   default boolean answersRequest(Outcome.Kind kind) {
     return !kind.mayBeTriedAgain() && kind != Outcome.Kind.HOLD_REPLY;

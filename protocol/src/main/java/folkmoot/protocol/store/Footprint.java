@@ -28,6 +28,8 @@ public final class Footprint {
   public static boolean passesFreeze(StoreCommand.Change change, CutRule rule) {
     return change instanceof StoreCommand.Holding holding
         ? rule.passesFreeze(holding.command())
-        : change instanceof StoreCommand.Checkpoint || change instanceof StoreCommand.Rebase;
+        : change instanceof StoreCommand.Checkpoint
+            || change instanceof StoreCommand.Rebase
+            || (!rule.stopsDeletes() && !Growth.addsData(change));
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.hold.HoldCommand;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.once.Keeping;
 import folkmoot.protocol.once.Keyed;
@@ -153,6 +154,12 @@ class RequestRuleTest {
   void aWriteIsNoBundle() {
     StoreCommand.Bundle bundle = new StoreCommand.Bundle(List.of(DELETE));
     assertThat(objection(new Once(TURN, Optional.empty(), bundle))).contains("a write is a bundle");
+  }
+
+  @Test
+  void aWriteFreezesNothing() {
+    StoreCommand.Holding freeze = new StoreCommand.Holding(new HoldCommand.Freeze(1, 1000));
+    assertThat(objection(new Once(TURN, Optional.empty(), freeze))).contains("a write holds keys");
   }
 
   /** A faulty client can sign any bytes as a write. The rule must not fail by them. */

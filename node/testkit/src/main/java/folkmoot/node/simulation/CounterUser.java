@@ -51,13 +51,14 @@ final class CounterUser {
   private boolean isDone;
 
   CounterUser(
+      ServicesWorld world,
       CrossWorld cross,
       List<String> counters,
       CounterOrder order,
       Set<Written> versions,
       String user) {
     this.cross = cross;
-    this.world = cross.world();
+    this.world = world;
     this.counters = counters;
     this.order = order;
     this.versions = versions;
@@ -83,7 +84,8 @@ final class CounterUser {
   private void act() {
     List<String> chosen = new ArrayList<>(counters);
     Collections.shuffle(chosen, world.chance());
-    switch (world.chance().nextInt(12)) {
+    switch (world.chance().nextInt(13)) {
+      case 12 -> incrementOnce(chosen.get(0));
       case 0 -> incrementAlone(chosen.get(0), this::next);
       case 1, 2 ->
           read(new Operation.Read(chosen.get(0), ReadLevel.STRONG, 0), chosen.subList(0, 1));
@@ -182,6 +184,20 @@ final class CounterUser {
         answer -> {
           noteIncrement(counter, invoked, answer.reply());
           then.run();
+        });
+  }
+
+  /** Makes one attempt without an idempotency key, so a refusal must be the last word. */
+  private void incrementOnce(String counter) {
+    long invoked = cross.nowNanos();
+    cross.execute(
+        new Operation.Increment(counter, 1, CrossWorld.MAJORITY),
+        RequestOptions.of(Duration.ofMillis(500)),
+        answer -> {
+          if (answer.clientReply().orElse(null) instanceof ClientReply.Counted counted)
+            noteIncrement(counter, invoked, counted);
+          else if (CrossWorld.mayBeApplied(answer)) order.unknown(counter);
+          next();
         });
   }
 

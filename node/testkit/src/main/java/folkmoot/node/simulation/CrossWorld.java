@@ -9,6 +9,7 @@ import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.hold.HoldCommand;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -17,26 +18,32 @@ import java.util.stream.IntStream;
 /**
  * Lets the users of a keyspace with several partitions ask any node that has the format of holds.
  */
-record CrossWorld(ServicesWorld world, Keyspace keyspace) {
+record CrossWorld(
+    Machines.World around, SimulatedCluster cluster, Random chance, Keyspace keyspace) {
   static final Duration TIMEOUT = Duration.ofSeconds(2);
   static final RequestOptions OPTIONS = RequestOptions.of(TIMEOUT);
   static final WriteConcern MAJORITY = new WriteConcern.Majority();
 
   long nowNanos() {
-    return world.around().time().nowNanos();
+    return around.time().nowNanos();
+  }
+
+  /** Runs an action after a random time up to this one. */
+  void within(int millis, Runnable action) {
+    around.time().laterForNobody(Duration.ofMillis(1 + chance.nextInt(millis)).toNanos(), action);
   }
 
   /** Makes a call at any node, and goes on once. Nothing comes if the node has died. */
   <T> void ask(
       Duration patience, BiConsumer<StoreClient, Consumer<T>> call, Consumer<Optional<T>> then) {
     Optional<StoreClient> store =
-        world
-            .anyNode()
+        cluster
+            .node(cluster.members().get(chance.nextInt(cluster.members().size())))
             .map(node -> node.actors.client)
             .filter(client -> client.keyspaces().find(keyspace.name()).isPresent())
             .filter(client -> client.keyspaces().level() >= HoldCommand.LEVEL);
     if (store.isEmpty()) {
-      world.within(50, () -> ask(patience, call, then));
+      within(50, () -> ask(patience, call, then));
       return;
     }
     AtomicBoolean isTold = new AtomicBoolean();
@@ -45,7 +52,9 @@ record CrossWorld(ServicesWorld world, Keyspace keyspace) {
           if (!isTold.getAndSet(true)) then.accept(told);
         };
     call.accept(store.get(), told -> once.accept(Optional.of(told)));
-    world.after(patience.plusMillis(500), () -> once.accept(Optional.empty()));
+    around
+        .time()
+        .laterForNobody(patience.plusMillis(500).toNanos(), () -> once.accept(Optional.empty()));
   }
 
   void execute(Operation operation, RequestOptions options, Consumer<Answer> then) {
@@ -67,9 +76,5 @@ record CrossWorld(ServicesWorld world, Keyspace keyspace) {
         .filter(key -> keyspace.partitionOf(key) == partition)
         .findFirst()
         .orElseThrow();
-  }
-
-  RaftInvariants invariants(Keyspace.Group group) {
-    return world.invariants().find(group.id()).orElseThrow();
   }
 }

@@ -27,7 +27,7 @@ final class CutUser {
   }
 
   void next() {
-    if (!cross.world().isHealed()) cross.world().within(600, this::cut);
+    if (!cross.cluster().machines().isHealed()) cross.within(600, this::cut);
   }
 
   private void cut() {
@@ -54,15 +54,14 @@ final class CutUser {
   private void read(
       CutId cut, int partition, String from, List<BackupRecord> into, Runnable onWhole) {
     if (partition == cut.indices().size()) {
-      cross.world().count("cut_read");
+      cross.cluster().machines().count("cut_read");
       onWhole.run();
       close(cut);
       return;
     }
     Duration patience = Duration.ofMillis(300);
     Keyspace.Group group = cross.keyspace().groups().get(partition);
-    String node =
-        List.copyOf(group.nodes()).get(cross.world().chance().nextInt(group.nodes().size()));
+    String node = List.copyOf(group.nodes()).get(cross.chance().nextInt(group.nodes().size()));
     cross.<Answer>ask(
         patience,
         (store, answer) ->
@@ -70,7 +69,7 @@ final class CutUser {
         answer -> {
           ExportPage page = answer.flatMap(CutId::page).orElse(null);
           if (page == null) {
-            if (cross.world().chance().nextInt(4) == 0) close(cut);
+            if (cross.chance().nextInt(4) == 0) close(cut);
             else read(cut, partition, from, into, onWhole);
             return;
           }

@@ -3,13 +3,16 @@ package folkmoot.node.simulation;
 import folkmoot.node.entity.EntityCode;
 import folkmoot.node.entity.EntityObserver;
 import folkmoot.protocol.ByteWriter;
+import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.entity.Asked;
+import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.Turn;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -17,6 +20,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -171,6 +175,49 @@ final class EntityJudge {
                 .put(own.get(0).place(), asks.get(0));
         });
     byEntity.forEach(this::judgeOrder);
+  }
+
+  /**
+   * Judges a cut by the turns that it has. Each message that one of them has sent is either taken
+   * by another one, or waits in a record; and none is taken that a later turn sends.
+   */
+  void judgeCut(List<BackupRecord> records) {
+    Map<Long, Message> sent = new LinkedHashMap<>();
+    Set<Long> received = new HashSet<>();
+    StringBuilder values = new StringBuilder();
+    for (BackupRecord record : records) {
+      values.append(new String(record.value(), StandardCharsets.ISO_8859_1));
+      if (!record.key().startsWith(WITNESSES)) continue;
+      for (Turn.Taken taken :
+          proposed
+              .get(Integer.parseInt(record.key().substring(WITNESSES.length())))
+              .turn()
+              .taken()) {
+        taken.effects().sent().forEach(message -> sent.put(message.nonce(), message));
+        if (taken.input() instanceof Due due && due.timer().isEmpty())
+          received.add(due.message().nonce());
+      }
+    }
+    for (Proposed each : proposed)
+      for (Turn.Taken taken : each.turn().taken())
+        for (Message message : taken.effects().sent())
+          log.check(
+              sent.containsKey(message.nonce()) || !received.contains(message.nonce()),
+              "cut: %s has come to %s, but was not sent",
+              message.command(),
+              message.to());
+    sent.forEach(
+        (nonce, message) ->
+            log.check(
+                received.contains(nonce)
+                    || values.indexOf(
+                            new String(
+                                new ByteWriter().bits(nonce).toBytes(),
+                                StandardCharsets.ISO_8859_1))
+                        >= 0,
+                "cut: %s to %s is lost",
+                message.command(),
+                message.to()));
   }
 
   private void judgeCommand(String name, List<Told> asks, List<Commit> commits) {

@@ -25,6 +25,7 @@ import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.entity.IndexRule;
 import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.protocol.entity.Parked;
+import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.stream.StreamEvent;
 import folkmoot.protocol.stream.StreamKeys;
@@ -69,6 +70,7 @@ final class EntityNodes extends SimulatedCluster {
   final EntityJudge judge;
   private final Parts parts;
   private boolean delaysJobs;
+  private HoldRules holds = HoldRules.STANDARD;
   private Optional<Keyspace> created = Optional.empty();
   private final SortedMap<String, List<EntityCode<?, ?, ?>>> installed = new TreeMap<>();
 
@@ -81,6 +83,11 @@ final class EntityNodes extends SimulatedCluster {
   /** From now on, some jobs wait so long for a worker that joint turns go on without them. */
   void delaySomeJobs() {
     delaysJobs = true;
+  }
+
+  /** Sets the rules of cuts, before the nodes start. */
+  void use(HoldRules rules) {
+    holds = rules;
   }
 
   private Workers delaying(Random chance) {
@@ -109,7 +116,8 @@ final class EntityNodes extends SimulatedCluster {
 
   @Override
   SimulatedEnvironment environment(SimulatedMachine running) {
-    return new SimulatedEnvironment(running, world, NodeRules.STANDARD, parts.frames()) {
+    return new SimulatedEnvironment(
+        running, world, NodeRules.STANDARD.with(holds), parts.frames()) {
       @Override
       List<Engine> engines(Engines factory) {
         return List.of(factory.raft(), factory.pbft());

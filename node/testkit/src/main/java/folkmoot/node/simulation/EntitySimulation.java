@@ -5,8 +5,10 @@ import folkmoot.gateway.client.EntityQuery;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.outgoing.AnswerRule;
 import folkmoot.gateway.services.ServiceClient;
+import folkmoot.node.catalog.Keyspaces;
 import folkmoot.node.entity.EntityCode;
 import folkmoot.protocol.call.CallResult;
+import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.data.Comparison;
 import folkmoot.protocol.data.Counters;
@@ -18,6 +20,8 @@ import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.entity.Parked;
 import folkmoot.protocol.entity.StoredEntity;
+import folkmoot.protocol.hold.HoldCommand;
+import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.stream.StreamKeys;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -41,11 +45,21 @@ import org.apache.pekko.actor.setup.Setup;
 public final class EntitySimulation extends SimulationDriver {
   private static final Duration FAULTY = Duration.ofSeconds(12);
 
-  /** Says what is run. */
-  public record Plan(EntityRules rules, Selection selection) {
-    public static final Plan USUAL = new Plan(EntityRules.STANDARD, Selection.ALL);
+  /**
+   * Says what is run.
+   *
+   * @param takesCuts in the seeds that have several partitions
+   */
+  public record Plan(EntityRules rules, Selection selection, boolean takesCuts, HoldRules holds) {
+    public static final Plan USUAL =
+        new Plan(EntityRules.STANDARD, Selection.ALL, false, HoldRules.STANDARD);
+
+    public static Plan withCuts(Selection selection) {
+      return new Plan(EntityRules.STANDARD, selection, true, HoldRules.STANDARD);
+    }
   }
 
+  private final boolean takesCuts;
   private final Random chance;
   private final EntityNodes nodes;
   private final EntityCalls calls;
@@ -95,6 +109,8 @@ public final class EntitySimulation extends SimulationDriver {
             chance.nextInt(4) == 0);
     nodes = new EntityNodes(world, machines, parts);
     nodes.delaySomeJobs();
+    nodes.use(plan.holds());
+    takesCuts = plan.takesCuts() && partitions > 1;
     if (lacksCode) nodes.install(nodes.members().get(0), List.of());
     calls = new EntityCalls(nodes);
     queries = new EntityQueries(nodes, 3, Duration.ZERO);
@@ -145,6 +161,7 @@ public final class EntitySimulation extends SimulationDriver {
     for (int client = 1; client <= 5; client++)
       start(new Customer("customer-" + client, !isPbft && client > 3));
     start(new Finder());
+    if (takesCuts) startCuts();
     faults.begin();
     int millis = (int) FAULTY.toMillis();
     for (SimulatedMachine machine : upgrades ? withCode() : List.<SimulatedMachine>of()) {
@@ -156,6 +173,23 @@ public final class EntitySimulation extends SimulationDriver {
     }
     if (partitions > 1) faults.later(1000, this::rewindOutbox);
     go(FAULTY);
+  }
+
+  private void startCuts() {
+    Duration timeout = Duration.ofSeconds(1);
+    nodes
+        .node(0)
+        .ifPresent(
+            node ->
+                node.actors.tellCatalog(
+                    new Keyspaces.Asked(
+                        new CatalogRequest.RaiseLevel(
+                            HoldCommand.LEVEL, timeout, nodes.system().nobody()))));
+    go(Duration.ofMillis(200));
+    new CutUser(
+            new CrossWorld(world, nodes, lots.of("cuts", 0), nodes.keyspace().orElseThrow()),
+            (invoked, returned, records) -> nodes.judge.judgeCut(records))
+        .next();
   }
 
   private List<SimulatedMachine> withCode() {

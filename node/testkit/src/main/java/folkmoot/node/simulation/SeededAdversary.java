@@ -1,6 +1,7 @@
 package folkmoot.node.simulation;
 
 import folkmoot.node.pbft.Adversary;
+import folkmoot.protocol.hold.HoldCommand;
 import folkmoot.protocol.pbft.Batch;
 import folkmoot.protocol.pbft.Certificate;
 import folkmoot.protocol.pbft.ClientOperation;
@@ -21,6 +22,8 @@ import folkmoot.protocol.pbft.PbftMessage.ViewChange;
 import folkmoot.protocol.pbft.Signed;
 import folkmoot.protocol.pbft.SignedMessage;
 import folkmoot.protocol.pbft.StopSign;
+import folkmoot.protocol.store.StoreCommand;
+import folkmoot.protocol.store.StoreCommandCodec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -173,12 +176,21 @@ final class SeededAdversary implements Adversary {
     return new ViewChange(near(change.view()), change.stable(), proofs);
   }
 
-  /** No replica can execute it. */
+  /** No replica can execute it, or it would freeze the group for good. */
   private static Request changed(Request request) {
+    byte[] command = {1, 99};
+    if (request.number() % 2 == 0
+        && request.operations().get(0) instanceof ClientOperation.Write write
+        && write.command().length > command.length
+        && StoreCommandCodec.decode(write.command()) instanceof StoreCommand.Once once)
+      command =
+          StoreCommandCodec.encode(
+              new StoreCommand.Once(
+                  once.turn(),
+                  once.keyed(),
+                  new StoreCommand.Holding(new HoldCommand.Freeze(1, 1000))));
     return new Request(
-        request.incarnation(),
-        request.number(),
-        List.of(new ClientOperation.Write(new byte[] {1, 99})));
+        request.incarnation(), request.number(), List.of(new ClientOperation.Write(command)));
   }
 
   private long near(long number) {

@@ -22,6 +22,7 @@ import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.hold.HoldCommand;
+import folkmoot.protocol.hold.HoldRef;
 import folkmoot.protocol.hold.HoldState;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.raft.LogEntry;
@@ -98,11 +99,11 @@ final class TransactionJudge {
   }
 
   private void start(Keyspace keyspace) {
-    cross = new CrossWorld(world, keyspace);
+    cross = new CrossWorld(world.around(), world.cluster(), world.chance(), keyspace);
     for (int counter = 0; counter < 2 * PARTITIONS; counter++)
       counters.add(cross.keyIn(counter % PARTITIONS, "c" + counter + "-"));
     for (int user = 0; user < USERS; user++)
-      users.add(new CounterUser(cross, counters, order, versions, "user " + user));
+      users.add(new CounterUser(world, cross, counters, order, versions, "user " + user));
     users.forEach(CounterUser::next);
     new CutUser(cross, this::onCut).next();
     lease();
@@ -190,7 +191,7 @@ final class TransactionJudge {
     if (world.isHealed()) return;
     world.after(Duration.ofMillis(2), this::followLogs);
     for (Keyspace.Group group : cross.keyspace().groups()) {
-      List<LogEntry> committed = cross.invariants(group).committed();
+      List<LogEntry> committed = invariants(group).committed();
       for (LogEntry entry :
           committed.subList(entriesSeen.getOrDefault(group.id(), 0), committed.size()))
         if (History.change(entry).orElse(null) instanceof StoreCommand.Holding holding)
@@ -216,9 +217,40 @@ final class TransactionJudge {
               .toList();
       if (!targets.isEmpty()) hit.accept(targets.get(world.chance().nextInt(targets.size())));
     }
+    if (command instanceof HoldCommand.Decide decide) requireOrderOfWaits(decide.others());
     if (command instanceof HoldCommand.Hold hold
         && hold.home().isPresent()
         && world.chance().nextInt(15) == 0) sendLateCopy(group, hold);
+  }
+
+  /** No deadlock is possible if a hold that may wait is answered before a higher one is sent. */
+  private void requireOrderOfWaits(List<HoldRef> others) {
+    for (int at = 1; at < others.size(); at++) {
+      HoldRef lower = others.get(at - 1);
+      boolean hasWaited =
+          History.change(entryOf(lower)).orElseThrow() instanceof StoreCommand.Holding holding
+              && ((HoldCommand.Hold) holding.command()).waits();
+      StoreCommand higher = History.command(entryOf(others.get(at))).orElseThrow();
+      if (hasWaited
+          && higher instanceof StoreCommand.Once once
+          && once.change() instanceof StoreCommand.After after)
+        world
+            .log()
+            .check(
+                after.seen().of(lower.group()).index() >= lower.id().index(),
+                "deadlock: %s has waited beside %s",
+                lower,
+                others.get(at));
+    }
+  }
+
+  private LogEntry entryOf(HoldRef hold) {
+    return world
+        .invariants()
+        .find(hold.group())
+        .orElseThrow()
+        .committed()
+        .get((int) hold.id().index() - 1);
   }
 
   private void sendLateCopy(Keyspace.Group group, HoldCommand.Hold hold) {
@@ -234,13 +266,17 @@ final class TransactionJudge {
         any -> {});
   }
 
+  private RaftInvariants invariants(Keyspace.Group group) {
+    return world.invariants().find(group.id()).orElseThrow();
+  }
+
   /** Returns what must end once all is healed. */
   List<String> unfinished() {
     if (cross == null) return List.of("the keyspace is not created");
     List<String> open = new ArrayList<>();
     if (!users.stream().allMatch(CounterUser::isDone)) open.add("a user has no answer");
     for (Keyspace.Group group : cross.keyspace().groups()) {
-      HoldState left = cross.invariants(group).snapshots().model().holds();
+      HoldState left = invariants(group).snapshots().model().holds();
       if (!left.isEmpty()) open.add(group.id() + " has " + left);
     }
     return open;
@@ -248,7 +284,7 @@ final class TransactionJudge {
 
   void judge() {
     order.judge().forEach(wrong -> world.log().violated("strict serializability: %s", wrong));
-    RaftInvariants ofNote = cross.invariants(cross.keyspace().groupOf(note()));
+    RaftInvariants ofNote = invariants(cross.keyspace().groupOf(note()));
     for (Point at : answeredEarly)
       world
           .log()
@@ -263,7 +299,7 @@ final class TransactionJudge {
               at);
     Set<CounterUser.Written> watched = new HashSet<>();
     for (Keyspace.Group group : cross.keyspace().groups())
-      watch(cross.invariants(group).committed(), watched);
+      watch(invariants(group).committed(), watched);
     for (CounterUser.Written written : versions)
       world.log().check(watched.contains(written), "watch: no event has %s", written);
   }

@@ -21,6 +21,7 @@ import folkmoot.protocol.entity.RelayRule;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.entity.Turn;
 import folkmoot.protocol.entity.TurnRule;
+import folkmoot.protocol.hold.CutRule;
 import folkmoot.protocol.stream.StreamKeys;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,13 +41,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("long")
 class EntitySimulationTest {
   private static final int SEEDS = 6;
+  private static final EntitySimulation.Plan WITH_CUTS =
+      EntitySimulation.Plan.withCuts(Selection.ALL);
   private static final MutationTarget<EntitySimulation.Plan> SIMULATION =
       new MutationTarget<>(
           EntitySimulation.Plan.USUAL,
           (seed, plan) -> EntitySimulation.run(seed, plan, Optional.empty()).violations());
 
   private static Simulation.Report run(long seed) {
-    return EntitySimulation.run(seed, EntitySimulation.Plan.USUAL, Optional.empty());
+    return EntitySimulation.run(seed, WITH_CUTS, Optional.empty());
   }
 
   @Test
@@ -66,7 +69,8 @@ class EntitySimulationTest {
             "found",
             "bundled",
             "bundled_repeated",
-            "left_out");
+            "left_out",
+            "cut_read");
     assertThat(run(1)).as("the same seed").isEqualTo(reports.get(0));
   }
 
@@ -77,8 +81,35 @@ class EntitySimulationTest {
     relays(all);
     answers(all);
     indexes(all);
-    return all.entrySet().stream()
-        .map(each -> SIMULATION.hunt("entities: " + each.getKey(), each.getValue()));
+    return Stream.concat(
+        all.entrySet().stream()
+            .map(each -> SIMULATION.hunt("entities: " + each.getKey(), each.getValue())),
+        cutHunts());
+  }
+
+  static Stream<MutantHunt> cutHunts() {
+    var simulation =
+        new MutationTarget<>(
+                WITH_CUTS,
+                (seed, plan) -> EntitySimulation.run(seed, plan, Optional.empty()).violations())
+            .on(seed -> seed % 5 != 0);
+    return Stream.of(
+        simulation.hunt(
+            "entities: a partition thaws before all are frozen",
+            new CutRule() {
+              @Override
+              public boolean mayThaw(int frozen, int partitions) {
+                return true;
+              }
+            }),
+        simulation.hunt(
+            "entities: a trim passes a freeze",
+            new CutRule() {
+              @Override
+              public boolean stopsDeletes() {
+                return false;
+              }
+            }));
   }
 
   private static void turns(Map<String, Object> all) {

@@ -32,6 +32,7 @@ class MutantSeedsTest {
             FounderSimulationTest.hunts(),
             StoreWorkloadsTest.hunts(),
             BundleSimulationTest.hunts(),
+            TransactionSimulationTest.hunts(),
             LateWritesTest.hunts(),
             EntitySimulationTest.hunts())
         .flatMap(all -> all)

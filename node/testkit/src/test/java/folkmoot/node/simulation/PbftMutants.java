@@ -109,6 +109,13 @@ final class PbftMutants {
             "§4.6: the first state that is offered is taken over",
             (StateTransferRule) (members, offering) -> true),
         of("§4.1: the first reply is believed", (ReplyRule) (members, agreeing) -> true),
+        of(
+            "a client may freeze its group",
+            (RequestRule)
+                (client, request) ->
+                    RequestRule.strict()
+                        .objection(client, request)
+                        .filter(why -> !why.contains("holds keys"))),
         of("§4.1: any request is executed", (RequestRule) (client, request) -> Optional.empty()));
   }
 

@@ -71,6 +71,30 @@ class TransactionSimulationTest {
         new MutationTarget<>(PLAN, (seed, plan) -> GroupsSimulation.run(seed, plan).violations());
     return Stream.of(
         simulation.hunt(
+            "hold: a write that the log has refused stays parked",
+            new HoldRule() {
+              @Override
+              public boolean leavesQueue(boolean isFree) {
+                return isFree;
+              }
+            }),
+        simulation.hunt(
+            "hold: holds wait in parallel",
+            new HoldRule() {
+              @Override
+              public boolean mayWait(boolean isAskedAlone) {
+                return true;
+              }
+            }),
+        simulation.hunt(
+            "hold: an event has the version of the end of its hold",
+            new HoldRule() {
+              @Override
+              public long versionOfEvent(long holdIndex, long endIndex) {
+                return endIndex;
+              }
+            }),
+        simulation.hunt(
             "transaction: a commit does not need its hold",
             new DecisionRule() {
               @Override
