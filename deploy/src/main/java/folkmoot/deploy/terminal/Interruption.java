@@ -15,7 +15,12 @@ public final class Interruption {
    */
   public Interruption(Runnable stop, Duration patience) {
     hook = new Thread(() -> come(stop, patience), "interruption");
-    Runtime.getRuntime().addShutdownHook(hook);
+    try {
+      Runtime.getRuntime().addShutdownHook(hook);
+    } catch (IllegalStateException ending) {
+      // An outer interruption holds the process, as when a check starts a killed node at Ctrl-C.
+      return;
+    }
   }
 
   private void come(Runnable stop, Duration patience) {

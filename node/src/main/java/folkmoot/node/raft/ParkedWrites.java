@@ -208,7 +208,10 @@ final class ParkedWrites {
         continue;
       }
       if (!isFree) keepTicket(parked.asked().request(), next.getKey());
-      if (replica.holdRules().hold().leavesQueue(isFree)) {
+      if (replica
+          .holdRules()
+          .hold()
+          .leavesQueue(isFree, Duration.ofNanos(now - parked.sinceNanos()))) {
         each.remove();
         bytes -= parked.bytes();
       }

@@ -2,6 +2,7 @@ package folkmoot.protocol.hold;
 
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.once.Outcome;
+import java.time.Duration;
 import java.util.Set;
 
 /** Decides what a hold stops. */
@@ -44,8 +45,8 @@ public interface HoldRule {
     return isFree;
   }
 
-  /** Tells whether a parked write leaves the queue when it is proposed. The log may refuse it. */
-  default boolean leavesQueue(boolean isFree) {
+  /** A parked write leaves the queue whenever it is proposed, since the log may refuse it. */
+  default boolean leavesQueue(boolean isFree, Duration waited) {
     return true;
   }
 

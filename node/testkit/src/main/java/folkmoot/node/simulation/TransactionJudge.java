@@ -34,6 +34,7 @@ import folkmoot.protocol.watch.ChangeEvent;
 import folkmoot.protocol.watch.Position;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -66,6 +67,7 @@ final class TransactionJudge {
   private final Map<String, Integer> commandsSeen = new TreeMap<>();
   private CrossWorld cross;
   private int leases;
+  private boolean wasAway;
 
   /**
    * @param hit may crash a node or cut it off
@@ -217,10 +219,32 @@ final class TransactionJudge {
               .toList();
       if (!targets.isEmpty()) hit.accept(targets.get(world.chance().nextInt(targets.size())));
     }
-    if (command instanceof HoldCommand.Decide decide) requireOrderOfWaits(decide.others());
+    if (command instanceof HoldCommand.Decide decide) {
+      requireOrderOfWaits(decide.others());
+      if (world.chance().nextInt(12) == 0) takeAway(decide.others().get(0).group(), group);
+    }
+    if (command instanceof HoldCommand.Freeze && world.chance().nextInt(12) == 0)
+      world.cluster().members().stream()
+          .filter(machine -> machine.voter.nodeId().equals(entry.clientId()))
+          .forEach(machine -> world.cluster().machines().pause(machine, 1200));
     if (command instanceof HoldCommand.Hold hold
         && hold.home().isPresent()
         && world.chance().nextInt(15) == 0) sendLateCopy(group, hold);
+  }
+
+  /** Once, takes the majority of a partition away for long, if the home can keep its own. */
+  private void takeAway(String other, Keyspace.Group home) {
+    Keyspace.Group away = cross.keyspace().group(other).orElseThrow();
+    List<SimulatedMachine> victims =
+        world.cluster().members().stream()
+            .filter(machine -> away.isAt(machine.voter.nodeId()))
+            .sorted(Comparator.comparing(machine -> home.isAt(machine.voter.nodeId())))
+            .limit(2)
+            .toList();
+    if (wasAway || home.isAt(victims.get(0).voter.nodeId())) return;
+    wasAway = true;
+    world.count("partition_away");
+    victims.forEach(machine -> world.cluster().machines().crash(machine, 6000));
   }
 
   /** No deadlock is possible if a hold that may wait is answered before a higher one is sent. */

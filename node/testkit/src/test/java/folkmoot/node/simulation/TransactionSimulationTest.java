@@ -10,6 +10,7 @@ import folkmoot.protocol.hold.HoldCommand;
 import folkmoot.protocol.hold.HoldRef;
 import folkmoot.protocol.hold.HoldRule;
 import folkmoot.protocol.once.Outcome;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -74,8 +75,8 @@ class TransactionSimulationTest {
             "hold: a write that the log has refused stays parked",
             new HoldRule() {
               @Override
-              public boolean leavesQueue(boolean isFree) {
-                return isFree;
+              public boolean leavesQueue(boolean isFree, Duration waited) {
+                return isFree || waited.toSeconds() > 0;
               }
             }),
         simulation.hunt(
