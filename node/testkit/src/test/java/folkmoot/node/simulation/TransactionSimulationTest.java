@@ -76,7 +76,7 @@ class TransactionSimulationTest {
             new HoldRule() {
               @Override
               public boolean leavesQueue(boolean isFree, Duration waited) {
-                return isFree || waited.toSeconds() > 0;
+                return isFree || waited.toMillis() >= 400;
               }
             }),
         simulation.hunt(
