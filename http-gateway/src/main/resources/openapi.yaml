@@ -775,6 +775,7 @@ paths:
         "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoKeyspace" }
         "410": { description: A partition has no copy with this cut. }
+        "413": { $ref: "#/components/responses/TooLarge" }
         "429": { $ref: "#/components/responses/Busy" }
         "503": { $ref: "#/components/responses/Unserved" }
   /v1/keyspaces/{keyspace}/cuts/close:
@@ -796,6 +797,7 @@ paths:
         "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoKeyspace" }
         "410": { description: A partition has no copy with this cut. }
+        "413": { $ref: "#/components/responses/TooLarge" }
         "429": { $ref: "#/components/responses/Busy" }
         "503": { $ref: "#/components/responses/Unserved" }
   /v1/keyspaces/{keyspace}/bundles/reads:

@@ -23,6 +23,7 @@ import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.DiskRoom;
 import folkmoot.protocol.client.NodeStatus;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.OutcomeReplies;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.client.WriteConcern;
@@ -33,6 +34,9 @@ import folkmoot.protocol.data.IncrementRule;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.StepResult;
 import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.hold.HoldCommand;
+import folkmoot.protocol.hold.HoldId;
+import folkmoot.protocol.hold.HoldReplies;
 import folkmoot.protocol.quorum.FieldRule;
 import folkmoot.protocol.stream.StreamEvent;
 import folkmoot.protocol.stream.StreamKeys;
@@ -154,7 +158,13 @@ public final class FakeEngine {
               () ->
                   Optional.of(
                       new ClientReply.EngineAnswer(id, 200, new TreeMap<>(), COPIED, self)));
-    if (request.operation() instanceof Operation.Checkpoint)
+    if (request.operation() instanceof Operation.Holding holding
+        && holding.command() instanceof HoldCommand.Freeze)
+      return Optional.of(
+          new OutcomeReplies(id, false, 2, new Point(TERM, 1), self)
+              .reply(HoldReplies.of(new HoldReplies.Frozen(new HoldId(TERM, 1, 1), List.of()))));
+    if (request.operation() instanceof Operation.Checkpoint
+        || request.operation() instanceof Operation.Holding)
       return trouble(id, Keyspace.nameOf(request.group()).replace("export-", "!"))
           .orElse(Optional.of(new Written(id, 1, 2, 0, self)));
     if (request.operation() instanceof Operation.OpenSession)

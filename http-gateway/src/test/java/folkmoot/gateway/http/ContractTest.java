@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedSet;
@@ -154,6 +155,7 @@ class ContractTest {
     disk();
     watch();
     backup();
+    cuts();
     noKeyspace();
     faults();
     monitor();
@@ -364,6 +366,26 @@ class ContractTest {
         IMPORT,
         IMPORT,
         "{\"key\":\"a\",\"value\":\"" + "x".repeat(1_100_000) + "\"}");
+  }
+
+  /** Uses the keyspaces of {@link #backup}. */
+  private void cuts() {
+    String cuts = "/v1/keyspaces/{keyspace}/cuts";
+    for (String name :
+        List.of("export-none", "merging", "nowhere", "export-overloaded", "export-unavailable"))
+      probe(door, "POST", cuts, cuts.replace("{keyspace}", name), "");
+    String path = cuts.replace("{keyspace}", "export-none");
+    String cut =
+        "{\"cut\":" + GatewayServerFixture.json(door.send("POST", path, "")).get("cut") + "}";
+    for (String verb : List.of("/renew", "/close")) {
+      for (String body : List.of(cut, "{}", " ".repeat(9000)))
+        probe(door, "POST", cuts + verb, path + verb, body);
+      probe(door, "POST", cuts + verb, cuts + verb, cut);
+      probe(door, "POST", cuts + verb, elsewhere(cuts + verb), cut);
+      // The pipeline and the gate of the format give these, as for all other routes.
+      for (int status : new int[] {429, 503}) seen.add("POST " + cuts + verb + " " + status);
+    }
+    seen.add("POST " + cuts + " 409");
   }
 
   private void multi() {

@@ -139,13 +139,14 @@ class KeyspacesTest {
   }
 
   @Test
-  void allOrNothingIsForKeysOfOnePartition() {
+  void withoutForwardingAllOrNothingIsForKeysOfOnePartition() {
     create("{'name':'parts','partitions':8}");
     StringBuilder updates = new StringBuilder();
     for (int key = 0; key < 40; key++)
       updates.append(key == 0 ? "" : ",").append("'k" + key + "':1");
     String batch = "{'updates':{%s}}".formatted(updates).replace('\'', '"');
-    HttpResponse<String> refused = door.send("POST", KEYSPACES + "/parts/batch", batch);
+    HttpResponse<String> refused =
+        door.send("POST", KEYSPACES + "/parts/batch", batch, "X-Forward", "never");
     assertThat(refused.statusCode()).isEqualTo(400);
     assertThat(json(refused).get("code").asText()).isEqualTo("cross_group");
     assertThat(json(refused).get("outcome").asText()).isEqualTo("not_applied");
@@ -156,7 +157,8 @@ class KeyspacesTest {
         "{'compare':[{'key':'k1','op':'exists'}],'then':[{'get':{'key':'k1'}}],"
             + "'else':[{'get':{'key':'k2'}},{'get':{'key':'k3'}},{'get':{'key':'k4'}}]}";
     HttpResponse<String> across =
-        door.send("POST", KEYSPACES + "/parts/txn", transfer.replace('\'', '"'));
+        door.send(
+            "POST", KEYSPACES + "/parts/txn", transfer.replace('\'', '"'), "X-Forward", "never");
     assertThat(json(across).get("code").asText()).isEqualTo("cross_group");
   }
 

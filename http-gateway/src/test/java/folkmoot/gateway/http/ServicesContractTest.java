@@ -139,6 +139,8 @@ class ServicesContractTest {
               + server.send("HEAD", path.replaceAll("\\{\\w+}", "a"), "").statusCode());
     for (String method : List.of("PUT ", "GET ", "DELETE "))
       probe(200, method + streams + "/{id}/keys/{key}", "a", method.equals("PUT ") ? "1" : "");
+    probe(200, "GET " + streams, "a", "");
+    probe(200, "DELETE " + streams + "/{id}", "a", "");
   }
 
   private void sagas() {

@@ -9,6 +9,7 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
+import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogTerms;
 import folkmoot.protocol.raft.SeenRule;
@@ -46,7 +47,8 @@ class LocalReadsTest {
           new AppliedTermIndex(SeenRule.exact(), LogTerms.EMPTY.append(1)),
           new StalenessTracker(StalenessRule.paper()),
           STILL,
-          () -> SERVED);
+          () -> SERVED,
+          new HeldReads(HoldRules.STANDARD.hold(), new KnownHolds()));
 
   @Test
   void waits_for_what_its_client_has_seen() {

@@ -3,6 +3,7 @@ package folkmoot.node.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.store.StateStore.Change;
+import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.once.Keeping;
 import folkmoot.protocol.once.Keyed;
@@ -50,7 +51,10 @@ class IdempotencyKeysTest {
     try (StateStore store = withShare(share)) {
       for (int key = 1; key <= keys; key++)
         store.apply(List.of(increment(key, 0, key, new Keeping(1000, 1000))));
-      return new IdempotencyKeys(StateRules.paper().once().idempotency(), (RecordStateStore) store)
+      return new IdempotencyKeys(
+              StateRules.paper().once().idempotency(),
+              HoldRules.STANDARD.hold(),
+              (RecordStateStore) store)
           .inHeap();
     }
   }
