@@ -13,6 +13,7 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Mark;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.FailoverRule;
@@ -126,7 +127,8 @@ final class ReplicaRig implements AutoCloseable {
         MembershipSupport.standalone(),
         load,
         timeouts,
-        start);
+        start,
+        HoldRules.STANDARD);
   }
 
   /** The disk is empty; the replica follows nobody. */

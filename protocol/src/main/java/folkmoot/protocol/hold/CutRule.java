@@ -7,11 +7,6 @@ public interface CutRule {
     return command instanceof HoldCommand.Thaw || command instanceof HoldCommand.Probe;
   }
 
-  /** Deletes stop, too: a relay that trims its outbox would take a message out of the cut. */
-  default boolean stopsDeletes() {
-    return true;
-  }
-
   /** There must be an instant at which all partitions are frozen. */
   default boolean mayThaw(int frozen, int partitions) {
     return frozen == partitions;

@@ -28,8 +28,6 @@ public final class Footprint {
   public static boolean passesFreeze(StoreCommand.Change change, CutRule rule) {
     return change instanceof StoreCommand.Holding holding
         ? rule.passesFreeze(holding.command())
-        : change instanceof StoreCommand.Checkpoint
-            || change instanceof StoreCommand.Rebase
-            || (!rule.stopsDeletes() && !Growth.addsData(change));
+        : change instanceof StoreCommand.Checkpoint || change instanceof StoreCommand.Rebase;
   }
 }

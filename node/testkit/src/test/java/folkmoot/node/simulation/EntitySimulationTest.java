@@ -101,14 +101,6 @@ class EntitySimulationTest {
               public boolean mayThaw(int frozen, int partitions) {
                 return true;
               }
-            }),
-        simulation.hunt(
-            "entities: a trim passes a freeze",
-            new CutRule() {
-              @Override
-              public boolean stopsDeletes() {
-                return false;
-              }
             }));
   }
 
