@@ -45,7 +45,7 @@ public final class EventFilter {
     return with("types", String.join(",", types));
   }
 
-  /** Keeps the events whose data is an object with this text in its list {@code tags}. */
+  /** Keeps the events whose data is an object with this text in its list "tags". */
   public EventFilter tag(String tag) {
     return with("tag", tag);
   }

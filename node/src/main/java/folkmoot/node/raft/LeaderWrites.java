@@ -2,6 +2,7 @@ package folkmoot.node.raft;
 
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.hold.HoldCommand;
 import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.token.Point;
@@ -51,8 +52,9 @@ final class LeaderWrites {
 
   private OptionalLong propose(ClientRequest request, Operation.Write write, boolean isFree) {
     // Until it has applied an entry of its term, a leader does not know all holds in its log.
-    boolean isCertain =
-        replica.holdRules().hold().mayAnswerEarly(isFree && hasCaughtUp.getAsBoolean());
+    boolean knowsHolds =
+        hasCaughtUp.getAsBoolean() || replica.facts().formatLevel() < HoldCommand.LEVEL;
+    boolean isCertain = replica.holdRules().hold().mayAnswerEarly(isFree && knowsHolds);
     if (!DiskAdmission.of(replica).admits(write)) replica.clients().diskFull(request);
     else if (replica.rebuild().isOn()) replica.clients().unavailable(request, StateRebuild.REASON);
     else if (transfer.isUnderWay())
