@@ -15,7 +15,9 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -36,6 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(600)
 class ServiceFeaturesTest {
   private static final List<String> CALLS = new CopyOnWriteArrayList<>();
+  private static final Set<String> CALL_KEYS = ConcurrentHashMap.newKeySet();
   private static final ExecutorService CLIENTS = Executors.newCachedThreadPool();
   private static HttpServer shop;
   private static LocalNodes nodes;
@@ -49,9 +52,11 @@ class ServiceFeaturesTest {
         "/",
         exchange -> {
           JsonNode body = json(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
-          CALLS.add(
-              exchange.getRequestURI().getRawPath()
-                  + (body.has("answer") ? "" : " " + body.toString().replace('"', '\'')));
+          // A call may be repeated with its key, as after a change of the leader.
+          if (CALL_KEYS.add(exchange.getRequestHeaders().getFirst("Idempotency-Key")))
+            CALLS.add(
+                exchange.getRequestURI().getRawPath()
+                    + (body.has("answer") ? "" : " " + body.toString().replace('"', '\'')));
           exchange.sendResponseHeaders(
               exchange.getRequestURI().getPath().startsWith("/refuse") ? 422 : 200, 0);
           exchange
