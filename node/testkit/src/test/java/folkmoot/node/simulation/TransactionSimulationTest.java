@@ -76,7 +76,7 @@ class TransactionSimulationTest {
             new HoldRule() {
               @Override
               public boolean leavesQueue(boolean isFree, Duration waited) {
-                return isFree || waited.toMillis() >= 400;
+                return isFree || waited.toSeconds() > 0;
               }
             }),
         simulation.hunt(
