@@ -1,8 +1,8 @@
 package folkmoot.node.raft;
 
+import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
-import folkmoot.protocol.hold.HoldCommand;
 import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.token.Point;
@@ -52,8 +52,7 @@ final class LeaderWrites {
 
   private OptionalLong propose(ClientRequest request, Operation.Write write, boolean isFree) {
     // Until it has applied an entry of its term, a leader does not know all holds in its log.
-    boolean knowsHolds =
-        hasCaughtUp.getAsBoolean() || replica.facts().formatLevel() < HoldCommand.LEVEL;
+    boolean knowsHolds = hasCaughtUp.getAsBoolean() || !isPartition();
     boolean isCertain = replica.holdRules().hold().mayAnswerEarly(isFree && knowsHolds);
     if (!DiskAdmission.of(replica).admits(write)) replica.clients().diskFull(request);
     else if (replica.rebuild().isOn()) replica.clients().unavailable(request, StateRebuild.REASON);
@@ -62,6 +61,12 @@ final class LeaderWrites {
     else if (followsSession(request) && proposals.add(request, write, isCertain))
       return OptionalLong.of(proposals.lastIndex());
     return OptionalLong.empty();
+  }
+
+  /** Only the groups of keyspaces have holds. The format level would not tell, since it may lag. */
+  private boolean isPartition() {
+    String group = replica.settings().group();
+    return !Keyspace.nameOf(group).equals(group);
   }
 
   /** Refuses the request and returns false if this log lacks what the client has seen. */

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Transactions and cuts across partitions run under all faults. {@code
@@ -61,10 +62,14 @@ class TransactionSimulationTest {
     assertThat(GroupsSimulation.run(1, PLAN)).as("the same seed").isEqualTo(reports.get(0));
   }
 
-  /** A replica starts by installing a snapshot that has holds. */
-  @Test
-  void aSeedThatHasFailedPasses() {
-    assertThat(GroupsSimulation.run(55, PLAN).violations()).isEmpty();
+  /**
+   * In the first, a replica starts by installing a snapshot that has holds. In the others, a new
+   * leader has a hold in its log before it has heard of the format.
+   */
+  @ParameterizedTest
+  @ValueSource(longs = {55, 656, 1851})
+  void aSeedThatHasFailedPasses(long seed) {
+    assertThat(GroupsSimulation.run(seed, PLAN).violations()).isEmpty();
   }
 
   static Stream<MutantHunt> hunts() {
