@@ -65,9 +65,7 @@ final class Leader extends ReplicaRole {
         new LeadershipTransfer(replica, term, followers, contact::answers, this::stepDown);
     this.rounds =
         new LeaderRounds(replica, followers, replicators, quiescence, this::configuration);
-    this.writes =
-        new LeaderWrites(
-            replica, followers, proposals, transfer, this::configuration, () -> hasCaughtUp);
+    this.writes = new LeaderWrites(replica, followers, proposals, transfer, this::configuration);
     this.holdDeadlines = new HoldDeadlines(replica, proposals);
     this.snapshotScheduler = new SnapshotScheduler(replica, term, followers, contact::answers);
   }

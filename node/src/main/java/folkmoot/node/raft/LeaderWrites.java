@@ -1,6 +1,5 @@
 package folkmoot.node.raft;
 
-import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.raft.Configuration;
@@ -9,7 +8,6 @@ import folkmoot.protocol.token.Point;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.SortedSet;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Decides which writes of clients a leader accepts, and when they have enough copies. */
@@ -20,7 +18,9 @@ final class LeaderWrites {
   private final ParkedWrites parked;
   private final LeadershipTransfer transfer;
   private final Supplier<Configuration> configuration;
-  private final BooleanSupplier hasCaughtUp;
+
+  /** The last entry of earlier terms. The holds in the log are known once that is applied. */
+  private final long inheritedIndex;
 
   /**
    * @param configuration returns the voters whose copies count
@@ -30,9 +30,8 @@ final class LeaderWrites {
       FollowerTable followers,
       Proposals proposals,
       LeadershipTransfer transfer,
-      Supplier<Configuration> configuration,
-      BooleanSupplier hasCaughtUp) {
-    this.hasCaughtUp = hasCaughtUp;
+      Supplier<Configuration> configuration) {
+    this.inheritedIndex = replica.log().lastIndex();
     this.replica = replica;
     this.followers = followers;
     this.proposals = proposals;
@@ -51,8 +50,7 @@ final class LeaderWrites {
   }
 
   private OptionalLong propose(ClientRequest request, Operation.Write write, boolean isFree) {
-    // Until it has applied an entry of its term, a leader does not know all holds in its log.
-    boolean knowsHolds = hasCaughtUp.getAsBoolean() || !isPartition();
+    boolean knowsHolds = replica.appliedIndex() >= inheritedIndex;
     boolean isCertain = replica.holdRules().hold().mayAnswerEarly(isFree && knowsHolds);
     if (!DiskAdmission.of(replica).admits(write)) replica.clients().diskFull(request);
     else if (replica.rebuild().isOn()) replica.clients().unavailable(request, StateRebuild.REASON);
@@ -61,12 +59,6 @@ final class LeaderWrites {
     else if (followsSession(request) && proposals.add(request, write, isCertain))
       return OptionalLong.of(proposals.lastIndex());
     return OptionalLong.empty();
-  }
-
-  /** Only the groups of keyspaces have holds. The format level would not tell, since it may lag. */
-  private boolean isPartition() {
-    String group = replica.settings().group();
-    return !Keyspace.nameOf(group).equals(group);
   }
 
   /** Refuses the request and returns false if this log lacks what the client has seen. */

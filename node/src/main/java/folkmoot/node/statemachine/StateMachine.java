@@ -37,7 +37,7 @@ import org.apache.pekko.actor.typed.Behavior;
  * <caption>Messages</caption>
  * <tr><th>message</th><th>sender</th><th>receiver</th><th>purpose</th></tr>
  * <tr><td>Opened</td><td>StateMachine</td><td>replica</td>
- *     <td>the state is open; sent once, and only an Announced can come before</td></tr>
+ *     <td>the state is open; sent once; only Announced and HoldsKnown can come before</td></tr>
  * <tr><td>Apply → Applied</td><td>replica</td><td>StateMachine</td><td>committed entries</td></tr>
  * <tr><td>FormationApplied</td><td>StateMachine</td><td>replica</td>
  *     <td>an entry about the Pekko Cluster was applied; follows its Applied</td></tr>

@@ -148,6 +148,7 @@ final class StateMachineBehavior {
 
   private Behavior<Command> open() {
     reporter.announce();
+    reporter.holds();
     reporter.opened(flusher.reportedIndex(), snapshots.staged());
     return serving();
   }
@@ -208,8 +209,6 @@ final class StateMachineBehavior {
   }
 
   private Behavior<Command> read(long token, LongSupplier read) {
-    // Later changes are told when they are applied.
-    reporter.holds();
     if (reads.isPresent())
       reads
           .get()
