@@ -278,7 +278,7 @@ public class MoveTest {
                       : Set.of();
                 })
             .run();
-    within(isHalfDone.applyToEither(copy.thenApply(done -> null), first -> first));
+    within(isHalfDone.applyToEither(copy.thenApply(done -> null), first -> null));
     Fixture.stop(system);
     return failure(copy);
   }

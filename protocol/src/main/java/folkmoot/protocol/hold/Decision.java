@@ -25,7 +25,7 @@ public record Decision(HoldId home, Branch branch, List<HoldRef> others, long si
 
   public void write(ByteWriter into) {
     home.write(into);
-    into.code(branch.ordinal()).list(others, other -> other.write(into)).number(sinceMillis);
+    into.code(branch.code()).list(others, other -> other.write(into)).number(sinceMillis);
   }
 
   public static Decision read(ByteReader from) {

@@ -34,7 +34,7 @@ public final class HoldCommandCodec {
       into.text(hold.coordinator()).number(hold.patienceMillis()).flag(hold.waits());
     } else if (command instanceof HoldCommand.Decide decide) {
       decide.id().write(into.code(DECIDE));
-      into.code(decide.branch().ordinal()).list(decide.others(), other -> other.write(into));
+      into.code(decide.branch().code()).list(decide.others(), other -> other.write(into));
       into.block(decide.answer()).list(decide.finished(), id -> id.write(into));
     } else if (command instanceof HoldCommand.EndHold end) {
       write(end, into.code(END_HOLD));
@@ -58,10 +58,12 @@ public final class HoldCommandCodec {
 
   private static void write(HoldCommand.EndHold end, ByteWriter into) {
     end.id().write(into);
-    into.code(end.branch().ordinal());
+    into.code(end.branch().code());
   }
 
   /**
+   * Decodes a command.
+   *
    * @throws IllegalArgumentException if the bytes are not those of a command
    */
   public static HoldCommand decode(byte[] bytes) {

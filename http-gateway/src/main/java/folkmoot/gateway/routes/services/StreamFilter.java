@@ -14,7 +14,7 @@ import java.util.Optional;
 /**
  * Holds which events of a keyspace a subscription wants. All of them are in one partition.
  *
- * @param tag one of the texts in the list {@code tags} of their data
+ * @param tag one of the texts in the list "tags" of their data
  * @param changes true for the changes of keys at streams, instead of their events
  */
 record StreamFilter(
