@@ -23,7 +23,7 @@ final class ShareRehearsal {
   private final StateBatch records;
   private final HoldId hold;
 
-  /** What the steps so far have written; empty for a deleted key. */
+  /** Holds the values that earlier steps have written. A deleted key has an empty one. */
   private final Map<String, Optional<byte[]>> written = new HashMap<>();
 
   ShareRehearsal(DataRules rules, StateBatch records, HoldId hold) {
