@@ -73,15 +73,7 @@ public final class Bank implements JudgedClients {
 
   @Override
   public Runnable client(int number, BooleanSupplier over) {
-    return () -> {
-      Random chance = new Random(workload.seed() * 1000 + number);
-      try (RetryingClient client = client(number)) {
-        while (!over.getAsBoolean()) {
-          ask(client, chance);
-          NodeProcess.rest(Duration.ofMillis(chance.nextLong(workload.pause().toMillis() + 1)));
-        }
-      }
-    };
+    return JudgedClients.loop(workload, number, over, this::client, this::ask);
   }
 
   private RetryingClient client(int number) {

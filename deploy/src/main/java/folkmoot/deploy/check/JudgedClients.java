@@ -1,6 +1,13 @@
 package folkmoot.deploy.check;
 
+import folkmoot.deploy.client.RetryingClient;
+import folkmoot.deploy.cluster.NodeProcess;
+import java.time.Duration;
 import java.util.List;
+import java.util.Random;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
 
 /** Runs a workload that judges by itself, without a history of keys. */
 public interface JudgedClients extends Check.Clients {
@@ -14,6 +21,24 @@ public interface JudgedClients extends Check.Clients {
               ? "holds"
               : "VIOLATED " + wrong.size() + " times, first by " + wrong.get(0));
     }
+  }
+
+  /** Returns a client that acts and rests in turn, until the check is over. */
+  static Runnable loop(
+      Workload workload,
+      int number,
+      BooleanSupplier over,
+      IntFunction<RetryingClient> connect,
+      BiConsumer<RetryingClient, Random> act) {
+    return () -> {
+      Random chance = new Random(workload.seed() * 1000 + number);
+      try (RetryingClient client = connect.apply(number)) {
+        while (!over.getAsBoolean()) {
+          act.accept(client, chance);
+          NodeProcess.rest(Duration.ofMillis(chance.nextLong(workload.pause().toMillis() + 1)));
+        }
+      }
+    };
   }
 
   @Override

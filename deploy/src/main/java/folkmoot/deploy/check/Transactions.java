@@ -11,7 +11,6 @@ import folkmoot.deploy.client.KeyPath;
 import folkmoot.deploy.client.RetryingClient;
 import folkmoot.deploy.client.Verdict;
 import folkmoot.deploy.cluster.ClusterNode;
-import folkmoot.deploy.cluster.NodeProcess;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.protocol.checker.check.CounterOrder;
 import folkmoot.protocol.checker.check.CounterOrder.Access;
@@ -80,15 +79,7 @@ public final class Transactions implements JudgedClients {
 
   @Override
   public Runnable client(int number, BooleanSupplier over) {
-    return () -> {
-      Random chance = new Random(workload.seed() * 1000 + number);
-      try (RetryingClient client = client(number)) {
-        while (!over.getAsBoolean()) {
-          act(client, chance);
-          NodeProcess.rest(Duration.ofMillis(chance.nextLong(workload.pause().toMillis() + 1)));
-        }
-      }
-    };
+    return JudgedClients.loop(workload, number, over, this::client, this::act);
   }
 
   private RetryingClient client(int number) {
