@@ -173,7 +173,7 @@ class SimulateCommandTest {
     "--seeds 1 --faults q, --faults",
     "--seeds 1 --operations q, --operations",
     "--short --seconds 30, one or the other",
-    "--strategy crdt, ranges or entities",
+    "--strategy crdt, ranges, transactions or entities",
     "--strategy pbft --nodes 5, 4 or 7",
     "--strategy quorum --nodes 4, 3 or 5",
     "--strategy quorum --seconds 59, from 60 to 3600",
