@@ -51,8 +51,14 @@ class CancelTest {
     Threads threads = new Threads(Optional.of(Runnable::run));
     try (FolkmootClient client =
         DefaultClient.of(outage, threads, Duration.ofHours(1), new ObjectMapper())) {
-      for (Future<?> open : start(call, client)) open.cancel(false);
-      outage.attempts.take().completeExceptionally(new Transport.NotSent("refused", null));
+      List<Future<?>> calls = start(call, client);
+      // A scan begins on another thread, and makes no attempt if it is cancelled before that.
+      CompletableFuture<Response> first = outage.attempts.take();
+      calls.forEach(open -> open.cancel(false));
+      CompletableFuture<Void> afterTheCallbacks = new CompletableFuture<>();
+      threads.callBack(() -> afterTheCallbacks.complete(null));
+      afterTheCallbacks.join();
+      first.completeExceptionally(new Transport.NotSent("refused", null));
       // The timer runs its tasks in order, and the first pause is at most 20 ms.
       CompletableFuture<Void> afterThePause = new CompletableFuture<>();
       threads.after(Duration.ofMillis(21), () -> afterThePause.complete(null));
