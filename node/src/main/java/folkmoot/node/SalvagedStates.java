@@ -99,6 +99,19 @@ final class SalvagedStates implements AutoCloseable {
     if (journals.stream().noneMatch(journal -> journal.isEndKnown(storage))
         || journals.stream().anyMatch(journal -> journal.lastIndex(storage) > index))
       gaps.accept(BackupRecord.gap("any writes after entry " + index));
+    for (String key : heldKeys(storage))
+      gaps.accept(BackupRecord.gap("any write of an open transaction to the key '" + key + "'"));
+  }
+
+  /** Their transactions may be committed and answered, although this log does not say so yet. */
+  private List<String> heldKeys(String storage) {
+    return StoreFailedException.unlessDamaged(
+        () -> {
+          try (StateStore store = databaseOf(storage).store(storage, StateRules.paper())) {
+            return store.holds().holds().stream().flatMap(hold -> hold.keys().stream()).toList();
+          }
+        },
+        List::of);
   }
 
   private static List<LogEntry> unapplied(List<SalvagedLogs> journals, String storage) {

@@ -2,10 +2,13 @@ package folkmoot.node;
 
 import static folkmoot.node.JsonCalls.json;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.Gateway;
+import folkmoot.protocol.backup.BackupRecord;
+import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.WriteConcern;
@@ -20,6 +23,7 @@ import folkmoot.protocol.token.SessionToken;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -172,6 +175,20 @@ class CrossPartitionTest {
   }
 
   @Test
+  void anExportWithoutACutWaitsForOpenHolds() {
+    String path = http.create("exported", "'partitions':2");
+    Transaction share =
+        new Transaction(List.of(), List.of(new Transaction.Step.Delete("a")), List.of(), 0);
+    submit(
+        http.get(path).at("/groups/0/id").asText(),
+        new HoldCommand.Hold(1, share, Optional.empty(), "nobody", Integer.MAX_VALUE, true));
+
+    awaitKeyHeld(http, "GET " + path + "/export?partition=0&timeout=600");
+    assertThat(http.exchange("GET " + path + "/export?partition=1", "").statusCode())
+        .isEqualTo(200);
+  }
+
+  @Test
   void aDecisionGoesAlthoughARecoveryHasLostItsOtherHold() {
     String path = http.create("recovered", "'partitions':2");
     List<String> groups = http.get(path).get("groups").findValuesAsText("id");
@@ -209,9 +226,43 @@ class CrossPartitionTest {
         });
   }
 
+  @Test
+  void aBackupOfAFolderNamesTheHeldKeysAsGaps(@TempDir Path folder) throws IOException {
+    Path data;
+    try (LocalNodes one = new LocalNodes(1, folder, Map.of())) {
+      JsonCalls calls = new JsonCalls(one, 0);
+      String group =
+          calls.get(calls.create("stopped", "'partitions':1")).at("/groups/0/id").asText();
+      Transaction share =
+          new Transaction(List.of(), List.of(new Transaction.Step.Delete("a")), List.of(), 0);
+      submit(
+          one,
+          group,
+          new HoldCommand.Hold(1, share, Optional.empty(), "nobody", Integer.MAX_VALUE, true));
+    }
+    try (Stream<Path> all = Files.walk(folder)) {
+      data = all.filter(each -> each.endsWith("journal")).findFirst().orElseThrow().getParent();
+    }
+
+    List<BackupRecord> records = new ArrayList<>();
+    try (StoppedNode stopped =
+        new StoppedNode(data, Files.createDirectory(folder.resolve("scratch")))) {
+      Keyspace keyspace = stopped.catalog().find("stopped").orElseThrow();
+      stopped.export(keyspace, keyspace.groups().get(0), records::add);
+    }
+    assertThat(records)
+        .extracting(BackupRecord::type, BackupRecord::key)
+        .containsExactly(
+            tuple(BackupRecord.GAP, "any write of an open transaction to the key 'a'"));
+  }
+
   private static ClientReply submit(String group, HoldCommand command) {
+    return submit(nodes, group, command);
+  }
+
+  private static ClientReply submit(LocalNodes at, String group, HoldCommand command) {
     CompletableFuture<Answer> answer = new CompletableFuture<>();
-    Adapter.toClassic(nodes.system(0))
+    Adapter.toClassic(at.system(0))
         .actorSelection("/user/gateway")
         .tell(
             new Gateway.Submit(
@@ -257,16 +308,26 @@ class CrossPartitionTest {
   }
 
   @Test
-  void cutsComeOnceASecondAndFourAtATime() {
-    String path = http.create("many", "'partitions':2");
-    AtomicInteger taken = new AtomicInteger();
+  void aCutRightAfterAnotherIsRefused() {
+    String path = http.create("often", "'partitions':2");
     Await.until(
-        "a cut is refused",
+        "a cut is refused, although all before it are closed",
         () -> {
           HttpResponse<String> answer = http.exchange("POST " + path + "/cuts", "");
-          if (answer.statusCode() == 201) taken.incrementAndGet();
-          return answer.statusCode() == 429 && answer.body().contains("\"exports\"");
+          if (answer.statusCode() != 201)
+            return answer.statusCode() == 429 && answer.body().contains("\"exports\"");
+          String cut = answer.body().replaceAll("(?s).*(\"cut\":\"[^\"]*\").*", "{$1}");
+          http.send(200, "POST " + path + "/cuts/close", cut);
+          return false;
         });
-    assertThat(taken.get()).isBetween(1, 4);
+  }
+
+  @Test
+  void aCutIsRefusedWhileAllSnapshotsAreInUse() {
+    String path = http.create("many", "'partitions':2,'replicas':1");
+    for (int export = 0; export < 4; export++)
+      assertThat(http.exchange("GET " + path + "/export?partition=0", "").statusCode())
+          .isEqualTo(200);
+    http.refused(429, "exports", "POST " + path + "/cuts", "");
   }
 }

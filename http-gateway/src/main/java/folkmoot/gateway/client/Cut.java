@@ -200,7 +200,7 @@ public final class Cut {
               isClear
                   ? why
                   : new Answer.CannotServe(
-                      "The partitions were not all frozen in time",
+                      "There is no cut, because not all partitions have answered in time",
                       new ClientReply.Served(store.self(), Role.LEARNER, Optional.empty()))));
     }
   }

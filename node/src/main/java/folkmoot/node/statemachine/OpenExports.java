@@ -6,8 +6,10 @@ import folkmoot.node.store.StoreFailedException;
 import folkmoot.protocol.backup.ExportPage;
 import folkmoot.protocol.backup.ExportRequest;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -25,12 +27,18 @@ final class OpenExports {
 
   private static final int CHECKED_BYTES = 1 << 20;
 
-  private record Open(StateSnapshot snapshot, long logTime) {}
+  /**
+   * @param isOfEntry an entry of the log has opened it, so all copies have the same
+   */
+  private record Open(StateSnapshot snapshot, long logTime, boolean isOfEntry) {}
 
   private final StateStore store;
   private final TimerScheduler<StateMachine.Command> timers;
   private final Consumer<CopyDiffers> differences;
   private final SortedMap<Long, Open> open = new TreeMap<>();
+
+  /** Nobody has asked for these. The log has no closes, so a restart opens old ones again. */
+  private final Set<Long> unread = new LinkedHashSet<>();
 
   OpenExports(
       StateStore store,
@@ -49,12 +57,13 @@ final class OpenExports {
     if (request.isFirst()
         && !open(
             request.id(),
-            request.purpose() == ExportRequest.Purpose.SALVAGE ? store::salvage : store::snapshot))
-      return ExportPage.empty(ExportPage.Status.BUSY, 0);
+            request.purpose() == ExportRequest.Purpose.SALVAGE ? store::salvage : store::snapshot,
+            false)) return ExportPage.empty(ExportPage.Status.BUSY, 0);
     Open found = open.get(request.id());
     // A late repetition of the first request may have opened another state under this id.
     if (found == null || !request.isFirst() && found.snapshot().point().index() != request.index())
       return ExportPage.empty(ExportPage.Status.LOST, 0);
+    unread.remove(request.id());
     timers.startSingleTimer(new StateMachine.ExportIdle(request.id()), PATIENCE);
     return switch (request.purpose()) {
       case EXPORT, SALVAGE -> export(found, request);
@@ -87,7 +96,9 @@ final class OpenExports {
 
   private ExportPage export(Open found, ExportRequest request) {
     try {
-      return found.snapshot().export(request.from(), store.logTime());
+      return found
+          .snapshot()
+          .export(request.from(), found.isOfEntry() ? found.logTime() : store.logTime());
     } catch (StoreFailedException failed) {
       close(request.id());
       throw failed;
@@ -111,19 +122,22 @@ final class OpenExports {
    * open.
    */
   boolean open(long id) {
-    return open(id, store::snapshot);
+    return open(id, store::snapshot, true);
   }
 
-  private boolean open(long id, Supplier<StateSnapshot> snapshot) {
+  private boolean open(long id, Supplier<StateSnapshot> snapshot, boolean isOfEntry) {
     if (open.containsKey(id)) return true;
+    if (open.size() == MOST && !unread.isEmpty()) close(unread.iterator().next());
     if (open.size() == MOST) return false;
-    open.put(id, new Open(snapshot.get(), store.logTime()));
+    open.put(id, new Open(snapshot.get(), store.logTime(), isOfEntry));
+    if (isOfEntry) unread.add(id);
     timers.startSingleTimer(new StateMachine.ExportIdle(id), PATIENCE);
     return true;
   }
 
   void close(long id) {
     timers.cancel(new StateMachine.ExportIdle(id));
+    unread.remove(id);
     Open found = open.remove(id);
     if (found != null) found.snapshot().close();
   }

@@ -28,6 +28,7 @@ class OpenExportsTest {
               StateMachineSettings.DEFAULT,
               replica.getRef()));
   private long index;
+  private long logTime = 1000;
 
   private void apply(StoreCommand command) {
     machine.run(
@@ -36,7 +37,7 @@ class OpenExportsTest {
                 LogEntry.of(
                     1,
                     ++index,
-                    1000,
+                    logTime,
                     LogEntry.Kind.COMMAND,
                     "",
                     0,
@@ -96,5 +97,35 @@ class OpenExportsTest {
     assertThat(read(ExportRequest.first(-1)).status()).isEqualTo(ExportPage.Status.BUSY);
     read(new ExportRequest(0, 0, ExportRequest.END));
     assertThat(read(ExportRequest.first(-1)).status()).isEqualTo(ExportPage.Status.READ);
+  }
+
+  @Test
+  void snapshotsThatAReplayOpensMakeRoomUnlessTheyAreRead() {
+    for (int id = 1; id <= OpenExports.MOST; id++) apply(new StoreCommand.Checkpoint(id));
+    read(new ExportRequest(1, 1, ExportRequest.START));
+
+    for (int id = 11; id < 10 + OpenExports.MOST; id++)
+      assertThat(read(ExportRequest.first(id)).status()).isEqualTo(ExportPage.Status.READ);
+    assertThat(read(ExportRequest.first(20)).status()).isEqualTo(ExportPage.Status.BUSY);
+    assertThat(read(new ExportRequest(1, 1, ExportRequest.START)).status())
+        .isEqualTo(ExportPage.Status.READ);
+  }
+
+  @Test
+  void noKeyExpiresInASnapshotThatAnEntryHasOpened() {
+    apply(
+        new StoreCommand.Transact(
+            new Transaction(
+                List.of(),
+                List.of(new Transaction.Step.PutFor("a", new byte[1], 50)),
+                List.of(),
+                0)));
+    apply(new StoreCommand.Checkpoint(7));
+    logTime += 100;
+    apply(new StoreCommand.Delete("b"));
+
+    assertThat(read(new ExportRequest(7, 2, ExportRequest.START)).records())
+        .extracting(BackupRecord::key)
+        .containsExactly("a");
   }
 }

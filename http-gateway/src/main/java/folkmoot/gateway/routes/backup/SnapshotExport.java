@@ -32,13 +32,28 @@ record SnapshotExport(PartitionRequest request, ExportAnswer answer) {
   CompletionStage<HttpResponse> page(List<String> cursor) throws BadRequest {
     if (cursor.isEmpty()) {
       ExportRequest first = ExportRequest.first(UUID.randomUUID().getLeastSignificantBits());
-      return skipsDamage() && !membersMayLie() ? askLatestCopy(first) : askGroup(first);
+      if (skipsDamage() && !membersMayLie()) return askLatestCopy(first);
+      return request.type().hasHolds() && request.keyspace().groups().size() > 1
+          ? askAfterHolds(first)
+          : askGroup(first);
     }
     ExportRequest next =
         ExportRequest.parse(cursor.get(0))
             .filter(asked -> cursor.size() == 2 && !asked.isFirst())
             .orElseThrow(Cursors::refused);
     return membersMayLie() ? askGroup(next) : askNode(cursor.get(1), next);
+  }
+
+  /** A strong scan waits for the open holds, whose transactions may already be answered. */
+  private CompletionStage<HttpResponse> askAfterHolds(ExportRequest first) {
+    Operation scan =
+        new Operation.Scan(new ScanRange("", Optional.empty(), 1, 1), ReadLevel.STRONG);
+    return request.after(
+        request.submit(scan, Optional.empty(), request.timeout()),
+        told ->
+            PartitionRequest.reply(told) instanceof ClientReply.Page
+                ? askGroup(first)
+                : request.failure(requireIntact(told)));
   }
 
   /** A stopped copy may be far behind, and the group may have no leader. */
