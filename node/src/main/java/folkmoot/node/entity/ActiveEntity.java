@@ -296,6 +296,8 @@ final class ActiveEntity {
       isUncertain = reply.isUncertain();
       if (ran.isPresent()) host.meters().conflicts.add(1);
       check(Optional.of(turn).filter(any -> isUncertain));
+    } else if (node.setup().rules().turn().failsWhenRefused()) {
+      end(new Verdict.Failed(reply.trouble()));
     } else {
       end(Optional.of(reply.trouble()));
     }

@@ -277,8 +277,9 @@ final class IndexBuilder {
                   reply -> {
                     outcomes.add(hasSucceeded(reply));
                     if (outcomes.size() < result.changes().size()) return;
-                    if (outcomes.contains(false)) again();
-                    else onWritten.run();
+                    if (node.setup().rules().index().isPageDone(!outcomes.contains(false)))
+                      onWritten.run();
+                    else again();
                   }));
   }
 

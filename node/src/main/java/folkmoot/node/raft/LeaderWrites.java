@@ -1,5 +1,6 @@
 package folkmoot.node.raft;
 
+import folkmoot.node.journal.FreeSpace;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.raft.Configuration;
@@ -52,13 +53,20 @@ final class LeaderWrites {
   private OptionalLong propose(ClientRequest request, Operation.Write write, boolean isFree) {
     boolean knowsHolds = replica.appliedIndex() >= inheritedIndex;
     boolean isCertain = replica.holdRules().hold().mayAnswerEarly(isFree && knowsHolds);
-    if (!DiskAdmission.of(replica).admits(write)) replica.clients().diskFull(request);
+    if (!hasRoomFor(write)) replica.clients().diskFull(request);
     else if (replica.rebuild().isOn()) replica.clients().unavailable(request, StateRebuild.REASON);
     else if (transfer.isUnderWay())
       replica.clients().unavailable(request, "The leader is transferring its leadership");
     else if (followsSession(request) && proposals.add(request, write, isCertain))
       return OptionalLong.of(proposals.lastIndex());
     return OptionalLong.empty();
+  }
+
+  private boolean hasRoomFor(Operation.Write write) {
+    DiskAdmission disk = DiskAdmission.of(replica);
+    return write.releasesKeys() && !replica.holdRules().hold().releasesOnFullDisk()
+        ? disk.room() == FreeSpace.AMPLE
+        : disk.admits(write);
   }
 
   /** Refuses the request and returns false if this log lacks what the client has seen. */

@@ -149,6 +149,7 @@ final class ParkedWrites {
     ClientRequest request = asked.request();
     long waitNanos = Math.min(PATIENCE_NANOS, request.timeLeft().toNanos() - MARGIN_NANOS);
     if (waitNanos <= 0
+        || !replica.holdRules().hold().waitsInQueue(asked.command() instanceof HoldCommand.Hold)
         || queue.size() >= MOST
         || bytes >= replica.settings().limits().uncommittedBytes()) {
       propose(asked, request, false);

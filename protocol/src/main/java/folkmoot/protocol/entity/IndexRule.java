@@ -73,4 +73,9 @@ public interface IndexRule {
         List.of(),
         0);
   }
+
+  /** Tells whether the walk may go on, and store its progress, after it has written a page. */
+  default boolean isPageDone(boolean areAllWritten) {
+    return areAllWritten;
+  }
 }

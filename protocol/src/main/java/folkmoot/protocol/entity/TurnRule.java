@@ -39,4 +39,9 @@ public interface TurnRule {
             ? due.isThere()
             : Comparison.of(input.key(), Comparison.Relation.ABSENT));
   }
+
+  /** A commit that the partition refuses, as during a freeze, is no failure of the command. */
+  default boolean failsWhenRefused() {
+    return false;
+  }
 }

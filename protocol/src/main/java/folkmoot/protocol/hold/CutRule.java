@@ -1,5 +1,7 @@
 package folkmoot.protocol.hold;
 
+import folkmoot.protocol.backup.ExportRequest;
+
 /** Decides what makes the snapshots of a cut those of one instant. */
 public interface CutRule {
   /** A freeze also stops decisions and the ends of holds. */
@@ -20,5 +22,15 @@ public interface CutRule {
   /** Tells whether a snapshot gets the shares of transactions that were decided before the cut. */
   default boolean includesDecided() {
     return true;
+  }
+
+  /** A freeze also stops a transaction that only deletes, such as the trim of an outbox. */
+  default boolean stopsDeletes() {
+    return true;
+  }
+
+  /** Returns where the read of a cut begins. From here it names the index, and opens nothing. */
+  default String firstPosition() {
+    return ExportRequest.START;
   }
 }

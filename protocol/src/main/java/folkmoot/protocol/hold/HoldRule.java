@@ -64,4 +64,27 @@ public interface HoldRule {
   default boolean answersRequest(Outcome.Kind kind) {
     return !kind.mayBeTriedAgain() && kind != Outcome.Kind.HOLD_REPLY;
   }
+
+  /** Tells whether a nearly full disk takes what ends a hold or a freeze, as it takes a delete. */
+  default boolean releasesOnFullDisk() {
+    return true;
+  }
+
+  /**
+   * Tells whether a write waits in the queue of the leader. Holds would starve one that does not.
+   *
+   * @param isHold it is the hold of a transaction
+   */
+  default boolean waitsInQueue(boolean isHold) {
+    return true;
+  }
+
+  /**
+   * Tells whether a write of a bundle may be sent again alone, under a new idempotency key.
+   *
+   * @param isStoredAsHeld the stored outcome of the bundle says that its key was held
+   */
+  default boolean maySendAlone(boolean isStoredAsHeld) {
+    return isStoredAsHeld;
+  }
 }

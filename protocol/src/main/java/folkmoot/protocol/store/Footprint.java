@@ -26,6 +26,8 @@ public final class Footprint {
 
   /** Returns true of what changes nothing that a backup has, and of what ends a freeze. */
   public static boolean passesFreeze(StoreCommand.Change change, CutRule rule) {
+    if (change instanceof StoreCommand.Transact && !rule.stopsDeletes())
+      return !Growth.addsData(change);
     return change instanceof StoreCommand.Holding holding
         ? rule.passesFreeze(holding.command())
         : change instanceof StoreCommand.Checkpoint || change instanceof StoreCommand.Rebase;

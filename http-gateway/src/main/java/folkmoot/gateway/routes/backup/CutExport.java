@@ -7,6 +7,7 @@ import folkmoot.gateway.routes.common.Cursors;
 import folkmoot.protocol.backup.ExportPage;
 import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.hold.HoldRules;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -42,7 +43,7 @@ final class CutExport {
       if (node.equals(first)) copies.addFirst(node);
       else copies.addLast(node);
     return askNext(
-        cursor.isEmpty() ? ExportRequest.START : cursor.get(0),
+        cursor.isEmpty() ? HoldRules.STANDARD.cut().firstPosition() : cursor.get(0),
         request.timeout().dividedBy(copies.size()));
   }
 

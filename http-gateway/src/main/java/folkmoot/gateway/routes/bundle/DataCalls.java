@@ -28,6 +28,7 @@ import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.Precondition;
+import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.stream.Slices;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -142,7 +143,7 @@ final class DataCalls implements BundleCalls {
     if (reply instanceof ClientReply.Counted counted)
       return withoutBody(position, 200, counted.value());
     // This outcome is stored with the others, so no repetition of the bundle applies the write.
-    if (reply instanceof ClientReply.Unavailable)
+    if (HoldRules.STANDARD.hold().maySendAlone(reply instanceof ClientReply.Unavailable))
       return withoutBody(position, Bundle.Result.SEND_ALONE, 0);
     if (reply instanceof ClientReply.Absent) return withoutBody(position, 404, 0);
     if (reply instanceof ClientReply.Ran ran) {

@@ -216,7 +216,17 @@ final class CounterUser {
             CrossWorld.MAJORITY);
     long invoked = cross.nowNanos();
     insist(
-        (options, answer) -> submit(keys.get(0), bundle, options, answer),
+        (options, answer) ->
+            submit(
+                keys.get(0),
+                bundle,
+                options,
+                told -> {
+                  if (BundlePart.replies(told).isEmpty()
+                      && cross.rules().hold().maySendAlone(false))
+                    incrementAlone(keys.get(0), () -> answer.accept(told));
+                  else answer.accept(told);
+                }),
         keys,
         this::next,
         answer -> {

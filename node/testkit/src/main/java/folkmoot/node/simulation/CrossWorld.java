@@ -7,6 +7,7 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.hold.HoldCommand;
+import folkmoot.protocol.hold.HoldRules;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;
@@ -19,7 +20,11 @@ import java.util.stream.IntStream;
  * Lets the users of a keyspace with several partitions ask any node that has the format of holds.
  */
 record CrossWorld(
-    Machines.World around, SimulatedCluster cluster, Random chance, Keyspace keyspace) {
+    Machines.World around,
+    SimulatedCluster cluster,
+    Random chance,
+    Keyspace keyspace,
+    HoldRules rules) {
   static final Duration TIMEOUT = Duration.ofSeconds(2);
   static final RequestOptions OPTIONS = RequestOptions.of(TIMEOUT);
   static final WriteConcern MAJORITY = new WriteConcern.Majority();

@@ -3,6 +3,7 @@ package folkmoot.node.simulation;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.Cut;
 import folkmoot.gateway.client.CutId;
+import folkmoot.gateway.client.StoreClient;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.backup.ExportPage;
 import folkmoot.protocol.backup.ExportRequest;
@@ -10,6 +11,7 @@ import folkmoot.protocol.catalog.Keyspace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** Takes one cut after the other, reads it at any copies, and hands its records to a judge. */
 final class CutUser {
@@ -19,9 +21,14 @@ final class CutUser {
   }
 
   private final CrossWorld cross;
+  private final UnaryOperator<StoreClient> detour;
   private final Judge judge;
 
-  CutUser(CrossWorld cross, Judge judge) {
+  /**
+   * @param detour may give the cut a slower way to its gateway
+   */
+  CutUser(CrossWorld cross, UnaryOperator<StoreClient> detour, Judge judge) {
+    this.detour = detour;
     this.cross = cross;
     this.judge = judge;
   }
@@ -34,7 +41,8 @@ final class CutUser {
     long invoked = cross.nowNanos();
     cross.<Cut.Result>ask(
         CrossWorld.TIMEOUT.multipliedBy(2),
-        (store, result) -> new Cut(store, cross.keyspace(), CrossWorld.TIMEOUT, result).start(),
+        (store, result) ->
+            new Cut(detour.apply(store), cross.keyspace(), CrossWorld.TIMEOUT, result).start(),
         result -> {
           long returned = cross.nowNanos();
           if (result.orElse(null) instanceof Cut.Taken taken) {
@@ -42,7 +50,7 @@ final class CutUser {
             read(
                 taken.id(),
                 0,
-                ExportRequest.START,
+                cross.rules().cut().firstPosition(),
                 records,
                 () -> judge.judge(invoked, returned, records));
           } else {
@@ -75,7 +83,7 @@ final class CutUser {
           }
           into.addAll(page.records());
           if (page.next().equals(ExportRequest.END))
-            read(cut, partition + 1, ExportRequest.START, into, onWhole);
+            read(cut, partition + 1, cross.rules().cut().firstPosition(), into, onWhole);
           else read(cut, partition, page.next(), into, onWhole);
         });
   }

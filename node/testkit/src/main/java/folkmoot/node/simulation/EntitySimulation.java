@@ -60,6 +60,7 @@ public final class EntitySimulation extends SimulationDriver {
   }
 
   private final boolean takesCuts;
+  private final HoldRules holdRules;
   private final Random chance;
   private final EntityNodes nodes;
   private final EntityCalls calls;
@@ -109,7 +110,8 @@ public final class EntitySimulation extends SimulationDriver {
             chance.nextInt(4) == 0);
     nodes = new EntityNodes(world, machines, parts);
     nodes.delaySomeJobs();
-    nodes.use(plan.holds());
+    holdRules = plan.holds();
+    nodes.use(holdRules);
     takesCuts = plan.takesCuts() && partitions > 1;
     if (lacksCode) nodes.install(nodes.members().get(0), List.of());
     calls = new EntityCalls(nodes);
@@ -186,8 +188,11 @@ public final class EntitySimulation extends SimulationDriver {
                         new CatalogRequest.RaiseLevel(
                             HoldCommand.LEVEL, timeout, nodes.system().nobody()))));
     go(Duration.ofMillis(200));
+    CrossWorld cross =
+        new CrossWorld(world, nodes, lots.of("cuts", 0), nodes.keyspace().orElseThrow(), holdRules);
     new CutUser(
-            new CrossWorld(world, nodes, lots.of("cuts", 0), nodes.keyspace().orElseThrow()),
+            cross,
+            new SlowThaws(cross),
             (invoked, returned, records) -> nodes.judge.judgeCut(records))
         .next();
   }

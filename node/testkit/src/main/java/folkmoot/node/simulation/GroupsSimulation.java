@@ -248,14 +248,25 @@ public final class GroupsSimulation extends SimulationDriver {
 
   /** The faults begin when the users have, since few transactions get through them. */
   private TransactionJudge startTransactions() {
-    TransactionJudge judge =
-        new TransactionJudge(
-            new ServicesWorld(world, cluster, catalogs, invariants, lots.of("transactions", 0)),
-            faults::onStep);
+    ServicesWorld services =
+        new ServicesWorld(world, cluster, catalogs, invariants, lots.of("transactions", 0));
+    TransactionJudge judge = new TransactionJudge(services, plan.holds(), faults::onStep);
+    Optional<CalmScenes.Scene> calmScene = CalmScenes.draw(lots.of("calm scene", 0));
+    judge.aimFaults(calmScene.isEmpty());
     judge.begin();
-    for (int step = 0; step < 50 && !judge.hasBegun() && log.none(); step++)
+    for (int step = 0; step < 50 && judge.begun().isEmpty() && log.none(); step++)
       go(Duration.ofMillis(100));
     go(Duration.ofSeconds(1));
+    calmScene.ifPresent(
+        each ->
+            judge
+                .begun()
+                .ifPresent(
+                    cross ->
+                        new CalmScenes(
+                                services, cross, conditions.journal().reserveBytes(), this::go)
+                            .play(each)));
+    judge.aimFaults(true);
     return judge;
   }
 

@@ -190,6 +190,10 @@ final class MachineDisk {
         });
   }
 
+  void showAtMost(long freeBytes) {
+    files.showAtMost(freeBytes);
+  }
+
   private void takeRoom() {
     files.full(usable.isEmpty());
     usable.ifPresent(files::usable);

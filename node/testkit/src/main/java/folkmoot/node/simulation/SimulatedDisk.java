@@ -30,6 +30,7 @@ public final class SimulatedDisk implements Disk {
   private final List<FolderChange> unsynced;
   private boolean full;
   private long usable = Long.MAX_VALUE;
+  private long shownAtMost = Long.MAX_VALUE;
   private boolean nextSyncFails;
   private boolean stopped;
   private long operationsLeft = Long.MAX_VALUE;
@@ -110,7 +111,12 @@ public final class SimulatedDisk implements Disk {
 
   @Override
   public long usableBytes() {
-    return full ? 0 : usable;
+    return full ? 0 : Math.min(usable, shownAtMost);
+  }
+
+  /** Tells of no more free space than this, however much is written. */
+  void showAtMost(long bytes) {
+    shownAtMost = bytes;
   }
 
   /**

@@ -23,6 +23,7 @@ import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.hold.HoldCommand;
 import folkmoot.protocol.hold.HoldRef;
+import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.hold.HoldState;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.raft.LogEntry;
@@ -40,10 +41,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Runs transactions and cuts on a keyspace of three partitions, and judges them. Beside the {@link
@@ -57,6 +60,7 @@ final class TransactionJudge {
   private static final byte[] ONE = {'1'};
 
   private final ServicesWorld world;
+  private final HoldRules rules;
   private final Consumer<Voter> hit;
   private final CounterOrder order = new CounterOrder();
   private final Set<CounterUser.Written> versions = new LinkedHashSet<>();
@@ -68,11 +72,13 @@ final class TransactionJudge {
   private CrossWorld cross;
   private int leases;
   private boolean wasAway;
+  private boolean aimsFaults;
 
   /**
    * @param hit may crash a node or cut it off
    */
-  TransactionJudge(ServicesWorld world, Consumer<Voter> hit) {
+  TransactionJudge(ServicesWorld world, HoldRules rules, Consumer<Voter> hit) {
+    this.rules = rules;
     this.world = world;
     this.hit = hit;
   }
@@ -96,18 +102,24 @@ final class TransactionJudge {
     world.within(100, this::begin);
   }
 
-  boolean hasBegun() {
-    return cross != null;
+  /** Sets whether nodes are hit after commands. */
+  void aimFaults(boolean aims) {
+    aimsFaults = aims;
+  }
+
+  /** Returns the keyspace and its nodes, once the users have begun. */
+  Optional<CrossWorld> begun() {
+    return Optional.ofNullable(cross);
   }
 
   private void start(Keyspace keyspace) {
-    cross = new CrossWorld(world.around(), world.cluster(), world.chance(), keyspace);
+    cross = new CrossWorld(world.around(), world.cluster(), world.chance(), keyspace, rules);
     for (int counter = 0; counter < 2 * PARTITIONS; counter++)
       counters.add(cross.keyIn(counter % PARTITIONS, "c" + counter + "-"));
     for (int user = 0; user < USERS; user++)
       users.add(new CounterUser(world, cross, counters, order, versions, "user " + user));
     users.forEach(CounterUser::next);
-    new CutUser(cross, this::onCut).next();
+    new CutUser(cross, UnaryOperator.identity(), this::onCut).next();
     lease();
     putEarly();
     followLogs();
@@ -196,7 +208,8 @@ final class TransactionJudge {
       List<LogEntry> committed = invariants(group).committed();
       for (LogEntry entry :
           committed.subList(entriesSeen.getOrDefault(group.id(), 0), committed.size()))
-        if (History.change(entry).orElse(null) instanceof StoreCommand.Holding holding)
+        if (aimsFaults
+            && History.change(entry).orElse(null) instanceof StoreCommand.Holding holding)
           onCommitted(group, entry, holding.command());
       entriesSeen.put(group.id(), committed.size());
     }

@@ -95,6 +95,30 @@ class EntitySimulationTest {
             .on(seed -> seed % 5 != 0);
     return Stream.of(
         simulation.hunt(
+            "entities: a trim passes a freeze",
+            new CutRule() {
+              @Override
+              public boolean stopsDeletes() {
+                return false;
+              }
+            }),
+        simulation.hunt(
+            "entities: a refused commit is a failure of its command",
+            new TurnRule() {
+              @Override
+              public boolean failsWhenRefused() {
+                return true;
+              }
+            }),
+        simulation.hunt(
+            "entities: the walk goes on although a page was refused",
+            new IndexRule() {
+              @Override
+              public boolean isPageDone(boolean areAllWritten) {
+                return true;
+              }
+            }),
+        simulation.hunt(
             "entities: a partition thaws before all are frozen",
             new CutRule() {
               @Override

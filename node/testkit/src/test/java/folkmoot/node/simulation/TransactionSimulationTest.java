@@ -233,6 +233,38 @@ class TransactionSimulationTest {
               }
             }),
         simulation.hunt(
+            "hold: a full disk refuses the end of a hold",
+            new HoldRule() {
+              @Override
+              public boolean releasesOnFullDisk() {
+                return false;
+              }
+            }),
+        simulation.hunt(
+            "hold: only holds wait in the queue",
+            new HoldRule() {
+              @Override
+              public boolean waitsInQueue(boolean isHold) {
+                return isHold;
+              }
+            }),
+        simulation.hunt(
+            "hold: a write of a bundle goes alone after an unknown outcome",
+            new HoldRule() {
+              @Override
+              public boolean maySendAlone(boolean isStoredAsHeld) {
+                return true;
+              }
+            }),
+        simulation.hunt(
+            "cut: a read opens a new snapshot under a lost id",
+            new CutRule() {
+              @Override
+              public String firstPosition() {
+                return "";
+              }
+            }),
+        simulation.hunt(
             "cut: decided shares are left out",
             new CutRule() {
               @Override
