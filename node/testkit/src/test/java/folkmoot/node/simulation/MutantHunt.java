@@ -42,7 +42,7 @@ record MutantHunt(
             .orElseThrow(
                 () ->
                     new AssertionError(
-                        "none of %d seeds finds the mutant \"%s\"; see \"Add a mutant\" in docs/contributing.md"
+                        "none of %d seeds finds the mutant \"%s\"; see \"Add a mutant\" in docs/simulator.md"
                             .formatted(MOST_SEEDS, mutant)));
     System.out.printf("| %s | %d | %s |%n", mutant, found.seed(), found.violation());
     return found;
