@@ -223,24 +223,27 @@ final class CounterUser {
                 options,
                 told -> {
                   if (BundlePart.replies(told).isEmpty()
-                      && cross.rules().hold().maySendAlone(false))
-                    incrementAlone(keys.get(0), () -> answer.accept(told));
+                      && cross.rules().hold().maySendAlone(false)) incrementEachAlone(keys);
                   else answer.accept(told);
                 }),
         keys,
         this::next,
         answer -> {
           Iterator<ClientReply> replies = BundlePart.replies(answer).orElseThrow().iterator();
-          Runnable rest = this::next;
+          List<String> left = new ArrayList<>();
           for (String key : keys) {
             ClientReply reply = replies.next();
-            Runnable later = rest;
             if (reply instanceof ClientReply.Counted) noteIncrement(key, invoked, reply);
-            else rest = () -> incrementAlone(key, later);
+            else left.add(0, key);
             if (reply instanceof ClientReply.Unavailable) world.count("bundle_held");
           }
-          rest.run();
+          incrementEachAlone(left);
         });
+  }
+
+  private void incrementEachAlone(List<String> keys) {
+    if (keys.isEmpty()) next();
+    else incrementAlone(keys.get(0), () -> incrementEachAlone(keys.subList(1, keys.size())));
   }
 
   private void submit(

@@ -192,7 +192,7 @@ public final class EntitySimulation extends SimulationDriver {
         new CrossWorld(world, nodes, lots.of("cuts", 0), nodes.keyspace().orElseThrow(), holdRules);
     new CutUser(
             cross,
-            new SlowThaws(cross),
+            new SlowCuts(cross),
             (invoked, returned, records) -> nodes.judge.judgeCut(records))
         .next();
   }

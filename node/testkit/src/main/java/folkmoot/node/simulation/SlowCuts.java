@@ -12,10 +12,10 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * Stands between a cut and its gateway, and holds back the thaw of one partition. So that one stays
- * frozen while the others go on, sometimes until a turn has waited for its whole timeout.
+ * Stands between a cut and its gateway, and holds back the freeze and the thaw of one partition. So
+ * that one goes on while the others are frozen, and stays frozen while they go on.
  */
-final class SlowThaws implements UnaryOperator<StoreClient> {
+final class SlowCuts implements UnaryOperator<StoreClient> {
   private static final int LONGEST_FREEZE_MILLIS = 4000;
 
   private final CrossWorld cross;
@@ -23,10 +23,10 @@ final class SlowThaws implements UnaryOperator<StoreClient> {
   private ActorRef<Gateway.Command> gateway;
   private String slowGroup = "";
 
-  SlowThaws(CrossWorld cross) {
+  SlowCuts(CrossWorld cross) {
     this.cross = cross;
     this.detour =
-        cross.cluster().system().spawn(Behaviors.receiveMessage(this::forward), "slow-thaws");
+        cross.cluster().system().spawn(Behaviors.receiveMessage(this::forward), "slow-cuts");
   }
 
   @Override
@@ -56,8 +56,8 @@ final class SlowThaws implements UnaryOperator<StoreClient> {
     if (command instanceof Gateway.Submit submit
         && submit.group().equals(slowGroup)
         && submit.operation() instanceof Operation.Holding holding
-        && holding.command() instanceof HoldCommand.Thaw)
-      cross.within(600, () -> target.tell(command));
+        && !(holding.command() instanceof HoldCommand.Probe))
+      cross.within(400, () -> target.tell(command));
     else target.tell(command);
     return Behaviors.same();
   }
