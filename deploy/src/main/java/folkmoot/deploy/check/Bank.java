@@ -31,7 +31,7 @@ import java.util.function.Supplier;
 public final class Bank implements JudgedClients {
   private static final String TYPE = "bank-account";
   private static final long FUNDS = 1_000_000_000;
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final int LONGEST_DELAY_MILLIS = 2000;
 
   /** A command that was answered with the number of its booking. */
@@ -77,7 +77,7 @@ public final class Bank implements JudgedClients {
   }
 
   private RetryingClient client(int number) {
-    return new RetryingClient(nodes, number, PATIENCE, "check", perhapsApplied -> {});
+    return JudgedClients.connect(nodes, number);
   }
 
   private String path(int account) {
@@ -142,7 +142,7 @@ public final class Bank implements JudgedClients {
 
   @Override
   public void end() {
-    long deadline = System.nanoTime() + PATIENCE.dividedBy(2).toNanos();
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
     // A timer that fires twice may do so late.
     NodeProcess.rest(Duration.ofMillis(LONGEST_DELAY_MILLIS));
     List<String> wrong = wrongAccounts();

@@ -9,12 +9,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.KeyPath;
 import folkmoot.deploy.client.RetryingClient;
-import folkmoot.deploy.client.Verdict;
 import folkmoot.deploy.cluster.ClusterNode;
-import folkmoot.deploy.terminal.Failure;
 import folkmoot.protocol.checker.check.CounterOrder;
 import folkmoot.protocol.checker.check.CounterOrder.Access;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -35,7 +32,7 @@ import java.util.stream.IntStream;
  * key until it is answered.
  */
 public final class Transactions implements JudgedClients {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+
   private static final int FUNDS = 100;
   private static final int MOST_STEPS = 4;
 
@@ -83,7 +80,7 @@ public final class Transactions implements JudgedClients {
   }
 
   private RetryingClient client(int number) {
-    return new RetryingClient(nodes, number, PATIENCE, "check", perhapsApplied -> {});
+    return JudgedClients.connect(nodes, number);
   }
 
   private void act(RetryingClient client, Random chance) {
@@ -106,7 +103,7 @@ public final class Transactions implements JudgedClients {
     long invoked = System.nanoTime();
     HttpAnswer answer =
         client.insist("GET", path + "/keys/" + counter + "?consistency=strong", new byte[0]);
-    long sum = answer.status() == 404 ? 0 : requireOk(answer).path("value").asLong();
+    long sum = answer.status() == 404 ? 0 : JudgedClients.requireOk(answer).path("value").asLong();
     note(requests.incrementAndGet(), invoked, List.of(new Access(counter, false, sum)));
   }
 
@@ -174,7 +171,7 @@ public final class Transactions implements JudgedClients {
     String key = workload.prefix() + requests.incrementAndGet();
     Supplier<JsonNode> send =
         () ->
-            requireOk(
+            JudgedClients.requireOk(
                 client.insist(
                     "POST",
                     path + route,
@@ -183,11 +180,6 @@ public final class Transactions implements JudgedClients {
     JsonNode answer = send.get();
     if (isRepeated && !send.get().equals(answer)) wrongRepetitions.add(key);
     return answer;
-  }
-
-  private static JsonNode requireOk(HttpAnswer answer) {
-    if (answer.ok()) return answer.json();
-    throw Failure.of(Verdict.of(answer, true), "a request was refused: " + answer.error());
   }
 
   @Override

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -42,6 +43,8 @@ import picocli.CommandLine.Option;
 final class CheckCommand extends MootCommand {
   /** From Ctrl-C to the verdicts: what is broken is put right and read before. */
   private static final Duration LAST_WORD = Duration.ofMinutes(3);
+
+  private static final String KEYS = "keys";
 
   private static final List<String> LEVELS =
       List.of(
@@ -65,8 +68,9 @@ final class CheckCommand extends MootCommand {
   @Option(
       names = "--workload",
       paramLabel = "NAME",
-      description = "keys, or transactions on several keys, which may be in any partitions (keys).")
-  String workloadName = "keys";
+      description =
+          "keys; transactions on keys of any partitions; streams; locks; or counters, in a CRDT keyspace (keys).")
+  String workloadName = KEYS;
 
   @Option(names = "--seconds", paramLabel = "S", description = "How long clients ask (30).")
   int seconds = 30;
@@ -174,14 +178,14 @@ final class CheckCommand extends MootCommand {
     Workload workload = workload(checked);
     Interruption interruption = new Interruption(run::stop, LAST_WORD);
     try {
-      boolean hasTransactions = workloadName.equals("transactions");
-      if (checked.hasEntities() || hasTransactions) {
+      boolean isNamed = !workloadName.equals(KEYS);
+      if (isNamed || checked.hasEntities()) {
         if (out != null || !levels.isEmpty())
           throw Failure.usage(
-              "--out, --levels: not with a keyspace of entities, or with transactions");
+              "--out, --levels: not with a keyspace of entities, and only with the workload keys");
         JudgedClients judged =
-            hasTransactions
-                ? new Transactions(cluster.nodes(), workload)
+            isNamed
+                ? JudgedClients.of(workloadName, cluster.nodes(), workload)
                 : new Bank(cluster.nodes(), workload);
         int faults =
             run.drive(
@@ -191,7 +195,7 @@ final class CheckCommand extends MootCommand {
                 workload,
                 troubles,
                 judged);
-        return tell(judged, hasTransactions ? "requests" : "commands", faults, terminal);
+        return tell(judged, isNamed ? "requests" : "commands", faults, terminal);
       }
       CheckReport checkReport =
           run.drive(surroundings.home(), cluster, surroundings.installation(), workload, troubles);
@@ -204,8 +208,12 @@ final class CheckCommand extends MootCommand {
   private void requireValidWorkload() {
     requireBetween("--seconds", seconds, 1, 86_400);
     requireBetween("--clients", clients, 1, 200);
-    requireOneOf("--workload", workloadName, List.of("keys", "transactions"));
-    requireBetween("--keys", keys, 1, workloadName.equals("keys") ? 10_000 : Transactions.MAX_KEYS);
+    requireOneOf(
+        "--workload",
+        workloadName,
+        Stream.concat(Stream.of(KEYS), JudgedClients.NAMES.stream()).toList());
+    requireBetween(
+        "--keys", keys, 1, workloadName.equals("transactions") ? Transactions.MAX_KEYS : 10_000);
     requireBetween("--pause", pauseMillis, 0, 60_000);
     requireBetween("--timeout", timeoutMillis, 10, 30_000);
     requireBetween("--fault-interval", calmMillis, 0, 600_000);
@@ -228,8 +236,9 @@ final class CheckCommand extends MootCommand {
     Workload.Writes writes = checked.writes();
     Offer offer =
         keyspace.equals(CheckedKeyspace.DEFAULT) ? new Offer(LEVELS, List.of()) : checked.offer();
-    List<String> chosen = levels(offer.levels(), writes);
-    if (!offer.has(Feature.READ) || !offer.has(Feature.PUT))
+    boolean readsKeys = workloadName.equals(KEYS);
+    List<String> chosen = readsKeys ? levels(offer.levels(), writes) : List.of();
+    if (readsKeys && (!offer.has(Feature.READ) || !offer.has(Feature.PUT)))
       throw Failure.usage("the keyspace " + keyspace + " does not offer both reads and puts");
     long drawn = seed == null ? new SecureRandom().nextInt(Integer.MAX_VALUE) : seed;
     return new Workload(

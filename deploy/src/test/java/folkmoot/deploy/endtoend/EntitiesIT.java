@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the example bank from {@code PLUGINS_DIR} on real nodes, of which the first lacks it. */
@@ -165,6 +166,21 @@ class EntitiesIT {
     assertThat(check.get("verdicts").findValuesAsText("verdict"))
         .containsExactly("pass", "pass", "pass");
     assertThat(check.get("operations").asInt()).isGreaterThan(10);
+  }
+
+  @ParameterizedTest
+  @Order(2)
+  @CsvSource({"streams,default", "locks,default", "counters,sums"})
+  void theOtherWorkloadsPass(String workload, String keyspace) {
+    if (workload.equals("counters")) moot("keyspace create sums --strategy crdt");
+    JsonNode check =
+        moot("check --seconds 2 --clients 4 --keys 2 --json --workload "
+                + workload
+                + " --keyspace "
+                + keyspace)
+            .json();
+    assertThat(check.get("verdicts").findValuesAsText("verdict")).containsExactly("pass", "pass");
+    assertThat(check.get("operations").asInt()).isPositive();
   }
 
   @Test
