@@ -115,7 +115,7 @@ class Cluster:
         if tls:
             self._make_secrets()
         for node in self.nodes:
-            self._start(node)
+            self.start(node)
         (home / "cluster.json").write_text(json.dumps({
             "token": "namespaces", "regions": "ocean", "faults": False, "secure": tls,
             "nodes": [{"id": node.name, "port": node.port, "remotePort": node.port + 10_000, "data": node.name,
@@ -160,9 +160,17 @@ class Cluster:
         self._headers["Authorization"] = "Bearer " + token.strip()
         self._tls = ssl.create_default_context(cafile=secure / "ca.crt")
 
-    def _start(self, node: Node) -> None:
+    def pid(self, node: Node) -> int:
+        return self._processes[node].pid
+
+    def kill(self, node: Node) -> None:
+        process = self._processes.pop(node)
+        process.kill()
+        process.wait()
+
+    def start(self, node: Node) -> None:
         data = self.home / node.name
-        data.mkdir()
+        data.mkdir(exist_ok=True)
         scheme = "https" if self._tls else "http"
         settings = {"NODE_ID": node.name, "HOST": node.host, "PORT": str(node.port), "DATA_DIR": str(data),
                     "SMALL_NODE": "true",
@@ -171,7 +179,7 @@ class Cluster:
             settings |= {"TLS_DIR": f"{self.home}/secure/127.0.0.1", "ACCESS_FILE": f"{self.home}/secure/access"}
         else:
             settings["INSECURE"] = "true"
-        with (data / "node.log").open("wb") as log:
+        with (data / "node.log").open("ab") as log:
             process = subprocess.Popen([*self._namespaces[node], str(self._bin / "folkmoot")], cwd=data,
                                        env=os.environ | settings, stdout=log, stderr=log)
         self._processes[node] = process
@@ -185,6 +193,13 @@ class Cluster:
         rules = [f"add rule bridge faults cuts iifname {sender.name} oifname {receiver.name} "
                  f"{'' if with_arp else 'ether type ip'} drop\n" for sender, receiver in ways]
         run("nft", "-f", "-", text="flush chain bridge faults cuts\n" + "".join(rules))
+
+    def cut_off(self, victim: Node, kind: str) -> None:
+        """Drops the packets to a node (`in`), those from it (`out`), or `both`."""
+        others = [node for node in self.nodes if node != victim]
+        inward = [(other, victim) for other in others]
+        outward = [(victim, other) for other in others]
+        self.drop({"in": inward, "out": outward, "both": inward + outward}[kind], with_arp=kind == "both")
 
     def limit(self, megabits: int) -> None:
         """Limits what each node can send in a second."""
