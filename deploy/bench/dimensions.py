@@ -29,6 +29,8 @@ POINTS = [
 TITLES = {"keys": "keys", "nodes": "nodes", "groups": "Raft groups", "values": "bytes of a value",
           "connections": "connections"}
 HEADINGS = ["puts/s", "p99, ms", "CPU s per 1000", "against the first", "of it compiler, %", "memory, MiB", "errors"]
+# One short run on a shared machine gives no rate or ratio that can be trusted.
+PUBLISHED = ["CPU s per 1000", "of it compiler, %", "memory, MiB", "errors"]
 
 
 def summary(size, records):
@@ -62,7 +64,10 @@ def page(text, kept):
     for dimension in filter(kept.__contains__, TITLES):
         where = kept[dimension]["where"]
         options = f", node options `{where['node_options']}`" if where["node_options"] else ""
-        parts += ["\n".join(results.markdown(*table(dimension, kept[dimension]["verdict"]))),
+        headings, lines = table(dimension, kept[dimension]["verdict"])
+        headings, *lines = ([line[0], *(line[1 + HEADINGS.index(name)] for name in PUBLISHED)]
+                            for line in (headings, *lines))
+        parts += ["\n".join(results.markdown(headings, lines)),
                   f"`{where['command']}` on {where['date']}, commit {where['commit']}, {where['cpu']}{options}."]
     return results.replaced(text, BEGIN, "\n\n".join(parts or ["Nothing has been measured yet."]) + "\n")
 

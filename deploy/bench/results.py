@@ -131,10 +131,22 @@ def markdown(headings, lines):
     return ["| " + " | ".join(line) + " |" for line in table]
 
 
+def published(row, verdict):
+    """One line of the page. It has no ratio unless both sides were warm."""
+    ratios = [verdict["ratio"], *verdict["pairs"]] if has_ratio(verdict) else []
+    none = "not warm" if verdict["ratio"] else ""
+    return [f"`{row.name}`", row.title, number(verdict["ours"]), number(verdict["theirs"]),
+            *([f"{ratio:.2f}×" for ratio in ratios] or [none, "", ""])]
+
+
+def has_ratio(verdict):
+    return bool(verdict["ratio"] and verdict.get("is_warm"))
+
+
 def generated(rows, all_kept):
     """The generated part of the page: the results without their bounds, and where each row was measured."""
-    lines = markdown(HEADINGS[:5], [
-        [f"`{row.name}`", *cells(row, all_kept.get(row.name, {}).get("verdict"))[1:5]] for row in rows])
+    lines = markdown([*HEADINGS[:5], "lowest pair", "highest pair"],
+                     [published(row, all_kept[row.name]["verdict"]) for row in rows if row.name in all_kept])
     lines += ["", "### Runs", ""]
     runs = sittings(rows, all_kept)
     if not runs:

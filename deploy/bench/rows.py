@@ -4,6 +4,7 @@ import statistics
 
 import trials
 from load import Load
+from warmth import QUIET_SHARE
 
 
 class Work:
@@ -30,9 +31,9 @@ class Shared(Work):
         self.warmup = warmup
 
 
-def against_etcd(ours, theirs=None, nodes=3, loaded=0):
-    return Work({**{etcd: ((etcd, nodes, loaded), theirs or ours) for etcd in ETCDS},
-                 "folkmoot": (("folkmoot", nodes, loaded), ours)})
+def against_etcd(ours, theirs=None, nodes=3):
+    return Work({**{etcd: ((etcd, nodes, KEYS), theirs or ours) for etcd in ETCDS},
+                 "folkmoot": (("folkmoot", nodes, KEYS), ours)})
 
 
 def against_jraft(peer, operation):
@@ -66,9 +67,9 @@ BUNDLES = {
 WORKS = {
     **BUNDLES,
     "put": against_etcd(Load()),
-    "spread": Work({"leader": (("folkmoot", 3, 0), Load()), "spread": (("folkmoot", 3, 0), Load(target="all"))}),
-    "get-leader": against_etcd(Load("get"), loaded=KEYS),
-    "get-follower": against_etcd(Load("get", "follower"), Load("get"), loaded=KEYS),
+    "spread": Work({"leader": (("folkmoot", 3, KEYS), Load()), "spread": (("folkmoot", 3, KEYS), Load(target="all"))}),
+    "get-leader": against_etcd(Load("get")),
+    "get-follower": against_etcd(Load("get", "follower"), Load("get")),
     "one": against_etcd(Load(connections=1)),
     "five": against_etcd(Load(), nodes=5),
     "many": against_etcd(Load(connections=256)),
@@ -107,9 +108,28 @@ TRIALS = ("failover", "restart", "steady", "killed", "pbft_views", "pbft_failove
           "quorum_catch_up", "backup", "cold")
 
 # These works run first and in this order, so that each finds the warm clusters of the one before.
-SHARING = ("put", "many", "one", "spread", "failover", "large", "get-leader", "get-follower", "session",
+SHARING = ("put", "many", "one", "get-leader", "get-follower", "large", "spread", "session", "failover",
            "pbft", "pbft-one", "pbft_views", "pbft_failover", "quorum", "quorum-spread", "quorum_failover",
            *BUNDLES)
+
+
+# The rows of the README's chart: what each is called there, and its peer.
+README = {
+    "put": ("Durable writes per second", "etcd"),
+    "put-p99": ("99th percentile of their latency", "etcd"),
+    "get-leader": ("Linearizable reads per second", "etcd"),
+    "large": ("Writes of 64 KiB per second", "etcd"),
+    "one": ("Latency of one writer", "etcd"),
+    "memory": ("Memory of a node, MiB", "etcd"),
+    "failover": ("Pause after the leader is killed, ms", "etcd"),
+    "backup": ("Backup of 1 GiB, s", "etcd"),
+    "restore": ("Restore of 1 GiB, s", "etcd"),
+    "client": ("Java client: writes, 64 open", "SOFAJRaft"),
+    "client-many": ("Java client: writes, 1 024 open", "SOFAJRaft"),
+    "client-get": ("Java client: reads, 64 open", "SOFAJRaft"),
+    "entity": ("Commands to one entity", "SOFAJRaft"),
+    "journal": ("Events of a Pekko application", "PostgreSQL"),
+}
 
 
 def works_of(rows):
@@ -122,14 +142,16 @@ class Row:
     """One line of the table.
 
     `more` is true if more is better. `over` is the side that is divided by; None judges the figure
-    itself, and etcd's only stands beside it. Of two etcds the better one counts. `figure` takes one record to a number.
+    itself, and etcd's only stands beside it, with a ratio if `shows_ratio`.
+    Of two etcds the better one counts. `figure` takes one record to a number.
     """
 
     def __init__(self, name, title, work, figure, gate, goal, unit="", more=False, side="folkmoot",
-                 over="etcd", pick=statistics.median):
+                 over="etcd", pick=statistics.median, shows_ratio=False):
         self.name, self.title, self.work, self.figure = name, title, work, figure
         self.gate, self.goal, self.unit, self.more = gate, goal, unit, more
         self.side, self.over, self.pick = side, over, pick
+        self.has_ratio = bool(over) or shows_ratio
 
     def judge(self, records):
         """What the records of its work come to; None if there are none of the side."""
@@ -138,10 +160,11 @@ class Row:
             return None
         rivals = [self.figures(records, side) for side in (ETCDS if self.over in ("etcd", None) else [self.over])]
         theirs = (max if self.more else min)(filter(None, rivals), key=self.pick, default=[])
-        ratio = median_ratio(ours, theirs) if self.over and theirs else None
+        ratio = median_ratio(ours, theirs) if self.has_ratio and theirs else None
         judged = ratio if self.over else self.pick(ours)
-        pairs = [a / b for a, b in zip(ours, theirs) if b] if self.over else []
+        pairs = [a / b for a, b in zip(ours, theirs) if b] if self.has_ratio else []
         return {"pairs": [min(pairs), max(pairs)] if pairs else None, "compiler_pct": compiler_share(records),
+                "is_warm": is_warm(records),
                 "ours": self.pick(ours), "theirs": self.pick(theirs) if theirs else None, "ratio": ratio,
                 "judged": judged, "runs": len(ours), "gate_met": self.meets(judged, self.gate),
                 "goal_met": self.meets(judged, self.goal)}
@@ -161,6 +184,11 @@ def compiler_share(records):
     shares = [[each.get("compiler_pct") or 0 for each in records if each["side"] == side]
               for side in {each["side"] for each in records}]
     return max(map(statistics.median, shares))
+
+
+def is_warm(records):
+    """Tells whether the compilers of all sides were watched, and were quiet."""
+    return all("compiler_pct" in each for each in records) and compiler_share(records) < 100 * QUIET_SHARE
 
 
 def median_ratio(ours, theirs):
@@ -191,7 +219,7 @@ ROWS = [
     Row("put-p99", "99th percentile latency of these puts, ms", "put", field("p99_ms"), 0.9, 0.5),
     Row("put-cpu", "CPU seconds per 1000 of these puts, all servers", "put", field("cpu_s_per_1000"), 0.33, 0.28),
     Row("memory", "resident memory of a node during these puts, MiB", "put", resident,
-        350, 280, unit=" MiB", over=None, pick=max),
+        350, 280, unit=" MiB", over=None, pick=max, shows_ratio=True),
     Row("memory-own", "the same without mapped files, MiB", "put", lambda record: max(record["anonymous_mib"]),
         227, 180, unit=" MiB", over=None, pick=max),
     Row("spread", "puts/s at all nodes, compared with all at the leader", "spread", rps, 0.7, 0.9, more=True,
@@ -219,8 +247,8 @@ ROWS = [
         "jraft-batching", rps, None, None, more=True, over="batching"),
     Row("jraft-batching-get", "the same for linearizable gets/s", "jraft-batching-get", rps, None, None, more=True,
         over="batching"),
-    Row("client", "puts/s of the Java client with 64 calls open, compared with that batching client", "client", rps,
-        0.85, 1.5, more=True, over="batching"),
+    Row("client", "puts/s of the Java client with 64 calls open, compared with the batching client of SOFAJRaft",
+        "client", rps, 0.85, 1.5, more=True, over="batching"),
     Row("client-many", "the same with 1 024 calls open", "client-many", rps, 0.65, 1.2, more=True, over="batching"),
     Row("client-get", "the same for linearizable gets/s with 64 calls open", "client-get", rps, 1, 2, more=True,
         over="batching"),

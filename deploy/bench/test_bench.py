@@ -12,9 +12,11 @@ import threading
 import time
 import unittest
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from xml.etree import ElementTree
 
 sys.dont_write_bytecode = True
 
+import chart
 import load
 import processes
 import results
@@ -320,12 +322,29 @@ class Asking(unittest.TestCase):
 class Telling(unittest.TestCase):
     WHERE = {"date": "2026-01-02", "command": "deploy/bench/run put", "cpu": "2 × x", "node_options": ""}
 
-    def test_the_page_shows_what_is_kept_and_what_is_not_measured(self):
-        verdict = {"ours": 25000.0, "theirs": 7000.0, "ratio": 3.57, "judged": 3.57, "runs": 5,
-                   "gate_met": True, "goal_met": True}
-        text = results.generated(ROWS, {"put": {"verdict": verdict, "where": self.WHERE}})
-        self.assertIn("| `put` | puts/s at the leader | 25 000 | 7 000 | 3.57× |\n", text)
-        self.assertIn("| `one` | median latency of puts by one connection, ms | not measured |", text)
+    WARM = {"ours": 25000.0, "theirs": 7000.0, "ratio": 3.57, "pairs": [3.1, 4], "is_warm": True}
+
+    def test_a_ratio_is_published_only_if_the_compilers_of_both_sides_were_quiet(self):
+        def line(ours, theirs):
+            verdict = row("put").judge([{"side": "folkmoot", "rps": 30, **ours}, {"side": "etcd", "rps": 10, **theirs}])
+            return results.published(row("put"), verdict)[2:]
+
+        quiet, busy = {"compiler_pct": 4}, {"compiler_pct": 5}
+        self.assertEqual(line(quiet, quiet), ["30", "10", "3.00×", "3.00×", "3.00×"])
+        for sides in ((busy, quiet), (quiet, busy), ({}, quiet)):
+            self.assertEqual(line(*sides), ["30", "10", "not warm", "", ""])
+
+    def test_the_chart_shows_who_leads_and_draws_no_cold_ratio(self):
+        text = chart.svg({"put": {"verdict": self.WARM}, "memory": {"verdict": self.WARM},
+                          "backup": {"verdict": dict(self.WARM, is_warm=False)}})
+        shown = [each.text for each in ElementTree.fromstring(text).iterfind("{*}text")]
+        self.assertLessEqual({"3.57×", "0.28×", "25 000 against 7 000, not warm"}, set(shown))
+        self.assertEqual((text.count(chart.AHEAD), text.count(chart.BEHIND)), (2, 2))
+
+    def test_the_page_shows_what_is_kept(self):
+        text = results.generated(ROWS, {"put": {"verdict": self.WARM, "where": self.WHERE}})
+        self.assertIn("| `put` | puts/s at the leader | 25 000 | 7 000 | 3.57× | 3.10× | 4.00× |\n", text)
+        self.assertNotIn("`one`", text)
         self.assertIn("The same in all runs: command deploy/bench/run put; cpu 2 × x.", text)
         self.assertIn("| 2026-01-02 | `put` |", text)
         self.assertIn("Nothing has been measured yet.", results.generated(ROWS, {}))
@@ -336,8 +355,8 @@ class Telling(unittest.TestCase):
 
     def test_runs_show_what_differs_between_them(self):
         other = dict(self.WHERE, command="deploy/bench/run one")
-        text = results.generated(ROWS, {"put": {"verdict": None, "where": self.WHERE},
-                                        "one": {"verdict": None, "where": other}})
+        text = results.generated(ROWS, {"put": {"verdict": self.WARM, "where": self.WHERE},
+                                        "one": {"verdict": self.WARM, "where": other}})
         self.assertIn("The same in all runs: cpu 2 × x.", text)
         self.assertIn("| date | rows | command |", text)
         self.assertIn("| 2026-01-02 | `one` | `deploy/bench/run one` |", text)
@@ -368,6 +387,7 @@ class Telling(unittest.TestCase):
     def test_the_page_in_the_repository_is_up_to_date(self):
         page = results.read_page()
         self.assertEqual(page, results.page(page, ROWS, results.kept()))
+        self.assertEqual(chart.FILE.read_text(encoding="utf-8"), chart.svg(results.kept()))
 
 
 if __name__ == "__main__":

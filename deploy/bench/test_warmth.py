@@ -136,11 +136,16 @@ class Sharing(unittest.TestCase):
         self.assertEqual(self.reported(), {"put", "jraft"})
 
     def test_a_run_that_is_interrupted_reports_what_it_has_finished(self):
-        with mock.patch("warmth.measure", side_effect=[{}, {}, {}, KeyboardInterrupt]), \
+        with mock.patch("warmth.measure", side_effect=[*[{"compiler_pct": 0}] * 3, KeyboardInterrupt]), \
                 self.assertRaises(KeyboardInterrupt):
             self.run_rows("put", "jraft")
         self.assertEqual(self.reported(), {"put"})
         self.assertTrue(all(each.stopped for each in Noting.all))
+
+    def test_pairs_with_busy_compilers_are_replaced_by_later_ones(self):
+        with mock.patch("warmth.measure", side_effect=[{"compiler_pct": share} for share in (0, 9, 0, 6, 0, 4)]):
+            self.run_rows("put")
+        self.assertEqual([record["compiler_pct"] for record in self.report.call_args.args[2]], [0, 4])
 
     def test_a_run_that_loses_its_leader_is_repeated_at_a_warm_one(self):
         cluster = Noting(3)
@@ -175,7 +180,7 @@ class Figures(unittest.TestCase):
                  dimensions.summary(7, [dict(run, rps=0, cpu_s_per_1000=None)])]
         where = dict.fromkeys(("command", "date", "commit", "cpu", "node_options"), "x")
         page = dimensions.page(results.read_page(), {"nodes": {"verdict": table, "where": where}})
-        self.assertIn("| 5 | 2 000 | 9 | 0.25 | 2.50× | 4 | 300 | 6 |\n| 7 | 0 | 9 | – | – | 4 | 300 | 3 |", page)
+        self.assertIn("| 5 | 0.25 | 4 | 300 | 6 |\n| 7 | – | 4 | 300 | 3 |", page)
 
     def test_the_tables_of_growth_in_the_repository_are_up_to_date(self):
         page = results.read_page()

@@ -29,6 +29,7 @@ def warm_up(cluster, load, seconds, settle=SETTLE, rounds=MOST_ROUNDS):
     """
     A kind of load that is new to the cluster runs for `seconds`, and then in rounds of a sixth of that until the
     compilers are quiet. Any other runs only for `settle` seconds. A server without a compiler gets one round.
+    Returns the share of the compilers in the last round, in %.
     """
     taken = path(cluster, load)
     if taken in cluster.warm_paths:
@@ -37,9 +38,11 @@ def warm_up(cluster, load, seconds, settle=SETTLE, rounds=MOST_ROUNDS):
         seconds = max(seconds // 6, 1)
     say(f"warming up {cluster.name} for {seconds} s")
     unmeasured(cluster, load, seconds)
+    share = 0
     if taken not in cluster.warm_paths and seconds >= 6 and compiler_seconds(cluster):
-        await_quiet(cluster, load, seconds // 6, rounds)
+        share = await_quiet(cluster, load, seconds // 6, rounds)
     cluster.warm_paths.add(taken)
+    return round(100 * share)
 
 
 def unmeasured(cluster, load, seconds):
@@ -55,12 +58,15 @@ def compiler_seconds(cluster):
 def await_quiet(cluster, load, seconds, rounds):
     """The limit is on the clock, since a client may take longer to start than its round lasts."""
     deadline = time.monotonic() + rounds * seconds
-    while time.monotonic() < deadline:
+    while True:
         compiler, cpu = compiler_seconds(cluster), sum(map(processes.cpu_seconds, cluster.pids))
         unmeasured(cluster, load, seconds)
-        if compiler_seconds(cluster) - compiler < QUIET_SHARE * (sum(map(processes.cpu_seconds, cluster.pids)) - cpu):
-            return
-    say(f"the compilers of {cluster.name} are still busy")
+        share = (compiler_seconds(cluster) - compiler) / max(sum(map(processes.cpu_seconds, cluster.pids)) - cpu, 0.01)
+        if share < QUIET_SHARE:
+            return share
+        if time.monotonic() >= deadline:
+            say(f"the compilers of {cluster.name} are still busy")
+            return share
 
 
 def await_rest(pids: list[int]) -> None:
