@@ -17,6 +17,7 @@ class SelectionTest {
     List<String> ids = List.of("f1", "f2", "f3", "t5", "3.17", "3.18", "4.19");
     assertThat(Selection.words(ids)).isEqualTo("f1-3,t5,3.17-18,4.19");
     assertThat(Selection.parse("f1-3,t5,3.17-18,4.19")).isEqualTo(new TreeSet<>(ids));
+    assertThat(Selection.parse("m1-2")).containsExactly("m1", "m2");
     assertThat(Selection.parse("")).isEmpty();
   }
 
