@@ -19,7 +19,6 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Judges progress before the faults begin. Under faults nobody can say how long a key may stay
@@ -39,8 +38,9 @@ record CalmScenes(ServicesWorld world, CrossWorld cross, long reserveBytes, Cons
 
   /** A quarter of the seeds have a scene. */
   static Optional<Scene> draw(Random chance) {
-    int drawn = chance.nextInt(4 * Scene.values().length);
-    return Stream.of(Scene.values()).filter(scene -> scene.ordinal() == drawn).findAny();
+    List<Scene> scenes = List.of(Scene.values());
+    int drawn = chance.nextInt(4 * scenes.size());
+    return drawn < scenes.size() ? Optional.of(scenes.get(drawn)) : Optional.empty();
   }
 
   void play(Scene scene) {
