@@ -21,8 +21,10 @@ import java.util.function.BooleanSupplier;
 /** The workload of locks. Clients wait for a lock, hold it for a moment, and release it. */
 final class Locks implements JudgedClients {
   private static final Duration TTL = Duration.ofSeconds(5);
+
+  /** A waiter that gives up keeps its place for a while, so a short wait would block the others. */
   private static final String REQUEST =
-      "{\"owner\":\"check\",\"ttlMs\":" + TTL.toMillis() + ",\"waitMs\":1000}";
+      "{\"owner\":\"check\",\"ttlMs\":" + TTL.toMillis() + ",\"waitMs\":" + TTL.toMillis() + "}";
 
   /**
    * Describes a grant as its holder has seen it.
