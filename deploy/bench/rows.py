@@ -218,7 +218,7 @@ ROWS = [
     Row("put", "puts/s at the leader", "put", rps, 2.8, 3.5, more=True),
     Row("put-p99", "99th percentile latency of these puts, ms", "put", field("p99_ms"), 0.9, 0.5),
     Row("put-cpu", "CPU seconds per 1000 of these puts, all servers", "put", field("cpu_s_per_1000"), 0.33, 0.28),
-    Row("memory", "resident memory of a node during these puts, MiB", "put", resident,
+    Row("memory", "highest resident memory of a node during these puts, MiB", "put", resident,
         350, 280, unit=" MiB", over=None, pick=max, shows_ratio=True),
     Row("memory-own", "the same without mapped files, MiB", "put", lambda record: max(record["anonymous_mib"]),
         227, 180, unit=" MiB", over=None, pick=max),
