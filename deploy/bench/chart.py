@@ -26,7 +26,9 @@ def text(x: int, y: int, words: str, anchor: str = "start", colour: str = "#222"
 def bar(y: int, verdict: dict[str, Any], more_is_better: bool) -> list[str]:
     if not results.has_ratio(verdict):
         figures = f"{results.number(verdict['ours'])} against {results.number(verdict['theirs'])}, not warm"
-        return [text(MIDDLE + 8, y, figures, colour="#666")]
+        if (verdict["ours"] >= verdict["theirs"]) == more_is_better:
+            return [text(MIDDLE + 8, y, figures, colour="#666")]
+        return [text(MIDDLE - 8, y, figures, "end", "#666")]
     advantage, *pairs = (ratio if more_is_better else 1 / ratio for ratio in (verdict["ratio"], *verdict["pairs"]))
     left, right = sorted((MIDDLE, position(advantage)))
     return [f'<rect x="{left}" y="{y - 8}" width="{right - left}" height="16" '
