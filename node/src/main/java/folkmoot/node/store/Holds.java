@@ -57,7 +57,7 @@ final class Holds {
       return apply(holding.command(), entry, records);
     if (!(change instanceof StoreCommand.Bundle bundle)) return records.add(change, index);
     List<Outcome> outcomes = new ArrayList<>(bundle.changes().size());
-    boolean isChecked = rules.hold().stopsBundledWrite();
+    boolean isChecked = rules.hold().stopsBundledWrite() && table.freeze().isEmpty();
     for (StoreCommand.Change each : bundle.changes())
       outcomes.add(isChecked ? apply(each, entry, records) : records.add(each, index));
     return BundleOutcomes.join(outcomes, index);

@@ -33,4 +33,9 @@ public interface CutRule {
   default String firstPosition() {
     return ExportRequest.START;
   }
+
+  /** A freeze stops a bundle as a whole, and so stores nothing of it. */
+  default boolean stopsBundles() {
+    return true;
+  }
 }

@@ -26,6 +26,7 @@ public final class Footprint {
 
   /** Returns true of what changes nothing that a backup has, and of what ends a freeze. */
   public static boolean passesFreeze(StoreCommand.Change change, CutRule rule) {
+    if (change instanceof StoreCommand.Bundle) return !rule.stopsBundles();
     if (change instanceof StoreCommand.Transact && !rule.stopsDeletes())
       return !Growth.addsData(change);
     return change instanceof StoreCommand.Holding holding

@@ -265,6 +265,14 @@ class TransactionSimulationTest {
               }
             }),
         simulation.hunt(
+            "cut: a bundle passes a freeze",
+            new CutRule() {
+              @Override
+              public boolean stopsBundles() {
+                return false;
+              }
+            }),
+        simulation.hunt(
             "cut: decided shares are left out",
             new CutRule() {
               @Override
