@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -260,14 +261,23 @@ class StoreIT {
             IntStream.range(0, 300)
                 .mapToObj(key -> "{\"key\":\"ж" + key + "\",\"value\":\"\\\"\"}")
                 .toList());
+    int before = multiRequestsOfFirstNode();
     for (String keyspace : List.of("spread --partitions 3", "loose --strategy quorum")) {
       String name = keyspace.substring(0, keyspace.indexOf(' '));
       moot("keyspace create " + keyspace);
       moot("load " + file + " --node n1 --keyspace " + name);
       assertThat(moot("get ж299 --keyspace " + name).out()).startsWith("\"\\\"\"");
     }
-    assertThat(Http.get(cluster.port(1), "/metrics").text())
-        .contains("route=\"/v1/multi\",status=\"200\"} 6");
+    assertThat(multiRequestsOfFirstNode() - before).isEqualTo(6);
+  }
+
+  /** An earlier load has gone to the leader, which may have been this node. */
+  private static int multiRequestsOfFirstNode() {
+    return Pattern.compile("route=\"/v1/multi\",status=\"200\"} (\\d+)")
+        .matcher(Http.get(cluster.port(1), "/metrics").text())
+        .results()
+        .mapToInt(found -> Integer.parseInt(found.group(1)))
+        .sum();
   }
 
   @Test
