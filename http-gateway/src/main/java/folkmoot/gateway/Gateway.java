@@ -6,6 +6,7 @@ import folkmoot.protocol.client.Forward;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.hold.HoldRule;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.token.SessionToken;
 import java.time.Duration;
@@ -110,7 +111,10 @@ public final class Gateway {
    * @param forwarder of this node: carries a request to another node's engine
    */
   public record Dependencies(
-      Consumer<ClientRequest> engine, ActorRef<Forward> forwarder, AttemptAges ages) {}
+      Consumer<ClientRequest> engine,
+      ActorRef<Forward> forwarder,
+      AttemptAges ages,
+      HoldRule holds) {}
 
   /**
    * A gateway.

@@ -14,6 +14,7 @@ import folkmoot.gateway.Gateway.TakeSample;
 import folkmoot.gateway.Gateway.Tick;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.hold.HoldRule;
 import folkmoot.protocol.metrics.Meters;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,7 @@ final class GatewayActor implements Flights.Owner {
   private final TimerScheduler<Command> timers;
   private final GatewaySettings settings;
   private final AttemptAges ages;
+  private final HoldRule holds;
   private final LongSupplier nanoClock;
   private final GatewayMeters meters;
   private final ActorRef<ClientReply> replies;
@@ -62,6 +64,7 @@ final class GatewayActor implements Flights.Owner {
     this.timers = timers;
     this.settings = settings;
     this.ages = dependencies.ages();
+    this.holds = dependencies.holds();
     this.nanoClock = nanoClock;
     this.meters = new GatewayMeters(meters);
     this.replies = context.messageAdapter(ClientReply.class, Replied::new);
@@ -98,7 +101,7 @@ final class GatewayActor implements Flights.Owner {
     Consumer<Answer> answer =
         stats.isPresent() ? stats.get().observe(submit, group.order(), now) : submit.answer();
     boolean isAsk = submit.operation() instanceof Operation.Ask;
-    int places = settings.limits().maxInFlight() * (submit.operation().releasesKeys() ? 2 : 1);
+    long places = holds.places(settings.limits().maxInFlight(), submit.operation().releasesKeys());
     if (underWay() >= places || (isAsk && asks >= settings.limits().maxAsks())) {
       flights.finish(answer, tooMany());
       return Behaviors.same();

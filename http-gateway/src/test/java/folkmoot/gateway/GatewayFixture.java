@@ -14,6 +14,7 @@ import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.client.WriteConcern;
+import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.once.IdempotencyRule;
 import folkmoot.protocol.once.Turn;
@@ -49,7 +50,8 @@ abstract class GatewayFixture {
               new Gateway.Dependencies(
                   engine.getRef()::tell,
                   forwarder.getRef(),
-                  new AttemptAges(IdempotencyRule.strict(), heldNanos::get, formatLevel::get)),
+                  new AttemptAges(IdempotencyRule.strict(), heldNanos::get, formatLevel::get),
+                  HoldRules.STANDARD.hold()),
               nanos::get,
               numbers::incrementAndGet,
               Meters.NONE));

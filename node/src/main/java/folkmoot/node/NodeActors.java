@@ -38,6 +38,7 @@ import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Forward;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.Role;
+import folkmoot.protocol.hold.HoldRule;
 import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.raft.Voter;
@@ -216,12 +217,13 @@ public final class NodeActors {
     long incarnation = environment.incarnation();
     // The log contains these numbers, so no other incarnation of this node may use the same ones.
     AtomicLong requestNumbers = new AtomicLong(incarnation << 32);
+    HoldRule holds = environment.rules().holds().hold();
     ActorRef<Forward> forwarder =
         start(
             Forwarder.create(
                 ForwarderSettings.of(self(), incarnation, life),
                 transport,
-                new Forwarder.Dependencies(this::execute, peers::incarnation),
+                new Forwarder.Dependencies(this::execute, peers::incarnation, holds),
                 environment.meters()),
             "forwarder");
     return start(
@@ -233,7 +235,8 @@ public final class NodeActors {
                 new AttemptAges(
                     environment.rules().raft().idempotency(),
                     heartbeatTable::heldHereNanos,
-                    keyspaces::level)),
+                    keyspaces::level),
+                holds),
             environment.clock()::nanos,
             requestNumbers::incrementAndGet,
             environment.meters()),

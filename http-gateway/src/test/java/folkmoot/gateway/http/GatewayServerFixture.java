@@ -124,7 +124,8 @@ final class GatewayServerFixture implements AutoCloseable {
                 new Gateway.Dependencies(
                     engine::tell,
                     forwarder,
-                    new AttemptAges(IdempotencyRule.strict(), () -> 0, () -> Release.FIRST_LEVEL)),
+                    new AttemptAges(IdempotencyRule.strict(), () -> 0, () -> Release.FIRST_LEVEL),
+                    HoldRules.STANDARD.hold()),
                 () -> clock.getAsLong(),
                 new AtomicLong()::incrementAndGet,
                 meters));

@@ -6,6 +6,7 @@ import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Forward;
 import folkmoot.protocol.client.Forwarded;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.hold.HoldRule;
 import folkmoot.protocol.metrics.Meters;
 import java.time.Duration;
 import java.util.Iterator;
@@ -44,7 +45,8 @@ public final class Forwarder {
    * @param incarnations the latest known start of a node by its id, 0 for none; asked from the
    *     actor's thread
    */
-  public record Dependencies(Consumer<ClientRequest> engine, ToLongFunction<String> incarnations) {}
+  public record Dependencies(
+      Consumer<ClientRequest> engine, ToLongFunction<String> incarnations, HoldRule holds) {}
 
   private record Carry(Forward forward) implements Command {}
 
@@ -256,9 +258,8 @@ public final class Forwarder {
         new Transport.SendTo(waiting.address(), new Forwarded.Reply(request.forwardId(), theirs)));
   }
 
-  /** Those that wait for a held key must leave room for what frees it. */
   private long places(Operation operation) {
-    return settings.inFlight() * (operation.releasesKeys() ? 2L : 1L);
+    return dependencies.holds().places(settings.inFlight(), operation.releasesKeys());
   }
 
   private Duration bounded(Duration timeLeft) {

@@ -71,7 +71,8 @@ final class Holds {
   private Outcome apply(HoldCommand command, Change entry, StateBatch records) {
     long index = entry.index();
     if (command instanceof HoldCommand.Hold hold)
-      return hold(new HoldId(entry.term(), index, hold.nonce()), hold, records);
+      return hold(
+          new HoldId(entry.term(), rules.hold().indexOfHold(index), hold.nonce()), hold, records);
     if (command instanceof HoldCommand.Decide decide) return decide(decide, index, records);
     if (command instanceof HoldCommand.Resolve resolve) return resolve(resolve, index, records);
     if (command instanceof HoldCommand.Freeze freeze)

@@ -19,6 +19,10 @@ import folkmoot.protocol.client.Role;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.StepResult;
+import folkmoot.protocol.hold.Branch;
+import folkmoot.protocol.hold.HoldCommand;
+import folkmoot.protocol.hold.HoldId;
+import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.merge.Shown;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.once.Digest;
@@ -71,7 +75,9 @@ class ForwarderTest {
 
   private Forwarder.Dependencies others() {
     return new Forwarder.Dependencies(
-        engine.getRef()::tell, node -> node.equals("node-2") ? THERE : 0);
+        engine.getRef()::tell,
+        node -> node.equals("node-2") ? THERE : 0,
+        HoldRules.STANDARD.hold());
   }
 
   private ActorRef<Transport.Received> registered() {
@@ -81,9 +87,13 @@ class ForwarderTest {
   }
 
   private void forward(long requestId, Duration timeLeft) {
+    forward(requestId, PUT, timeLeft);
+  }
+
+  private void forward(long requestId, Operation operation, Duration timeLeft) {
     ClientRequest request =
         new ClientRequest(
-            "node-1", requestId, "trace", MARK, "default", PUT, timeLeft, client.getRef());
+            "node-1", requestId, "trace", MARK, "default", operation, timeLeft, client.getRef());
     forwarder.tell(new Forward("node-2", request));
   }
 
@@ -191,6 +201,18 @@ class ForwarderTest {
     sentRequest();
     forward(4, Duration.ofSeconds(2));
     assertThat(sentRequest().requestId()).isEqualTo(4);
+  }
+
+  @Test
+  void theEndOfAHoldHasReservedPlaces() {
+    Operation end =
+        new Operation.Holding(
+            new HoldCommand.EndHold(new HoldId(1, 2, 3), Branch.ABORT),
+            new WriteConcern.Majority());
+    for (int id = 1; id <= 5; id++) forward(id, id <= 2 ? PUT : end, Duration.ofSeconds(2));
+
+    client.expectMessage(new ClientReply.Overloaded(5, "forwarded_operations", 100));
+    for (int id = 1; id <= 4; id++) assertThat(sentRequest().requestId()).isEqualTo(id);
   }
 
   @Test

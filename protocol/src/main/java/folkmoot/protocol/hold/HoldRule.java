@@ -71,6 +71,24 @@ public interface HoldRule {
   }
 
   /**
+   * Returns how many operations may be under way when one more is admitted. Those that wait for a
+   * held key must leave room for what frees it.
+   *
+   * @param releasesKeys the operation ends a hold or a freeze
+   */
+  default long places(int maxInFlight, boolean releasesKeys) {
+    return releasesKeys ? 2L * maxInFlight : maxInFlight;
+  }
+
+  /**
+   * Returns the index that names a hold, and gives its writes their version. No other command has
+   * it, since a hold never travels in a bundle.
+   */
+  default long indexOfHold(long entryIndex) {
+    return entryIndex;
+  }
+
+  /**
    * Tells whether a write waits in the queue of the leader. Holds would starve one that does not.
    *
    * @param isHold it is the hold of a transaction

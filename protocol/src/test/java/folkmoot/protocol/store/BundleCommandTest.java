@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import folkmoot.protocol.data.Precondition;
+import folkmoot.protocol.hold.HoldCommand;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,15 @@ class BundleCommandTest {
     String hex = "0115" + "00000002" + "02000000016b" + "08000000016e0000000000000001";
     assertThat(HexFormat.of().formatHex(StoreCommandCodec.encode(bundle))).isEqualTo(hex);
     assertThat(StoreCommandCodec.decode(HexFormat.of().parseHex(hex))).isEqualTo(bundle);
+  }
+
+  @Test
+  void noCommandOfAHoldTravelsInABundle() {
+    byte[] alone = StoreCommandCodec.encode(new StoreCommand.Holding(new HoldCommand.Freeze(1, 1)));
+    String bundled = "011500000001" + HexFormat.of().formatHex(alone, 1, alone.length);
+
+    assertThatThrownBy(() -> StoreCommandCodec.decode(HexFormat.of().parseHex(bundled)))
+        .hasMessageContaining("a bundle has a Holding");
   }
 
   @ParameterizedTest

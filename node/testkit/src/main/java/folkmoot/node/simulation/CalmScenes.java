@@ -2,8 +2,10 @@ package folkmoot.node.simulation;
 
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RequestOptions;
+import folkmoot.gateway.client.StoreClient;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.hold.HoldId;
@@ -16,6 +18,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -33,31 +36,66 @@ record CalmScenes(ServicesWorld world, CrossWorld cross, long reserveBytes, Cons
 
   enum Scene {
     LOW_DISKS,
-    CROWDED_KEY
+    CROWDED_KEY,
+    FULL_GATEWAYS
   }
 
-  /** A quarter of the seeds have a scene. */
+  /** Each scene is played by one of eight seeds. */
   static Optional<Scene> draw(Random chance) {
     List<Scene> scenes = List.of(Scene.values());
-    int drawn = chance.nextInt(4 * scenes.size());
+    int drawn = chance.nextInt(8);
     return drawn < scenes.size() ? Optional.of(scenes.get(drawn)) : Optional.empty();
   }
 
   void play(Scene scene) {
     world.count(scene.name().toLowerCase(Locale.ROOT));
-    if (scene == Scene.LOW_DISKS) fillDisks();
-    else crowdKey();
+    switch (scene) {
+      case LOW_DISKS -> fillDisks();
+      case CROWDED_KEY -> crowdKey();
+      case FULL_GATEWAYS -> fillGateways();
+    }
   }
 
   /** Holds must end while all disks refuse new data. */
   private void fillDisks() {
     showFreeSpace(reserveBytes - 1);
+    requireHoldsToEnd("full disks");
+    showFreeSpace(Long.MAX_VALUE);
+  }
+
+  /** Holds must end while reads that wait take all places of {@code max-in-flight}. */
+  private void fillGateways() {
+    Operation waits = new Operation.Read("any", ReadLevel.EVENTUAL, 1L << 30);
+    AtomicBoolean goesOn = new AtomicBoolean(true);
+    for (var machine : world.cluster().members())
+      for (int place = 0; place < SimulatedEnvironment.MAX_IN_FLIGHT; place++)
+        world.cluster().node(machine).ifPresent(node -> occupy(node.actors.client, waits, goesOn));
+    requireHoldsToEnd("full gateways");
+    goesOn.set(false);
+    go.accept(PATIENCE);
+  }
+
+  /** Takes a place again as soon as it is free. After a refusal it waits a little. */
+  private void occupy(StoreClient store, Operation waits, AtomicBoolean goesOn) {
+    if (!goesOn.get()) return;
+    long sentNanos = cross.nowNanos();
+    store.execute(
+        cross.keyspace(),
+        waits,
+        RequestOptions.of(PATIENCE),
+        answer -> {
+          if (cross.nowNanos() - sentNanos > Duration.ofSeconds(1).toNanos())
+            occupy(store, waits, goesOn);
+          else cross.within(20, () -> occupy(store, waits, goesOn));
+        });
+  }
+
+  private void requireHoldsToEnd(String obstacle) {
     go.accept(Duration.ofSeconds(2));
     Set<HoldId> staying = holds();
     go.accept(PATIENCE);
     staying.retainAll(holds());
-    world.log().check(staying.isEmpty(), "liveness: the full disks keep the holds %s", staying);
-    showFreeSpace(Long.MAX_VALUE);
+    world.log().check(staying.isEmpty(), "liveness: the %s keep the holds %s", obstacle, staying);
   }
 
   private void showFreeSpace(long bytes) {

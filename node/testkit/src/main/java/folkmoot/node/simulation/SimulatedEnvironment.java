@@ -58,6 +58,8 @@ import org.apache.pekko.actor.typed.Props;
 class SimulatedEnvironment implements NodeEnvironment {
   static final Duration PRESENCE = Duration.ofSeconds(1);
 
+  static final int MAX_IN_FLIGHT = 1000;
+
   /** It keeps no state, and making one takes longer than simulating a second. */
   private static final WireCodec CODEC = new WireCodec();
 
@@ -171,7 +173,7 @@ class SimulatedEnvironment implements NodeEnvironment {
                 Duration.ofMillis(10),
                 longest),
             new GatewaySettings.Limits(
-                1000,
+                MAX_IN_FLIGHT,
                 1 << 20,
                 1 << 20,
                 1 << 20,

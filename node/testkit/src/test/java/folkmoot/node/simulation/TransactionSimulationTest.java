@@ -241,6 +241,22 @@ class TransactionSimulationTest {
               }
             }),
         simulation.hunt(
+            "hold: a full gateway refuses the end of a hold",
+            new HoldRule() {
+              @Override
+              public long places(int maxInFlight, boolean releasesKeys) {
+                return maxInFlight;
+              }
+            }),
+        simulation.hunt(
+            "hold: a hold shares its index with another command, as in a bundle",
+            new HoldRule() {
+              @Override
+              public long indexOfHold(long entryIndex) {
+                return entryIndex - 1;
+              }
+            }),
+        simulation.hunt(
             "hold: only holds wait in the queue",
             new HoldRule() {
               @Override
