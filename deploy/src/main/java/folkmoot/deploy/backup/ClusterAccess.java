@@ -95,6 +95,16 @@ public final class ClusterAccess implements Closeable {
     }
   }
 
+  /** Tries each node once at most. Any thread may call it. */
+  void postUntilOneConfirms(String path, byte[] body) {
+    int start = first;
+    for (int tried = 0; tried < nodes.size(); tried++) {
+      try (RetryingClient client = newClient(start + tried)) {
+        if (client.once("POST", path, body).code() == ExitCode.OK) return;
+      }
+    }
+  }
+
   /**
    * Sends the next requests to the node that led a partition lately, which saves forwarding their
    * data. Without a leader they go to the first node, which so gets the rights of bounded counters.

@@ -3,7 +3,6 @@ package folkmoot.deploy.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import folkmoot.deploy.client.RetryingClient;
 import java.io.Closeable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -45,13 +44,9 @@ final class OpenCut implements Closeable {
     return id;
   }
 
-  /** Tries each node once. */
   private void send(String verb) {
     byte[] body = JsonNodeFactory.instance.objectNode().put("cut", id).toString().getBytes(UTF_8);
-    try (RetryingClient client = cluster.newClient()) {
-      for (int tried = 0; tried < cluster.size(); tried++)
-        if (client.once("POST", path + verb + "?timeout=2s", body).last().isPresent()) return;
-    }
+    cluster.postUntilOneConfirms(path + verb + "?timeout=2s", body);
   }
 
   @Override

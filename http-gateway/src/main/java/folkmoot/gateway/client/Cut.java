@@ -174,7 +174,8 @@ public final class Cut {
           store,
           keyspace,
           whileFrozen.timeout(),
-          isOpen -> {
+          renewal -> {
+            boolean isOpen = renewal.isOpen();
             if (!isOpen) id.close(store, keyspace, whileFrozen.timeout(), () -> {});
             caller.accept(isOpen ? new Taken(id, pausedMillis) : new Failed(NO_SNAPSHOT));
           });

@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
@@ -61,9 +62,17 @@ public record CutId(String firstGroup, long snapshot, List<Long> indices) {
         Optional.empty());
   }
 
-  /** Keeps the snapshots of all copies open, and tells whether each partition still has one. */
+  /**
+   * Tells what a renewal has found.
+   *
+   * @param isOpen each partition has a copy with the snapshot
+   * @param refusal of a copy that was too busy to say
+   */
+  public record Renewal(boolean isOpen, Optional<Answer> refusal) {}
+
+  /** Keeps the snapshots of all copies open. */
   public void renew(
-      StoreClient store, Keyspace keyspace, Duration timeout, Consumer<Boolean> then) {
+      StoreClient store, Keyspace keyspace, Duration timeout, Consumer<Renewal> then) {
     askAllCopies(store, keyspace, PAST_RECORDS, timeout, then);
   }
 
@@ -74,8 +83,12 @@ public record CutId(String firstGroup, long snapshot, List<Long> indices) {
 
   /** Goes on as soon as one copy of each partition has confirmed, so a dead node delays nothing. */
   private void askAllCopies(
-      StoreClient store, Keyspace keyspace, String from, Duration timeout, Consumer<Boolean> then) {
-    Countdown partitions = new Countdown(indices.size(), then);
+      StoreClient store, Keyspace keyspace, String from, Duration timeout, Consumer<Renewal> then) {
+    AtomicReference<Answer> refusal = new AtomicReference<>();
+    Countdown partitions =
+        new Countdown(
+            indices.size(),
+            isOpen -> then.accept(new Renewal(isOpen, Optional.ofNullable(refusal.get()))));
     for (int partition = 0; partition < indices.size(); partition++) {
       Keyspace.Group group = keyspace.groups().get(partition);
       Set<String> unanswered = new HashSet<>(group.nodes());
@@ -89,9 +102,16 @@ public record CutId(String firstGroup, long snapshot, List<Long> indices) {
               if (!unanswered.remove(node)) return;
               boolean isOpen = page(answer).isPresent();
               if (isOpen) unanswered.clear();
+              else if (isBusy(answer)) refusal.set(answer);
               if (unanswered.isEmpty()) partitions.count(isOpen);
             });
     }
+  }
+
+  /** A copy that is busy may still have the cut. */
+  public static boolean isBusy(Answer answer) {
+    return answer instanceof Answer.TooMany
+        || answer.clientReply().orElse(null) instanceof ClientReply.Overloaded;
   }
 
   /** Returns the page that a copy has read; nothing if it lacks the cut, or has not answered. */

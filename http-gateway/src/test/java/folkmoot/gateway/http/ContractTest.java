@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.BundleCodec;
 import folkmoot.gateway.FakeFaultInjector;
+import folkmoot.gateway.client.CutId;
 import folkmoot.protocol.access.AccessTokens;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -386,6 +387,15 @@ class ContractTest {
       for (int status : new int[] {429, 503}) seen.add("POST " + cuts + verb + " " + status);
     }
     seen.add("POST " + cuts + " 409");
+    String group =
+        GatewayServerFixture.json(door.get(KEYSPACES + "/export-overloaded"))
+            .at("/groups/0/id")
+            .asText();
+    String ofBusyCopies = "{\"cut\":\"" + new CutId(group, 1, List.of(1L)).text() + "\"}";
+    assertThat(
+            door.send("POST", KEYSPACES + "/export-overloaded/cuts/renew", ofBusyCopies)
+                .statusCode())
+        .isEqualTo(429);
   }
 
   private void multi() {

@@ -118,11 +118,17 @@ final class OpenExports {
   }
 
   /**
-   * Opens a snapshot of the present state, unless the id has one. Returns false if too many are
-   * open.
+   * Opens a snapshot of the present state, unless the id has one. If too many are open, or the
+   * first records are damaged, this copy lacks the snapshot and its readers turn to another.
    */
-  boolean open(long id) {
-    return open(id, store::snapshot, true);
+  void open(long id) {
+    try {
+      open(id, store::snapshot, true);
+    } catch (StoreFailedException failed) {
+      if (!failed.isForDamage()) throw failed;
+      LoggerFactory.getLogger(OpenExports.class)
+          .error("a copy cannot open a snapshot: {}", failed.getMessage());
+    }
   }
 
   private boolean open(long id, Supplier<StateSnapshot> snapshot, boolean isOfEntry) {

@@ -36,9 +36,14 @@ final class Garbage {
       return weight() >= LEAST_WEIGHT;
     }
 
-    /** Returns true if the disk has room for a copy of what remains. */
-    boolean fits(long storedBytes, long usableBytes) {
-      return Math.min(storedBytes - bytes, LARGEST_STEP_BYTES) < usableBytes;
+    /**
+     * Returns true if the disk has room for a copy of what remains.
+     *
+     * @param hasSnapshot an open snapshot keeps the input of all steps
+     */
+    boolean fits(long storedBytes, long usableBytes, boolean hasSnapshot) {
+      long remaining = storedBytes - bytes;
+      return (hasSnapshot ? remaining : Math.min(remaining, LARGEST_STEP_BYTES)) < usableBytes;
     }
 
     /** Returns true if this is a large part of the family or of the free space. */

@@ -100,7 +100,7 @@ final class Reclaimer implements AutoCloseable {
     if (due.isEmpty()) return;
     long stored = BlobFiles.of(database, family.handle()).familyBytes();
     long usable = folder.toFile().getUsableSpace();
-    if (!due.get().fits(stored, usable)) return;
+    if (!due.get().fits(stored, usable, family.openSnapshots().get() > 0)) return;
     if (due.get().isWorthRewriting(stored, usable)) {
       rewrittenBytes += Math.max(0, stored - due.get().bytes());
       database.compactRange(family.handle(), null, null, options);

@@ -103,6 +103,11 @@ final class RecordLayout {
 
   private RecordLayout() {}
 
+  /** Tells whether it is the key of a hold, a decision or a freeze. */
+  static boolean isOfHolding(byte[] key) {
+    return key.length > 0 && key[0] == HOLDING;
+  }
+
   /** How far the data is, written in the same batch as the data. */
   record Progress(AppliedPoint applied, long keys) {
     static final int BYTES = 1 + 3 * Long.BYTES;

@@ -1,5 +1,6 @@
 package folkmoot.node.store;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import org.rocksdb.ColumnFamilyHandle;
 
 /**
@@ -10,6 +11,7 @@ final class RocksFamily {
   private final String name;
   private final ColumnFamilyHandle handle;
   private final Garbage garbage;
+  private final AtomicInteger openSnapshots = new AtomicInteger();
   private int uses;
   private boolean retired;
   private boolean closed;
@@ -36,6 +38,11 @@ final class RocksFamily {
 
   Garbage garbage() {
     return garbage;
+  }
+
+  /** Counts the snapshots that keep files of it on the disk. */
+  AtomicInteger openSnapshots() {
+    return openSnapshots;
   }
 
   void markDamaged() {

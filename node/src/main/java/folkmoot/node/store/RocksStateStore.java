@@ -176,7 +176,8 @@ final class RocksStateStore extends RecordStateStore {
       // Ordinary writes delete these, and no request scans over them. If they counted, steady load
       // would rewrite all data again and again.
       if (RecordLayout.startsWith(key, RecordLayout.IDEMPOTENCY_KEYS)
-          || RecordLayout.isHistoryPage(key)) continue;
+          || RecordLayout.isHistoryPage(key)
+          || RecordLayout.isOfHolding(key)) continue;
       if (value.isEmpty()) tombstones++;
       if (!RecordLayout.isUserKey(key)) continue;
       if (value.isEmpty() || batch.borrowers().contains(record.getKey()))
@@ -417,8 +418,10 @@ final class RocksStateStore extends RecordStateStore {
   Runnable whenReleased() {
     RocksFamily read = own;
     read.use();
+    read.openSnapshots().incrementAndGet();
     stores.use();
     return () -> {
+      read.openSnapshots().decrementAndGet();
       read.leave();
       stores.leave();
     };

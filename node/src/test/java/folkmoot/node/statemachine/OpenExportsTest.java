@@ -3,6 +3,8 @@ package folkmoot.node.statemachine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.store.SortedMapStateStore;
+import folkmoot.node.store.StateStore;
+import folkmoot.node.store.StoreFailedException;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.backup.ExportPage;
 import folkmoot.protocol.backup.ExportRequest;
@@ -10,6 +12,7 @@ import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.store.StoreCommandCodec;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import org.apache.pekko.actor.testkit.typed.Effect;
 import org.apache.pekko.actor.testkit.typed.javadsl.BehaviorTestKit;
@@ -23,12 +26,23 @@ class OpenExportsTest {
   private final TestInbox<StateMachine.Event> replica = TestInbox.create();
   private final BehaviorTestKit<StateMachine.Command> machine =
       BehaviorTestKit.create(
-          StateMachine.create(
-              () -> SortedMapStateStore.open(new SortedMapStateStore.Medium()),
-              StateMachineSettings.DEFAULT,
-              replica.getRef()));
+          StateMachine.create(this::openStore, StateMachineSettings.DEFAULT, replica.getRef()));
   private long index;
   private long logTime = 1000;
+  private boolean isDamaged;
+
+  private StateStore openStore() {
+    StateStore store = SortedMapStateStore.open(new SortedMapStateStore.Medium());
+    return (StateStore)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {StateStore.class},
+            (proxy, method, arguments) -> {
+              if (isDamaged && method.getName().equals("snapshot"))
+                throw StoreFailedException.forDamage("a block has a wrong checksum", null);
+              return method.invoke(store, arguments);
+            });
+  }
 
   private void apply(StoreCommand command) {
     machine.run(
@@ -109,6 +123,15 @@ class OpenExportsTest {
     assertThat(read(ExportRequest.first(20)).status()).isEqualTo(ExportPage.Status.BUSY);
     assertThat(read(new ExportRequest(1, 1, ExportRequest.START)).status())
         .isEqualTo(ExportPage.Status.READ);
+  }
+
+  @Test
+  void aCopyThatCannotOpenASnapshotForDamageLacksItAndGoesOn() {
+    isDamaged = true;
+    apply(new StoreCommand.Checkpoint(7));
+
+    assertThat(read(new ExportRequest(7, 1, ExportRequest.START)).status())
+        .isEqualTo(ExportPage.Status.LOST);
   }
 
   @Test

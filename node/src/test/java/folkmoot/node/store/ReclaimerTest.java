@@ -4,6 +4,10 @@ import static folkmoot.node.Await.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.store.StateStore.Change;
+import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.hold.Branch;
+import folkmoot.protocol.hold.HoldCommand;
+import folkmoot.protocol.hold.HoldId;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.once.Keeping;
 import folkmoot.protocol.once.Keyed;
@@ -66,6 +70,32 @@ class ReclaimerTest {
       stores.reclaimer().reclaimNow();
       assertThat(dataBytes()).isLessThan(ALL / 5);
       assertThat(store.get("key-0").orElseThrow().value()).isEqualTo(value(0));
+    }
+  }
+
+  @Test
+  void holdsThatHaveEndedRewriteNothing() {
+    try (RocksStores stores = RocksStores.open(folder, RocksSettings.DEFAULT, new Random(1));
+        StateStore store = stores.store("group", StateRules.paper())) {
+      apply(store, new StoreCommand.Put("key", value(0)));
+      store.flush();
+      stores.reclaimer().reclaimNow();
+      Transaction share =
+          new Transaction(List.of(), List.of(new Transaction.Step.Get("key")), List.of(), 0);
+      for (int nonce = 0; nonce < 300; nonce++) {
+        apply(
+            store,
+            new StoreCommand.Holding(
+                new HoldCommand.Hold(nonce, share, Optional.empty(), "node-1", 1000, true)));
+        HoldId id = new HoldId(1, store.appliedIndex(), nonce);
+        apply(store, new StoreCommand.Holding(new HoldCommand.EndHold(id, Branch.ABORT)));
+      }
+      store.flush();
+      String[] files = folder.toFile().list();
+
+      stores.reclaimer().reclaimNow();
+
+      assertThat(folder.toFile().list()).containsExactlyInAnyOrder(files);
     }
   }
 
@@ -214,7 +244,9 @@ class ReclaimerTest {
     Garbage.Amount little = new Garbage.Amount(2 << 20, 4);
     assertThat(little.isWorthRewriting(50 << 20, 1 << 30)).isFalse();
     assertThat(little.isWorthRewriting(50 << 20, 60 << 20)).isTrue();
-    assertThat(little.fits(50 << 20, 60 << 20)).isTrue();
-    assertThat(little.fits(90 << 20, 60 << 20)).isFalse();
+    assertThat(little.fits(50 << 20, 60 << 20, false)).isTrue();
+    assertThat(little.fits(90 << 20, 60 << 20, false)).isFalse();
+    assertThat(little.fits(20L << 30, 5L << 30, false)).as("in steps").isTrue();
+    assertThat(little.fits(20L << 30, 5L << 30, true)).as("beside a snapshot").isFalse();
   }
 }

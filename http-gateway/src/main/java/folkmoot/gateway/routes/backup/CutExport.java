@@ -6,7 +6,6 @@ import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Cursors;
 import folkmoot.protocol.backup.ExportPage;
 import folkmoot.protocol.backup.ExportRequest;
-import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.hold.HoldRules;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -71,11 +70,8 @@ final class CutExport {
         });
   }
 
-  /** A copy that is busy may still have the cut. */
   private void note(Answer told) {
-    if (told instanceof Answer.TooMany
-        || PartitionRequest.reply(told) instanceof ClientReply.Overloaded)
-      refusal = Optional.of(told);
+    if (CutId.isBusy(told)) refusal = Optional.of(told);
     else damage = damage.or(() -> SnapshotExport.damage(told));
   }
 }

@@ -15,6 +15,7 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.hold.HoldCommand;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -31,16 +32,22 @@ record CutRoute(RouteDependencies shared, StepGate gate) {
       return gate.require(
           HoldCommand.LEVEL, request, timeout, passed -> take(request, keyspace, timeout));
     CutId cut = parse(JsonFields.of(body, "invalid_parameter", 1, "cut").string("cut"), keyspace);
-    CompletableFuture<Boolean> isDone = new CompletableFuture<>();
+    CompletableFuture<CutId.Renewal> done = new CompletableFuture<>();
     StoreClient store = shared.submitter().store();
     if (request.route() == Route.CUT_END)
-      cut.close(store, keyspace, timeout, () -> isDone.complete(true));
-    else cut.renew(store, keyspace, timeout, isDone::complete);
-    return isDone.thenApply(
-        success ->
-            success
-                ? shared.responses().json(request, 200, new JsonWriter(20).field("success", true))
-                : shared.responses().refusal(request, lost()));
+      cut.close(
+          store, keyspace, timeout, () -> done.complete(new CutId.Renewal(true, Optional.empty())));
+    else cut.renew(store, keyspace, timeout, done::complete);
+    return done.thenApply(renewal -> answer(request, renewal));
+  }
+
+  private HttpResponse answer(RequestInfo request, CutId.Renewal renewal) {
+    if (renewal.isOpen())
+      return shared.responses().json(request, 200, new JsonWriter(20).field("success", true));
+    return renewal
+        .refusal()
+        .map(busy -> shared.answers().failure(request, busy))
+        .orElseGet(() -> shared.responses().refusal(request, lost()));
   }
 
   static byte[] read(Body body) throws BadRequest {
