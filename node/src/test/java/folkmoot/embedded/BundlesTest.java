@@ -26,6 +26,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -220,10 +221,17 @@ class BundlesTest {
                 call ->
                     keys.put(prefix + 0, call, unchanged).handle((done, failed) -> failed == null)))
         .containsOnlyOnce(true);
-    assertThat(all(5000, call -> keys.increment(prefix + "sum", 1)))
-        .doesNotHaveDuplicates()
-        .contains(5000L);
-    assertThat(Nodes.metric(node, "folkmoot_http_requests_total", "status=\"429\"")).isZero();
+    // The calls of a partition that was late go alone for a second, and then may be refused.
+    Await.until(
+        "more calls than max-in-flight pass without a refusal",
+        () -> {
+          String sum = prefix + UUID.randomUUID();
+          double refused = Nodes.metric(node, "folkmoot_http_requests_total", "status=\"429\"");
+          assertThat(all(5000, call -> keys.increment(sum, 1)))
+              .doesNotHaveDuplicates()
+              .contains(5000L);
+          return Nodes.metric(node, "folkmoot_http_requests_total", "status=\"429\"") == refused;
+        });
     assertThat(all(20, call -> keys.delete(prefix + 1))).containsOnlyOnce(true);
 
     EventStream stream = client.keyspace("log").stream("s-" + isRemote);

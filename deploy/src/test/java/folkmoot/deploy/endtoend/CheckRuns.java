@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 
 /** Runs {@code moot check} on the cluster of a test. */
 final class CheckRuns {
@@ -134,6 +135,21 @@ final class CheckRuns {
     assertThat(said.code()).as(said.toString()).isZero();
     for (String count : new String[] {"operations", "faults", "overlapped", "unknownOutcomes"}) {
       assertThat(said.json().get(count)).as(count).isEqualTo(before.get(count));
+    }
+  }
+
+  /**
+   * Returns the result of a check with more than so many operations. A slower machine needs longer
+   * for them, and no run may find a violation.
+   */
+  static JsonNode passedWithMoreThan(
+      int operations, LocalClusterExtension ground, int firstSeconds, String words) {
+    for (int seconds = firstSeconds; ; seconds *= 2) {
+      assertThat(seconds).as("seconds for enough work").isLessThan(100);
+      Path folder = ground.file("check-" + UUID.randomUUID());
+      Said said = check(ground, folder, (words + " --seconds=" + seconds).split(" "));
+      assertThat(said.code()).as(said.toString()).isZero();
+      if (said.json().get("operations").asInt() > operations) return said.json();
     }
   }
 

@@ -103,12 +103,10 @@ class EntitiesIT {
   @Order(2)
   void theCheckFindsNothingWhileAHostIsKilled() {
     JsonNode check =
-        moot("check --keyspace bank --seconds 3 --clients 4 --nemesis kill --fault-interval 1000"
-                + " --fault-duration 1000 --json")
-            .json();
+        CheckRuns.passedWithMoreThan(
+            10, ground, 3, "--keyspace bank --clients 4 --nemesis kill --fault-duration 1000");
     assertThat(check.get("verdicts").findValuesAsText("verdict"))
         .containsExactly("pass", "pass", "pass");
-    assertThat(check.get("operations").asInt()).isGreaterThan(10);
   }
 
   @Test
@@ -160,12 +158,13 @@ class EntitiesIT {
   void transactionsAndCutsAreSerializableWhileANodeIsKilled() {
     moot("keyspace create shop --partitions 4");
     JsonNode check =
-        moot("check --keyspace shop --workload transactions --seconds 3 --clients 6 --nemesis cut,kill"
-                + " --fault-interval 1000 --fault-duration 500 --json")
-            .json();
+        CheckRuns.passedWithMoreThan(
+            10,
+            ground,
+            3,
+            "--keyspace shop --workload transactions --clients 6 --nemesis cut,kill --fault-duration 500");
     assertThat(check.get("verdicts").findValuesAsText("verdict"))
         .containsExactly("pass", "pass", "pass");
-    assertThat(check.get("operations").asInt()).isGreaterThan(10);
   }
 
   @ParameterizedTest

@@ -21,6 +21,7 @@ final class KeyWriter implements AutoCloseable {
   private final String keyspace;
   private final String strategy;
   private final List<Integer> ports;
+  private final Duration writeTimeout;
   private final List<Integer> acknowledged = new CopyOnWriteArrayList<>();
   private final List<String> violations = new CopyOnWriteArrayList<>();
   private final List<String> failures = new CopyOnWriteArrayList<>();
@@ -28,6 +29,11 @@ final class KeyWriter implements AutoCloseable {
   private volatile boolean closed;
 
   KeyWriter(String keyspace, String strategy, List<Integer> ports) {
+    this(keyspace, strategy, ports, Duration.ofSeconds(2));
+  }
+
+  KeyWriter(String keyspace, String strategy, List<Integer> ports, Duration writeTimeout) {
+    this.writeTimeout = writeTimeout;
     this.keyspace = keyspace;
     this.strategy = strategy;
     this.ports = ports;
@@ -56,9 +62,13 @@ final class KeyWriter implements AutoCloseable {
         ? send(
             port,
             "POST",
-            path(number) + "/ops?w=majority&timeout=2000",
+            path(number) + "/ops?w=majority&timeout=" + writeTimeout.toMillis(),
             "{\"type\":\"g_counter\",\"op\":\"increment\",\"by\":" + number + "}")
-        : send(port, "PUT", path(number) + "?timeout=2000", Integer.toString(number));
+        : send(
+            port,
+            "PUT",
+            path(number) + "?timeout=" + writeTimeout.toMillis(),
+            Integer.toString(number));
   }
 
   /** Returns false if the node could not answer. */
@@ -77,9 +87,9 @@ final class KeyWriter implements AutoCloseable {
     return KeyPath.ofKeyspace(keyspace, "k" + number);
   }
 
-  private static Optional<HttpAnswer> send(int port, String method, String target, String body) {
+  private Optional<HttpAnswer> send(int port, String method, String target, String body) {
     try {
-      return Optional.of(Http.exchange(port, method, target, body, Duration.ofSeconds(5)));
+      return Optional.of(Http.exchange(port, method, target, body, writeTimeout.plusSeconds(3)));
     } catch (IOException noNode) {
       return Optional.empty();
     }

@@ -204,6 +204,11 @@ abstract class LevelsScenarios {
             .filter(node -> !node.id().equals(leader.id()))
             .findFirst()
             .orElseThrow();
+    // The first write of a cluster is slow, since it also opens the session of the gateway.
+    assertThat(
+            send("PUT", leader.port(), "/key/all?w=all&timeout=30000", "0", Optional.empty())
+                .statusCode())
+        .isEqualTo(200);
     cut(gone);
     HttpResponse<String> put =
         send("PUT", leader.port(), "/key/all?w=all&timeout=1500", "1", Optional.empty());

@@ -198,17 +198,9 @@ abstract class PbftScenarios {
 
   @Test
   void checkFindsNoViolationWhileThePrimaryIsPaused() {
-    Said said =
-        CheckRuns.check(
-            ground,
-            ground.file("check"),
-            "--keyspace=ledger",
-            "--seconds=3",
-            "--fault-duration=1500",
-            "--nemesis=pause");
-    assertThat(said.code()).as(said.toString()).isZero();
-    JsonNode result = said.json();
-    assertThat(result.path("operations").asInt()).isGreaterThan(50);
+    JsonNode result =
+        CheckRuns.passedWithMoreThan(
+            50, ground, 3, "--keyspace=ledger --fault-duration=1500 --nemesis=pause");
     assertThat(result.path("levels").fieldNames())
         .toIterable()
         .containsExactly("eventual", "strong");

@@ -59,17 +59,10 @@ abstract class QuorumScenarios {
   @Test
   @Order(1)
   void nothingIsLostWhileNodesAreKilledAndCutOff() {
-    Said said =
-        CheckRuns.check(
-            ground,
-            ground.file("check"),
-            "--keyspace=stock",
-            "--seconds=4",
-            "--fault-duration=1000",
-            "--nemesis=kill,partition");
-    assertThat(said.code()).as(said.toString()).isZero();
-    assertThat(said.json().get("operations").asInt()).isGreaterThan(300);
-    assertThat(said.json().get("verdicts").findValuesAsText("promise"))
+    JsonNode result =
+        CheckRuns.passedWithMoreThan(
+            300, ground, 4, "--keyspace=stock --fault-duration=1000 --nemesis=kill,partition");
+    assertThat(result.get("verdicts").findValuesAsText("promise"))
         .containsExactly("majority_reads", "nothing_lost", "convergence");
   }
 

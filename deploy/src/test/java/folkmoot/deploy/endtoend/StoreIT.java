@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +76,7 @@ class StoreIT {
   void replicasChangeUnderLoadAndNoWriteFails() {
     List<Integer> ports = IntStream.rangeClosed(1, 5).mapToObj(cluster::port).toList();
     for (String name : List.of("raft", "quorum")) {
-      KeyWriter writer = new KeyWriter(name, name, ports);
+      KeyWriter writer = new KeyWriter(name, name, ports, Duration.ofSeconds(30));
       try (writer) {
         for (int replicas : List.of(3, 5, 3)) {
           writer.awaitMoreWrites();

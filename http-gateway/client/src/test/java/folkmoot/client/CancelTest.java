@@ -48,16 +48,17 @@ class CancelTest {
   @ValueSource(strings = {"put", "get", "range", "trim", "append", "lock", "session", "scan"})
   void noAttemptFollows(String call) throws InterruptedException {
     Outage outage = new Outage();
-    Threads threads = new Threads(Optional.of(Runnable::run));
+    // A scan begins and ends in callbacks. This thread runs them, so that their order is known.
+    boolean isScan = call.equals("scan");
+    BlockingQueue<Runnable> callbacks = new LinkedBlockingQueue<>();
+    Threads threads = new Threads(Optional.of(isScan ? callbacks::add : Runnable::run));
     try (FolkmootClient client =
         DefaultClient.of(outage, threads, Duration.ofHours(1), new ObjectMapper())) {
       List<Future<?>> calls = start(call, client);
-      // A scan begins on another thread, and makes no attempt if it is cancelled before that.
+      if (isScan) callbacks.take().run();
       CompletableFuture<Response> first = outage.attempts.take();
       calls.forEach(open -> open.cancel(false));
-      CompletableFuture<Void> afterTheCallbacks = new CompletableFuture<>();
-      threads.callBack(() -> afterTheCallbacks.complete(null));
-      afterTheCallbacks.join();
+      if (isScan) callbacks.take().run();
       first.completeExceptionally(new Transport.NotSent("refused", null));
       // The timer runs its tasks in order, and the first pause is at most 20 ms.
       CompletableFuture<Void> afterThePause = new CompletableFuture<>();
