@@ -103,7 +103,10 @@ async function inspect(node, { keyspace, strategy }) {
   }
 }
 
-/** Lists the keys that begin with the text in the field. A click on one inspects it. */
+/**
+ * Lists the keys that begin with the text in the field. A click on one inspects it. It fetches the values, too, since
+ * a scan without them would raise the format of the cluster.
+ */
 function browse(node, chosen) {
   const open = (key) => {
     update(state, { key });
@@ -111,7 +114,7 @@ function browse(node, chosen) {
   };
   update(state, { result: null, error: '' });
   loadPage(state, node, {
-    path: `/v1/keyspaces/${chosen.keyspace}/keys?prefix=${encodeURIComponent(state.key)}&values=false`,
+    path: `/v1/keyspaces/${chosen.keyspace}/keys?prefix=${encodeURIComponent(state.key)}`,
     field: 'items',
     headings: ['key'],
     row: ({ key }) => [html`<button class="text" @click=${() => open(key)}>${key}</button>`],
