@@ -2,6 +2,8 @@
 import json
 import subprocess
 
+RESTART = "the actor system starts again"
+
 
 def report(**fields: object) -> None:
     print(json.dumps(fields), flush=True)

@@ -41,8 +41,13 @@ import picocli.CommandLine.Option;
           + "until each kind of trouble has been."
     })
 final class CheckCommand extends MootCommand {
-  /** From Ctrl-C to the verdicts: what is broken is put right and read before. */
-  private static final Duration LAST_WORD = Duration.ofMinutes(3);
+  /**
+   * After Ctrl-C, the faults are ended and all nodes are read within this time. Then judging
+   * begins.
+   */
+  private static final Duration WINDING_UP = Duration.ofMinutes(2);
+
+  private static final int MOST_PROMISES = 10;
 
   private static final String KEYS = "keys";
 
@@ -176,7 +181,8 @@ final class CheckCommand extends MootCommand {
     Cluster cluster = surroundings.home().existing();
     CheckedKeyspace checked = new CheckedKeyspace(cluster, keyspace);
     Workload workload = workload(checked);
-    Interruption interruption = new Interruption(run::stop, LAST_WORD);
+    Interruption interruption =
+        new Interruption(run::stop, WINDING_UP.plusSeconds((long) MOST_PROMISES * patienceSeconds));
     try {
       boolean isNamed = !workloadName.equals(KEYS);
       if (isNamed || checked.hasEntities()) {

@@ -108,6 +108,7 @@ public final class SyncedRocks implements AutoCloseable {
         .setMaxWriteBufferNumber(2)
         .setMaxTotalWalSize(32 << 20)
         .setMaxOpenFiles(64)
+        .setMaxManifestFileSize(4 << 20)
         .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
         .setMaxLogFileSize(1 << 20)
         .setKeepLogFileNum(2)
