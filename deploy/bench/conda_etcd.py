@@ -1,6 +1,7 @@
-"""The newest etcd of conda-forge. It runs beside the one on the PATH, and the faster one is the yardstick."""
+"""The newest etcd of conda-forge. If it is newer than the one on the PATH, both run, and the faster one counts."""
 import functools
 import os
+import re
 import shutil
 import subprocess
 
@@ -13,7 +14,21 @@ MISSING = "conda-forge's etcd is left out"
 
 @functools.cache
 def programs() -> str | None:
-    """Returns the folder with etcd and etcdctl. They are installed once; if that fails, it says why."""
+    """Returns the folder with etcd and etcdctl, or says why there is none."""
+    folder = installed()
+    if folder and shutil.which("etcd") and version(os.path.join(folder, "etcd")) <= version("etcd"):
+        say(f"{MISSING}: it is not newer than the one on the PATH")
+        return None
+    return folder
+
+
+def version(etcd: str) -> list[int]:
+    told = subprocess.check_output([etcd, "--version"], text=True).partition("\n")[0]
+    return [int(number) for number in re.findall(r"\d+", told)]
+
+
+def installed() -> str | None:
+    """Installs the programs once."""
     folder = os.path.join(os.path.abspath(FOLDER), "bin")
     if os.path.exists(os.path.join(folder, "etcd")):
         return folder

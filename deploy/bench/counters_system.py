@@ -39,7 +39,7 @@ class Programs:
         jvm.run(jvm.tool("jar"), "-cf", os.path.join(plugins, "counters.jar"), "-C", classes, ".")
 
     def start(self, *arguments: str, is_node: bool = False) -> "subprocess.Popen[str]":
-        """A node gets the scheduling policy and the priority of compilers that Folkmoot's nodes have."""
+        """A node gets the scheduling policy, the session and the priority of compilers that Folkmoot's nodes have."""
         java = [jvm.tool("java"), "-Xmx1g", "-XX:+UseParallelGC", f"-Duser.home={self.folder}",
                 f"-Djava.io.tmpdir={self.folder}", "-Dio.netty.tryReflectionSetAccessible=true",
                 *(f"--add-opens=java.base/{name}=ALL-UNNAMED" for name in OPENS), "-cp", self.path]
@@ -48,7 +48,7 @@ class Programs:
         batch = processes.BATCH if is_node else []
         process = subprocess.Popen([*batch, *java, *arguments], cwd=self.folder, text=True, stdin=subprocess.PIPE,
                                    stdout=subprocess.DEVNULL if is_node else subprocess.PIPE,
-                                   stderr=subprocess.STDOUT)
+                                   stderr=subprocess.STDOUT, start_new_session=is_node)
         self.running.callback(process.wait)
         self.running.callback(process.kill)
         return process

@@ -98,7 +98,7 @@ class Load:
                 "target": self.target, "connections": self.connections, "keys": self.keys,
                 "value_bytes": self.value_bytes, "at": at, "busiest_threads": busiest,
                 "anonymous_mib": [processes.resident_mib(pid, "RssAnon") for pid in cluster.pids],
-                "compiler_pct": round(100 * max(compiler, 0) / cpu) if cpu else None,
+                "compiler_pct": int(100 * max(compiler, 0) / cpu) if cpu else None,
                 **record(said, cpu, client, machine, fsyncs, resident)}
 
 

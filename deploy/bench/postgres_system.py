@@ -22,8 +22,8 @@ class Postgres:
         found = sorted(glob.glob(f"/usr/lib/postgresql/*/bin/{program}"))
         if not found:
             raise systems.NotStarted(f"{program} is missing: install the package postgresql")
-        done = subprocess.run([found[-1], *arguments], input=text, text=True, capture_output=True, check=False,
-                              user=self.user, cwd=self.folder)
+        done = subprocess.run([*processes.BATCH, found[-1], *arguments], input=text, text=True, capture_output=True,
+                              check=False, user=self.user, cwd=self.folder)
         if done.returncode:
             raise systems.NotStarted(f"{program}: {done.stderr[-1000:]}")
         return done.stdout.strip()

@@ -160,7 +160,7 @@ class Sharing(unittest.TestCase):
         with mock.patch.object(dimensions, "summary"):
             tables = growth.measure_all(dimensions.POINTS, growth.parse([]), FailsWithFive)
         self.assertEqual([(each.nodes, each.seconds.count(60)) for each in Noting.all],
-                         [(3, 1), (5, 0), (7, 1), (3, 1), (3, 1)])
+                         [(3, 1), (5, 0), (7, 1), (3, 2), (3, 1)], "large values take other code")
         self.assertTrue(all(each.stopped for each in Noting.all))
         self.assertEqual(set(tables) - set(growth.whole(tables)), {"nodes"})
 

@@ -9,6 +9,7 @@ import systems
 SETTLE = 3
 QUIET_SHARE = 0.05
 MOST_ROUNDS = 24
+LARGE_VALUE_BYTES = 16 << 10
 RESTING_CORES = 0.3
 REST_LOOK = 0.25
 REST_LOOKS = 8
@@ -19,10 +20,10 @@ def say(text):
 
 
 def path(cluster, load):
-    """Two loads run the same code at the same nodes if this is equal; their sizes may differ."""
+    """Two loads run the same code at the same nodes if this is equal; their sizes may differ a little."""
     is_lone = load.java and load.connections == 1  # It goes as a plain request, not in a bundle.
     return (load.operation, load.keyspace, load.level, load.target, load.java, is_lone, load.keys == 1,
-            load.leader(cluster))
+            load.value_bytes > LARGE_VALUE_BYTES, load.leader(cluster))
 
 
 def warm_up(cluster, load, seconds, settle=SETTLE, rounds=MOST_ROUNDS):
@@ -42,7 +43,7 @@ def warm_up(cluster, load, seconds, settle=SETTLE, rounds=MOST_ROUNDS):
     if taken not in cluster.warm_paths and seconds >= 6 and compiler_seconds(cluster):
         share = await_quiet(cluster, load, seconds // 6, rounds)
     cluster.warm_paths.add(taken)
-    return round(100 * share)
+    return int(100 * share)
 
 
 def unmeasured(cluster, load, seconds):
