@@ -6,7 +6,6 @@ import folkmoot.protocol.raft.SnapshotMessage.FetchSnapshot;
 import folkmoot.protocol.raft.SnapshotMessage.SnapshotChunk;
 import folkmoot.protocol.raft.Voter;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +29,9 @@ final class OutgoingSnapshot {
   private Optional<byte[]> ahead;
 
   private int made;
+
+  /** The chunks before this one are taken to be on their way. */
+  private int sent;
 
   OutgoingSnapshot(RaftSettings settings, long transfer, StateSnapshot snapshot) {
     this.group = settings.group();
@@ -65,16 +67,19 @@ final class OutgoingSnapshot {
     while (!unconfirmed.isEmpty() && unconfirmed.peek().number() < request.next()) {
       unconfirmed.poll();
     }
-    List<SnapshotChunk> due = new ArrayList<>(request.again() ? unconfirmed : List.of());
+    if (request.again()) sent = request.next();
     long limit = (long) request.next() + Math.min(window, request.window());
     while (made < limit && ahead.isPresent() && !isAllMade()) {
       byte[] bytes = ahead.get();
       ahead = read();
       if (ahead.isEmpty()) break;
-      SnapshotChunk chunk = chunk(bytes, isAllMade());
-      unconfirmed.add(chunk);
-      due.add(chunk);
+      unconfirmed.add(chunk(bytes, isAllMade()));
     }
+    List<SnapshotChunk> due =
+        unconfirmed.stream()
+            .filter(chunk -> chunk.number() >= sent && chunk.number() < limit)
+            .toList();
+    if (!due.isEmpty()) sent = due.get(due.size() - 1).number() + 1;
     return due;
   }
 

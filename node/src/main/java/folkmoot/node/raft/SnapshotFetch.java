@@ -148,7 +148,10 @@ final class SnapshotFetch {
     else timers.startSingleTimer(new AskAgain(), new AskNext(), wait);
   }
 
-  /** Wants what follows what is staged, and hears of it again if it does not come. */
+  /**
+   * Wants what follows what is staged, and hears of it again if it does not come. If a repetition
+   * has brought nothing, it asks for one chunk only, since more would pile up before a slow link.
+   */
   private void ask(boolean again) {
     Duration patience = settings.timing().heartbeat().multipliedBy(BEATS_TO_ASK_AGAIN);
     timers.startSingleTimer(new AskAgain(), patience);
@@ -161,7 +164,7 @@ final class SnapshotFetch {
                 order.number(),
                 order.leastIndex(),
                 staged,
-                settings.snapshots().window(),
+                askedInVain > 1 ? 1 : settings.snapshots().window(),
                 again)));
   }
 

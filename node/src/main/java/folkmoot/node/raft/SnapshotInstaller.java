@@ -91,10 +91,15 @@ final class SnapshotInstaller {
         && replica.rules().install().wanted(replica.commitIndex(), message.leastIndex());
   }
 
+  /**
+   * A snapshot whose end is not known yet is waited for. The log of a busy leader begins later with
+   * each heartbeat, so a fetch that started again for that might never get its first chunk.
+   */
   private boolean isUseful(long leastIndex) {
-    return fetching
-        .filter(each -> each.index() >= leastIndex || each.order().leastIndex() >= leastIndex)
-        .isPresent();
+    return isUnanswered()
+        || fetching
+            .filter(each -> each.index() >= leastIndex || each.order().leastIndex() >= leastIndex)
+            .isPresent();
   }
 
   /** True if none is on its way, nor about to take the place of the state. */

@@ -23,6 +23,7 @@ import folkmoot.protocol.raft.RaftMessage.ReadVerdict;
 import folkmoot.protocol.raft.SnapshotMessage;
 import folkmoot.protocol.raft.SnapshotMessage.FetchSnapshot;
 import folkmoot.protocol.raft.SnapshotMessage.SnapshotChunk;
+import folkmoot.protocol.store.StoreCommand;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +35,50 @@ import org.junit.jupiter.api.Test;
 
 /** What one replica says and holds back, in orders of events that its disk and peers may choose. */
 class RaftReplicaTest {
+
+  /** The log of a busy leader begins later with each heartbeat, and a chunk may take longer. */
+  @Test
+  void a_fetch_goes_on_while_its_first_chunk_is_awaited() {
+    try (ReplicaRig rig = new ReplicaRig().opened()) {
+      rig.hear(
+          new RaftMessage.InstallSnapshot("default", 1, ReplicaRig.SECOND, ReplicaRig.THIRD, 4));
+      rig.persist(rig.journal.expectMessageClass(Journal.Write.class));
+      FetchSnapshot first = rig.fetched();
+
+      rig.hear(
+          new RaftMessage.InstallSnapshot("default", 1, ReplicaRig.SECOND, ReplicaRig.THIRD, 5));
+
+      for (int window : List.of(first.window(), 1, 1)) {
+        rig.pass(Duration.ofMillis(200));
+        assertThat(rig.fetched())
+            .extracting(FetchSnapshot::transfer, FetchSnapshot::window)
+            .containsExactly(first.transfer(), window);
+      }
+    }
+  }
+
+  @Test
+  void a_source_repeats_only_as_many_chunks_as_are_asked_for() {
+    try (StateStore store = SortedMapStateStore.open(new SortedMapStateStore.Medium())) {
+      StoreCommand put = new StoreCommand.Put("a", new byte[1 << 20]);
+      store.apply(List.of(new StateStore.Change(1, 1, 0, Optional.of(put))));
+      OutgoingSnapshot outgoing = new OutgoingSnapshot(ReplicaRig.SETTINGS, 1, store.snapshot());
+
+      assertThat(chunks(outgoing, 0, 4, false)).containsExactly(0, 1, 2, 3);
+      assertThat(chunks(outgoing, 1, 4, false)).containsExactly(4);
+      assertThat(chunks(outgoing, 1, 1, true)).containsExactly(1);
+      assertThat(chunks(outgoing, 2, 4, false)).containsExactly(2, 3, 4, 5);
+    }
+  }
+
+  private static List<Integer> chunks(
+      OutgoingSnapshot outgoing, int next, int window, boolean again) {
+    return outgoing
+        .answer(new FetchSnapshot("default", ReplicaRig.SECOND, 1, 1, next, window, again))
+        .stream()
+        .map(SnapshotChunk::number)
+        .toList();
+  }
 
   /** Short seed 2733 of its day: the source had gone on to a later term than who asked. */
   @Test
