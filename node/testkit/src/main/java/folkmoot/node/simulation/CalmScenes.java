@@ -63,30 +63,28 @@ record CalmScenes(ServicesWorld world, CrossWorld cross, long reserveBytes, Cons
     showFreeSpace(Long.MAX_VALUE);
   }
 
-  /** Holds must end while reads that wait take all places of {@code max-in-flight}. */
+  /** Holds must end while reads that nobody answers take all places of {@code max-in-flight}. */
   private void fillGateways() {
-    Operation waits = new Operation.Read("any", ReadLevel.EVENTUAL, 1L << 30);
     AtomicBoolean goesOn = new AtomicBoolean(true);
     for (var machine : world.cluster().members())
       for (int place = 0; place < SimulatedEnvironment.MAX_IN_FLIGHT; place++)
-        world.cluster().node(machine).ifPresent(node -> occupy(node.actors.client, waits, goesOn));
+        world.cluster().node(machine).ifPresent(node -> occupy(node.actors.client, goesOn));
     requireHoldsToEnd("full gateways");
     goesOn.set(false);
-    go.accept(PATIENCE);
+    go.accept(Duration.ofSeconds(1));
   }
 
-  /** Takes a place again as soon as it is free. After a refusal it waits a little. */
-  private void occupy(StoreClient store, Operation waits, AtomicBoolean goesOn) {
+  /** Takes a place again as soon as it is free. */
+  private void occupy(StoreClient store, AtomicBoolean goesOn) {
     if (!goesOn.get()) return;
-    long sentNanos = cross.nowNanos();
-    store.execute(
-        cross.keyspace(),
-        waits,
-        RequestOptions.of(PATIENCE),
+    store.submitAt(
+        cross.keyspace().groups().get(0).id(),
+        "absent-node",
+        new Operation.Read("any", ReadLevel.EVENTUAL, 0),
+        Duration.ofSeconds(4),
         answer -> {
-          if (cross.nowNanos() - sentNanos > Duration.ofSeconds(1).toNanos())
-            occupy(store, waits, goesOn);
-          else cross.within(20, () -> occupy(store, waits, goesOn));
+          if (answer instanceof Answer.Timeout) occupy(store, goesOn);
+          else cross.within(100, () -> occupy(store, goesOn));
         });
   }
 
