@@ -69,7 +69,7 @@ def page(text, kept):
                             for line in (headings, *lines))
         parts += ["\n".join(results.markdown(headings, lines)),
                   f"`{where['command']}` on {where['date']}, commit {where['commit']}, {where['cpu']}{options}."]
-    return results.replaced(text, BEGIN, "\n\n".join(parts or ["Nothing has been measured yet."]) + "\n")
+    return results.replaced(text, BEGIN, "\n\n".join(parts or ["No run of it is published."]) + "\n")
 
 
 def publish(tables, where):
