@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
+import java.util.function.IntFunction;
 
 /** Runs {@code moot check} on the cluster of a test. */
 final class CheckRuns {
@@ -143,11 +143,10 @@ final class CheckRuns {
    * for them, and no run may find a violation.
    */
   static JsonNode passedWithMoreThan(
-      int operations, LocalClusterExtension ground, int firstSeconds, String words) {
+      int operations, int firstSeconds, IntFunction<Said> checkForSeconds) {
     for (int seconds = firstSeconds; ; seconds *= 2) {
       assertThat(seconds).as("seconds for enough work").isLessThan(100);
-      Path folder = ground.file("check-" + UUID.randomUUID());
-      Said said = check(ground, folder, (words + " --seconds=" + seconds).split(" "));
+      Said said = checkForSeconds.apply(seconds);
       assertThat(said.code()).as(said.toString()).isZero();
       if (said.json().get("operations").asInt() > operations) return said.json();
     }

@@ -43,6 +43,13 @@ class EntitiesIT {
     moot("keyspace create bank --content entities --partitions 2");
   }
 
+  private static JsonNode check(String options) {
+    return CheckRuns.passedWithMoreThan(
+        10,
+        3,
+        seconds -> moot("check --json --fault-interval 1000 --seconds " + seconds + " " + options));
+  }
+
   /** Starts nodes with the jar. */
   private static Said moot(String line) {
     Said said =
@@ -102,9 +109,7 @@ class EntitiesIT {
   @Test
   @Order(2)
   void theCheckFindsNothingWhileAHostIsKilled() {
-    JsonNode check =
-        CheckRuns.passedWithMoreThan(
-            10, ground, 3, "--keyspace bank --clients 4 --nemesis kill --fault-duration 1000");
+    JsonNode check = check("--keyspace bank --clients 4 --nemesis kill --fault-duration 1000");
     assertThat(check.get("verdicts").findValuesAsText("verdict"))
         .containsExactly("pass", "pass", "pass");
   }
@@ -158,10 +163,7 @@ class EntitiesIT {
   void transactionsAndCutsAreSerializableWhileANodeIsKilled() {
     moot("keyspace create shop --partitions 4");
     JsonNode check =
-        CheckRuns.passedWithMoreThan(
-            10,
-            ground,
-            3,
+        check(
             "--keyspace shop --workload transactions --clients 6 --nemesis cut,kill --fault-duration 500");
     assertThat(check.get("verdicts").findValuesAsText("verdict"))
         .containsExactly("pass", "pass", "pass");

@@ -200,7 +200,16 @@ abstract class PbftScenarios {
   void checkFindsNoViolationWhileThePrimaryIsPaused() {
     JsonNode result =
         CheckRuns.passedWithMoreThan(
-            50, ground, 3, "--keyspace=ledger --fault-duration=1500 --nemesis=pause");
+            50,
+            3,
+            seconds ->
+                CheckRuns.check(
+                    ground,
+                    ground.file("check-" + seconds),
+                    "--keyspace=ledger",
+                    "--seconds=" + seconds,
+                    "--fault-duration=1500",
+                    "--nemesis=pause"));
     assertThat(result.path("levels").fieldNames())
         .toIterable()
         .containsExactly("eventual", "strong");

@@ -61,7 +61,16 @@ abstract class QuorumScenarios {
   void nothingIsLostWhileNodesAreKilledAndCutOff() {
     JsonNode result =
         CheckRuns.passedWithMoreThan(
-            300, ground, 4, "--keyspace=stock --fault-duration=1000 --nemesis=kill,partition");
+            300,
+            4,
+            seconds ->
+                CheckRuns.check(
+                    ground,
+                    ground.file("check-" + seconds),
+                    "--keyspace=stock",
+                    "--seconds=" + seconds,
+                    "--fault-duration=1000",
+                    "--nemesis=kill,partition"));
     assertThat(result.get("verdicts").findValuesAsText("promise"))
         .containsExactly("majority_reads", "nothing_lost", "convergence");
   }

@@ -206,8 +206,11 @@ class StoreIT {
             assertThat(Http.get(cluster.port(2), local).json().path("value").asInt())
                 .isEqualTo(109));
 
-    assertThat(moot("verify default").out())
-        .contains("the copy of node-2 differs, and is being rebuilt");
+    // The node serves its own copy before it has caught up, and until then it gives no hash.
+    Poll.untilAsserted(
+        () ->
+            assertThat(moot("verify default").out())
+                .contains("the copy of node-2 differs, and is being rebuilt"));
 
     Poll.untilAsserted(
         () ->
