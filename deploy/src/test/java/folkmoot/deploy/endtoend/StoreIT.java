@@ -206,7 +206,7 @@ class StoreIT {
             assertThat(Http.get(cluster.port(2), local).json().path("value").asInt())
                 .isEqualTo(109));
 
-    // The node serves its own copy before it has caught up, and until then it gives no hash.
+    // A node that has just started may give no hash in time.
     Poll.untilAsserted(
         () ->
             assertThat(moot("verify default").out())
