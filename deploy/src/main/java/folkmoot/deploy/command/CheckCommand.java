@@ -42,8 +42,8 @@ import picocli.CommandLine.Option;
     })
 final class CheckCommand extends MootCommand {
   /**
-   * After Ctrl-C, the faults are ended and all nodes are read within this time. Then judging
-   * begins.
+   * After Ctrl-C, the process waits this long plus the patience for all promises. A slow machine
+   * may use the sum for any step. If that is not enough, the process ends without a verdict.
    */
   private static final Duration WINDING_UP = Duration.ofMinutes(2);
 
