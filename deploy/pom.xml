@@ -72,6 +72,14 @@
       <artifactId>pekko-actor-testkit-typed_${scala.binary}</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Nodes in the JVM of a test, and the means to wait for them. -->
+    <dependency>
+      <groupId>folkmoot</groupId>
+      <artifactId>folkmoot-runtime</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <!-- For the tests of the architecture and of the published API. -->
     <dependency>
       <groupId>folkmoot</groupId>

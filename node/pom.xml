@@ -91,7 +91,7 @@
 
   <build>
     <plugins>
-      <!-- Fixtures for the tests of node/testkit; they are no API. -->
+      <!-- Fixtures for the tests of other modules; they are no API. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>

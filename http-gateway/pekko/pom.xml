@@ -67,6 +67,14 @@
       <artifactId>folkmoot-runtime</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Nodes in the JVM of a test, and the means to wait for them. -->
+    <dependency>
+      <groupId>folkmoot</groupId>
+      <artifactId>folkmoot-runtime</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>

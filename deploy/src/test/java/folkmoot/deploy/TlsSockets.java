@@ -1,6 +1,6 @@
 package folkmoot.deploy;
 
-import static folkmoot.deploy.endtoend.Poll.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 
 import folkmoot.node.tls.PemFile;
 import java.io.IOException;

@@ -20,8 +20,13 @@ import org.slf4j.LoggerFactory;
 public final class NodeSupervisor {
   private static final Logger LOG = LoggerFactory.getLogger(NodeSupervisor.class);
 
+  /** Starts the node once. */
+  interface Starter {
+    RunningNode start() throws IOException;
+  }
+
   private final Config config;
-  private final List<EntityCode<?, ?, ?>> entities;
+  private final Starter starter;
   private final Consumer<RunningNode> onStart;
   private volatile CompletableFuture<ExitReason> ending = new CompletableFuture<>();
   private volatile boolean isStopped;
@@ -34,9 +39,17 @@ public final class NodeSupervisor {
    */
   public NodeSupervisor(
       Config config, List<EntityCode<?, ?, ?>> entities, Consumer<RunningNode> onStart) {
-    this.entities = List.copyOf(entities);
+    this(config, withPlugins(config, List.copyOf(entities)), onStart);
+  }
+
+  NodeSupervisor(Config config, Starter starter, Consumer<RunningNode> onStart) {
     this.config = config;
+    this.starter = starter;
     this.onStart = onStart;
+  }
+
+  private static Starter withPlugins(Config config, List<EntityCode<?, ?, ?>> entities) {
+    return () -> RunningNode.start(config, RaftRules.paper(), Plugins.find(config).with(entities));
   }
 
   /** Makes {@link #run} stop the node in good order. Any thread may call it. */
@@ -76,8 +89,7 @@ public final class NodeSupervisor {
 
   private ExitReason runOnce() throws IOException {
     try {
-      RunningNode node =
-          RunningNode.start(config, RaftRules.paper(), Plugins.find(config).with(entities));
+      RunningNode node = starter.start();
       ending = node.ending();
       if (isStopped) stop();
       onStart.accept(node);

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.BundleCodec;
-import folkmoot.node.Await;
+import folkmoot.node.Poll;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -27,7 +27,7 @@ final class BundleRequests {
 
   /** A slow node refuses bundles until its catalog has the format. */
   static void raiseFormat(EmbeddedNode at, int level, Supplier<CompletableFuture<?>> call) {
-    Await.until(
+    Poll.until(
         "the format of bundles",
         () -> {
           within(call.get());

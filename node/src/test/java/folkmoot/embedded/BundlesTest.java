@@ -17,7 +17,7 @@ import folkmoot.client.Versioned;
 import folkmoot.client.WriteOptions;
 import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.BundleCodec;
-import folkmoot.node.Await;
+import folkmoot.node.Poll;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -198,7 +198,7 @@ class BundlesTest {
     String prefix = isRemote + " \u00e4/";
     // The first writes of a remote client only find out whether bundles are offered.
     double before = requests("/bundles/writes");
-    Await.until(
+    Poll.until(
         "a bundle with calls",
         () -> {
           all(50, key -> keys.put("first-" + key, key));
@@ -222,7 +222,7 @@ class BundlesTest {
                     keys.put(prefix + 0, call, unchanged).handle((done, failed) -> failed == null)))
         .containsOnlyOnce(true);
     // The calls of a partition that was late go alone for a second, and then may be refused.
-    Await.until(
+    Poll.until(
         "more calls than max-in-flight pass without a refusal",
         () -> {
           String sum = prefix + UUID.randomUUID();

@@ -2,7 +2,7 @@ package folkmoot.embedded;
 
 import static folkmoot.embedded.Nodes.failure;
 import static folkmoot.embedded.Nodes.within;
-import static folkmoot.node.Await.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -23,6 +23,7 @@ import folkmoot.client.TxnResult;
 import folkmoot.client.Versioned;
 import folkmoot.client.WriteOptions;
 import folkmoot.node.Await;
+import folkmoot.node.Poll;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -202,7 +203,7 @@ abstract class ClientContract {
         assertThat(later.next(ClientContract::isChange).kind()).isEqualTo(Change.Kind.EXPIRE);
       }
     }
-    Await.until(
+    Poll.until(
         "the node frees the watches", () -> Nodes.metric(node, "folkmoot_watch_open ", "") == 1);
   }
 

@@ -1,15 +1,15 @@
 package folkmoot.embedded;
 
 import static folkmoot.embedded.Nodes.within;
-import static folkmoot.node.Await.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.client.Change;
 import folkmoot.client.FolkmootClient;
 import folkmoot.client.HeldLock;
 import folkmoot.client.KeyspaceClient;
-import folkmoot.node.Await;
 import folkmoot.node.FreePorts;
+import folkmoot.node.Poll;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -76,7 +76,7 @@ class ClusterClientTest {
         nodes.get(node).system().terminate();
         within(nodes.get(node).ended().exceptionally(failure -> null));
         long before = acknowledged.get();
-        Await.until(writers, () -> acknowledged.get() > before + 50);
+        Poll.until(writers::toString, () -> acknowledged.get() > before + 50);
         nodes.set(node, start(node));
         within(nodes.get(node).ready());
       }
@@ -131,7 +131,7 @@ class ClusterClientTest {
                 .forEach(Nodes::within);
     round.run();
     assertThat(forwarded()).isPositive();
-    Await.until(
+    Poll.until(
         "nothing is forwarded",
         () -> {
           double before = forwarded();

@@ -1,6 +1,6 @@
 package folkmoot.embedded;
 
-import static folkmoot.node.Await.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -8,7 +8,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import folkmoot.client.KeyspaceClient;
-import folkmoot.node.Await;
+import folkmoot.node.Poll;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -50,8 +50,8 @@ class EmbeddedNodeTest {
       assertThat(node.ended()).isCompleted();
     }
     Set<Thread> left = new HashSet<>();
-    Await.until(
-        left,
+    Poll.until(
+        left::toString,
         () -> {
           left.clear();
           left.addAll(Thread.getAllStackTraces().keySet());

@@ -13,7 +13,7 @@ import folkmoot.client.KeyspaceClient;
 import folkmoot.entity.Effect;
 import folkmoot.entity.EntityContext;
 import folkmoot.entity.EntityType;
-import folkmoot.node.Await;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -179,7 +179,7 @@ class EntitiesTest {
     FolkmootException rejected = failure(ann.ask(new Accounts.Transfer("bob0", 8)));
     assertThat(List.of(rejected.code(), rejected.reason(), rejected.outcome()))
         .containsExactly("command_rejected", "no_funds", FolkmootException.Outcome.NOT_APPLIED);
-    Await.until(
+    Poll.until(
         "the transfers",
         () ->
             IntStream.range(0, 8)
@@ -313,7 +313,7 @@ class EntitiesTest {
                               "/v1/keyspaces/bank/entities/loops/" + each + "/Act",
                               "{\"what\":\"spin\"}"))
               .toList();
-      Await.until(
+      Poll.until(
           "the end of the burst",
           () ->
               burst.stream().filter(CompletableFuture::isDone).count() >= THREADS
@@ -324,7 +324,7 @@ class EntitiesTest {
           .startsWith("503 ")
           .contains("no_entity_host");
       assertThat(within(bank.entity(TRICKS, "alive").ask(new Act("x")))).isEmpty();
-      Await.until("the alert", () -> send("GET /v1/alerts", "").contains("loops at node-1"));
+      Poll.until("the alert", () -> send("GET /v1/alerts", "").contains("loops at node-1"));
     } finally {
       SPINS.set(false);
     }
@@ -336,8 +336,8 @@ class EntitiesTest {
     for (String id : List.of("retried", "deleted"))
       within(bank.entity(TRICKS, id).ask(new Act("later")));
     Map<String, String> ids = new HashMap<>();
-    Await.until(
-        ids,
+    Poll.until(
+        ids::toString,
         () -> {
           for (String cursor = "0-0"; cursor != null; ) {
             JsonNode page = get("~/parked?limit=1&cursor=" + cursor);
@@ -350,11 +350,11 @@ class EntitiesTest {
         });
     assertThat(send("GET ~/parked", ""))
         .contains("'command':'Act','body':{'what':'fragile'}", "not yet");
-    Await.until("the alert", () -> send("GET /v1/alerts", "").contains("are parked: at least"));
+    Poll.until("the alert", () -> send("GET /v1/alerts", "").contains("are parked: at least"));
     IS_BROKEN.set(false);
     assertThat(send("DELETE ~/parked/" + ids.get("deleted"), "")).startsWith("200 ");
     assertThat(send("POST ~/parked/" + ids.get("retried") + "/retry", "")).startsWith("200 ");
-    Await.until(
+    Poll.until(
         "the retry",
         () -> within(bank.entity(TRICKS, "retried").state()).equals(Optional.of("later;fragile;")));
     assertThat(within(bank.entity(TRICKS, "deleted").state())).contains("later;");
@@ -368,7 +368,7 @@ class EntitiesTest {
             .mapToObj(each -> bank.entity(TRICKS, "crowd" + each % 200).ask(new Act("wait")))
             .toList();
     try {
-      Await.until(
+      Poll.until(
           "half of max-in-flight",
           () -> Nodes.metric(node, "folkmoot_entities_waiting_commands", "tricks") == 128);
       assertThat(send("POST ~/entities/tricks/crowd/Act", "{'what':'x'}")).startsWith("429 ");
@@ -377,7 +377,7 @@ class EntitiesTest {
       GATE.release();
     }
     assertThat(asked.stream().map(Nodes::within).filter(String::isEmpty)).hasSize(200);
-    Await.until(
+    Poll.until(
         "idle entities", () -> Nodes.metric(node, "folkmoot_entities_active", "tricks") == 0);
   }
 
@@ -389,14 +389,14 @@ class EntitiesTest {
             .keyspace("gone")
             .entity(DROPPED, "a")
             .ask(new Act("wait for the drop later")));
-    Await.until(
+    Poll.until(
         "the timer",
         () ->
             Nodes.metric(node, "folkmoot_entities_active", "dropped") == 1
                 && DROP.hasQueuedThreads());
     within(node.client().call("DELETE", "/v1/keyspaces/gone", ""));
     DROP.release();
-    Await.until(
+    Poll.until(
         "an idle host", () -> Nodes.metric(node, "folkmoot_entities_active", "dropped") == 0);
   }
 

@@ -12,7 +12,7 @@ import folkmoot.client.Versioned;
 import folkmoot.entity.Effect;
 import folkmoot.entity.EntityContext;
 import folkmoot.entity.EntityType;
-import folkmoot.node.Await;
+import folkmoot.node.Poll;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -181,7 +181,7 @@ class EntityQueriesTest {
             .mapToObj(
                 wait ->
                     desk.entity(PLAIN, "awaited " + wait % 100)
-                        .await(ticket -> ticket.status().equals("done"), Await.PATIENCE))
+                        .await(ticket -> ticket.status().equals("done"), Poll.PATIENCE))
             .toList();
     for (int id = 0; id < 100; id++) act(PLAIN, "awaited " + id, "done");
     waits.forEach(wait -> assertThat(within(wait)).isEqualTo(new Ticket("done")));
@@ -194,14 +194,14 @@ class EntityQueriesTest {
                     node.client()
                         .keyspace("nothing")
                         .entity(PLAIN, "1")
-                        .await(ticket -> true, Await.PATIENCE))
+                        .await(ticket -> true, Poll.PATIENCE))
                 .code())
         .isEqualTo("keyspace_not_found");
   }
 
   private static String parkedOf(EmbeddedNode at, String entity) {
     List<String> found = new ArrayList<>();
-    Await.until(
+    Poll.until(
         "a parked command of " + entity,
         () -> {
           for (String cursor = "0-0"; cursor != null; ) {
@@ -233,7 +233,7 @@ class EntityQueriesTest {
                 .isEqualTo(!id.equals("kept")));
     within(
         desk.entity(PLAIN, "kept")
-            .await(ticket -> ticket.status().equals("fragile"), Await.PATIENCE));
+            .await(ticket -> ticket.status().equals("fragile"), Poll.PATIENCE));
     assertThat(within(desk.entity(PLAIN, "cancel").state())).contains(new Ticket("cancel"));
     assertThat(within(desk.entity(PLAIN, "delete").state())).isEmpty();
   }
@@ -245,13 +245,13 @@ class EntityQueriesTest {
     assertThat(
             within(
                 desk.entity(PLAIN, "asker")
-                    .await(ticket -> !ticket.status().equals("ask"), Await.PATIENCE)))
+                    .await(ticket -> !ticket.status().equals("ask"), Poll.PATIENCE)))
         .isEqualTo(new Ticket("REJECTED handler_failed"));
   }
 
   @Test
   void aMessageToATypeThatNoNodeHasIsShown() {
-    Await.until(
+    Poll.until(
         "the alert",
         () ->
             call(node, "GET", "/v1/alerts")

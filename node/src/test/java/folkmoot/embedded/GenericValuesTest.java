@@ -16,7 +16,7 @@ import folkmoot.client.Txn;
 import folkmoot.client.TxnResult;
 import folkmoot.client.Versioned;
 import folkmoot.client.WriteOptions;
-import folkmoot.node.Await;
+import folkmoot.node.Poll;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +42,7 @@ class GenericValuesTest {
   @BeforeAll
   static void start(@TempDir Path folder) {
     node = Nodes.ready(folder, "");
-    remote = FolkmootClient.builder(Nodes.url(node.httpPort())).timeout(Await.PATIENCE).build();
+    remote = FolkmootClient.builder(Nodes.url(node.httpPort())).timeout(Poll.PATIENCE).build();
     within(node.client().createKeyspace("crdt", Map.of("strategy", "crdt")));
     within(node.client().createKeyspace("quorum", Map.of("strategy", "multi_master")));
     within(node.client().createKeyspace("streams", Map.of("content", "streams")));

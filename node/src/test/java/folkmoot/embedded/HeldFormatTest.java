@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.client.FolkmootClient;
 import folkmoot.client.FolkmootException;
 import folkmoot.client.KeyspaceClient;
-import folkmoot.node.Await;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ class HeldFormatTest {
     node = Nodes.ready(folder, HOLD);
     for (String strategy : new String[] {"raft", "crdt", "quorum"})
       within(node.client().createKeyspace(strategy, Map.of("strategy", strategy)));
-    within(node.client().lock("lock", "ann", Await.PATIENCE));
+    within(node.client().lock("lock", "ann", Poll.PATIENCE));
   }
 
   @AfterAll
@@ -112,7 +112,7 @@ class HeldFormatTest {
   void aWriteWhoseAnswerWasLostIsNotRepeated() throws IOException {
     try (LossyProxy proxy = new LossyProxy(node.httpPort());
         FolkmootClient remote =
-            FolkmootClient.builder(proxy.url()).timeout(Await.PATIENCE).build()) {
+            FolkmootClient.builder(proxy.url()).timeout(Poll.PATIENCE).build()) {
       KeyspaceClient keys = remote.keyspace("raft");
       within(keys.increment("count", 1));
       AtomicBoolean isLost = new AtomicBoolean();
@@ -141,7 +141,7 @@ class HeldFormatTest {
       assertThat(format(released))
           .hasToString("{\"inUse\":1,\"heldAt\":null,\"heldBy\":[],\"wayBackOpen\":null}");
       putLargeValue(released);
-      Await.until("format 12", () -> format(released).get("inUse").asInt() == 12);
+      Poll.until("format 12", () -> format(released).get("inUse").asInt() == 12);
     }
     try (EmbeddedNode late = Nodes.ready(folder, HOLD)) {
       assertThat(format(late))
@@ -155,7 +155,7 @@ class HeldFormatTest {
   void withoutAHoldALargePutOfTheEmbeddedClientRaisesTheFormat(@TempDir Path folder) {
     try (EmbeddedNode free = Nodes.ready(folder, "")) {
       assertThat(format(free).get("inUse").asInt()).isLessThan(12);
-      Await.until(
+      Poll.until(
           "format 12 is in use",
           () -> {
             within(free.client().keyspace("default").put("large", "x".repeat(20_000)));

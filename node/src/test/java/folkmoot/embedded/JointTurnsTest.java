@@ -15,7 +15,7 @@ import folkmoot.entity.Effect;
 import folkmoot.entity.EntityContext;
 import folkmoot.entity.EntityRef;
 import folkmoot.entity.EntityType;
-import folkmoot.node.Await;
+import folkmoot.node.Poll;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -131,7 +131,7 @@ class JointTurnsTest {
    */
   private static String nameWith(Predicate<String> hasGoneAsWanted) {
     AtomicReference<String> name = new AtomicReference<>();
-    Await.until(
+    Poll.until(
         "a bundle that the machine has not cut short",
         () -> {
           name.set("e" + NUMBERS.incrementAndGet());
@@ -205,7 +205,7 @@ class JointTurnsTest {
             name ->
                 !statuses(send(name, List.of(act(name, "echo"), act(name, "later"))))
                     .contains(303));
-    Await.until("the message and the timer", () -> count(other) == 4);
+    Poll.until("the message and the timer", () -> count(other) == 4);
   }
 
   /** Returns an entity whose handler has outlasted its joint turn, and still runs. */
@@ -229,7 +229,7 @@ class JointTurnsTest {
 
   private static CompletableFuture<Long> sendAlone(String id, String what) {
     CompletableFuture<Long> alone = entity(id).ask(new Act(what), "alone-" + id);
-    Await.until("the command in its mailbox", () -> metric("waiting_commands") == 1);
+    Poll.until("the command in its mailbox", () -> metric("waiting_commands") == 1);
     return alone;
   }
 
@@ -257,7 +257,7 @@ class JointTurnsTest {
         .as("a late attempt")
         .containsExactly(200, 303, 200);
     assertThat(List.of(count(slow), count(slow + "-after"))).containsExactly(1L, 1L);
-    Await.until("an empty mailbox", () -> metric("waiting_commands") == 0);
+    Poll.until("an empty mailbox", () -> metric("waiting_commands") == 0);
   }
 
   @Test
@@ -268,7 +268,7 @@ class JointTurnsTest {
     assertThat(failure(alone)).hasMessageContaining("has used the CPU for more than");
     assertThat(SLOW_RUNS.get(stuck)).isEqualTo(1);
     assertThat(count(stuck)).isZero();
-    Await.until("an empty mailbox", () -> metric("waiting_commands") == 0);
+    Poll.until("an empty mailbox", () -> metric("waiting_commands") == 0);
   }
 
   @Test
@@ -314,7 +314,7 @@ class JointTurnsTest {
       }
       replies.forEach(reply -> within(reply));
     }
-    Await.until("all messages", () -> count("mixed-0") + count("mixed-1") >= 620);
+    Poll.until("all messages", () -> count("mixed-0") + count("mixed-1") >= 620);
     assertThat(List.of(count("mixed-0"), count("mixed-1"))).containsOnly(310L);
     assertThat(metric("conflicts_total")).isEqualTo(conflicts);
   }

@@ -2,7 +2,7 @@ package folkmoot.embedded;
 
 import static folkmoot.embedded.Nodes.failure;
 import static folkmoot.embedded.Nodes.within;
-import static folkmoot.node.Await.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.client.EventStream;

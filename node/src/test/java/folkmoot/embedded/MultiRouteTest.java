@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import folkmoot.node.Await;
+import folkmoot.node.Poll;
 import folkmoot.protocol.access.AccessTokens;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -174,12 +174,12 @@ class MultiRouteTest {
                       + "\r\n\r\n")
                   .getBytes(StandardCharsets.UTF_8));
       idle.getOutputStream().write(body);
-      Await.until("the first lines run", () -> served() >= before + 4);
+      Poll.until("the first lines run", () -> served() >= before + 4);
       for (int other = 0; other < 100; other++)
         within(node.client().keyspace("default").put("other", other));
       assertThat(served() - before).isLessThan(150);
     }
-    Await.until(
+    Poll.until(
         "the memory is free again",
         () -> !multi("writer", gets(2, "large")).body().contains("held_bytes"));
   }

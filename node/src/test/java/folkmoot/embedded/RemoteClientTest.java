@@ -1,6 +1,6 @@
 package folkmoot.embedded;
 
-import static folkmoot.node.Await.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 
 import folkmoot.client.FolkmootClient;
 import org.junit.jupiter.api.Tag;

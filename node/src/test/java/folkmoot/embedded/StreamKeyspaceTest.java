@@ -12,7 +12,7 @@ import folkmoot.client.NewEvent;
 import folkmoot.client.StoredEvent;
 import folkmoot.client.Versioned;
 import folkmoot.client.WriteOptions;
-import folkmoot.node.Await;
+import folkmoot.node.Poll;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -225,7 +225,7 @@ class StreamKeyspaceTest {
             untilRefused(() -> stream.append(EventStream.ANY_VERSION, many.subList(0, 1))),
             untilRefused(() -> stream.put(UUID.randomUUID().toString(), 1, WriteOptions.NONE)),
             untilRefused(() -> stream.put("state", 1, WriteOptions.change("1"))));
-    Await.until("a change", () -> within(stream.get("state", Integer.class)).isPresent());
+    Poll.until("a change", () -> within(stream.get("state", Integer.class)).isPresent());
 
     for (int time = 0; time < 2; time++) within(stream.erase());
 

@@ -33,10 +33,10 @@ class CrdtKeyspaceTest {
       }
       for (int node = 0; node < 3; node++) {
         int each = node;
-        Await.until("30 at " + each, () -> read(nodes, each, "views").contains("30"));
+        Poll.until("30 at " + each, () -> read(nodes, each, "views").contains("30"));
       }
       // The Pekko Cluster is formed by the log; until then there is no majority to be heard.
-      Await.until("all nodes", () -> increment(nodes, 0, "likes", "?w=all").statusCode() == 200);
+      Poll.until("all nodes", () -> increment(nodes, 0, "likes", "?w=all").statusCode() == 200);
       HttpResponse<String> read = nodes.send("GET", 1, KEYS + "likes?r=all", "");
       assertThat(read.body()).contains("\"nodes\":3");
       assertThat(read.statusCode()).as(read.body()).isEqualTo(200);
@@ -44,7 +44,7 @@ class CrdtKeyspaceTest {
       outgrowFirstForm(nodes);
 
       assertThat(nodes.send("DELETE", 1, "/v1/keyspaces/shop", "").statusCode()).isEqualTo(200);
-      Await.until("it is gone", () -> increment(nodes, 2, "views", "").statusCode() == 404);
+      Poll.until("it is gone", () -> increment(nodes, 2, "views", "").statusCode() == 404);
     }
   }
 
@@ -56,11 +56,11 @@ class CrdtKeyspaceTest {
       HttpResponse<String> answer = nodes.send("POST", 0, KEYS + "map/ops", body);
       assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
     }
-    Await.until("the whole map", () -> read(nodes, 2, "map").contains("\"149\""));
+    Poll.until("the whole map", () -> read(nodes, 2, "map").contains("\"149\""));
   }
 
   private static void serves(LocalNodes nodes, int node) {
-    Await.until(
+    Poll.until(
         "the keyspace at " + node,
         () -> nodes.send("GET", node, KEYS + "nothing", "").body().contains("Key not found"));
   }

@@ -173,7 +173,7 @@ class CrossPartitionTest {
     List<Socket> blocked = new ArrayList<>();
     for (int reader = 0; reader < 40; reader++)
       blocked.add(http.open("POST " + path + "/txn", "{'then':[{'get':{'key':'a'}}]}"));
-    Await.until(
+    Poll.until(
         "they wait at the leader",
         () ->
             IntStream.range(0, 3)
@@ -225,7 +225,7 @@ class CrossPartitionTest {
             home, Branch.THEN, List.of(lost), HoldReplies.encode(Outcome.nothing(0)), List.of()));
 
     http.send(201, "POST " + path + "/cuts", "");
-    Await.until(
+    Poll.until(
         "the decision is dropped",
         () ->
             HoldReplies.decision(
@@ -235,7 +235,7 @@ class CrossPartitionTest {
   }
 
   private static void awaitKeyHeld(JsonCalls at, String request) {
-    Await.until(
+    Poll.until(
         request,
         () -> {
           HttpResponse<String> answer = at.exchange(request, request.startsWith("PUT") ? "3" : "");
@@ -317,7 +317,7 @@ class CrossPartitionTest {
     }
 
     http.at(2).send(200, "POST " + path + "/cuts/close", body);
-    Await.until("all copies close it", () -> http.exchange(export + 0, "").statusCode() == 410);
+    Poll.until("all copies close it", () -> http.exchange(export + 0, "").statusCode() == 410);
     http.refused(410, "export_lost", "POST " + path + "/cuts/renew", body);
     http.refused(410, "export_lost", "POST /v1/keyspaces/default/cuts/renew", body);
     http.refused(400, "invalid_parameter", "POST " + path + "/cuts/close", "{'cut':'?'}");
@@ -328,7 +328,7 @@ class CrossPartitionTest {
   @Test
   void aCutRightAfterAnotherIsRefused() {
     String path = http.create("often", "'partitions':2");
-    Await.until(
+    Poll.until(
         "a cut is refused, although all before it are closed",
         () -> {
           HttpResponse<String> answer = http.exchange("POST " + path + "/cuts", "");

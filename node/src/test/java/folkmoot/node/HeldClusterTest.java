@@ -24,23 +24,23 @@ class HeldClusterTest {
       throws IOException {
     Map<String, Object> settings = new HashMap<>(Map.of("folkmoot.max-format", 1));
     try (LocalNodes nodes = new LocalNodes(3, folder, settings)) {
-      Await.until("reports, which format 1 lacks", () -> hasReportOfAPeer(nodes));
+      Poll.until("reports, which format 1 lacks", () -> hasReportOfAPeer(nodes));
       assertThat(nodes.send("DELETE", 0, "/v1/cluster/nodes/node-3", "").body())
           .contains("This needs format 5, but the format is held at 1", "not_all_updated");
 
       settings.clear();
       nodes.restart(0);
       nodes.restart(1);
-      Await.until("one holder", () -> heldBy(nodes).equals("[\"node-3\"]"));
+      Poll.until("one holder", () -> heldBy(nodes).equals("[\"node-3\"]"));
       nodes.stop(2);
-      Await.until(
+      Poll.until(
           "the refusal",
           () ->
               nodes.send("GET", 0, SCAN_OF_FORMAT_9, "").body().contains("restart node-3 without"));
       assertThat(nodes.status(0).at("/format/wayBackOpen").asBoolean()).isTrue();
 
       nodes.start(2);
-      Await.until(
+      Poll.until(
           "the release", () -> nodes.send("GET", 0, SCAN_OF_FORMAT_9, "").statusCode() == 200);
       assertThat(heldBy(nodes)).isEqualTo("[]");
     }

@@ -23,7 +23,7 @@ class IdleTrafficBenchmark {
 
   private static void let(Duration time) {
     long end = System.nanoTime() + time.toNanos();
-    Await.until("the end of the window", () -> System.nanoTime() - end >= 0);
+    Poll.until("the end of the window", () -> System.nanoTime() - end >= 0);
   }
 
   /** Returns the messages and the bytes that a node has sent, and the time. */

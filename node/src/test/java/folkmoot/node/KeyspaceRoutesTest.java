@@ -213,7 +213,7 @@ class KeyspaceRoutesTest {
     http.send(200, "PUT " + path + "/keys/a", "{'old':1}");
     http.send(200, "PUT " + path + "/keys/b?ttl=600000", "{}");
     http.send(200, "PUT " + path + "/keys/a?ttl=1", "{'old':1,'new':2}");
-    Await.until(
+    Poll.until(
         "the expiry", () -> http.exchange("GET " + path + "/keys/a", "").statusCode() == 404);
     assertThat(keys(path, "prefix=")).isEqualTo("b");
     assertThat(http.get(path + "/keys/b").get("expiresAt").asLong())
@@ -224,7 +224,7 @@ class KeyspaceRoutesTest {
   }
 
   private static void awaitCopies(String path, int copies) {
-    Await.until(
+    Poll.until(
         copies + " copies",
         () -> http.get("/v1/cluster/nodes").get("moves").isEmpty() && !http.get(path).has("next"));
     assertThat(http.get(path).get("groups"))
@@ -268,7 +268,7 @@ class KeyspaceRoutesTest {
     assertThat(accepted.get("w").asText() + " " + accepted.at("/next/w").asText())
         .isEqualTo("quorum three");
     awaitCopies(path, 3);
-    Await.until(
+    Poll.until(
         "the new level",
         () -> http.send(200, "PUT " + path + "/keys/a", "1").get("copies").size() == 3);
     assertThat(http.refused(400, "invalid_keyspace", "PATCH " + path, "{'replicas':2}"))

@@ -1,6 +1,6 @@
 package folkmoot.node;
 
-import static folkmoot.node.Await.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -61,7 +61,7 @@ class MetricsTest {
   }
 
   private static void awaitAbove(int node, double least, String sample, String... labels) {
-    Await.until(sample + " above " + least, () -> now(node, sample, labels) > least);
+    Poll.until(sample + " above " + least, () -> now(node, sample, labels) > least);
   }
 
   /** The names in the tables of the documentation. */
@@ -112,8 +112,8 @@ class MetricsTest {
     assertThat(now(leader, "folkmoot_raft_elections_won_total")).isPositive();
     assertThat(now(leader, "folkmoot_raft_leadership_changes_total")).isPositive();
     awaitAbove(leader, 0, "folkmoot_raft_term");
-    Await.until("role", () -> now(leader, "folkmoot_raft_role", "role", "leader") == 1);
-    Await.until("role", () -> now(follower, "folkmoot_raft_role", "role", "follower") == 1);
+    Poll.until("role", () -> now(leader, "folkmoot_raft_role", "role", "leader") == 1);
+    Poll.until("role", () -> now(follower, "folkmoot_raft_role", "role", "follower") == 1);
     assertThat(now(follower, "folkmoot_raft_role", "role", "leader")).isZero();
     assertThat(now(follower, "folkmoot_raft_role")).isEqualTo(1);
   }
@@ -279,7 +279,7 @@ class MetricsTest {
         "{\"kind\":\"partition\",\"groups\":[[\"%s\"],[\"%s\"]],\"durationSeconds\":600}"
             .formatted(LocalNodes.id(leader), LocalNodes.id(follower));
     assertThat(nodes.send("POST", leader, "/v1/faults", cut).statusCode()).isEqualTo(201);
-    Await.until(
+    Poll.until(
         "a partition", () -> now(leader, "folkmoot_faults_in_force", "kind", "partition") == 1);
     assertThat(nodes.send("PUT", leader, "/key/behind", "1").statusCode()).isEqualTo(200);
     String stock = "/v1/keyspaces/stock/keys/k";
@@ -295,9 +295,9 @@ class MetricsTest {
     // Whoever is cut off does not hear that it is healed: it is told itself.
     for (int node : new int[] {leader, follower})
       assertThat(nodes.send("DELETE", node, "/v1/faults", "").statusCode()).isEqualTo(200);
-    Await.until("healed", () -> now(leader, "folkmoot_faults_in_force") == 0);
-    Await.until("answered", () -> now(leader, "folkmoot_raft_pending_writes") == 0);
-    Await.until("answered", () -> now(leader, "folkmoot_gateway_in_flight") == 0);
+    Poll.until("healed", () -> now(leader, "folkmoot_faults_in_force") == 0);
+    Poll.until("answered", () -> now(leader, "folkmoot_raft_pending_writes") == 0);
+    Poll.until("answered", () -> now(leader, "folkmoot_gateway_in_flight") == 0);
     awaitAbove(leader, 1, "folkmoot_quorum_writes_total");
     awaitAbove(leader, 0, "folkmoot_quorum_conflicts_total", "operation", "merge");
     assertThat(nodes.send("PUT", leader, stock, "3").statusCode()).isEqualTo(200);
@@ -307,7 +307,7 @@ class MetricsTest {
     assertThat(nodes.send("POST", leader, "/v1/faults", delay).statusCode()).isEqualTo(201);
     awaitAbove(leader, 0, "folkmoot_link_held_bytes");
     assertThat(nodes.send("DELETE", leader, "/v1/faults", "").statusCode()).isEqualTo(200);
-    Await.until("healed", () -> now(leader, "folkmoot_link_held_bytes") == 0);
+    Poll.until("healed", () -> now(leader, "folkmoot_link_held_bytes") == 0);
   }
 
   @Test
@@ -329,6 +329,6 @@ class MetricsTest {
     int left = nodes.withRole(false);
     awaitAbove(left, 0, "folkmoot_ready");
     nodes.stop(nodes.withRole(true));
-    Await.until("not ready", () -> now(left, "folkmoot_ready") == 0);
+    Poll.until("not ready", () -> now(left, "folkmoot_ready") == 0);
   }
 }

@@ -93,7 +93,7 @@ class MonitorTest {
   }
 
   private static void succeed(String method, int node, String path, String body) {
-    Await.until(
+    Poll.until(
         method + " " + path,
         () -> nodes.send(method, node, path, body.replace('\'', '"')).statusCode() < 300);
   }
@@ -116,7 +116,7 @@ class MonitorTest {
   }
 
   private static void awaitCopies(String query, String text) {
-    Await.until(
+    Poll.until(
         text,
         () ->
             get(BRIDGE, "/v1/runbooks/consistency?" + query)
@@ -137,7 +137,7 @@ class MonitorTest {
     awaitCopies("keyspace=orders&deep=true", "No difference was found in 2500 keys.");
     IntSupplier run =
         () -> nodes.send("GET", 0, "/v1/runbooks/consistency?deep=true", "").statusCode();
-    Await.until(
+    Poll.until(
         "the refusal of a second comparison",
         () -> {
           CompletableFuture<Integer> other = CompletableFuture.supplyAsync(run::getAsInt);
@@ -152,14 +152,14 @@ class MonitorTest {
     succeed("POST", 0, "/v1/keyspaces?timeout=30000", carts);
     for (String value : List.of("1", "2"))
       nodes.send("PUT", 0, "/v1/keyspaces/carts/keys/a", value, "X-Causal-Context", "");
-    Await.until(
+    Poll.until(
         "a conflict", () -> get(0, "/v1/conflicts").at("/lastMinute/0/conflicts").asInt() > 0);
     succeed("DELETE", 0, "/v1/keyspaces/carts?timeout=30000", "");
-    Await.until(
+    Poll.until(
         "the end of its metrics",
         () -> !nodes.send("GET", 0, "/metrics", "").body().contains("\"carts\""));
     succeed("POST", 0, "/v1/keyspaces?timeout=30000", carts);
-    Await.until(
+    Poll.until(
         "no conflicts", () -> get(0, "/v1/conflicts").at("/keyspaces/0/conflicts").asInt(-1) == 0);
   }
 
@@ -169,23 +169,23 @@ class MonitorTest {
     int old = cutOffTheLeader();
 
     succeed("PUT", BRIDGE, ORDERS + "/keys/a?timeout=1500", "2");
-    Await.until(
+    Poll.until(
         "order_violation",
         () -> {
           get(old, ORDERS + "/keys/a?consistency=strong");
           return fires(BRIDGE, AlertType.ORDER_VIOLATION);
         });
-    Await.until("split_brain", () -> fires(BRIDGE, AlertType.SPLIT_BRAIN));
+    Poll.until("split_brain", () -> fires(BRIDGE, AlertType.SPLIT_BRAIN));
     assertThat(nodes.metrics(old).sum("folkmoot_monitor_order_violations_total")).isPositive();
     assertThat(nodes.metrics(BRIDGE).sum("folkmoot_alert", "name", "order_violation")).isOne();
     heal();
-    Await.until("write_lost", () -> fires(old, AlertType.WRITE_LOST));
+    Poll.until("write_lost", () -> fires(old, AlertType.WRITE_LOST));
   }
 
   /** Returns a leader that has acknowledged a write after it was cut off. */
   private static int cutOffTheLeader() {
     AtomicInteger candidate = new AtomicInteger();
-    Await.until(
+    Poll.until(
         "a leader that is cut off",
         () -> {
           int node = candidate.updateAndGet(last -> (last + 1) % 3);
@@ -199,7 +199,7 @@ class MonitorTest {
                       LocalNodes.id(node),
                       LocalNodes.id((node + 1) % 3),
                       LocalNodes.id((node + 2) % 3)));
-          Await.until("the partition", () -> !get(node, "/v1/faults").get("faults").isEmpty());
+          Poll.until("the partition", () -> !get(node, "/v1/faults").get("faults").isEmpty());
           if (acceptsAlone(node, "1")) return true;
           heal();
           return false;

@@ -29,7 +29,7 @@ class OldCopyTest {
       Files.move(data, folder.resolve("present"));
       Files.move(folder.resolve("copy"), data);
 
-      assertThat(nodes.runToItsEnd(1))
+      assertThat(nodes.node(1).start().awaitEnd())
           .isInstanceOfSatisfying(
               ExitReason.WrongDisk.class,
               end ->

@@ -38,12 +38,12 @@ class PbftMetricsTest {
       promised.removeIf(each -> !each.startsWith(PREFIX));
       for (int node = 0; node < NODES; node++) {
         int member = node;
-        Await.until("member " + member, () -> there(nodes, member).equals(promised));
+        Poll.until("member " + member, () -> there(nodes, member).equals(promised));
       }
       for (int i = 0; i < WRITES; i++) write(nodes, 0, "k" + i);
       assertThat(sum(nodes, "operations_executed_total")).isGreaterThanOrEqualTo(BELIEVED * WRITES);
-      Await.until("batches", () -> sum(nodes, "batches_executed_total") >= BELIEVED);
-      Await.until("a latency", () -> sum(nodes, "execution_latency_seconds_count") > 0);
+      Poll.until("batches", () -> sum(nodes, "batches_executed_total") >= BELIEVED);
+      Poll.until("a latency", () -> sum(nodes, "execution_latency_seconds_count") > 0);
       theOthersReplaceAPrimaryThatLies(nodes);
     }
   }
@@ -64,10 +64,10 @@ class PbftMetricsTest {
             .formatted(LocalNodes.id(primary));
     assertThat(nodes.send("POST", primary, "/v1/faults", lie).statusCode()).isEqualTo(201);
     write(nodes, other, "k");
-    Await.until("a view", () -> shown(nodes, other, "view") > view);
-    Await.until("a view change", () -> shown(nodes, other, "view_changes_total") > changes);
+    Poll.until("a view", () -> shown(nodes, other, "view") > view);
+    Poll.until("a view change", () -> shown(nodes, other, "view_changes_total") > changes);
     String liar = LocalNodes.id(primary);
-    Await.until("a lie", () -> shown(nodes, other, "invalid_messages_total", "peer", liar) > 0);
+    Poll.until("a lie", () -> shown(nodes, other, "invalid_messages_total", "peer", liar) > 0);
     Exposition once = nodes.metrics(other, GROUP);
     assertThat(once.sum(PREFIX + "invalid_messages_total"))
         .as("nobody else is accused")
@@ -82,7 +82,7 @@ class PbftMetricsTest {
 
   private static void write(LocalNodes nodes, int node, String key) {
     String path = "/v1/keyspaces/ledger/keys/" + key;
-    Await.until(key, () -> nodes.send("PUT", node, path, "1").statusCode() == 200);
+    Poll.until(key, () -> nodes.send("PUT", node, path, "1").statusCode() == 200);
   }
 
   private static double shown(LocalNodes nodes, int node, String name, String... labels) {

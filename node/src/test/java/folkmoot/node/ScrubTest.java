@@ -26,7 +26,7 @@ class ScrubTest {
   @TempDir private Path folder;
 
   private static void send(LocalNodes nodes, String method, String path, String body) {
-    Await.until(path, () -> nodes.send(method, 0, path, body).statusCode() / 100 == 2);
+    Poll.until(path, () -> nodes.send(method, 0, path, body).statusCode() / 100 == 2);
   }
 
   /** Changes the marked value in all files of a folder that have it. */
@@ -68,17 +68,17 @@ class ScrubTest {
       String equal = "folkmoot_verify_groups_total{outcome=\"equal\"}";
       for (int node = 0; node < 3; node++) {
         int each = node;
-        Await.until("rounds", () -> counts(nodes, each, "folkmoot_scrub_rounds_total", 2));
+        Poll.until("rounds", () -> counts(nodes, each, "folkmoot_scrub_rounds_total", 2));
         assertThat(counts(nodes, node, equal, 1)).as("a round has raised the level").isFalse();
       }
       send(nodes, "POST", "/v1/keyspaces/default/verify", "");
-      Await.until(
+      Poll.until(
           "copies are compared unasked",
           () -> IntStream.range(0, 3).anyMatch(node -> counts(nodes, node, equal, 2)));
-      Await.until("no alert", () -> alerts(nodes, 0).contains("No copy is known to differ"));
+      Poll.until("no alert", () -> alerts(nodes, 0).contains("No copy is known to differ"));
 
       damage(2, "journal", ".log");
-      assertThat(nodes.awaitEnd(2))
+      assertThat(nodes.node(2).awaitRestartAndStop())
           .isInstanceOfSatisfying(
               ExitReason.Planned.class,
               planned -> assertThat(planned.then()).isInstanceOf(ExitReason.Restart.class));
@@ -86,14 +86,13 @@ class ScrubTest {
 
       nodes.restart(1);
       damage(1, "state", ".sst");
-      assertThat(nodes.awaitEnd(1))
+      assertThat(nodes.node(1).awaitRestartAndStop())
           .isInstanceOfSatisfying(
               ExitReason.Planned.class,
               planned -> assertThat(planned.then()).isInstanceOf(ExitReason.StateDamaged.class));
 
       damage(0, "journal", ".log");
-      Await.until(
-          "the last majority stays", () -> alerts(nodes, 0).contains("Nothing was changed"));
+      Poll.until("the last majority stays", () -> alerts(nodes, 0).contains("Nothing was changed"));
     }
   }
 
@@ -104,7 +103,7 @@ class ScrubTest {
       send(nodes, "PUT", "/v1/keyspaces/carts/keys/cold", VALUE);
       nodes.restart(0);
       damage(0, "quorum", ".sst");
-      Await.until("the alert", () -> alerts(nodes, 0).contains("Only an operator"));
+      Poll.until("the alert", () -> alerts(nodes, 0).contains("Only an operator"));
     }
   }
 
@@ -118,18 +117,18 @@ class ScrubTest {
       for (String key : List.of("a", "b", "cold", "d", "e"))
         send(nodes, "PUT", "/key/" + key, key.equals("cold") ? VALUE : block);
       nodes.restart(0);
-      Await.until(
+      Poll.until(
           "the log is compacted",
           () -> counts(nodes, 0, "folkmoot_raft_compactions_total{group=\"default.1.0\"}", 1));
       damage(0, "state", ".sst");
-      Await.until(
+      Poll.until(
           "no hash",
           () ->
               nodes
                   .send("POST", 0, "/v1/keyspaces/default/verify?timeout=1000", "")
                   .body()
                   .contains("\"node-1\":null"));
-      Await.until("the alert", () -> alerts(nodes, 0).contains("Nothing was changed"));
+      Poll.until("the alert", () -> alerts(nodes, 0).contains("Nothing was changed"));
     }
   }
 
@@ -138,7 +137,7 @@ class ScrubTest {
     try (LocalNodes nodes = new LocalNodes(1, folder, OFTEN)) {
       send(nodes, "PUT", "/key/cold", VALUE);
       damage(0, "journal", ".log");
-      Await.until("the alert", () -> alerts(nodes, 0).contains("Nothing was changed"));
+      Poll.until("the alert", () -> alerts(nodes, 0).contains("Nothing was changed"));
       assertThat(nodes.send("GET", 0, "/key/cold", "").body()).contains(MARK);
     }
   }

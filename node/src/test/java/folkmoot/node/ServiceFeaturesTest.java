@@ -91,7 +91,7 @@ class ServiceFeaturesTest {
   }
 
   private static void awaitWaiters(String lock, int count) {
-    Await.until(count + " waiters", () -> http.get(lock).get("waiters").asInt() == count);
+    Poll.until(count + " waiters", () -> http.get(lock).get("waiters").asInt() == count);
   }
 
   private static CompletableFuture<JsonNode> waitAt(
@@ -155,7 +155,7 @@ class ServiceFeaturesTest {
   @Test
   void aWaiterComesBackToItsPlaceWithItsKey() {
     AtomicInteger rounds = new AtomicInteger();
-    Await.until("it is served first", () -> isServedFirst("back-" + rounds.incrementAndGet()));
+    Poll.until("it is served first", () -> isServedFirst("back-" + rounds.incrementAndGet()));
   }
 
   private static boolean isServedFirst(String name) {
@@ -163,7 +163,7 @@ class ServiceFeaturesTest {
     long token = http.send(200, "PUT " + lock, wish("first", 0)).get("fencingToken").asLong();
     http.send(409, "PUT " + lock, wish("back", 1), "Idempotency-Key", name);
     CompletableFuture<JsonNode> later = waitAt(0, lock, "later");
-    Await.until("both wait", () -> later.isDone() || http.get(lock).get("waiters").asInt() == 2);
+    Poll.until("both wait", () -> later.isDone() || http.get(lock).get("waiters").asInt() == 2);
     if (later.isDone()) return false;
     CompletableFuture<JsonNode> back = waitAt(2, lock, "back", "Idempotency-Key", name);
     http.send(200, "DELETE " + lock + "?fencingToken=" + token, "");
@@ -220,7 +220,7 @@ class ServiceFeaturesTest {
                 .findValuesAsText("type"))
         .containsExactly("a");
     http.send(200, "DELETE " + events + "?before=3", "");
-    Await.until(
+    Poll.until(
         "this copy", () -> http.get(events + "?consistency=eventual").get("events").size() == 1);
     try (Socket subscription = http.open("GET /v1/streams/cart/subscribe?from=1", "")) {
       Iterator<String> told = JsonCalls.events(subscription);

@@ -1,6 +1,6 @@
 package folkmoot.node;
 
-import static folkmoot.node.Await.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -86,7 +86,7 @@ class ServiceRoutesTest {
         "not_an_integer",
         "POST " + TXN,
         "{'then':[{'put':{'key':'kept','value':'a'}},{'increment':{'key':'kept'}}]}");
-    Await.until(
+    Poll.until(
         "the expiry", () -> nodes.send("GET", follower, KEYS + "brief", "").statusCode() == 404);
     assertThat(get(KEYS + "kept").get("value").asInt()).isEqualTo(-2);
   }
@@ -220,7 +220,7 @@ class ServiceRoutesTest {
     String done = "{'as':'done','note':'by hand'}";
     assertThat(awaited(id)).isEqualTo("stuck 1");
     assertThat(get("/v1/sagas?state=stuck").findValuesAsText("id")).containsExactly(id);
-    Await.until(
+    Poll.until(
         "the alert", () -> get("/v1/runbooks/stuck-sagas").get("state").asText().equals("found"));
     for (int i = 0; i < 2; i++) {
       send(200, resolve, done, KEY, "first");

@@ -1,6 +1,6 @@
 package folkmoot.deploy.check;
 
-import static folkmoot.deploy.endtoend.Poll.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.protocol.checker.Action;

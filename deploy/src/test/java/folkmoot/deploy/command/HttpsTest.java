@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.typesafe.config.ConfigFactory;
-import folkmoot.deploy.FreePorts;
 import folkmoot.deploy.TlsSockets;
 import folkmoot.deploy.certs.ClusterSecrets;
 import folkmoot.deploy.cluster.SecureFolder;
-import folkmoot.deploy.endtoend.Poll;
+import folkmoot.node.FreePorts;
+import folkmoot.node.Poll;
 import folkmoot.node.RunningNode;
 import java.io.DataInputStream;
 import java.io.IOException;

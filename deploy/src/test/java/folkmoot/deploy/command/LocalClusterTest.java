@@ -1,17 +1,17 @@
 package folkmoot.deploy.command;
 
-import static folkmoot.deploy.endtoend.Poll.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.FakeNode;
-import folkmoot.deploy.FreePorts;
 import folkmoot.deploy.NodeLauncher;
 import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.cluster.Installation;
 import folkmoot.deploy.cluster.NodeProcess;
 import folkmoot.deploy.cluster.ProcessIdentity;
+import folkmoot.node.FreePorts;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.URISyntaxException;

@@ -2,13 +2,13 @@ package folkmoot.deploy.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import folkmoot.deploy.FreePorts;
 import folkmoot.deploy.StubNode.Answer;
 import folkmoot.deploy.StubNode.Asked;
 import folkmoot.deploy.cluster.Cluster;
 import folkmoot.deploy.cluster.NodeChanges;
 import folkmoot.deploy.cluster.NodeProcess;
 import folkmoot.deploy.cluster.Placement;
+import folkmoot.node.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,8 @@ package folkmoot.deploy.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.deploy.client.HttpAnswer;
+import folkmoot.node.InProcessNode;
+import folkmoot.node.Poll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -25,10 +27,9 @@ class AbsentIT extends CrdtNodes {
   @Test
   void whoWasKilledBringsBackNothingThatWasRemoved() {
     begin("k");
-    nodes.get(ABSENT).kill();
+    nodes.get(ABSENT).crash();
     removeMeanwhile("k");
-    nodes.get(ABSENT).start();
-    awaitReady(nodes.get(ABSENT));
+    nodes.get(ABSENT).start().awaitReady();
     awaitEachOther();
 
     isRemovedEverywhere("k");
@@ -59,7 +60,7 @@ class AbsentIT extends CrdtNodes {
 
   /** In the same process, with what it had. */
   private void awaitNewActorSystem() {
-    RawNode absent = nodes.get(ABSENT);
+    InProcessNode absent = nodes.get(ABSENT);
     Poll.until(
         absent::toString,
         () -> {

@@ -1,10 +1,12 @@
 package folkmoot.deploy.endtoend;
 
-import static folkmoot.deploy.endtoend.Poll.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import folkmoot.node.InProcessNode;
+import folkmoot.node.Poll;
 import folkmoot.protocol.access.AccessTokens;
 import java.io.IOException;
 import java.net.URI;
@@ -67,13 +69,14 @@ class AccessIT {
                       .map(keyspace -> role + ":" + keyspace))
           .toList();
 
-  private static RawNode node;
+  private static List<InProcessNode> nodes;
+  private static InProcessNode node;
 
   @BeforeAll
   static void start() throws Exception {
     writeTokens();
-    node = new RawNode(ground, 1).start(settings("FAULTS_ENABLED", "true"));
-    Poll.until(node::log, node::isReady);
+    nodes = ground.threeInThisJvm();
+    node = nodes.get(0).start(settings("FAULTS_ENABLED", "true")).awaitReady();
     expect(201, ROOT, "POST", "/v1/keyspaces", ORDERS);
   }
 
@@ -100,10 +103,10 @@ class AccessIT {
   }
 
   private static HttpResponse<Stream<String>> send(
-      RawNode to, String token, String method, String path, String body, String... headers)
+      int port, String token, String method, String path, String body, String... headers)
       throws Exception {
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + to.port() + path))
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
             .timeout(PATIENCE)
             .method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')));
     if (!token.isEmpty()) request.header("Authorization", "Bearer " + token);
@@ -121,9 +124,9 @@ class AccessIT {
     }
   }
 
-  private static int status(RawNode to, String token, String method, String path, String body)
+  private static int status(int port, String token, String method, String path, String body)
       throws Exception {
-    HttpResponse<Stream<String>> response = send(to, token, method, path, body);
+    HttpResponse<Stream<String>> response = send(port, token, method, path, body);
     if (!method.equals("HEAD")
         && response.headers().firstValue("Content-Type").orElse("").startsWith("text/event-stream"))
       response.body().close();
@@ -134,7 +137,7 @@ class AccessIT {
   private static String expect(
       int status, String token, String method, String path, String body, String... headers)
       throws Exception {
-    HttpResponse<Stream<String>> response = send(node, token, method, path, body, headers);
+    HttpResponse<Stream<String>> response = send(node.port(), token, method, path, body, headers);
     String text = text(response);
     assertThat(response.statusCode()).as("%s %s: %s", method, path, text).isEqualTo(status);
     return text;
@@ -146,10 +149,10 @@ class AccessIT {
 
   @Test
   void everyRouteNeedsItsDocumentedRight() throws Exception {
-    tryAllRoutes(node, true);
+    tryAllRoutes(node.port(), true);
   }
 
-  private static void tryAllRoutes(RawNode at, boolean alsoAllowed) throws Exception {
+  private static void tryAllRoutes(int port, boolean alsoAllowed) throws Exception {
     for (DocumentedRight right : DocumentedRight.ofAllRoutes())
       for (String token :
           Stream.concat(Stream.of("", "unknown", "expired"), VALID.stream()).toList()) {
@@ -157,7 +160,7 @@ class AccessIT {
         if (refusal.isEmpty() && !alsoAllowed) continue;
         int status =
             status(
-                at,
+                port,
                 token,
                 right.method(),
                 right.path(),
@@ -179,8 +182,8 @@ class AccessIT {
       disk.leave(0);
       Poll.until(
           full::log,
-          () -> text(send(full, ROOT, "GET", "/status", "")).contains("\"disk\":\"none\""));
-      tryAllRoutes(full, false);
+          () -> text(send(full.port(), ROOT, "GET", "/status", "")).contains("\"disk\":\"none\""));
+      tryAllRoutes(full.port(), false);
       full.kill();
     }
   }
@@ -247,7 +250,7 @@ class AccessIT {
         assertThat(get("read:*", path)).as(path).contains("secret");
       for (DocumentedRight right : DocumentedRight.ofAllRoutes())
         if (right.method().equals("GET") && right.need().equals("any token"))
-          assertThat(text(send(node, "admin:orders", "GET", right.path(), "")))
+          assertThat(text(send(node.port(), "admin:orders", "GET", right.path(), "")))
               .as(right.path())
               .doesNotContain("secret");
       assertThat(get("read:*", "/v1/conflicts")).contains("carts");
@@ -274,15 +277,16 @@ class AccessIT {
     String hash = AccessTokens.hash("guest");
     String keys = "/v1/keyspaces/default/keys";
     writeTokens("guest read * " + hash);
-    Poll.until("the token is valid", () -> status(node, "guest", "GET", keys, "") == 200);
+    Poll.until("the token is valid", () -> status(node.port(), "guest", "GET", keys, "") == 200);
     List<Stream<String>> streams = new ArrayList<>();
     for (String path :
         List.of("/v1/keyspaces/default/watch", "/v1/streams/subscribe", "/v1/events"))
-      streams.add(send(node, "guest", "GET", path, "").body());
+      streams.add(send(node.port(), "guest", "GET", path, "").body());
     try (Stream<String> unaffected =
-        send(node, "read:default", "GET", "/v1/keyspaces/default/watch", "").body()) {
+        send(node.port(), "read:default", "GET", "/v1/keyspaces/default/watch", "").body()) {
       writeTokens(change.replace("HASH", hash));
-      Poll.until("the token is refused", () -> status(node, "guest", "GET", keys, "") != 200);
+      Poll.until(
+          "the token is refused", () -> status(node.port(), "guest", "GET", keys, "") != 200);
       expect(200, ROOT, "PUT", "/key/k", "'afterwards'");
       assertThat(unaffected.anyMatch(line -> line.contains("afterwards"))).isTrue();
     }
@@ -314,14 +318,17 @@ class AccessIT {
   @Test
   @Order(Integer.MAX_VALUE)
   void aNodeJoinsAndForwardsWithoutAToken() throws Exception {
-    RawNode second = new RawNode(ground, 2).start(settings("JOIN", "127.0.0.1:" + node.port()));
-    Poll.until(
-        second::log,
-        () -> status(node, ROOT, "POST", "/v1/cluster/nodes", "{'nodeId':'node-2'}") / 100 == 2);
+    InProcessNode second = nodes.get(1).start(settings("JOIN", "127.0.0.1:" + node.port()));
     Poll.until(
         second::log,
         () ->
-            second.isReady() && status(second, "write:default", "PUT", "/key/joined", "1") == 200);
-    assertThat(status(second, "", "PUT", "/key/joined", "2")).isEqualTo(401);
+            status(node.port(), ROOT, "POST", "/v1/cluster/nodes", "{'nodeId':'node-2'}") / 100
+                == 2);
+    Poll.until(
+        second::log,
+        () ->
+            second.isReady()
+                && status(second.port(), "write:default", "PUT", "/key/joined", "1") == 200);
+    assertThat(status(second.port(), "", "PUT", "/key/joined", "2")).isEqualTo(401);
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.StubNode;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package folkmoot.deploy.endtoend;
 
-import static folkmoot.deploy.endtoend.Poll.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +9,7 @@ import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.HttpConnection;
 import folkmoot.deploy.client.KeyPath;
 import folkmoot.gateway.json.BackupLine;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;

@@ -1,17 +1,17 @@
 package folkmoot.deploy.endtoend;
 
-import static folkmoot.deploy.endtoend.Poll.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.deploy.client.HttpAnswer;
-import folkmoot.deploy.cluster.ClusterNode;
+import folkmoot.node.InProcessNode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -43,12 +43,13 @@ class BadInputIT {
   static final LocalClusterExtension impatient =
       LocalClusterExtension.forNodes(1, "-Dfolkmoot.gateway.server.body-timeout=2s");
 
+  private static List<InProcessNode> nodes;
+
   private int next;
 
   @BeforeAll
   static void up() {
-    LocalClusterExtension.Said up = ground.moot("up", "-n", "" + NODES);
-    assertThat(up.code()).as(up.toString()).isZero();
+    nodes = ground.startThreeInThisJvm();
     assertThat(Http.put(ground.port(1), "/key/there", "\"before\"").status()).isEqualTo(200);
   }
 
@@ -70,12 +71,12 @@ class BadInputIT {
   }
 
   @AfterAll
-  static void noLogHasAStackTrace() throws IOException {
-    for (ClusterNode node : ground.cluster().nodes()) {
-      assertThat(Files.readString(node.log())).as(node.id()).doesNotContainPattern(STACK_TRACE);
+  static void noLogHasAStackTrace() {
+    for (InProcessNode node : nodes) {
+      assertThat(node.log()).as(node.id()).doesNotContainPattern(STACK_TRACE);
       assertThat(Http.status(node.port())).as(node.id()).isPresent();
     }
-    assertThat(ground.living()).hasSize(NODES);
+    assertThat(nodes).allMatch(InProcessNode::lives);
   }
 
   @ParameterizedTest
@@ -208,8 +209,7 @@ class BadInputIT {
 
   @Test
   void halfARequestAndThenSilenceEnds() throws IOException {
-    RawNode node = new RawNode(impatient, 1).start(Map.of("PEERS", ""));
-    Poll.until(node::log, node::isReady);
+    InProcessNode node = impatient.threeInThisJvm().get(0).start(Map.of("PEERS", "")).awaitReady();
     try (Socket head = open(node.port());
         Socket body = open(node.port())) {
       write(head, "GET /key/a HTTP/1.1\r\nHost: x\r\nX-Half");

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.HttpAnswer;
+import folkmoot.node.InProcessNode;
+import folkmoot.node.Poll;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -27,28 +30,33 @@ class BootstrapIT {
   /** Twice the time between two Hellos of nodes that wait, and more than an election takes. */
   private static final Duration A_WHILE = Duration.ofMillis(1500);
 
-  @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(3);
+  private static final int THREADS = 2;
 
-  private static List<RawNode> nodes;
+  @RegisterExtension
+  static final LocalClusterExtension ground =
+      LocalClusterExtension.forNodes(
+          3, "-Dfolkmoot.event-loop=false", "-Dfolkmoot.resources.threads=" + THREADS);
+
+  private static List<InProcessNode> nodes;
 
   @BeforeAll
   static void threeNodes() {
-    nodes = RawNode.three(ground);
+    nodes = ground.threeInThisJvm();
   }
 
   @Test
   @Order(1)
   void nodesThatAreToldDifferentPeersWaitAndSayWhatDiffers() {
-    RawNode one = nodes.get(0);
-    RawNode two = nodes.get(1);
+    InProcessNode one = nodes.get(0);
+    InProcessNode two = nodes.get(1);
     one.start(Map.of("PEERS", "127.0.0.1:" + two.port()));
     two.start();
     String third = nodes.get(2).address();
     waits(
         reason(one, "PEERS of node-2 at " + two.address() + " differs", "only there: " + third),
         reason(two, "no answer yet from " + third));
-    one.kill();
-    two.kill();
+    one.crash();
+    two.crash();
     one.wipe();
     two.wipe();
   }
@@ -56,18 +64,18 @@ class BootstrapIT {
   @Test
   @Order(2)
   void nodesWaitForEachOtherHoweverLateTheyAre() {
-    RawNode one = nodes.get(0).start();
+    InProcessNode one = nodes.get(0).start();
     waits(reason(one, "no answer yet from", nodes.get(1).address(), nodes.get(2).address()));
     assertThat(Http.get(one.port(), "/health/live").status()).isEqualTo(200);
     assertThat(Http.get(one.port(), "/key/early").status()).isEqualTo(503);
     HttpAnswer refused = Http.put(one.port(), "/key/early?timeout=500", "1");
     assertThat(refused.status()).as(refused.text()).isIn(503, 504);
-    RawNode two = nodes.get(1).start();
+    InProcessNode two = nodes.get(1).start();
     String missing = "no answer yet from " + nodes.get(2).address();
     waits(reason(one, missing), reason(two, missing));
     nodes.get(2).start();
-    Poll.until(nodes::toString, () -> nodes.stream().allMatch(RawNode::isReady));
-    assertThat(nodes.stream().map(RawNode::role))
+    Poll.until(nodes::toString, () -> nodes.stream().allMatch(InProcessNode::isReady));
+    assertThat(nodes.stream().map(InProcessNode::role))
         .containsExactlyInAnyOrder("leader", "follower", "follower");
     assertThat(Http.put(one.port(), "/key/kept", "\"since the founding\"").status()).isEqualTo(200);
     // Only with every vote there is one to spare.
@@ -77,8 +85,8 @@ class BootstrapIT {
   @Test
   @Order(3)
   void aNodeWithoutItsDiskComesBackAsAnObserver() {
-    RawNode wiped = nodes.stream().filter(node -> node != leader()).findFirst().orElseThrow();
-    wiped.kill();
+    InProcessNode wiped = nodes.stream().filter(node -> node != leader()).findFirst().orElseThrow();
+    wiped.crash();
     wiped.wipe();
     wiped.start();
     Poll.until(wiped::toString, () -> wiped.role().equals("learner"));
@@ -91,7 +99,7 @@ class BootstrapIT {
     assertThat(canLoseMore(leader())).isZero();
   }
 
-  private static void servesWithoutAVote(RawNode wiped) {
+  private static void servesWithoutAVote(InProcessNode wiped) {
     Poll.untilAsserted(
         () ->
             assertThat(Http.get(wiped.port(), "/key/kept").json().path("servedBy").asText())
@@ -107,21 +115,24 @@ class BootstrapIT {
   @Test
   @Order(4)
   void twoOfThreeWithoutTheirDisksFoundNothing() {
-    RawNode kept = leader();
-    List<RawNode> wiped = nodes.stream().filter(node -> node != kept).toList();
+    InProcessNode kept = leader();
+    List<InProcessNode> wiped = nodes.stream().filter(node -> node != kept).toList();
     long committed = number(kept, "commitIndex");
-    wiped.forEach(RawNode::kill);
-    kept.signal("STOP");
-    wiped.forEach(RawNode::wipe);
-    wiped.forEach(RawNode::start);
+    wiped.forEach(InProcessNode::crash);
+    Semaphore permits = pause(kept);
+    wiped.forEach(InProcessNode::wipe);
+    wiped.forEach(InProcessNode::start);
     String missing = "no answer yet from " + kept.address();
-    waits(reason(wiped.get(0), missing), reason(wiped.get(1), missing));
-    kept.signal("CONT");
+    try {
+      waits(reason(wiped.get(0), missing), reason(wiped.get(1), missing));
+    } finally {
+      permits.release(THREADS);
+    }
     wiped.forEach(node -> Poll.until(node::toString, () -> node.role().equals("learner")));
     noneWrites(kept);
     HttpAnswer read = Http.get(kept.port(), "/key/kept?consistency=eventual");
     assertThat(read.json().path("value").asText()).as(read.text()).isEqualTo("since the founding");
-    kept.kill();
+    kept.crash();
     kept.start();
     noneWrites(kept);
     assertThat(number(kept, "logLength")).isGreaterThanOrEqualTo(committed);
@@ -129,9 +140,18 @@ class BootstrapIT {
     wiped.forEach(node -> assertThat(clusterIn(node.log())).isEqualTo(cluster));
   }
 
-  private static void noneWrites(RawNode kept) {
+  /** Occupies all threads of the actors until each gets a permit. The ports stay open. */
+  private static Semaphore pause(InProcessNode node) {
+    Semaphore permits = new Semaphore(0);
+    for (int thread = 0; thread < THREADS; thread++)
+      node.system().executionContext().execute(permits::acquireUninterruptibly);
+    Poll.until("all threads wait", () -> permits.getQueueLength() == THREADS);
+    return permits;
+  }
+
+  private static void noneWrites(InProcessNode kept) {
     Poll.until(kept::toString, () -> kept.reason().contains("no leader"));
-    Poll.during(A_WHILE, () -> assertThat(nodes).noneMatch(RawNode::isReady));
+    Poll.during(A_WHILE, () -> assertThat(nodes).noneMatch(InProcessNode::isReady));
     assertThat(nodes).noneMatch(node -> node.role().equals("leader"));
     List<CompletableFuture<HttpAnswer>> asked = nodes.stream().map(BootstrapIT::writeOf).toList();
     for (CompletableFuture<HttpAnswer> each : asked) {
@@ -142,7 +162,7 @@ class BootstrapIT {
   }
 
   /** All are asked at once: each takes its time to refuse. */
-  private static CompletableFuture<HttpAnswer> writeOf(RawNode node) {
+  private static CompletableFuture<HttpAnswer> writeOf(InProcessNode node) {
     CompletableFuture<HttpAnswer> answer = new CompletableFuture<>();
     Runnable write =
         () -> {
@@ -157,13 +177,13 @@ class BootstrapIT {
   }
 
   /** Why a node waits: what it says has all these words. */
-  private record Reason(RawNode node, List<String> words) {
+  private record Reason(InProcessNode node, List<String> words) {
     void isSaid() {
       assertThat(node.reason()).as(node.id()).contains(words);
     }
   }
 
-  private static Reason reason(RawNode node, String... words) {
+  private static Reason reason(InProcessNode node, String... words) {
     return new Reason(node, List.of(words));
   }
 
@@ -181,8 +201,8 @@ class BootstrapIT {
         });
   }
 
-  private static RawNode leader() {
-    RawNode[] found = new RawNode[1];
+  private static InProcessNode leader() {
+    InProcessNode[] found = new InProcessNode[1];
     Poll.until(
         nodes::toString,
         () -> {
@@ -192,12 +212,12 @@ class BootstrapIT {
     return found[0];
   }
 
-  private static long canLoseMore(RawNode node) {
+  private static long canLoseMore(InProcessNode node) {
     return number(node, "canLoseMoreNodes");
   }
 
   /** Of its status; -1 if it does not answer. */
-  private static long number(RawNode node, String field) {
+  private static long number(InProcessNode node, String field) {
     return Http.status(node.port())
         .map((JsonNode status) -> status.path(field).asLong(-1))
         .orElse(-1L);

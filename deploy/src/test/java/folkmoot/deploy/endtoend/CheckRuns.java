@@ -7,6 +7,7 @@ import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.cluster.NodeProcess;
 import folkmoot.deploy.cluster.ProcessIdentity;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -17,6 +17,7 @@ import folkmoot.deploy.command.Shell;
 import folkmoot.deploy.endtoend.ClientProcess.Language;
 import folkmoot.deploy.endtoend.FiveClients.Kind;
 import folkmoot.deploy.endtoend.ScriptedNodes.Request;
+import folkmoot.node.Poll;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

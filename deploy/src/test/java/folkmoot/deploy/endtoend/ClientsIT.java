@@ -1,6 +1,6 @@
 package folkmoot.deploy.endtoend;
 
-import static folkmoot.deploy.endtoend.Poll.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,6 +10,7 @@ import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.cluster.NodeProcess;
 import folkmoot.deploy.endtoend.ClientProcess.Language;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

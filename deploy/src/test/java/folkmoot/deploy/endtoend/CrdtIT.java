@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.HttpAnswer;
+import folkmoot.node.InProcessNode;
+import folkmoot.node.Poll;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -16,9 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * Values that merge, on three JVMs and through their doors: what each type is for, by the numbers;
- * two who type into one text, cut off from each other; what cannot be done; and all of it there
- * again after every node was killed.
+ * Values that merge, on three nodes and over HTTP: what each type is for, by the numbers; two who
+ * type into one text, cut off from each other; what cannot be done; and all of it there again after
+ * every node has crashed.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
@@ -282,9 +284,9 @@ class CrdtIT extends CrdtNodes {
   void whatEveryNodeHadIsThereAfterAllWereKilled() {
     // What came from others is on a disk a little later; this is behind it, on every disk.
     done(0, "last?w=all", "flag", "enable", "");
-    nodes.forEach(RawNode::kill);
-    nodes.forEach(RawNode::start);
-    nodes.forEach(CrdtNodes::awaitReady);
+    nodes.forEach(InProcessNode::crash);
+    nodes.forEach(InProcessNode::start);
+    nodes.forEach(InProcessNode::awaitReady);
     assertThat(shown).hasSizeGreaterThan(10);
     for (int node = 0; node < 3; node++) {
       int at = node;
@@ -298,12 +300,13 @@ class CrdtIT extends CrdtNodes {
     allShow("playlist", "['Song C','Song D']");
   }
 
-  /** A node with these leaves it to others to stand for election. They beat its command line. */
+  /** A node with these settings leaves it to others to stand for election. */
   private static final Map<String, String> STANDS_LATE =
       Map.of(
-          "_JAVA_OPTIONS",
-          "-Dfolkmoot.raft.election-timeout-min=2s -Dfolkmoot.raft.election-timeout-max=40s"
-              + " -Dfolkmoot.raft.check-quorum-window=40s -Dfolkmoot.raft.slow-disk-timeout=40s");
+          "folkmoot.raft.election-timeout-min", "2s",
+          "folkmoot.raft.election-timeout-max", "40s",
+          "folkmoot.raft.check-quorum-window", "40s",
+          "folkmoot.raft.slow-disk-timeout", "40s");
 
   /**
    * Ready means that it has and gives what merges; the node that is away must not delay that, even
@@ -312,19 +315,16 @@ class CrdtIT extends CrdtNodes {
   @Test
   @Order(4)
   void aNodeThatStartsAgainWhileAnotherIsAwayCountsWithTheThird() {
-    nodes.get(0).kill();
-    nodes.get(0).start(STANDS_LATE);
-    awaitReady(nodes.get(0));
-    nodes.get(2).kill();
-    nodes.get(1).kill();
-    nodes.get(1).start();
-    awaitReady(nodes.get(1));
+    nodes.get(0).crash();
+    nodes.get(0).start(STANDS_LATE).awaitReady();
+    nodes.get(2).crash();
+    nodes.get(1).crash();
+    nodes.get(1).start().awaitReady();
     done(0, "clicks", "g_counter", "increment", "");
     done(1, "clicks", "g_counter", "increment", "");
     shows(0, "clicks", "2");
     shows(1, "clicks", "2");
-    nodes.get(2).start();
-    awaitReady(nodes.get(2));
+    nodes.get(2).start().awaitReady();
     everyNodeShows("clicks", "2");
   }
 

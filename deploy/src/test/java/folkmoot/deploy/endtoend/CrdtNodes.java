@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.KeyPath;
+import folkmoot.node.InProcessNode;
+import folkmoot.node.Poll;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -12,7 +14,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Three JVMs that know each other, with a keyspace of values that merge, asked at their doors. */
+/** Gives a test a CRDT keyspace on three nodes in its JVM, and sends operations to it over HTTP. */
 @TestInstance(Lifecycle.PER_CLASS)
 abstract class CrdtNodes {
 
@@ -21,10 +23,10 @@ abstract class CrdtNodes {
 
   @RegisterExtension final LocalClusterExtension ground;
 
-  List<RawNode> nodes;
+  List<InProcessNode> nodes;
 
   /**
-   * @param nodeOptions what their JVMs get
+   * @param nodeOptions the settings of the nodes, as options of a JVM
    */
   CrdtNodes(String... nodeOptions) {
     ground = LocalClusterExtension.unhurried(3, nodeOptions);
@@ -32,9 +34,7 @@ abstract class CrdtNodes {
 
   @BeforeAll
   void start() {
-    nodes = RawNode.three(ground);
-    nodes.forEach(RawNode::start);
-    nodes.forEach(CrdtNodes::awaitReady);
+    nodes = ground.startThreeInThisJvm();
     String body = "{'name':'stock','strategy':'crdt'}";
     HttpAnswer made = send(0, "POST", KEYSPACES + "?timeout=30000", body);
     assertThat(made.status()).as(made.text()).isEqualTo(201);
@@ -43,11 +43,7 @@ abstract class CrdtNodes {
 
   @AfterEach
   void heal() {
-    for (RawNode node : nodes) Http.send(node.port(), "DELETE", "/v1/faults", "");
-  }
-
-  static void awaitReady(RawNode node) {
-    Poll.until(node::toString, node::isReady);
+    for (InProcessNode node : nodes) Http.send(node.port(), "DELETE", "/v1/faults", "");
   }
 
   /** With two of three, an update would wait for the third in vain. */
@@ -116,7 +112,7 @@ abstract class CrdtNodes {
 
   /** Cuts nodes off from each other until {@link #heal}. */
   void cut(String groups) {
-    String cut = "{'kind':'partition','groups':%s,'durationSeconds':60}".formatted(groups);
+    String cut = "{'kind':'partition','groups':%s,'durationSeconds':600}".formatted(groups);
     HttpAnswer fault = send(0, "POST", "/v1/faults", cut);
     assertThat(fault.status()).as(fault.text()).isEqualTo(201);
   }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.cluster.Folders;
+import folkmoot.node.InProcessNode;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -49,23 +51,21 @@ class DamagedDiskIT {
           "-Dfolkmoot.journal.segment-bytes=1MiB",
           "-Dfolkmoot.journal.batch-bytes=1MiB");
 
-  private static List<RawNode> nodes;
-  private static RawNode damaged;
-  private static RawNode second;
-  private static RawNode third;
+  private static List<InProcessNode> nodes;
+  private static InProcessNode damaged;
+  private static InProcessNode second;
+  private static InProcessNode third;
 
   @BeforeAll
   static void threeNodesWithSomethingOnTheirDisks() {
-    nodes = RawNode.three(ground);
+    nodes = ground.startThreeInThisJvm();
     damaged = nodes.get(0);
     second = nodes.get(1);
     third = nodes.get(2);
-    nodes.forEach(RawNode::start);
-    nodes.forEach(node -> Poll.until(node::toString, node::isReady));
     for (int round = 0; round < 5; round++) fill(second, round);
   }
 
-  private static void fill(RawNode node, int round) {
+  private static void fill(InProcessNode node, int round) {
     for (int key = 0; key < KEYS; key++) {
       String value = "\"%d %s\"".formatted(round, LARGE);
       HttpAnswer put = Http.put(node.port(), "/key/key-" + key + "?timeout=30000", value);
@@ -74,11 +74,11 @@ class DamagedDiskIT {
   }
 
   private static void stopAll() {
-    nodes.stream().filter(RawNode::lives).forEach(RawNode::askToStop);
-    for (RawNode node : nodes) assertThat(node.exitCode()).as(node.log()).isZero();
+    assertThat(nodes).allMatch(InProcessNode::lives);
+    InProcessNode.stopAll(nodes);
   }
 
-  private static List<Path> files(RawNode node, String folder, String pattern) {
+  private static List<Path> files(InProcessNode node, String folder, String pattern) {
     try (Stream<Path> files = Files.list(node.data().resolve(folder))) {
       return files.filter(file -> file.getFileName().toString().matches(pattern)).sorted().toList();
     } catch (IOException failed) {
@@ -109,21 +109,21 @@ class DamagedDiskIT {
   }
 
   /** What this node itself has of a key; it may be refused. */
-  private static HttpAnswer own(RawNode node, int key) {
+  private static HttpAnswer own(InProcessNode node, int key) {
     String target = "/key/key-" + key + "?consistency=eventual&timeout=1000";
     return Http.get(node.port(), target);
   }
 
-  private static void haveTheSame(List<RawNode> all) {
-    for (RawNode node : all) Poll.until(node::toString, node::isReady);
+  private static void haveTheSame(List<InProcessNode> all) {
+    for (InProcessNode node : all) node.awaitReady();
     long committed = number(all.get(0), "commitIndex");
-    for (RawNode node : all) {
+    for (InProcessNode node : all) {
       Poll.until(node::toString, () -> number(node, "appliedIndex") >= committed);
     }
     for (int key = 0; key < KEYS; key++) {
       JsonNode first = own(all.get(0), key).json();
       assertThat(first.path("version").asLong()).isPositive();
-      for (RawNode node : all) {
+      for (InProcessNode node : all) {
         JsonNode there = own(node, key).json();
         assertThat(there.path("servedBy").asText()).isEqualTo(node.id());
         assertThat(there.path("value")).isEqualTo(first.path("value"));
@@ -132,15 +132,15 @@ class DamagedDiskIT {
     }
   }
 
-  private static long number(RawNode node, String field) {
+  private static long number(InProcessNode node, String field) {
     return Http.status(node.port()).map(status -> status.path(field).asLong(-1)).orElse(-1L);
   }
 
-  private static boolean hasLeader(RawNode node) {
+  private static boolean hasLeader(InProcessNode node) {
     return Http.status(node.port()).filter(status -> !status.path("leaderId").isNull()).isPresent();
   }
 
-  private static String metric(RawNode node, String name) {
+  private static String metric(InProcessNode node, String name) {
     return Http.get(node.port(), "/metrics")
         .text()
         .lines()
@@ -207,7 +207,7 @@ class DamagedDiskIT {
   }
 
   /** The node may be starting again: whatever becomes of it, no read says that there is nothing. */
-  private static void tryToRead(RawNode node, int key) {
+  private static void tryToRead(InProcessNode node, int key) {
     try {
       assertThat(own(node, key).status()).isIn(200, 503, 504);
     } catch (UncheckedIOException startsAgain) {
@@ -219,12 +219,12 @@ class DamagedDiskIT {
   @Test
   @Order(3)
   void aLogThatRotsUnderARunningNodeIsFoundWhereItIsReadAndRepaired() throws IOException {
-    third.kill();
+    third.crash();
     Poll.until(second::toString, () -> hasLeader(second) && second.isReady());
     fill(second, 8);
     Poll.until(
         nodes::toString, () -> damaged.role().equals("leader") || second.role().equals("leader"));
-    RawNode leader = damaged.role().equals("leader") ? damaged : second;
+    InProcessNode leader = damaged.role().equals("leader") ? damaged : second;
     List<Path> segments = files(leader, "journal", "journal-\\d+\\.log");
     flip(segments.get(segments.size() - 1));
     third.start();
@@ -241,7 +241,7 @@ class DamagedDiskIT {
     stopAll();
     Files.delete(damaged.data().resolve("state").resolve("CURRENT"));
     Folders.remove(third.data().resolve("state"));
-    nodes.forEach(RawNode::start);
+    nodes.forEach(InProcessNode::start);
     haveTheSame(nodes);
     assertThat(damaged.log()).contains("CURRENT is missing");
     assertThat(third.log()).contains("the state is damaged: it is gone");
@@ -251,8 +251,7 @@ class DamagedDiskIT {
   @Test
   @Order(5)
   void aDiskThatMayHaveForgottenAVoteIsPutAsideAndItsNodeObserves() throws IOException {
-    damaged.askToStop();
-    assertThat(damaged.exitCode()).isZero();
+    damaged.stop();
     // Nothing is left of it that could vouch for the votes: an intact header behind the damage
     // would.
     for (Path segment : files(damaged, "journal", "journal-\\d+\\.log")) {
@@ -277,19 +276,16 @@ class DamagedDiskIT {
   @Order(6)
   void aGroupWhoseStateNobodyHasIsRefusedAndTheOthersLive() throws IOException {
     stopAll();
-    nodes.forEach(RawNode::wipe);
-    damaged.start(ALONE);
-    Poll.until(damaged::toString, damaged::isReady);
+    nodes.forEach(InProcessNode::wipe);
+    damaged.start(ALONE).awaitReady();
     createSmall();
     assertThat(Http.put(damaged.port(), "/v1/keyspaces/small/keys/a", "1").status()).isEqualTo(200);
     for (int round = 0; round < 3; round++) fill(damaged, round);
-    damaged.askToStop();
-    damaged.exitCode();
-    damaged.start(ALONE);
-    Poll.until(damaged::toString, damaged::isReady);
+    damaged.stop();
+    damaged.start(ALONE).awaitReady();
     Poll.until(
         damaged::toString, () -> number(damaged, "logLength") < number(damaged, "commitIndex"));
-    damaged.kill();
+    damaged.crash();
     Folders.remove(damaged.data().resolve("state"));
 
     damaged.start(ALONE);
@@ -308,27 +304,25 @@ class DamagedDiskIT {
   @Test
   @Order(7)
   void aNodeWhoseCatalogNobodyHasStopsAndSaysWhatToDo() throws IOException {
-    damaged.askToStop();
-    damaged.exitCode();
+    damaged.stop();
     damaged.wipe();
-    damaged.start(ALONE);
-    Poll.until(damaged::toString, damaged::isReady);
+    damaged.start(ALONE).awaitReady();
     for (int entry = 0; entry < 25; entry += 2) {
       createSmall();
       dropSmall();
     }
-    damaged.askToStop();
-    damaged.exitCode();
+    damaged.stop();
     damaged.start(ALONE);
     String compactions = "folkmoot_raft_compactions_total{group=\"system\"} ";
     Poll.until(
         damaged::log,
         () -> damaged.isReady() && metric(damaged, compactions).matches(".* [1-9].*"));
-    damaged.kill();
+    damaged.crash();
     Folders.remove(damaged.data().resolve("state"));
 
-    assertThat(damaged.start(ALONE).exitCode()).as(damaged.log()).isEqualTo(1);
-    assertThat(damaged.log().lines().reduce((one, next) -> next).orElseThrow())
+    RawNode process = new RawNode(ground, 1).start(ALONE);
+    assertThat(process.exitCode()).as(process.log()).isEqualTo(1);
+    assertThat(process.log().lines().reduce((one, next) -> next).orElseThrow())
         .startsWith("folkmoot: ")
         .contains("the state is lost", "no other voter", "moot backup --data-dir");
   }

@@ -77,7 +77,7 @@ class DamagedFilesTest {
   @ParameterizedTest
   @EnumSource
   void onOneNode(Kind kind) throws IOException {
-    Path data = one.copyTo(folder);
+    Path data = one.reset();
     flip(data, kind, new Random(SEED + kind.name().hashCode()));
     if (kind == Kind.KEY) removeKeyAsTold(one, data);
     one.start(0);
@@ -90,7 +90,7 @@ class DamagedFilesTest {
   @ParameterizedTest
   @EnumSource
   void onThreeNodes(Kind kind) throws IOException {
-    Path data = three.copyTo(folder);
+    Path data = three.reset();
     flip(data, kind, new Random(SEED + kind.name().hashCode()));
     if (kind == Kind.KEY) removeKeyAsTold(three, data);
     for (int node = 0; node < 3; node++) three.start(node);
@@ -110,7 +110,7 @@ class DamagedFilesTest {
   /** The spare copy has the settings, without which no keyspace could be restored. */
   @Test
   void aNodeWithoutItsCatalogIsRestored() throws IOException {
-    Path data = one.copyTo(folder);
+    Path data = one.reset();
     Random random = new Random(SEED);
     for (Path table : files(data, Kind.STATE_TABLE))
       if (FilledNodes.text(table).contains("group/system")) flipBit(data, table, random, 0.1);
@@ -132,20 +132,19 @@ class DamagedFilesTest {
   void aBackupOfAFolderChangesNothingAndIsNeverWrong() throws IOException {
     Random random = new Random(SEED);
     for (int round = 0; round < Integer.getInteger("folkmoot.rounds", 8); round++) {
-      Path data = one.copyTo(folder.resolve("round"));
+      Path data = one.reset();
       Kind kind = Kind.values()[round % Kind.values().length];
       flipped = "seed " + SEED + ", round " + round;
       flip(data, kind, random);
       List<String> before = contents(data);
       assertBackup(one, data, kind, one.keys());
       assertThat(contents(data).equals(before)).as(flipped).isTrue();
-      Folders.remove(folder.resolve("round"));
     }
   }
 
   @Test
   void aLogWithItsFirstEntryReplacesADamagedState() throws IOException {
-    Path data = one.copyTo(folder);
+    Path data = one.reset();
     one.start(0);
     one.moot(Set.of(0), "keyspace", "create", "young", "--url", one.url());
     one.moot(Set.of(0), "put", "key", "\"precious\"", "--keyspace", "young", "--url", one.url());
@@ -161,7 +160,7 @@ class DamagedFilesTest {
 
   @Test
   void everyFileIsOfAKind() throws IOException {
-    Path data = three.copyTo(folder);
+    Path data = three.reset();
     List<Path> known = new ArrayList<>();
     for (Kind kind : Kind.values()) known.addAll(files(data, kind));
     try (Stream<Path> all = Files.walk(data)) {

@@ -3,11 +3,12 @@ package folkmoot.deploy.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import folkmoot.deploy.FreePorts;
 import folkmoot.deploy.cluster.Cluster;
 import folkmoot.deploy.cluster.Installation;
 import folkmoot.deploy.command.Shell;
 import folkmoot.embedded.EmbeddedNode;
+import folkmoot.node.FreePorts;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;

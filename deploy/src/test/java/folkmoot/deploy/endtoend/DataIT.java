@@ -1,10 +1,12 @@
 package folkmoot.deploy.endtoend;
 
-import static folkmoot.deploy.endtoend.Poll.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.HttpAnswer;
+import folkmoot.node.InProcessNode;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -22,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Conditions, sums, transactions, scans and keys for a time on real JVMs, whose leader is killed.
+ * Conditions, sums, transactions, scans and keys for a time on three nodes, whose leader crashes.
  */
 @Tag("long")
 class DataIT {
@@ -33,13 +35,11 @@ class DataIT {
   private static final HttpClient CLIENT =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-  private static List<RawNode> nodes;
+  private static List<InProcessNode> nodes;
 
   @BeforeAll
   static void start() {
-    nodes = RawNode.three(ground);
-    nodes.forEach(RawNode::start);
-    nodes.forEach(node -> Poll.until(node::toString, node::isReady));
+    nodes = ground.startThreeInThisJvm();
   }
 
   @Test
@@ -48,7 +48,7 @@ class DataIT {
       String path = "/key/made-" + round;
       List<Thread> askers = new ArrayList<>();
       Set<String> made = new ConcurrentSkipListSet<>();
-      for (RawNode node : nodes) {
+      for (InProcessNode node : nodes) {
         askers.add(
             new Thread(
                 () -> {
@@ -67,7 +67,8 @@ class DataIT {
     }
   }
 
-  private static int put(RawNode node, String path, String body, String header, String value) {
+  private static int put(
+      InProcessNode node, String path, String body, String header, String value) {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + node.port() + path))
             .PUT(HttpRequest.BodyPublishers.ofString(body))
@@ -88,17 +89,16 @@ class DataIT {
     AtomicInteger open = new AtomicInteger();
     List<Thread> clients = new ArrayList<>();
     for (int client = 0; client < 6; client++) {
-      RawNode node = nodes.get(client % 3);
+      InProcessNode node = nodes.get(client % 3);
       clients.add(new Thread(() -> count(node, sums, told, open)));
     }
     clients.forEach(Thread::start);
     Poll.until("half of it", () -> told.get() > 300);
-    RawNode leader =
+    InProcessNode leader =
         nodes.stream().filter(node -> node.role().equals("leader")).findFirst().orElseThrow();
-    leader.kill();
+    leader.crash();
     for (Thread client : clients) client.join();
-    leader.start();
-    Poll.until(leader::toString, leader::isReady);
+    leader.start().awaitReady();
     long sum = Http.get(nodes.get(0).port(), KEYS + "/sum").json().path("value").asLong();
     assertThat(sums).as("no two of them alike").hasSize(told.get());
     assertThat(told.get()).isGreaterThan(400);
@@ -106,7 +106,8 @@ class DataIT {
     assertThat(sum).isGreaterThanOrEqualTo(sums.stream().max(Long::compare).orElseThrow());
   }
 
-  private static void count(RawNode node, Set<Long> sums, AtomicInteger told, AtomicInteger open) {
+  private static void count(
+      InProcessNode node, Set<Long> sums, AtomicInteger told, AtomicInteger open) {
     for (int i = 0; i < 120; i++) {
       try {
         HttpAnswer answer =
@@ -140,7 +141,7 @@ class DataIT {
     assertThat(second.at("/results/0/get/value").asLong()).isEqualTo(40);
   }
 
-  private static JsonNode transact(RawNode node, String body) {
+  private static JsonNode transact(InProcessNode node, String body) {
     HttpAnswer answer =
         Http.send(node.port(), "POST", "/v1/keyspaces/default/txn", body.replace('\'', '"'));
     assertThat(answer.status()).as(answer.text()).isEqualTo(200);
@@ -153,7 +154,7 @@ class DataIT {
     String large = "\"" + "x".repeat(300_000) + "\"";
     for (int key = 0; key < 6; key++)
       Http.put(nodes.get(0).port(), "/key/scan-large-" + key, large);
-    for (RawNode node : nodes) {
+    for (InProcessNode node : nodes) {
       List<String> keys = new ArrayList<>();
       String cursor = "";
       do {
@@ -192,7 +193,7 @@ class DataIT {
         "it expires",
         () -> Http.get(nodes.get(1).port(), "/key/short?consistency=strong").status() == 404);
     assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThan(Duration.ofSeconds(1));
-    for (RawNode node : nodes)
+    for (InProcessNode node : nodes)
       Poll.until(
           "it is gone",
           () -> Http.get(node.port(), "/key/short?consistency=eventual").status() == 404);

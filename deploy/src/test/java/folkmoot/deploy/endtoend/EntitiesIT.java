@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.client.FolkmootClient;
 import folkmoot.client.KeyspaceClient;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

@@ -1,12 +1,12 @@
 package folkmoot.deploy.endtoend;
 
-import static folkmoot.deploy.endtoend.Poll.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import folkmoot.deploy.cluster.ClusterNode;
-import folkmoot.deploy.cluster.NodeProcess;
+import folkmoot.node.InProcessNode;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Real nodes: what is repeated is done once, whoever leads and whoever is asked (thesis §6.3). */
+/** A repeated request takes effect once, whoever leads and whoever is asked (thesis §6.3). */
 @Tag("long")
 class ExactlyOnceIT {
   private static final int NODES = 3;
@@ -37,12 +37,14 @@ class ExactlyOnceIT {
   static final LocalClusterExtension ground =
       LocalClusterExtension.unhurried(NODES, "-Dfolkmoot.gateway.leader-wait=30s");
 
+  private static List<InProcessNode> nodes;
+
   private final HttpClient client =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   @BeforeAll
   static void up() {
-    assertThat(ground.moot("up", "-n", "" + NODES).code()).isZero();
+    nodes = ground.startThreeInThisJvm();
   }
 
   @Test
@@ -77,13 +79,15 @@ class ExactlyOnceIT {
   @Test
   void aLeaderThatIsKilledIsNotSeenByClientsOfTheOthers() throws Exception {
 
-    Poll.until("all are ready", () -> readyCount() == NODES && leader().isPresent());
-    ClusterNode leader = leader().orElseThrow();
+    Poll.until(
+        "all are ready",
+        () -> nodes.stream().allMatch(InProcessNode::isReady) && leader().isPresent());
+    InProcessNode leader = leader().orElseThrow();
     HttpResponse<String> first = send(1, "PUT", "/key/k", "1", "kill");
     Writers writers = new Writers(leader);
     try {
       writers.work(100);
-      assertThat(new NodeProcess(leader).signal("KILL")).isTrue();
+      leader.crash();
       writers.work(100);
       writers.stop();
       assertThat(writers.refused).as("answers other than 200").isEmpty();
@@ -93,7 +97,7 @@ class ExactlyOnceIT {
     } finally {
       writers.stop();
     }
-    assertThat(ground.moot("restart", leader.id()).code()).isZero();
+    leader.start().awaitReady();
   }
 
   private void everyWriterReadsItsLastWrite(Writers writers) throws Exception {
@@ -107,7 +111,7 @@ class ExactlyOnceIT {
 
   /** Each writes ascending numbers to a key of its own, one after the other. */
   private final class Writers {
-    final List<ClusterNode> others;
+    final List<InProcessNode> others;
     final List<String> refused = Collections.synchronizedList(new ArrayList<>());
     final List<AtomicInteger> last = new ArrayList<>();
     final AtomicInteger written = new AtomicInteger();
@@ -115,9 +119,8 @@ class ExactlyOnceIT {
     private final AtomicBoolean over = new AtomicBoolean();
     private final List<Thread> threads = new ArrayList<>();
 
-    Writers(ClusterNode leader) {
-      others =
-          ground.cluster().nodes().stream().filter(node -> !node.id().equals(leader.id())).toList();
+    Writers(InProcessNode leader) {
+      others = nodes.stream().filter(node -> !node.id().equals(leader.id())).toList();
       for (int writer = 0; writer < WRITERS; writer++) {
         last.add(new AtomicInteger());
         int number = writer;
@@ -156,23 +159,11 @@ class ExactlyOnceIT {
 
   // ---- nodes
 
-  private static Optional<ClusterNode> leader() {
-    return ground.cluster().nodes().stream()
-        .filter(
-            node ->
-                Http.status(ground.port(number(node)))
-                    .filter(status -> status.get("role").asText().equals("leader"))
-                    .isPresent())
-        .findFirst();
+  private static Optional<InProcessNode> leader() {
+    return nodes.stream().filter(node -> node.role().equals("leader")).findFirst();
   }
 
-  private static long readyCount() {
-    return ground.cluster().nodes().stream()
-        .filter(node -> Http.ready(ground.port(number(node))))
-        .count();
-  }
-
-  private static int number(ClusterNode node) {
+  private static int number(InProcessNode node) {
     return Integer.parseInt(node.id().substring(node.id().indexOf('-') + 1));
   }
 

@@ -5,14 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.typesafe.config.ConfigFactory;
-import folkmoot.deploy.FreePorts;
 import folkmoot.deploy.client.HttpAnswer;
-import folkmoot.deploy.cluster.Cluster;
 import folkmoot.deploy.cluster.Folders;
 import folkmoot.deploy.cluster.Installation;
 import folkmoot.deploy.command.Shell;
-import folkmoot.embedded.EmbeddedNode;
+import folkmoot.node.InProcessNode;
+import folkmoot.node.LocalNodes;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,6 +19,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
@@ -33,36 +33,37 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * Makes the data folders of nodes that have crashed, and runs embedded nodes on copies of them.
- * Older values are only in table files, and newer ones only in logs. A key is named {@code
- * keyspace/key}.
+ * Makes the data folders of nodes that have crashed, and runs the nodes on copies of them. Older
+ * values are only in table files, and newer ones only in logs. A key is named {@code keyspace/key}.
  */
 final class FilledNodes {
   /** Only the first node has this keyspace. */
   static final String SINGLE = "orders";
 
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final String SETTINGS =
-      """
-      folkmoot.raft.slow-disk-timeout = 10m
-      folkmoot.journal { segment-bytes = 1MiB, batch-bytes = 1MiB }
-      folkmoot.gateway.default-timeout = 30s
-      """;
-  private static final String SHORT_LOGS = "folkmoot.raft.log-retained-entries = 1\n";
+  private static final Map<String, String> SETTINGS =
+      Map.of("folkmoot.journal.segment-bytes", "1MiB", "folkmoot.journal.batch-bytes", "1MiB");
+  private static final Map<String, String> SHORT_LOGS =
+      Map.of("folkmoot.raft.log-retained-entries", "1");
 
   private final SortedMap<String, JsonNode> values = new TreeMap<>();
-  private final SortedMap<Integer, EmbeddedNode> nodes = new TreeMap<>();
-  private final int firstPort = FreePorts.row(3);
+  private final List<InProcessNode> nodes;
+  private final int firstPort;
   private final int count;
   private final Path image;
-  private Path folder;
-  private String settings = SETTINGS + SHORT_LOGS;
+  private final Path folder;
 
-  FilledNodes(Path image, int count) throws IOException {
-    this.image = image;
-    this.folder = image;
+  /**
+   * @param root gets the folder in which the nodes run, and the image of their data
+   */
+  FilledNodes(Path root, int count) throws IOException {
+    this.image = root.resolve("image");
+    this.folder = root.resolve("nodes");
     this.count = count;
-    startAll();
+    LocalNodes cluster = LocalNodes.unstarted(count, folder, SETTINGS);
+    nodes = IntStream.range(0, count).mapToObj(cluster::node).toList();
+    firstPort = nodes.get(0).port();
+    startAll(SHORT_LOGS);
     for (String keyspace :
         List.of(
             "{'name':'files','partitions':2}",
@@ -71,24 +72,20 @@ final class FilledNodes {
             "{'name':'likes','strategy':'crdt'}"))
       await(0, "POST", "/v1/keyspaces", keyspace.replace('\'', '"'), "keyspace_exists");
     write("old");
-    startAll();
+    startAll(SHORT_LOGS);
     for (String group : List.of("system", "files.", "orders."))
       Poll.until("the log of " + group + " is compacted", () -> isCompacted(group));
-    stop();
-    // A crash loses what the states have applied since their last flush.
-    copy(image.resolve("0/state"), image.resolve("flushed"));
-    settings = SETTINGS;
-    startAll();
+    startAll(Map.of());
     write("new");
+    nodes.get(0).crash();
     stop();
-    Folders.remove(image.resolve("0/state"));
-    Files.move(image.resolve("flushed"), image.resolve("0/state"));
+    Files.move(folder, image);
   }
 
-  private void startAll() {
+  private void startAll(Map<String, String> changes) {
     stop();
-    for (int node = 0; node < count; node++) assertThat(start(node)).isEmpty();
-    nodes.values().forEach(node -> node.ready().join());
+    nodes.forEach(node -> node.start(changes));
+    nodes.forEach(InProcessNode::awaitReady);
   }
 
   private boolean isCompacted(String group) {
@@ -122,11 +119,11 @@ final class FilledNodes {
     values.put(key, JSON.readTree(value.replace('\'', '"')));
   }
 
-  /** Lets the nodes run in another folder from now on, and returns the data folder of the first. */
-  Path copyTo(Path other) throws IOException {
-    folder = other.resolve("nodes");
+  /** Gives the nodes a new copy of the image, and returns the data folder of the first. */
+  Path reset() throws IOException {
+    Folders.remove(folder);
     copy(image, folder);
-    return folder.resolve("0");
+    return nodes.get(0).data();
   }
 
   private static void copy(Path from, Path to) throws IOException {
@@ -138,37 +135,19 @@ final class FilledNodes {
 
   /** Returns why the node does not start; nothing if it does. */
   String start(int node) {
-    try {
-      nodes.put(
-          node,
-          EmbeddedNode.builder(folder.resolve(Integer.toString(node)))
-              .nodeId("node-" + (node + 1))
-              .ports(firstPort + node, firstPort + node + Cluster.REMOTE_OFFSET)
-              .peers(
-                  IntStream.range(0, count)
-                      .mapToObj(peer -> "127.0.0.1:" + (firstPort + peer))
-                      .toArray(String[]::new))
-              .settings(ConfigFactory.parseString(settings))
-              .start());
-      return "";
-    } catch (UncheckedIOException | IllegalStateException refused) {
-      return refused.getMessage();
-    }
+    return nodes.get(node).start().awaitStart() ? "" : nodes.get(node).toString();
   }
 
   boolean runs(int node) {
-    return nodes.containsKey(node) && !nodes.get(node).ended().isDone();
+    return nodes.get(node).lives();
   }
 
   void stop(int node) {
-    if (nodes.containsKey(node)) nodes.remove(node).close();
+    nodes.get(node).stop();
   }
 
   void stop() {
-    List<Thread> closing = nodes.values().stream().map(node -> new Thread(node::close)).toList();
-    closing.forEach(Thread::start);
-    nodes.values().forEach(EmbeddedNode::close);
-    nodes.clear();
+    InProcessNode.stopAll(nodes);
   }
 
   SortedSet<String> keys() {

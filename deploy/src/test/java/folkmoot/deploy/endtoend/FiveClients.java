@@ -9,6 +9,7 @@ import folkmoot.deploy.cluster.Installation;
 import folkmoot.deploy.command.Shell;
 import folkmoot.deploy.endtoend.ClientProcess.Language;
 import folkmoot.deploy.terminal.ExitCode;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;

@@ -3,6 +3,8 @@ package folkmoot.deploy.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.deploy.client.HttpAnswer;
+import folkmoot.node.InProcessNode;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,23 +27,23 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class IdentitiesIT {
   @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.unhurried(3);
 
-  private static List<RawNode> nodes;
-  private static RawNode founder;
+  private static List<InProcessNode> nodes;
+  private static InProcessNode founder;
 
   @BeforeAll
   static void aFounderAndTwoThatJoin() {
-    nodes = RawNode.three(ground);
+    nodes = ground.threeInThisJvm();
     founder = nodes.get(0);
     nodes.forEach(IdentitiesIT::start);
-    awaitReady(founder);
-    for (RawNode node : nodes.subList(1, 3))
+    founder.awaitReady();
+    for (InProcessNode node : nodes.subList(1, 3))
       Poll.untilAsserted(
           () -> assertThat(moot(founder, "node add " + node.id())).contains("give it JOIN"));
-    nodes.forEach(IdentitiesIT::awaitReady);
+    nodes.forEach(InProcessNode::awaitReady);
     createKeyspaces();
   }
 
-  private static void start(RawNode node) {
+  private static void start(InProcessNode node) {
     node.start(
         Map.of(
             "PEERS", "", "FAULTS_ENABLED", "true", "JOIN", node == founder ? "" : joinAddress()));
@@ -49,10 +51,6 @@ class IdentitiesIT {
 
   private static String joinAddress() {
     return "127.0.0.1:" + founder.port() + "/" + ground.remotePort(1);
-  }
-
-  private static void awaitReady(RawNode node) {
-    Poll.until(node::toString, node::isReady);
   }
 
   private static void createKeyspaces() {
@@ -67,7 +65,7 @@ class IdentitiesIT {
   @Order(1)
   void aWipedFounderYields() throws Exception {
     KeptIdentities kept = new KeptIdentities(founder.port(), "wiped");
-    founder.kill();
+    founder.crash();
     founder.wipe();
 
     start(founder);
@@ -83,7 +81,7 @@ class IdentitiesIT {
                 .status())
         .isIn(409, 503);
     Poll.untilAsserted(() -> moot(nodes.get(1), "node replace node-1"));
-    awaitReady(founder);
+    founder.awaitReady();
     assertColumn("wiped node", kept.outcomes(founder.port()));
   }
 
@@ -106,7 +104,7 @@ class IdentitiesIT {
   @Order(3)
   void failoverBelowAMajority() throws Exception {
     KeptIdentities kept = new KeptIdentities(founder.port(), "failover");
-    AtomicReference<RawNode> leader = new AtomicReference<>();
+    AtomicReference<InProcessNode> leader = new AtomicReference<>();
     Poll.until(
         "a leader that is cut off takes writes for a moment",
         () -> {
@@ -115,12 +113,12 @@ class IdentitiesIT {
           String cut =
               "{\"kind\":\"partition\",\"groups\":[[\""
                   + leader.get().id()
-                  + "\"]],\"durationSeconds\":60}";
+                  + "\"]],\"durationSeconds\":600}";
           HttpAnswer isCut = Http.send(leader.get().port(), "POST", "/v1/faults", cut);
           assertThat(isCut.ok()).as(isCut.text()).isTrue();
           return kept.writeAlone(leader.get().port());
         });
-    RawNode other = nodes.get(leader.get() == founder ? 1 : 0);
+    InProcessNode other = nodes.get(leader.get() == founder ? 1 : 0);
     awaitWrites(other);
     heal();
     nodes.forEach(IdentitiesIT::awaitWrites);
@@ -132,13 +130,13 @@ class IdentitiesIT {
     nodes.forEach(node -> Http.send(node.port(), "DELETE", "/v1/faults", ""));
   }
 
-  private static RawNode leaderAskedAt(RawNode node) {
+  private static InProcessNode leaderAskedAt(InProcessNode node) {
     String id = Http.get(node.port(), KeptIdentities.RAFT + "/keys/k").headers().get("x-leader-id");
     return nodes.stream().filter(each -> each.id().equals(id)).findFirst().orElseThrow();
   }
 
   /** Reads wait for the leaders as writes do, and use no index. */
-  private static void awaitWrites(RawNode node) {
+  private static void awaitWrites(InProcessNode node) {
     for (String target :
         List.of(KeptIdentities.RAFT + "/keys/k", "/v1/consumers/none", "/v1/keyspaces/m/keys/k"))
       Poll.until(target + " at " + node.id(), () -> Http.get(node.port(), target).status() < 500);
@@ -147,10 +145,10 @@ class IdentitiesIT {
   @Test
   @Order(4)
   void recovery() throws Exception {
-    founder.kill();
+    founder.crash();
     awaitWrites(nodes.get(1));
     KeptIdentities kept = new KeptIdentities(nodes.get(1).port(), "recovered");
-    nodes.subList(1, 3).forEach(RawNode::kill);
+    nodes.subList(1, 3).forEach(InProcessNode::crash);
     start(founder);
 
     Poll.untilAsserted(() -> moot(founder, "recover --lost node-2,node-3"));
@@ -165,17 +163,17 @@ class IdentitiesIT {
     String backup = ground.file("backup.zip").toString();
     moot(founder, "backup " + backup);
     KeptIdentities kept = new KeptIdentities(founder.port(), "restored");
-    founder.kill();
+    founder.crash();
     founder.wipe();
     start(founder);
-    awaitReady(founder);
+    founder.awaitReady();
 
     moot(founder, "restore " + backup);
 
     assertColumn("restore", kept.outcomes(founder.port()));
   }
 
-  private static String moot(RawNode node, String line) {
+  private static String moot(InProcessNode node, String line) {
     LocalClusterExtension.Said said =
         ground.moot((line + " --url http://127.0.0.1:" + node.port()).split(" "));
     assertThat(said.code()).as(said.toString()).isZero();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.client.FolkmootClient;
 import folkmoot.client.KeyspaceClient;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;

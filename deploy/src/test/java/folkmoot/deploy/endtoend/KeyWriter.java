@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.KeyPath;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

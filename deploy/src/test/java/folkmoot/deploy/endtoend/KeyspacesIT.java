@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.HttpAnswer;
+import folkmoot.node.InProcessNode;
+import folkmoot.node.Poll;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -16,20 +18,18 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Keyspaces on real JVMs: made, spread over nodes, dropped, and there again after a restart. */
+/** Keyspaces on three nodes: made, spread over nodes, dropped, and there again after a restart. */
 @Tag("long")
 class KeyspacesIT {
   private static final String KEYSPACES = "/v1/keyspaces";
 
   @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.unhurried(3);
 
-  private static List<RawNode> nodes;
+  private static List<InProcessNode> nodes;
 
   @BeforeAll
   static void start() {
-    nodes = RawNode.three(ground);
-    nodes.forEach(RawNode::start);
-    nodes.forEach(node -> Poll.until(node::toString, node::isReady));
+    nodes = ground.startThreeInThisJvm();
   }
 
   private static HttpAnswer send(int node, String method, String path, String body) {
@@ -108,7 +108,8 @@ class KeyspacesIT {
 
     String group = described.at("/groups/0/id").asText();
     String keeper = described.at("/groups/0/members/0").asText();
-    RawNode node = nodes.stream().filter(n -> n.id().equals(keeper)).findFirst().orElseThrow();
+    InProcessNode node =
+        nodes.stream().filter(n -> n.id().equals(keeper)).findFirst().orElseThrow();
     assertThat(Http.get(node.port(), "/metrics").text())
         .contains("folkmoot_raft_commit_index{group=\"" + group + "\"")
         .contains("folkmoot_raft_commit_index{group=\"system\"");
@@ -166,8 +167,8 @@ class KeyspacesIT {
     readEverywhere("alone", 9);
     JsonNode described = get(0, KEYSPACES + "/alone").json();
     assertThat(described.at("/groups/0/members").toString()).isEqualTo("[\"node-3\"]");
-    RawNode keeper = nodes.get(2);
-    keeper.kill();
+    InProcessNode keeper = nodes.get(2);
+    keeper.crash();
     try {
       HttpAnswer lost = get(0, keys("alone") + "/k001?timeout=1500");
       assertThat(lost.status()).as(lost.text()).isIn(503, 504);
@@ -177,7 +178,7 @@ class KeyspacesIT {
     } finally {
       keeper.start();
     }
-    Poll.until(keeper::toString, keeper::isReady);
+    keeper.awaitReady();
     Poll.until("it is back", () -> get(1, keys("alone") + "/k002").status() == 200);
   }
 
@@ -187,13 +188,10 @@ class KeyspacesIT {
     create(2, "{'name':'forgotten'}");
     write("kept", 30);
     drop(1, "forgotten");
-    nodes.get(0).kill();
-    nodes.get(1).askToStop();
-    nodes.get(2).askToStop();
-    nodes.get(1).exitCode();
-    nodes.get(2).exitCode();
-    nodes.forEach(RawNode::start);
-    nodes.forEach(node -> Poll.until(node::toString, node::isReady));
+    nodes.get(0).crash();
+    InProcessNode.stopAll(nodes);
+    nodes.forEach(InProcessNode::start);
+    nodes.forEach(InProcessNode::awaitReady);
     Poll.until("every partition serves", () -> get(0, keys("kept") + "?limit=1").status() == 200);
     readEverywhere("kept", 30);
     for (int node = 0; node < 3; node++) {

@@ -6,7 +6,7 @@ import static folkmoot.deploy.endtoend.LargestRequests.PLAIN;
 import static folkmoot.deploy.endtoend.LargestRequests.SIBLINGS;
 import static folkmoot.deploy.endtoend.LargestRequests.STEPS;
 import static folkmoot.deploy.endtoend.LargestRequests.WIDE;
-import static folkmoot.deploy.endtoend.Poll.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,6 +15,7 @@ import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.HttpConnection;
 import folkmoot.deploy.cluster.Endpoint;
 import folkmoot.deploy.endtoend.LargestRequests.Burst;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -1,15 +1,17 @@
 package folkmoot.deploy.endtoend;
 
-import static folkmoot.deploy.endtoend.Poll.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import folkmoot.deploy.FreePorts;
 import folkmoot.deploy.cluster.Cluster;
 import folkmoot.deploy.cluster.Folders;
 import folkmoot.deploy.cluster.Home;
 import folkmoot.deploy.cluster.Installation;
+import folkmoot.deploy.cluster.NodeProcess;
 import folkmoot.deploy.command.Shell;
+import folkmoot.node.FreePorts;
+import folkmoot.node.InProcessNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -65,6 +67,7 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
   private Path folder;
   private int firstPort;
   private OwnProcesses processes;
+  private final List<InProcessNode> inThisJvm = new ArrayList<>();
 
   private LocalClusterExtension(int nodes, String... nodeOptions) {
     this.nodes = nodes;
@@ -88,7 +91,7 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
             "-Dfolkmoot.raft.election-timeout-min=450ms",
             "-Dfolkmoot.raft.election-timeout-max=900ms",
             "-Dfolkmoot.raft.check-quorum-window=1800ms",
-            "-Dfolkmoot.raft.disk-patience=3600ms",
+            "-Dfolkmoot.raft.slow-disk-timeout=3600ms",
             "-Dfolkmoot.gateway.leader-wait=4s",
             "-Dpekko.scheduler.tick-duration=20ms");
     return forNodes(nodes, Stream.concat(slower, Stream.of(nodeOptions)).toArray(String[]::new));
@@ -118,6 +121,8 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
   public void afterAll(ExtensionContext context) throws IOException {
     if (isNested(context)) return;
     try {
+      inThisJvm.forEach(InProcessNode::crash);
+      inThisJvm.clear();
       processes.end();
     } finally {
       keepLogs(Path.of("target", "end-to-end", context.getRequiredTestClass().getSimpleName()));
@@ -155,6 +160,36 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
   /** The cluster that {@code moot up} has made here. */
   Cluster cluster() {
     return new Home(home()).existing();
+  }
+
+  /**
+   * Returns three nodes that run in this JVM once they are started. They have the folders, ports
+   * and settings of {@link RawNode#three}, so a test can run one start of a node as a process.
+   */
+  List<InProcessNode> threeInThisJvm() {
+    Cluster cluster = RawNode.plan(this);
+    return cluster.nodes().stream()
+        .map(node -> inThisJvm(NodeProcess.settings(cluster, node)))
+        .toList();
+  }
+
+  private InProcessNode inThisJvm(Map<String, String> environment) {
+    Map<String, String> settings = new TreeMap<>(environment);
+    for (String option : nodeOptions) {
+      String[] setting = option.replaceFirst("^-D", "").split("=", 2);
+      settings.put(setting[0], setting[1]);
+    }
+    InProcessNode node = new InProcessNode(settings);
+    inThisJvm.add(node);
+    return node;
+  }
+
+  /** Starts {@link #threeInThisJvm}, and waits until all serve. */
+  List<InProcessNode> startThreeInThisJvm() {
+    List<InProcessNode> three = threeInThisJvm();
+    three.forEach(InProcessNode::start);
+    three.forEach(InProcessNode::awaitReady);
+    return three;
   }
 
   /** Nodes and commands of this ground that run now. */

@@ -3,6 +3,8 @@ package folkmoot.deploy.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.deploy.client.HttpAnswer;
+import folkmoot.node.InProcessNode;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +31,7 @@ class LostDiskIT extends CrdtNodes {
     done(LOST, "songs?w=all", "or_set", "add", ",'value':'first'");
     done(LOST, "stock?w=all", "bounded_counter", "increment", ",'by':10");
     done(LOST, "letter?w=all", "text", "insert", ",'position':0,'text':'milk'");
-    nodes.get(LOST).kill();
+    nodes.get(LOST).crash();
     Files.move(nodes.get(LOST).data(), found());
     startAgain();
     done(LOST, "views", "g_counter", "increment", ",'by':1");
@@ -37,7 +39,7 @@ class LostDiskIT extends CrdtNodes {
     HttpAnswer said = send(0, "PUT", DISK, "");
     assertThat(said.status()).as(said.text()).isEqualTo(200);
     assertThat(said.json().get("nodeId").asText()).isEqualTo("node-3");
-    Poll.until(nodes.get(LOST)::toString, nodes.get(LOST)::isReady);
+    nodes.get(LOST).awaitReady();
     assertThat(nodes.get(LOST).role()).as("the new disk votes").isNotEqualTo("learner");
     done(LOST, "views", "g_counter", "increment", ",'by':1");
     done(LOST, "songs", "or_set", "add", ",'value':'second'");
@@ -54,15 +56,15 @@ class LostDiskIT extends CrdtNodes {
   @Test
   @Order(2)
   void theDiskThatWasSaidToBeGoneIsNotLetIn() throws IOException {
-    RawNode node = nodes.get(LOST);
+    InProcessNode node = nodes.get(LOST);
     Path present = ground.home().resolve("present");
-    node.kill();
+    node.crash();
     Files.move(node.data(), present);
     Files.move(found(), node.data());
-    node.start();
+    RawNode process = new RawNode(ground, LOST + 1).start();
 
-    assertThat(node.exitCode()).as(node.log()).isEqualTo(2);
-    assertThat(node.log()).contains("folkmoot: it was said that node-3 is on disk");
+    assertThat(process.exitCode()).as(process.log()).isEqualTo(2);
+    assertThat(process.log()).contains("folkmoot: it was said that node-3 is on disk");
     Files.move(node.data(), found());
     Files.move(present, node.data());
     startAgain();
@@ -75,9 +77,9 @@ class LostDiskIT extends CrdtNodes {
   @Test
   @Order(3)
   void anotherEmptyDiskIsLetInOnceItIsSaid() {
-    RawNode node = nodes.get(LOST);
+    InProcessNode node = nodes.get(LOST);
     done(LOST, "views?w=all", "g_counter", "increment", ",'by':1");
-    node.kill();
+    node.crash();
     node.wipe();
     node.start();
     Poll.until(node::toString, () -> node.reason().contains("it was said that node-3"));
@@ -98,7 +100,7 @@ class LostDiskIT extends CrdtNodes {
   }
 
   private void startAgain() {
-    RawNode node = nodes.get(LOST);
+    InProcessNode node = nodes.get(LOST);
     node.start();
     Poll.until(node::toString, () -> node.role().equals("learner") || node.isReady());
     awaitEachOther();

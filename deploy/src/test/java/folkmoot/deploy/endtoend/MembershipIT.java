@@ -9,6 +9,7 @@ import folkmoot.deploy.cluster.Folders;
 import folkmoot.deploy.cluster.NodeProcess;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import folkmoot.deploy.lifecycle.Shutdown;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -4,6 +4,7 @@ import static folkmoot.deploy.endtoend.ThreeNodesIT.ground;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.deploy.client.HttpAnswer;
+import folkmoot.node.Poll;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

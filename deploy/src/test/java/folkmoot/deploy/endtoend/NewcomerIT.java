@@ -3,10 +3,11 @@ package folkmoot.deploy.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import folkmoot.deploy.FreePorts;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.cluster.NodeProcess;
+import folkmoot.node.FreePorts;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;

@@ -6,6 +6,7 @@ import folkmoot.client.FolkmootClient;
 import folkmoot.client.KeyspaceClient;
 import folkmoot.deploy.endtoend.FiveClients.Kind;
 import folkmoot.embedded.EmbeddedNode;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

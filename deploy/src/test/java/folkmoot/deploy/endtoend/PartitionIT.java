@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.cluster.ClusterNode;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package folkmoot.deploy.endtoend;
 
-import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static folkmoot.deploy.endtoend.ThreeNodesIT.ground;
+import static folkmoot.node.Poll.PATIENCE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +11,7 @@ import folkmoot.deploy.client.HttpConnection;
 import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.cluster.Folders;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package folkmoot.deploy.endtoend;
 
-import static folkmoot.deploy.endtoend.Poll.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 
 import folkmoot.deploy.cluster.Cluster;
 import folkmoot.deploy.cluster.ClusterNode;
@@ -32,8 +32,12 @@ final class RawNode {
    */
   RawNode(LocalClusterExtension ground, int number) {
     this.ground = ground;
-    cluster = Cluster.plan("raw", Placement.OCEAN, 3, ground.port(1), ground.home());
+    cluster = plan(ground);
     node = cluster.node("node-" + number);
+  }
+
+  static Cluster plan(LocalClusterExtension ground) {
+    return Cluster.plan("raw", Placement.OCEAN, 3, ground.port(1), ground.home());
   }
 
   static List<RawNode> three(LocalClusterExtension ground) {

@@ -1,6 +1,6 @@
 package folkmoot.deploy.endtoend;
 
-import static folkmoot.deploy.endtoend.Poll.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.HttpConnection;

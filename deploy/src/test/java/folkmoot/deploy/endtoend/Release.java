@@ -2,6 +2,7 @@ package folkmoot.deploy.endtoend;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package folkmoot.deploy.endtoend;
 
-import static folkmoot.deploy.endtoend.Poll.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +8,7 @@ import folkmoot.client.FolkmootClient;
 import folkmoot.client.FolkmootException;
 import folkmoot.client.KeyspaceClient;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package folkmoot.deploy.endtoend;
 
-import static folkmoot.deploy.endtoend.Poll.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,6 +15,7 @@ import folkmoot.deploy.cluster.ProcessIdentity;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Command;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import folkmoot.deploy.lifecycle.Shutdown;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,12 @@
 package folkmoot.deploy.endtoend;
 
-import static folkmoot.deploy.endtoend.Poll.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.HttpAnswer;
+import folkmoot.node.InProcessNode;
+import folkmoot.node.Poll;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,14 +34,12 @@ class SnapshotIT {
 
   @Test
   void whoLacksWhatIsCompactedCatchesUpByASnapshot() {
-    List<RawNode> nodes = RawNode.three(ground);
-    nodes.forEach(RawNode::start);
-    nodes.forEach(node -> Poll.until(node::toString, node::isReady));
+    List<InProcessNode> nodes = ground.startThreeInThisJvm();
     write(nodes.get(0), 0);
-    RawNode away =
+    InProcessNode away =
         nodes.stream().filter(node -> node.role().equals("follower")).findFirst().orElseThrow();
-    RawNode here = nodes.stream().filter(node -> node != away).findFirst().orElseThrow();
-    away.kill();
+    InProcessNode here = nodes.stream().filter(node -> node != away).findFirst().orElseThrow();
+    away.crash();
     long had = number(here, "commitIndex");
 
     long written = 0;
@@ -48,8 +48,7 @@ class SnapshotIT {
       assertThat(System.nanoTime()).as("the log is let go of in time").isLessThan(deadline);
       write(here, ++written);
     }
-    away.start();
-    Poll.until(away::toString, away::isReady);
+    away.start().awaitReady();
     long committed = number(here, "commitIndex");
     Poll.until(away::toString, () -> number(away, "appliedIndex") >= committed);
 
@@ -61,11 +60,11 @@ class SnapshotIT {
       assertThat(read(away, key).path("version")).isEqualTo(there.path("version"));
     }
     metricsTellOfIt(away, List.of(here, other(nodes, away, here)));
-    other(nodes, away, here).kill();
+    other(nodes, away, here).crash();
     Poll.untilAsserted(() -> write(away, -1));
   }
 
-  private static void metricsTellOfIt(RawNode fetched, List<RawNode> others) {
+  private static void metricsTellOfIt(InProcessNode fetched, List<InProcessNode> others) {
     for (String each : List.of("installed_total", "fetched_bytes_total")) {
       assertThat(metric(fetched, "folkmoot_snapshot_" + each)).as(each).isPositive();
     }
@@ -79,13 +78,13 @@ class SnapshotIT {
               others.stream().mapToDouble(node -> metric(node, "folkmoot_snapshot_" + each)).sum()
                   > 0);
     }
-    for (RawNode node : others) {
+    for (InProcessNode node : others) {
       assertThat(metric(node, "folkmoot_raft_compactions_total")).isPositive();
     }
   }
 
   /** The sample of the group that is written to. */
-  private static double metric(RawNode node, String sample) {
+  private static double metric(InProcessNode node, String sample) {
     String text = Http.get(node.port(), "/metrics").text();
     return text.lines()
         .filter(line -> line.startsWith(sample + "{") && line.contains(GROUP))
@@ -93,11 +92,12 @@ class SnapshotIT {
         .sum();
   }
 
-  private static RawNode other(List<RawNode> nodes, RawNode one, RawNode two) {
+  private static InProcessNode other(
+      List<InProcessNode> nodes, InProcessNode one, InProcessNode two) {
     return nodes.stream().filter(node -> node != one && node != two).findFirst().orElseThrow();
   }
 
-  private static void write(RawNode node, long round) {
+  private static void write(InProcessNode node, long round) {
     int key = (int) Math.floorMod(round, (long) KEYS);
     String value = "\"%d %s\"".formatted(round, round > 0 ? LARGE : "");
     HttpAnswer put = Http.put(node.port(), "/key/key-" + key, value);
@@ -105,17 +105,17 @@ class SnapshotIT {
   }
 
   /** What this node itself has. */
-  private static JsonNode read(RawNode node, int key) {
+  private static JsonNode read(InProcessNode node, int key) {
     JsonNode answer = Http.get(node.port(), "/key/key-" + key + "?consistency=eventual").json();
     assertThat(answer.path("servedBy").asText(node.id())).isEqualTo(node.id());
     return answer;
   }
 
-  private static long logBegin(RawNode node) {
+  private static long logBegin(InProcessNode node) {
     return number(node, "commitIndex") - number(node, "logLength");
   }
 
-  private static long number(RawNode node, String field) {
+  private static long number(InProcessNode node, String field) {
     return Http.status(node.port()).map(status -> status.path(field).asLong(-1)).orElse(-1L);
   }
 }

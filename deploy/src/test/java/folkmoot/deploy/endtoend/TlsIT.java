@@ -1,6 +1,6 @@
 package folkmoot.deploy.endtoend;
 
-import static folkmoot.deploy.endtoend.Poll.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.deploy.TlsSockets;
@@ -10,6 +10,7 @@ import folkmoot.deploy.client.ClusterClient;
 import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.cluster.SecureFolder;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.file.Files;

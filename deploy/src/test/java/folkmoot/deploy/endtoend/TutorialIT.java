@@ -2,6 +2,7 @@ package folkmoot.deploy.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -7,6 +7,7 @@ import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.KeyPath;
 import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

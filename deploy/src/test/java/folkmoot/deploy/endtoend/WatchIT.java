@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.HttpAnswer;
+import folkmoot.node.InProcessNode;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -43,21 +45,18 @@ class WatchIT {
 
   @Test
   void nothingIsSkippedOrToldTwiceWhileALeaderIsKilledAndWhoWasAwayForTooLongIsTold() {
-    List<RawNode> nodes = RawNode.three(ground);
-    nodes.forEach(RawNode::start);
-    nodes.forEach(node -> Poll.until(node::toString, node::isReady));
-    List<Integer> ports = nodes.stream().map(RawNode::port).toList();
+    List<InProcessNode> nodes = ground.startThreeInThisJvm();
+    List<Integer> ports = nodes.stream().map(InProcessNode::port).toList();
 
     try (Watcher all = new Watcher(ports, "?prefix=w%2F");
         Watcher quiet =
             new Watcher(List.of(ports.get(2), ports.get(0), ports.get(1)), "?prefix=q")) {
       Poll.until("both watch", () -> all.connections() > 0 && quiet.connections() > 0);
       writeThrough(nodes, 40);
-      RawNode leader = leader(nodes);
-      leader.kill();
+      InProcessNode leader = leader(nodes);
+      leader.crash();
       writeThrough(nodes, 40);
-      leader.start();
-      Poll.until(leader::toString, leader::isReady);
+      leader.start().awaitReady();
       restartGracefully(nodes);
       writeThrough(nodes, 20);
       Poll.until(
@@ -84,21 +83,19 @@ class WatchIT {
   }
 
   /** One that has a node's word for it that it stops, and where to go on. */
-  private void restartGracefully(List<RawNode> nodes) {
-    for (RawNode node : nodes) {
-      node.askToStop();
-      assertThat(node.exitCode()).isIn(0, 143);
-      node.start();
-      Poll.until(node::toString, node::isReady);
+  private void restartGracefully(List<InProcessNode> nodes) {
+    for (InProcessNode node : nodes) {
+      node.stop();
+      node.start().awaitReady();
     }
   }
 
   /** More changes than are remembered, and a snapshot to who was away for them. */
-  private void compactedWhileAway(List<RawNode> nodes, String ancient, String latest) {
-    RawNode away =
+  private void compactedWhileAway(List<InProcessNode> nodes, String ancient, String latest) {
+    InProcessNode away =
         nodes.stream().filter(node -> node.role().equals("follower")).findFirst().orElseThrow();
-    away.kill();
-    RawNode here = nodes.stream().filter(node -> node != away).findFirst().orElseThrow();
+    away.crash();
+    InProcessNode here = nodes.stream().filter(node -> node != away).findFirst().orElseThrow();
     for (int batch = 0; batch < 6; batch++) {
       StringBuilder updates = new StringBuilder("{\"updates\":{");
       for (int key = 0; key < 500; key++)
@@ -107,9 +104,8 @@ class WatchIT {
           Http.send(here.port(), "POST", "/v1/keyspaces/default/batch", updates + "}}");
       assertThat(done.status()).as(done.text()).isEqualTo(200);
     }
-    away.start();
-    Poll.until(away::toString, away::isReady);
-    for (RawNode node : nodes) {
+    away.start().awaitReady();
+    for (InProcessNode node : nodes) {
       for (String id : List.of(ancient, latest)) {
         HttpAnswer gone = Http.get(node.port(), WATCH + "?from=" + id);
         assertThat(gone.status()).as(node + " " + gone.text()).isEqualTo(410);
@@ -135,8 +131,8 @@ class WatchIT {
   /**
    * Of several partitions on several nodes, which no node has all; of one made anew no id is good.
    */
-  private static void droppedWhileItIsWatched(List<RawNode> nodes) {
-    List<Integer> ports = nodes.stream().map(RawNode::port).toList();
+  private static void droppedWhileItIsWatched(List<InProcessNode> nodes) {
+    List<Integer> ports = nodes.stream().map(InProcessNode::port).toList();
     create(ports.get(0));
     try (Watcher parts = new Watcher(ports, "parts", "")) {
       Poll.until("it watches", () -> parts.connections() > 0);
@@ -175,7 +171,7 @@ class WatchIT {
   }
 
   /** One value after another of a megabyte: what its connection does not take is held nowhere. */
-  private static void whoReadsNothingIsLeft(RawNode node) {
+  private static void whoReadsNothingIsLeft(InProcessNode node) {
     try (Socket idle = new Socket()) {
       idle.setReceiveBufferSize(4096);
       idle.connect(new InetSocketAddress("127.0.0.1", node.port()));
@@ -197,7 +193,7 @@ class WatchIT {
   }
 
   /** How many watches have ended since their clients took nothing. */
-  private static double slow(RawNode node) {
+  private static double slow(InProcessNode node) {
     return Http.get(node.port(), "/metrics")
         .text()
         .lines()
@@ -215,8 +211,8 @@ class WatchIT {
     return watcher.changes().stream().map(Watcher.Change::version).toList();
   }
 
-  private RawNode leader(List<RawNode> nodes) {
-    List<RawNode> leaders = new ArrayList<>();
+  private InProcessNode leader(List<InProcessNode> nodes) {
+    List<InProcessNode> leaders = new ArrayList<>();
     Poll.until(
         "somebody leads",
         () -> {
@@ -227,16 +223,16 @@ class WatchIT {
     return leaders.get(0);
   }
 
-  private void writeThrough(List<RawNode> nodes, int many) {
+  private void writeThrough(List<InProcessNode> nodes, int many) {
     for (int i = 0; i < many; i++) write(nodes, "w/" + i % 7);
   }
 
   /** At whatever node takes it; what became of an attempt that failed nobody asks. */
-  private void write(List<RawNode> nodes, String key) {
+  private void write(List<InProcessNode> nodes, String key) {
     Poll.until(
         "a write of " + key,
         () -> {
-          for (RawNode node : nodes) {
+          for (InProcessNode node : nodes) {
             String value = "\"%d %s\"".formatted(System.nanoTime(), node.id());
             HttpAnswer put;
             try {

@@ -8,7 +8,6 @@ import folkmoot.embedded.EmbeddedNode;
 import folkmoot.protocol.access.AccessTokens;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,8 +27,6 @@ final class Fixture {
   static final Duration PATIENCE = Duration.ofMinutes(3);
   static final Path FOLDER = folder();
   static final EmbeddedNode NODE = start();
-
-  private static long nextPort = ProcessHandle.current().pid() * 10;
 
   private Fixture() {}
 
@@ -111,19 +108,6 @@ final class Fixture {
   }
 
   /** Returns a port that Linux gives to no other socket. Each fork of Surefire has a hundred. */
-  static synchronized int freePort() {
-    for (int tried = 0; tried < 100; tried++) {
-      int port =
-          22_200 + (Integer.getInteger("test.fork", 1) - 1) % 4 * 100 + (int) (nextPort++ % 100);
-      try (ServerSocket probe = new ServerSocket(port)) {
-        return probe.getLocalPort();
-      } catch (IOException taken) {
-        // The next one may be free.
-      }
-    }
-    throw new IllegalStateException("no port is free");
-  }
-
   /** Repeats an assertion until it holds. */
   static void eventually(ActorSystem system, Runnable assertion) {
     new TestKit(system)

@@ -3,6 +3,7 @@ package folkmoot.pekko;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import folkmoot.node.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ final class Postgres implements AutoCloseable {
 
   private final Path programs;
   private final Path folder;
-  private final int port = Fixture.freePort();
+  private final int port = FreePorts.next();
 
   /** Skips the test if PostgreSQL is not installed, unless {@code REQUIRE_TOOLS} is set. */
   Postgres(Path emptyFolder) throws IOException {

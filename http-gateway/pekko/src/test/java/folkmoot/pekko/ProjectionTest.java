@@ -241,7 +241,7 @@ class ProjectionTest {
   void eachEventCountsOnceThroughAFailover(@TempDir Path ofNodes, @TempDir Path ofPostgres)
       throws IOException {
     try (Postgres postgres = new Postgres(ofPostgres);
-        ThreeNodes nodes = new ThreeNodes(ofNodes)) {
+        LinkedApplication nodes = new LinkedApplication(ofNodes)) {
       ActorSystem application =
           nodes.application(
               "pekko.projection.jdbc { dialect = postgres-dialect, blocking-jdbc-dispatcher.thread-pool-executor.fixed-pool-size = 2 }");

@@ -4,7 +4,7 @@ import static folkmoot.node.crdt.Peers.increment;
 import static folkmoot.node.crdt.Peers.number;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import folkmoot.node.Await;
+import folkmoot.node.Poll;
 import folkmoot.node.crdt.Peers.Peer;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.merge.Breadth;
@@ -60,7 +60,7 @@ class CrdtClusterTest {
     for (Peer peer : peers) {
       for (int i = 0; i < 150; i++) peer.awaitNumber("c" + i, 3L * (1 + i % 7 + 1 + (i + 150) % 7));
       peer.awaitShown("guests", new Shown.Values(List.of("a", "b", "c")));
-      Await.until("all moods", () -> ((Shown.Values) peer.shown("mood")).values().size() >= 1);
+      Poll.until("all moods", () -> ((Shown.Values) peer.shown("mood")).values().size() >= 1);
     }
     Shown mood = peers.get(0).shown("mood");
     for (Peer peer : peers) peer.awaitShown("mood", mood);
@@ -119,7 +119,7 @@ class CrdtClusterTest {
 
       for (Peer peer : List.of(a, b)) {
         peer.awaitShown("thing", new Shown.Truth(true));
-        Await.until(
+        Poll.until(
             "both",
             () ->
                 ((ClientReply.Merged) peer.read("thing", LOCAL))

@@ -1,10 +1,10 @@
 package folkmoot.node.crdt;
 
-import static folkmoot.node.Await.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.crdt.update.Limits;
-import folkmoot.node.Await;
+import folkmoot.node.Poll;
 import folkmoot.node.crdt.Peers.Peer;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.MergedKey;
@@ -124,7 +124,7 @@ class CrdtDeletionTest {
 
       for (Peer peer : List.of(a, b)) {
         peer.awaitShown("note", new Shown.Text("new"));
-        Await.until(
+        Poll.until(
             "one chunk is left",
             () -> peer.entries().stream().filter(name -> name.startsWith("chunk/")).count() == 1);
       }

@@ -2,7 +2,7 @@ package folkmoot.node.crdt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import folkmoot.node.Await;
+import folkmoot.node.Poll;
 import folkmoot.node.crdt.Peers.Peer;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
@@ -104,7 +104,7 @@ class CrdtDeletionWorkloadTest {
         for (Peer peer : all) peer.awaitMembers(3);
       }
       for (Key key : keys) {
-        Await.until(
+        Poll.until(
             "all nodes show the same",
             () -> all.stream().map(peer -> peer.shown(key.name)).distinct().count() == 1);
         key.judge(all.get(0).shown(key.name));

@@ -1,6 +1,6 @@
 package folkmoot.node.crdt;
 
-import folkmoot.node.Await;
+import folkmoot.node.Poll;
 import folkmoot.node.crdt.Peers.Peer;
 import folkmoot.node.store.SmallFileSystem;
 import folkmoot.protocol.client.ClientReply;
@@ -58,7 +58,7 @@ class CrdtFullDiskTest {
 
         Files.delete(folder.resolve("filler"));
         int last = added + 2;
-        Await.until("room again", () -> add(one, last) instanceof ClientReply.Merged);
+        Poll.until("room again", () -> add(one, last) instanceof ClientReply.Merged);
         other.awaitShown("set " + last, one.shown("set " + last));
         require(other.shown("set " + added) == null, "nobody has what the disk did not take");
         one.kill();

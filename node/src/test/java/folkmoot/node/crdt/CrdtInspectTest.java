@@ -1,10 +1,10 @@
 package folkmoot.node.crdt;
 
-import static folkmoot.node.Await.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 import static folkmoot.node.crdt.Peers.number;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import folkmoot.node.Await;
+import folkmoot.node.Poll;
 import folkmoot.node.crdt.Peers.Peer;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientReply.Inspected;
@@ -27,7 +27,7 @@ class CrdtInspectTest {
   }
 
   private static void awaitEqual(Peer a, Peer b, String key) {
-    Await.until("the same " + key, () -> inspect(a, key).state().equals(inspect(b, key).state()));
+    Poll.until("the same " + key, () -> inspect(a, key).state().equals(inspect(b, key).state()));
     assertThat(inspect(a, key).key()).isEqualTo(inspect(b, key).key());
   }
 

@@ -1,9 +1,9 @@
 package folkmoot.node.crdt;
 
-import static folkmoot.node.Await.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import folkmoot.node.Await;
+import folkmoot.node.Poll;
 import folkmoot.node.crdt.Peers.Peer;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
@@ -105,7 +105,7 @@ class CrdtMemoryTest {
       node.keep("other.2.0");
       peers.catalog = Optional.of(Catalog.EMPTY);
       Operation put = new Operation.Merge("k", "flag", new Update.Enable(), new Breadth.Local());
-      Await.until("room", () -> !isFull(Peers.wait(node.ask("other.2.0", put, PATIENCE))));
+      Poll.until("room", () -> !isFull(Peers.wait(node.ask("other.2.0", put, PATIENCE))));
     }
   }
 

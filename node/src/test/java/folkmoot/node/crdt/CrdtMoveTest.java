@@ -2,7 +2,7 @@ package folkmoot.node.crdt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import folkmoot.node.Await;
+import folkmoot.node.Poll;
 import folkmoot.node.crdt.Peers.Peer;
 import folkmoot.node.engine.Engine;
 import folkmoot.protocol.catalog.Catalog;
@@ -143,7 +143,7 @@ class CrdtMoveTest {
 
   private static void awaitDone(Peers peers, Keyspace.Group moving) {
     Engine.Notice done = new Engine.StepDone(moving.id(), moving.revision(), true);
-    Await.until("the move ends", () -> peers.notices.contains(done));
+    Poll.until("the move ends", () -> peers.notices.contains(done));
   }
 
   private static void keep(Keyspace.Group group, Peer... peers) {

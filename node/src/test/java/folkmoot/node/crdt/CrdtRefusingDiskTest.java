@@ -1,9 +1,9 @@
 package folkmoot.node.crdt;
 
-import static folkmoot.node.Await.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import folkmoot.node.Await;
+import folkmoot.node.Poll;
 import folkmoot.node.crdt.Peers.Peer;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.membership.DiskAssignments;
@@ -66,8 +66,8 @@ class CrdtRefusingDiskTest {
         one.decide(disks);
 
         mayWrite("unlimited:unlimited");
-        Await.until("it recovers without a write", () -> one.disk().trouble().isEmpty());
-        Await.until("it has the disks of all nodes", () -> one.said().equals(disks));
+        Poll.until("it recovers without a write", () -> one.disk().trouble().isEmpty());
+        Poll.until("it has the disks of all nodes", () -> one.said().equals(disks));
         require(add(one, "after") instanceof ClientReply.Merged, "it takes values again");
         one.kill();
         Peer again = peers.start("a");

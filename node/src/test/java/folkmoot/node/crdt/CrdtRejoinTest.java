@@ -2,7 +2,7 @@ package folkmoot.node.crdt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import folkmoot.node.Await;
+import folkmoot.node.Poll;
 import folkmoot.node.crdt.Peers.Peer;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.merge.Breadth;
@@ -38,7 +38,7 @@ class CrdtRejoinTest {
       c.update("views", "g_counter", new Update.Increment(20));
       a.update("views", "g_counter", new Update.Increment(1));
       a.down(c);
-      Await.until("c is removed", () -> a.up() == 2 && b.up() == 2);
+      Poll.until("c is removed", () -> a.up() == 2 && b.up() == 2);
       c.update("views", "g_counter", new Update.Increment(40));
       assertThat(c.shown("views")).isEqualTo(new Shown.Number(BigInteger.valueOf(70)));
       a.deafTo();
@@ -71,7 +71,7 @@ class CrdtRejoinTest {
       b.update("views", "g_counter", new Update.Increment(10));
       a.down(b);
 
-      Await.until(
+      Poll.until(
           "b has heard",
           () -> b.read("views", new Breadth.Local()) instanceof ClientReply.Unavailable);
       assertThat(b.update("views", "g_counter", new Update.Increment(1)))

@@ -11,7 +11,7 @@ import folkmoot.crdt.ReplicaId;
 import folkmoot.crdt.bucket.Bucket;
 import folkmoot.crdt.bucket.BucketName;
 import folkmoot.crdt.update.ReplicatedType;
-import folkmoot.node.Await;
+import folkmoot.node.Poll;
 import folkmoot.node.crdt.Peers.Peer;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.membership.DiskAssignments;
@@ -78,7 +78,7 @@ class CrdtReplicaIdTest {
     joinAgain();
     for (Peer peer : List.of(a, b, c)) peer.decide(ASSIGNED);
     for (Peer peer : List.of(a, b, c))
-      Await.until(peer.name + " says it", () -> peer.said().equals(ASSIGNED));
+      Poll.until(peer.name + " says it", () -> peer.said().equals(ASSIGNED));
 
     write(c, 2);
 
@@ -90,7 +90,7 @@ class CrdtReplicaIdTest {
   @Test
   void the_disks_of_all_nodes_are_known_after_a_restart() throws IOException {
     a.decide(ASSIGNED);
-    Await.until("a says it", () -> a.said().equals(ASSIGNED));
+    Poll.until("a says it", () -> a.said().equals(ASSIGNED));
     a.kill();
 
     assertThat(peers.start("a").disk().disks()).isEqualTo(ASSIGNED);

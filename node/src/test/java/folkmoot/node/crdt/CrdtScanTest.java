@@ -1,10 +1,10 @@
 package folkmoot.node.crdt;
 
-import static folkmoot.node.Await.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 import static folkmoot.node.crdt.Peers.number;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import folkmoot.node.Await;
+import folkmoot.node.Poll;
 import folkmoot.node.crdt.Peers.Peer;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientReply.MergedPage;
@@ -57,7 +57,7 @@ class CrdtScanTest extends TwoPeers {
     }
     made.add(Peers.increment(a, "l", 1));
     made.forEach(Peers::wait);
-    Await.until("all at a", () -> all(a, "k/", 1000, 1 << 20).size() == 1500);
+    Poll.until("all at a", () -> all(a, "k/", 1000, 1 << 20).size() == 1500);
     for (int limit : new int[] {1000, 7, 1500}) {
       TreeMap<String, Shown> told = new TreeMap<>();
       List<MergedKey> keys = all(a, "k/", limit, 1 << 20);

@@ -1,6 +1,6 @@
 package folkmoot.node.crdt;
 
-import static folkmoot.node.Await.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 import static folkmoot.node.crdt.Peers.number;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import folkmoot.crdt.bucket.Bucket;
 import folkmoot.crdt.update.Limits;
 import folkmoot.crdt.update.ReplicatedType;
-import folkmoot.node.Await;
+import folkmoot.node.Poll;
 import folkmoot.node.crdt.Peers.Peer;
 import folkmoot.node.engine.Engine;
 import folkmoot.protocol.client.ClientReply;
@@ -179,7 +179,7 @@ class CrdtStoreTest {
 
       one.keep(Peers.GROUP);
       one.system.tell(new Engine.DeleteGroups(group -> group.equals("gone.2.0")));
-      Await.until(
+      Poll.until(
           "it goes from the disk",
           () -> one.entries().stream().noneMatch(id -> id.contains("gone.2.0")));
 

@@ -2,7 +2,7 @@ package folkmoot.node.crdt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import folkmoot.node.Await;
+import folkmoot.node.Poll;
 import folkmoot.node.crdt.Peers.Peer;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.merge.Breadth;
@@ -89,7 +89,7 @@ class CrdtTextTest {
   }
 
   private static String awaitSame(Peer a, Peer b, int length) {
-    Await.until("both have all", () -> text(a).length() == length && text(b).length() == length);
+    Poll.until("both have all", () -> text(a).length() == length && text(b).length() == length);
     assertThat(text(a)).isEqualTo(text(b));
     return text(a);
   }

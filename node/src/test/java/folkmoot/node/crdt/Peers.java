@@ -1,14 +1,14 @@
 package folkmoot.node.crdt;
 
-import static folkmoot.node.Await.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import folkmoot.crdt.bucket.BucketRules;
 import folkmoot.crdt.update.Limits;
 import folkmoot.crdt.update.UpdateContext;
-import folkmoot.node.Await;
 import folkmoot.node.FreePorts;
+import folkmoot.node.Poll;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.faults.BlockedPeers;
 import folkmoot.node.time.Clock;
@@ -260,8 +260,8 @@ final class Peers implements AutoCloseable {
 
     /** So many are Up in its eyes, and the replicator knows it. */
     void awaitMembers(int count) {
-      Await.until(name + " sees " + count, () -> up() == count);
-      Await.until(
+      Poll.until(name + " sees " + count, () -> up() == count);
+      Poll.until(
           name + "'s replicator knows " + count,
           () -> !(read("nothing", new Breadth.Nodes(count)) instanceof ClientReply.Unavailable));
     }
@@ -320,7 +320,7 @@ final class Peers implements AutoCloseable {
     }
 
     void awaitShown(String key, Shown expected) {
-      Await.until(name + " shows " + key + " as " + expected, () -> expected.equals(shown(key)));
+      Poll.until(name + " shows " + key + " as " + expected, () -> expected.equals(shown(key)));
     }
 
     void awaitNumber(String key, long expected) {

@@ -1,9 +1,9 @@
 package folkmoot.node.raft;
 
-import static folkmoot.node.Await.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import folkmoot.node.Await;
+import folkmoot.node.Poll;
 import folkmoot.node.journal.DiskFile;
 import folkmoot.node.journal.FileDisk;
 import folkmoot.node.journal.ForwardingDisk;
@@ -270,7 +270,7 @@ class HangingDiskTest {
     for (int i = 1; i <= 20; i++) {
       assertThat(put(leader, String.valueOf(i))).isInstanceOf(ClientReply.Written.class);
       int answers = follower.answers.get();
-      Await.until("an answer to a heartbeat", () -> follower.answers.get() > answers);
+      Poll.until("an answer to a heartbeat", () -> follower.answers.get() > answers);
     }
     assertThat(leader.leads()).isTrue();
     assertThat(nodes).allMatch(node -> node.view.term() == term);
@@ -290,7 +290,7 @@ class HangingDiskTest {
     assertThat(leader.leads()).isFalse();
 
     leader.disk.goOn();
-    Await.until(
+    Poll.until(
         "it follows",
         () -> leader.view.leaderId().filter(id -> !id.equals(leader.voter.nodeId())).isPresent());
   }

@@ -1,6 +1,6 @@
 package folkmoot.node.raft;
 
-import static folkmoot.node.Await.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 
 import folkmoot.node.journal.Journal;
 import folkmoot.node.statemachine.StateMachine;

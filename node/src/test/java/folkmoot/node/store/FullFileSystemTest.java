@@ -1,6 +1,6 @@
 package folkmoot.node.store;
 
-import static folkmoot.node.Await.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 
 import folkmoot.node.store.StateStore.Change;
 import folkmoot.protocol.store.StateRules;

@@ -2,7 +2,7 @@ package folkmoot.node.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import folkmoot.node.Await;
+import folkmoot.node.Poll;
 import java.time.Duration;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -24,7 +24,7 @@ class FineAlarmTest {
   @Test
   void it_is_never_early_and_not_always_late() {
     for (int round = 0; round < 50; round++) assertThat(millisForFive()).isGreaterThanOrEqualTo(5);
-    Await.until("an alarm within 8 ms", () -> millisForFive() < 8);
+    Poll.until("an alarm within 8 ms", () -> millisForFive() < 8);
   }
 
   private double millisForFive() {

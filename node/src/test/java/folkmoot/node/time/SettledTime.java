@@ -1,6 +1,6 @@
 package folkmoot.node.time;
 
-import static folkmoot.node.Await.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;

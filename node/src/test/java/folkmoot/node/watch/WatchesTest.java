@@ -1,6 +1,6 @@
 package folkmoot.node.watch;
 
-import static folkmoot.node.Await.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 import static folkmoot.node.watch.AppliedGroup.delete;
 import static folkmoot.node.watch.AppliedGroup.keep;
 import static folkmoot.node.watch.AppliedGroup.put;

@@ -1,6 +1,6 @@
 package folkmoot.node.membership;
 
-import static folkmoot.node.Await.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 
 import folkmoot.node.simulation.SimulatedDisk;
 import folkmoot.node.transport.Transport;
