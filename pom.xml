@@ -39,8 +39,8 @@
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
     <!-- The same for the slow tests. Only those of modules that simulate and search gain from that compiler. -->
     <slow.argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</slow.argLine>
-    <!-- The tag of the tests that `mvn test` leaves out. -->
-    <not.quick>slow</not.quick>
+    <!-- The tags of the tests that `mvn test` leaves out. -->
+    <not.quick>slow,long</not.quick>
     <!-- The tag of the tests that `mvn verify` leaves out. -->
     <not.verified>long</not.verified>
     <quick.forks>2</quick.forks>
@@ -374,8 +374,6 @@
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <systemPropertyVariables>
-              <!-- Each fork has its own ports. Without the zero, Maven would leave nothing of the value. -->
-              <test.fork>0${surefire.forkNumber}</test.fork>
               <!-- A test that JUnit cannot run, such as a private one, fails instead of being left out. -->
               <junit.platform.discovery.issue.severity.critical>WARNING</junit.platform.discovery.issue.severity.critical>
             </systemPropertyVariables>
@@ -386,8 +384,8 @@
           <version>3.5.4</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <systemPropertyVariables>
-              <test.fork>0${surefire.forkNumber}</test.fork>
               <junit.platform.discovery.issue.severity.critical>WARNING</junit.platform.discovery.issue.severity.critical>
             </systemPropertyVariables>
           </configuration>
@@ -574,6 +572,7 @@
     <profile>
       <id>long</id>
       <properties>
+        <not.quick>slow</not.quick>
         <not.verified/>
         <format.check.phase>prepare-package</format.check.phase>
       </properties>
@@ -587,6 +586,7 @@
         </property>
       </activation>
       <properties>
+        <not.quick>slow</not.quick>
         <not.verified/>
         <format.check.phase>prepare-package</format.check.phase>
       </properties>
