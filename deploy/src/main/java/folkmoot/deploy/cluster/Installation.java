@@ -24,6 +24,15 @@ public record Installation(Path folder) {
     return libraries().resolve("native");
   }
 
+  /** Returns the commit that was built, or {@code unknown}. */
+  public String commit() {
+    try {
+      return Files.readString(libraries().resolve("commit")).strip();
+    } catch (IOException unreadable) {
+      return "unknown";
+    }
+  }
+
   /** The launcher of a node. */
   public Path nodeLauncher() {
     return folder.resolve("bin/folkmoot");

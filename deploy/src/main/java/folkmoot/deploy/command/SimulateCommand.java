@@ -30,11 +30,23 @@ final class SimulateCommand extends MootCommand {
       paramLabel = "STRATEGY",
       description =
           "raft, pbft with members that lie, quorum, merge, services, locks, membership, alter,"
-              + " bundles, ranges, transactions, entities, or that of a plug-in (raft).")
+              + " bundles, ranges, transactions, entities, that of a plug-in, or all (raft).")
   String strategy = "raft";
 
   @Option(names = "--seeds", paramLabel = "A..B", description = "Which seeds (1..100), or one.")
-  String seeds = "1..100";
+  String seeds;
+
+  @Option(
+      names = "--for",
+      paramLabel = "TIME",
+      description = "Run new seeds for this long, such as 90s, 30m or 8h.")
+  String time;
+
+  @Option(
+      names = "--first-seed",
+      paramLabel = "N",
+      description = "The seed at which --for begins (follows from the commit).")
+  String firstSeed;
 
   @Option(
       names = "--nodes",
@@ -99,7 +111,10 @@ final class SimulateCommand extends MootCommand {
             trace,
             shrink,
             faults,
-            operations);
+            operations,
+            time,
+            firstSeed,
+            surroundings.installation().commit());
     return run.apply(asked, terminal);
   }
 }

@@ -8,6 +8,8 @@ import java.util.List;
  *
  * @param faults ids of those that are to happen
  * @param operations the same
+ * @param time the value of {@code --for}
+ * @param commit the commit of this build, from which the first seed follows
  */
 public record Asked(
     String strategy,
@@ -20,7 +22,28 @@ public record Asked(
     boolean trace,
     boolean shrink,
     String faults,
-    String operations) {
+    String operations,
+    String time,
+    String firstSeed,
+    String commit) {
+
+  Asked withStrategy(String other) {
+    return new Asked(
+        other,
+        seeds,
+        nodes,
+        seconds,
+        rate,
+        shortPlan,
+        threads,
+        trace,
+        shrink,
+        faults,
+        operations,
+        time,
+        firstSeed,
+        commit);
+  }
 
   /** What the runs were made of, apart from the seeds. */
   List<String> options() {

@@ -7,6 +7,20 @@ import java.util.regex.Pattern;
 /** Consecutive seeds, both ends included. */
 public record SeedRange(long first, long last) {
   private static final Pattern WORDS = Pattern.compile("(\\d{1,18})(?:\\.\\.(\\d{1,18}))?");
+  private static final long LARGEST = 999_999_999_999_999_999L;
+
+  /** Returns all seeds from the one that {@code --first-seed} names. */
+  static SeedRange from(String words) {
+    if (words.matches("\\d{1,18}")) return new SeedRange(Long.parseLong(words), LARGEST);
+    throw Failure.usage("--first-seed " + words + ": a number of up to 18 digits, as in 1000");
+  }
+
+  /** Returns all seeds from the number that the first eight hexadecimal digits of a commit make. */
+  static SeedRange fromCommit(String commit) {
+    if (commit.matches("[0-9a-f]{8,}"))
+      return new SeedRange(Long.parseLong(commit.substring(0, 8), 16), LARGEST);
+    throw Failure.usage("--for: this build does not know its commit, so add --first-seed N");
+  }
 
   /** Reads {@code 17} or {@code 1..1000}. */
   public static SeedRange parse(String words) {

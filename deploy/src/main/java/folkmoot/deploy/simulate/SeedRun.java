@@ -1,5 +1,7 @@
 package folkmoot.deploy.simulate;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.typesafe.config.ConfigFactory;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
@@ -22,11 +24,17 @@ import folkmoot.protocol.raft.RaftRules;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** Runs the seeds that were asked for, and tells what came of them. */
 public final class SeedRun {
@@ -63,31 +71,112 @@ public final class SeedRun {
    * @throws Failure if what was asked cannot be meant
    */
   public ExitCode run(Terminal terminal) {
-    SeedRange range = SeedRange.parse(asked.seeds());
+    return run(terminal, System::nanoTime);
+  }
+
+  /** Runs them, and measures the time of {@code --for} by a clock of nanoseconds. */
+  public ExitCode run(Terminal terminal, LongSupplier clock) {
+    if (asked.time() == null && asked.firstSeed() != null)
+      throw Failure.usage("--first-seed: only with --for; otherwise use --seeds");
+    if (asked.time() != null || isAll()) return runCampaign(terminal, clock);
+    SeedRange range = range();
     requireOne(range, "--trace", asked.trace());
     requireOne(range, "--faults", asked.faults() != null);
     requireOne(range, "--operations", asked.operations() != null);
+    SeedRunner.Run run = simulation();
+    int atOnce = threads();
+    return Quiet.during(() -> simulate(range, run, atOnce, terminal));
+  }
+
+  private ExitCode runCampaign(Terminal terminal, LongSupplier clock) {
+    Optional<Duration> time = Optional.ofNullable(asked.time()).map(SeedRun::duration);
+    refuseInCampaign("--trace", asked.trace());
+    refuseInCampaign("--shrink", asked.shrink());
+    refuseInCampaign("--faults", asked.faults() != null);
+    refuseInCampaign("--operations", asked.operations() != null);
+    if (isAll()) {
+      requireOnlyCommon();
+      requireRaft("--nodes", asked.nodes() != null);
+      requireRaft("--seconds", asked.seconds() != null);
+    }
+    int atOnce = threads();
+    SeedRange range = range();
+    List<String> names =
+        isAll()
+            ? strategies(Plugins.find(ConfigFactory.load(), terminal::complain).all())
+            : List.of(asked.strategy());
+    List<StrategyRun> runs = runs(names, range);
+    return Quiet.during(() -> new Campaign(runs, time, terminal, clock).run(atOnce));
+  }
+
+  List<StrategyRun> runs(List<String> strategies, SeedRange range) {
+    List<StrategyRun> runs = new ArrayList<>();
+    for (String name : strategies) {
+      Asked one = asked.withStrategy(name);
+      SeedRunner.Run simulation = new SeedRun(one, raftRules, pbftRules).simulation();
+      runs.add(new StrategyRun(name, one.options(), simulation, range));
+    }
+    return runs;
+  }
+
+  private boolean isAll() {
+    return asked.strategy().equals("all");
+  }
+
+  private void refuseInCampaign(String option, boolean given) {
+    if (!given) return;
+    throw Failure.usage(
+        option + ": not with --for or --strategy all; name one strategy and its --seeds");
+  }
+
+  private static Duration duration(String words) {
+    if (words.matches("[1-9]\\d{0,3}[smh]")) return Duration.parse("PT" + words);
+    throw Failure.usage("--for " + words + ": 1 to 9999 with a unit, as in 90s, 30m or 8h");
+  }
+
+  private SeedRange range() {
+    if (asked.time() == null) return SeedRange.parse(requireNonNullElse(asked.seeds(), "1..100"));
+    if (asked.seeds() != null)
+      throw Failure.usage("--seeds: not with --for; --first-seed says where that begins");
+    return asked.firstSeed() == null
+        ? SeedRange.fromCommit(asked.commit())
+        : SeedRange.from(asked.firstSeed());
+  }
+
+  private int threads() {
+    int cores = Runtime.getRuntime().availableProcessors();
+    return asked.threads() == null ? cores : number("--threads", asked.threads(), 1, 256);
+  }
+
+  private Map<String, Supplier<SeedRunner.Run>> builtIn() {
+    Map<String, Supplier<SeedRunner.Run>> all = new LinkedHashMap<>();
+    all.put("raft", () -> raft(plan()));
+    all.put("pbft", this::pbft);
+    all.put("quorum", this::quorum);
+    all.put("merge", this::quorum);
+    all.put("services", () -> groups(GroupsSimulation.Plan.withServices()));
+    all.put("locks", () -> groups(GroupsSimulation.Plan.withLockQueue()));
+    all.put("membership", () -> groups(GroupsSimulation.Plan.withMembershipChanges()));
+    all.put("alter", () -> groups(GroupsSimulation.Plan.withAlteredKeyspaces()));
+    all.put("bundles", () -> groups(GroupsSimulation.Plan.withBundles()));
+    all.put("ranges", () -> groups(GroupsSimulation.Plan.withRanges()));
+    all.put("transactions", () -> groups(GroupsSimulation.Plan.withTransactions()));
+    all.put("entities", this::entities);
+    return all;
+  }
+
+  /** Returns the built-in strategies, and then those of the plug-ins. */
+  List<String> strategies(List<Plugin> plugins) {
+    Set<String> names = new LinkedHashSet<>(builtIn().keySet());
+    for (Plugin plugin : plugins) names.addAll(plugin.strategies());
+    return List.copyOf(names);
+  }
+
+  private SeedRunner.Run simulation() {
     if (asked.shortPlan() && asked.seconds() != null) {
       throw Failure.usage("--short, --seconds: one or the other; the short plan has 18 s");
     }
-    SeedRunner.Run run =
-        switch (asked.strategy()) {
-          case "raft" -> raft(plan());
-          case "pbft" -> pbft();
-          case "quorum", "merge" -> quorum();
-          case "entities" -> entities();
-          case "locks" -> groups(GroupsSimulation.Plan.withLockQueue());
-          case "alter" -> groups(GroupsSimulation.Plan.withAlteredKeyspaces());
-          case "ranges" -> groups(GroupsSimulation.Plan.withRanges());
-          case "bundles" -> groups(GroupsSimulation.Plan.withBundles());
-          case "transactions" -> groups(GroupsSimulation.Plan.withTransactions());
-          case "services" -> groups(GroupsSimulation.Plan.withServices());
-          case "membership" -> groups(GroupsSimulation.Plan.withMembershipChanges());
-          default -> plugin();
-        };
-    int cores = Runtime.getRuntime().availableProcessors();
-    int atOnce = asked.threads() == null ? cores : number("--threads", asked.threads(), 1, 256);
-    return Quiet.during(() -> simulate(range, run, atOnce, terminal));
+    return builtIn().getOrDefault(asked.strategy(), this::plugin).get();
   }
 
   private static SeedRunner.Run raft(Simulation.Plan plan) {
@@ -143,11 +232,10 @@ public final class SeedRun {
   }
 
   private EngineSimulation.Plan planOfPlugin() {
-    List<String> hints =
-        new ArrayList<>(
-            List.of(
-                "raft, pbft, quorum, merge, services, locks, membership, alter, bundles, ranges,"
-                    + " transactions or entities"));
+    List<String> names = new ArrayList<>(builtIn().keySet());
+    String last = names.remove(names.size() - 1);
+    List<String> hints = new ArrayList<>(List.of(String.join(", ", names) + " or " + last));
+    hints.add("all runs each of them");
     List<Plugin> plugins = Plugins.find(ConfigFactory.load(), hints::add).all();
     for (Plugin plugin : plugins) {
       for (EngineType type : plugin.types())
@@ -188,7 +276,7 @@ public final class SeedRun {
 
   private ExitCode simulate(SeedRange range, SeedRunner.Run run, int atOnce, Terminal terminal) {
     long begun = System.nanoTime();
-    SeedRunner seedRunner = campaign(range, run, atOnce, terminal);
+    SeedRunner seedRunner = start(range, run, atOnce, terminal);
     Interruption interruption = new Interruption(seedRunner::stop, LAST_WORD);
     try {
       Collection<Simulation.Report> reports = seedRunner.await().values();
@@ -225,7 +313,7 @@ public final class SeedRun {
     }
   }
 
-  private SeedRunner campaign(SeedRange range, SeedRunner.Run run, int atOnce, Terminal terminal) {
+  private SeedRunner start(SeedRange range, SeedRunner.Run run, int atOnce, Terminal terminal) {
     Optional<Consumer<String>> listener =
         asked.trace() ? Optional.of(terminal::print) : Optional.empty();
     SeedRunner.Listener progress = asked.trace() ? report -> {} : new Progress(range, terminal);

@@ -63,6 +63,10 @@ public final class Summary {
     return failed;
   }
 
+  long undecided() {
+    return undecided;
+  }
+
   /** Lines for a person. */
   public List<String> lines(SeedRange range, Duration real) {
     List<String> lines = new ArrayList<>();

@@ -6,7 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import folkmoot.deploy.cluster.Home;
 import folkmoot.deploy.cluster.Installation;
+import folkmoot.deploy.simulate.Asked;
 import folkmoot.deploy.simulate.SeedRun;
+import folkmoot.deploy.terminal.ExitCode;
+import folkmoot.deploy.terminal.Terminal;
 import folkmoot.protocol.pbft.CommittedRule;
 import folkmoot.protocol.pbft.PbftRules;
 import folkmoot.protocol.raft.CommitRule;
@@ -16,10 +19,15 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +61,32 @@ class SimulateCommandTest {
     assertThat(json.get("faults").get("partition").asInt()).isPositive();
     assertThat(json.get("traceHash").asText()).matches("[0-9a-f]{16}");
     assertThat(shell.err()).contains("100 % done");
+  }
+
+  @Test
+  void aRunForATimeBeginsAtTheSeedOfTheCommit() throws IOException {
+    Files.writeString(
+        Files.createDirectory(home.resolve("lib")).resolve("commit"), "f00000010123abcd\n");
+    assertThat(runForOneSeed("--short")).isZero();
+    JsonNode raft = lastLine().at("/strategies/0");
+    assertThat(raft.get("firstSeed").asLong()).isEqualTo(0xf0000001L);
+    assertThat(raft.get("lastSeed").asLong()).isEqualTo(0xf0000001L);
+    assertThat(raft.get("acknowledged").asLong()).isPositive();
+
+    assertThat(runForOneSeed("--short", "--first-seed", "17")).isZero();
+    assertThat(lastLine().at("/strategies/0/firstSeed").asLong()).isEqualTo(17);
+  }
+
+  /** The clock moves by an hour whenever it is read, so only the first seed runs. */
+  private int runForOneSeed(String... options) {
+    AtomicLong nanos = new AtomicLong();
+    LongSupplier clock = () -> nanos.addAndGet(Duration.ofHours(1).toNanos());
+    List<String> words = new ArrayList<>(List.of("--for", "30m", "--json"));
+    words.addAll(List.of(options));
+    return execute(
+        (asked, terminal) ->
+            new SeedRun(asked, RaftRules.paper(), PbftRules.paper()).run(terminal, clock),
+        words.toArray(String[]::new));
   }
 
   @Test
@@ -182,7 +216,22 @@ class SimulateCommandTest {
     "--strategy pbft --shrink, --shrink",
     "--strategy pbft --rate 50, --rate",
     "--strategy pbft --seeds 1 --operations 1.1, --operations",
-    "--strategy pbft --trace, one seed"
+    "--strategy pbft --trace, one seed",
+    "--for 30, '90s, 30m or 8h'",
+    "--for 0s, '90s, 30m or 8h'",
+    "--for 99999999999h, '90s, 30m or 8h'",
+    "--for 1m, add --first-seed",
+    "--for 1m --first-seed x, --first-seed x",
+    "--for 1m --seeds 1..5, --seeds: not with --for",
+    "--for 1m --trace, --trace: not with --for",
+    "--for 1m --shrink, --shrink: not with --for",
+    "--for 1m --faults f1, --faults: not with --for",
+    "--for 1m --operations 1.1, --operations: not with --for",
+    "--for 1m --first-seed 1 --strategy crdt, transactions or entities",
+    "--first-seed 5, only with --for",
+    "--strategy all --nodes 3, --nodes: not with --strategy all",
+    "--strategy all --seconds 60, --seconds: not with --strategy all",
+    "--strategy all --short, --short: not with --strategy all"
   })
   void whatCannotBeMeantIsRefusedInOneLine(String line, String named) {
     Shell shell = new Shell(home);
@@ -201,6 +250,12 @@ class SimulateCommandTest {
   }
 
   private int broken(String... words) {
+    return execute(
+        (asked, terminal) -> new SeedRun(asked, brokenRules(), brokenPbftRules()).run(terminal),
+        words);
+  }
+
+  private int execute(BiFunction<Asked, Terminal, ExitCode> run, String... words) {
     out.reset();
     err.reset();
     Dependencies dependencies =
@@ -212,12 +267,7 @@ class SimulateCommandTest {
             new PrintStream(err, true, StandardCharsets.UTF_8),
             false,
             Map.of());
-    return new CommandLine(
-            new SimulateCommand(
-                dependencies,
-                (asked, terminal) ->
-                    new SeedRun(asked, brokenRules(), brokenPbftRules()).run(terminal)))
-        .execute(words);
+    return new CommandLine(new SimulateCommand(dependencies, run)).execute(words);
   }
 
   private JsonNode lastLine() throws IOException {
