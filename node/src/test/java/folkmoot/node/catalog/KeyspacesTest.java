@@ -26,11 +26,14 @@ import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.data.Precondition;
+import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.engine.EngineTypes;
+import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.placement.RemovalRule;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -58,7 +61,9 @@ class KeyspacesTest {
   }
 
   private ActorRef<Keyspaces.Command> start() {
-    KeyspaceCache cache = new KeyspaceCache(new EngineTypes(new MemoryEngine().types()));
+    List<EngineType> types = new ArrayList<>(new MemoryEngine().types());
+    types.add(RaftStrategy.RAFT);
+    KeyspaceCache cache = new KeyspaceCache(new EngineTypes(types));
     return kit.spawn(
         Keyspaces.create(
             new Keyspaces.Dependencies(
@@ -103,6 +108,17 @@ class KeyspacesTest {
     assertThat(written().keys())
         .containsEntry("node-1", new NodeKey("disk-1", "aa"))
         .containsEntry("node-2", new NodeKey("disk-2", "bb"));
+  }
+
+  @Test
+  void theLeaderCreatesTheDefaultKeyspaceAlsoIfAnotherOneCameFirst() {
+    byte[] value = CatalogCodec.encode(with(Catalog.EMPTY, "stock", "raft"));
+    ActorRef<Keyspaces.Command> keyspaces = start();
+    keyspaces.tell(new Keyspaces.Announced(new Versioned(value, 7)));
+    keyspaces.tell(new Keyspaces.LeaderIs(true));
+
+    answerRead(value);
+    assertThat(written().keyspaces()).containsOnlyKeys("default", "stock");
   }
 
   /** Right after the start, this node has not heard all others. */

@@ -35,7 +35,9 @@ import org.apache.pekko.actor.testkit.typed.javadsl.FishingOutcomes;
 import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
 /**
  * Runs one replica of three with a real state machine, in manual time. The test is its disk and its
@@ -84,7 +86,10 @@ final class ReplicaRig implements AutoCloseable {
       RaftSettings settings, WriteLoad load, StartSupport start, Optional<Timeouts> timeouts) {
     replica =
         kit.spawn(
-            RaftReplica.create(settings, RaftRules.paper(), surroundings(load, start, timeouts)));
+            RaftReplica.create(
+                settings,
+                RaftRules.paper(),
+                surroundings(load, start, timeouts, this::spawnStateMachine)));
     disk = journal.expectMessageClass(Journal.Open.class).replyTo();
   }
 
@@ -105,16 +110,31 @@ final class ReplicaRig implements AutoCloseable {
         RaftSettings.Memory.DEFAULT);
   }
 
+  /** Returns one more replica, which has another state machine. The test spawns it. */
+  Behavior<RaftReplica.Command> replicaWith(RaftReplica.StateMachineFactory stateMachine) {
+    return RaftReplica.create(
+        SETTINGS,
+        RaftRules.paper(),
+        surroundings(WriteLoad.standard(), StartSupport.NONE, Optional.empty(), stateMachine));
+  }
+
+  private ActorRef<StateMachine.Command> spawnStateMachine(
+      ActorContext<RaftReplica.Command> parent, ActorRef<StateMachine.Event> reportTo) {
+    return parent.spawn(
+        StateMachine.create(
+            () -> SortedMapStateStore.open(medium), StateMachineSettings.DEFAULT, reportTo),
+        "state-machine");
+  }
+
   private RaftReplica.Dependencies surroundings(
-      WriteLoad load, StartSupport start, Optional<Timeouts> timeouts) {
+      WriteLoad load,
+      StartSupport start,
+      Optional<Timeouts> timeouts,
+      RaftReplica.StateMachineFactory stateMachine) {
     return new RaftReplica.Dependencies(
         transport.ref(),
         journal.ref(),
-        (parent, reportTo) ->
-            parent.spawn(
-                StateMachine.create(
-                    () -> SortedMapStateStore.open(medium), StateMachineSettings.DEFAULT, reportTo),
-                "state-machine"),
+        stateMachine,
         clock(),
         new Random(1),
         RaftReplica.NodeFacts.NONE,

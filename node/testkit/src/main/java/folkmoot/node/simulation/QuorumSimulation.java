@@ -35,7 +35,7 @@ public final class QuorumSimulation extends SimulationDriver {
   private static final int SPARE = 2;
 
   /** How long all members must then be quiet, and forget what was deleted. */
-  private static final Duration HEALED = Duration.ofSeconds(50);
+  static final Duration HEALED = Duration.ofSeconds(50);
 
   private static final Duration AFTER_LATE_FRAMES = Duration.ofSeconds(5);
   private static final int COLLECTION_SECONDS = 25;
@@ -110,7 +110,7 @@ public final class QuorumSimulation extends SimulationDriver {
   private final boolean merges;
   private final int contextFreePause;
 
-  private QuorumSimulation(long seed, Plan plan, Optional<Consumer<String>> trace) {
+  QuorumSimulation(long seed, Plan plan, Optional<Consumer<String>> trace) {
     super(seed, trace);
     this.plan = plan;
     Random random = lots.of("conditions", 0);

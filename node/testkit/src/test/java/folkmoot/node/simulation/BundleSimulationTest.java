@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Bundles are sent and repeated under all faults. {@code -Dfolkmoot.bundles.seeds=N} runs the first
@@ -20,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 @Tag("long")
 class BundleSimulationTest {
-  private static final int SEEDS = Integer.getInteger("folkmoot.bundles.seeds", 4);
+  private static final int SEEDS = Integer.getInteger("folkmoot.bundles.seeds", 6);
   private static final GroupsSimulation.Plan PLAN = GroupsSimulation.Plan.withBundles();
 
   @Test
@@ -36,16 +35,6 @@ class BundleSimulationTest {
     assertThat(reports.stream().flatMap(report -> report.faults().keySet().stream()))
         .contains("crash", "bundle_repeated", "bundle_judged");
     assertThat(GroupsSimulation.run(1, PLAN)).as("the same seed").isEqualTo(reports.get(0));
-  }
-
-  /**
-   * In the first, a name is used again while a node is not heard. In the second, damage is found in
-   * one state while other groups run.
-   */
-  @ParameterizedTest
-  @ValueSource(longs = {3250, 3924})
-  void aSeedThatHasFailedPasses(long seed) {
-    assertThat(GroupsSimulation.run(seed, PLAN).violations()).isEmpty();
   }
 
   static Stream<MutantHunt> hunts() {

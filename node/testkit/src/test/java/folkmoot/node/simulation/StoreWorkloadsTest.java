@@ -2,6 +2,8 @@ package folkmoot.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.gateway.client.RequestOptions;
+import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.lock.LockRule;
@@ -19,6 +21,7 @@ import folkmoot.protocol.quorum.VersionVector;
 import folkmoot.protocol.saga.Saga;
 import folkmoot.protocol.saga.SagaStep;
 import folkmoot.protocol.saga.SagaStore;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -56,10 +59,31 @@ class StoreWorkloadsTest {
         .contains("crash", "partition", "move_ended");
   }
 
-  /** In this seed a forwarded delete arrives 45 s late, just before the end. */
+  /** A forwarded delete may arrive just before the end. The run then waits for its tombstone. */
   @Test
   void aLateDeleteIsForgottenToo() {
-    assertThat(QuorumSimulation.run(100_062, QuorumSimulation.Plan.usual()).violations()).isEmpty();
+    QuorumSimulation.Plan plan = QuorumSimulation.Plan.usual().withNodes(3).withMoves(false);
+    QuorumSimulation simulation = new QuorumSimulation(1, plan, Optional.empty());
+    try (SimulatedCluster cluster = simulation.setup().cluster()) {
+      cluster.startAll();
+      long usualEndNanos = simulation.nowNanos() + QuorumSimulation.HEALED.toNanos();
+      int endMillis = (int) QuorumSimulation.HEALED.toMillis();
+      simulation.world.after(endMillis - 2000, () -> write(cluster, "put", new byte[] {'1'}));
+      simulation.world.after(endMillis - 1000, () -> write(cluster, "delete", new byte[0]));
+
+      simulation.settle();
+      simulation.judge();
+
+      assertThat(simulation.log.violations()).isEmpty();
+      assertThat(simulation.nowNanos()).as("the end of the run").isGreaterThan(usualEndNanos);
+    }
+  }
+
+  private static void write(SimulatedCluster cluster, String verb, byte[] body) {
+    Operation call = new Operation.EngineCall(verb, "late", new TreeMap<>(), body, true);
+    RequestOptions options = RequestOptions.of(Duration.ofSeconds(1));
+    var client = cluster.node(0).orElseThrow().actors.client;
+    client.submit(QuorumCluster.GROUP, call, options, answer -> {});
   }
 
   @Test

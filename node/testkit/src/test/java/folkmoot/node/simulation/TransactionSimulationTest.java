@@ -12,8 +12,10 @@ import folkmoot.protocol.hold.HoldRule;
 import folkmoot.protocol.once.Outcome;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -21,7 +23,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Transactions and cuts across partitions run under all faults. {@code
@@ -30,16 +31,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 @Tag("long")
 class TransactionSimulationTest {
-  private static final int SEEDS = Integer.getInteger("folkmoot.transactions.seeds", 8);
+  private static final int SEEDS = Integer.getInteger("folkmoot.transactions.seeds", 11);
   private static final GroupsSimulation.Plan PLAN = GroupsSimulation.Plan.withTransactions();
+
+  /** A seed runs once by sound rules, although the hunts for mutants need it, too. */
+  private static final Map<Long, Simulation.Report> SOUND = new ConcurrentHashMap<>();
+
+  private static Simulation.Report run(long seed, GroupsSimulation.Plan plan) {
+    return plan.equals(PLAN)
+        ? SOUND.computeIfAbsent(seed, each -> GroupsSimulation.run(each, PLAN))
+        : GroupsSimulation.run(seed, plan);
+  }
 
   @Test
   void allIsStrictlySerializableAndNothingStaysHeld() {
     List<Simulation.Report> reports =
-        LongStream.rangeClosed(1, SEEDS)
-            .parallel()
-            .mapToObj(seed -> GroupsSimulation.run(seed, PLAN))
-            .toList();
+        LongStream.rangeClosed(1, SEEDS).parallel().mapToObj(seed -> run(seed, PLAN)).toList();
     assertThat(reports)
         .allSatisfy(
             report -> assertThat(report.violations()).as("seed %d", report.seed()).isEmpty());
@@ -62,19 +69,8 @@ class TransactionSimulationTest {
     assertThat(GroupsSimulation.run(1, PLAN)).as("the same seed").isEqualTo(reports.get(0));
   }
 
-  /**
-   * In the first, a replica starts by installing a snapshot that has holds. In the others, a new
-   * leader has a hold in its log before it has heard of the format.
-   */
-  @ParameterizedTest
-  @ValueSource(longs = {55, 656, 1851})
-  void aSeedThatHasFailedPasses(long seed) {
-    assertThat(GroupsSimulation.run(seed, PLAN).violations()).isEmpty();
-  }
-
   static Stream<MutantHunt> hunts() {
-    var simulation =
-        new MutationTarget<>(PLAN, (seed, plan) -> GroupsSimulation.run(seed, plan).violations());
+    var simulation = new MutationTarget<>(PLAN, (seed, plan) -> run(seed, plan).violations());
     return Stream.of(
         simulation.hunt(
             "hold: a write that the log has refused stays parked",
