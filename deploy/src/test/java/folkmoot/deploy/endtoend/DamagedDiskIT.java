@@ -158,9 +158,10 @@ class DamagedDiskIT {
     flip(segments.get(segments.size() / 2));
     damaged.start();
     second.start();
-    Poll.until(damaged::toString, () -> damaged.role().equals("recovering"));
+    // A node that is still starting has the role "recovering", too.
+    Poll.until(
+        damaged::toString, () -> damaged.reason().contains("the log on this disk was damaged"));
     Poll.until(second::toString, () -> second.role().matches("follower|candidate"));
-    assertThat(damaged.reason()).contains("the log on this disk was damaged");
     Poll.during(
         SEVERAL_ELECTIONS,
         () -> {
