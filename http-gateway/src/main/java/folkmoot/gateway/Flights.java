@@ -20,7 +20,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 /**
  * Holds the operations that have set out, and takes the steps that {@link RetryPolicy} decides.
  * Each attempt has a number of its own, so a late or repeated answer is not taken for the answer to
- * a later attempt.
+ * a later attempt. Only the repetitions of a read of one node's copy share a number.
  */
 final class Flights {
   /** The gateway gives these services to its open requests. */
@@ -72,6 +72,12 @@ final class Flights {
 
   void beginAt(RequestState state, PendingRequest.Client client, String first, long now) {
     take(policy.beginAt(state, first, now), client, now);
+  }
+
+  /** Sets out with a read of the copy of one node. */
+  void beginOnlyAt(RequestState state, PendingRequest.Client client, String node, long now) {
+    Optional<String> other = Optional.of(node).filter(id -> !id.equals(self));
+    ask(policy.sentOnlyTo(state, node, now), client, other, now);
   }
 
   /** Goes on with an operation that became due before it could set out. */
@@ -155,7 +161,26 @@ final class Flights {
         (number, pending) -> {
           if (now - pending.journey().due() >= 0 && !isQueuedHere(pending, now)) due.add(number);
         });
-    for (long number : due) again(number, now);
+    for (long number : due) {
+      if (awaitsOneCopy(flights.get(number), now)) repeat(number, now);
+      else again(number, now);
+    }
+  }
+
+  /** No other request that must not be forwarded goes to another node. */
+  private static boolean awaitsOneCopy(PendingRequest pending, long now) {
+    RequestState state = pending.journey();
+    return pending.askedNode().isPresent() && !state.mayForward() && now - state.deadline() < 0;
+  }
+
+  /** Asks the same node again. It may only be slow, so the answer to any attempt counts. */
+  private void repeat(long number, long now) {
+    PendingRequest pending = flights.get(number);
+    RequestState state =
+        policy.sentOnlyTo(pending.journey().repeated(), pending.askedNode().orElseThrow(), now);
+    PendingRequest repeated = new PendingRequest(state, pending.client(), pending.askedNode());
+    flights.put(number, repeated);
+    send(number, repeated, Optional.empty(), now);
   }
 
   /** A read at a leader on this node is late, but not lost. A second one would queue behind it. */
@@ -199,7 +224,8 @@ final class Flights {
     }
   }
 
-  void ask(RequestState state, PendingRequest.Client client, Optional<String> node, long now) {
+  private void ask(
+      RequestState state, PendingRequest.Client client, Optional<String> node, long now) {
     Optional<Turn> turn = state.place().flatMap(client.group().session()::turn);
     if (state.place().isPresent() && turn.isEmpty()) {
       // Only this write has lost its place, so the session goes on.
@@ -212,6 +238,12 @@ final class Flights {
       return;
     }
     long number = keep(state, client, node);
+    send(number, flights.get(number), turn, now);
+  }
+
+  private void send(long number, PendingRequest pending, Optional<Turn> turn, long now) {
+    RequestState state = pending.journey();
+    PendingRequest.Client client = pending.client();
     Optional<IdempotencyKey> key =
         client.key().map(sent -> ages.aged(sent, state.operation(), now - client.arrivedNanos()));
     ClientRequest request =
@@ -224,8 +256,8 @@ final class Flights {
             state.operation(),
             Duration.ofNanos(Math.max(0, state.deadline() - now)),
             owner.replies());
-    if (node.isEmpty()) engine.accept(request);
-    else forwarder.tell(new Forward(node.get(), request));
+    if (pending.askedNode().isEmpty()) engine.accept(request);
+    else forwarder.tell(new Forward(pending.askedNode().get(), request));
   }
 
   void finish(Consumer<Answer> waits, Answer answer) {

@@ -65,7 +65,8 @@ public final class Gateway {
       implements Command {}
 
   /**
-   * One read of what this very node has: nobody else is asked, however long it is silent.
+   * One read of what this very node has: nobody else is asked, however long it is silent. The read
+   * is sent again while there is no answer, so the node may get it more than once.
    *
    * @param answer as of {@link Submit}
    */

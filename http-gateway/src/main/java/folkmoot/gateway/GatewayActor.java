@@ -139,12 +139,10 @@ final class GatewayActor implements Flights.Owner {
     }
     long now = nanoClock.getAsLong();
     long deadline = now + submit.timeout().toNanos();
-    // Sent once, and looked at again only at its deadline.
-    RequestState state = RequestState.begin(submit.read(), false, false, deadline).sent(deadline);
+    RequestState state = RequestState.begin(submit.read(), false, false, deadline);
     PendingRequest.Client client =
         new PendingRequest.Client(group(submit.group()), submit.answer());
-    boolean here = submit.nodeId().equals(settings.self().nodeId());
-    flights.ask(state, client, here ? Optional.empty() : Optional.of(submit.nodeId()), now);
+    flights.beginOnlyAt(state, client, submit.nodeId(), now);
     return Behaviors.same();
   }
 

@@ -2,6 +2,7 @@ package folkmoot.gateway;
 
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.backup.DamagedCopy;
+import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientReply.DiskFull;
 import folkmoot.protocol.client.ClientReply.NotLeader;
@@ -57,6 +58,22 @@ final class RetryPolicy {
   NextAction beginAt(RequestState state, String first, long now) {
     boolean here = first.equals(self) || !state.mayForward();
     return here ? askHere(state, now) : askThere(state, first, now);
+  }
+
+  /**
+   * Returns the state of a read that leaves for the only node that can answer it. It is due again
+   * before its deadline if it may get lost: a link drops messages, and a node that has just started
+   * drops those that are meant for its earlier start.
+   */
+  RequestState sentOnlyTo(RequestState state, String nodeId, long now) {
+    // Each request of a check reads further, and the last one closes the snapshot.
+    boolean isCheck =
+        state.operation() instanceof Operation.Scan scan
+            && ExportRequest.of(scan.range())
+                .filter(export -> export.purpose() == ExportRequest.Purpose.CHECK)
+                .isPresent();
+    if (nodeId.equals(self) || isCheck) return state.sent(state.deadline());
+    return state.sent(due(state, waits.readPatience().toNanos(), false, now));
   }
 
   /** After the answer to the attempt that is out. */

@@ -206,11 +206,8 @@ class StoreIT {
             assertThat(Http.get(cluster.port(2), local).json().path("value").asInt())
                 .isEqualTo(109));
 
-    // A node that has just started may give no hash in time.
-    Poll.untilAsserted(
-        () ->
-            assertThat(moot("verify default").out())
-                .contains("the copy of node-2 differs, and is being rebuilt"));
+    assertThat(moot("verify default").out())
+        .contains("the copy of node-2 differs, and is being rebuilt");
 
     Poll.untilAsserted(
         () ->

@@ -199,7 +199,7 @@ public record StoreClient(
         : new Answer.Replied(replied.reply(), before);
   }
 
-  /** Asks the replica on one node, once. If that node cannot serve, this one may answer instead. */
+  /** Asks the replica on one node. If that node cannot serve, this one may answer instead. */
   public void submitAt(
       String group, String nodeId, Operation operation, Duration timeout, Consumer<Answer> answer) {
     gateway.tell(new Gateway.SubmitAt(group, nodeId, operation, timeout, answer));
