@@ -26,7 +26,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -190,13 +189,8 @@ class BundlesTest {
     return Nodes.metric(node, "folkmoot_http_requests_total", route + "\"");
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void theCallsOfAClientGoInBundlesAndCountOneByOne(boolean isRemote) {
-    FolkmootClient client = isRemote ? remote : node.client();
-    KeyspaceClient keys = client.keyspace("parts");
-    String prefix = isRemote + " \u00e4/";
-    // The first writes of a remote client only find out whether bundles are offered.
+  /** The first writes of a remote client only find out whether bundles are offered. */
+  private static void awaitBundles(KeyspaceClient keys) {
     double before = requests("/bundles/writes");
     Await.until(
         "a bundle with calls",
@@ -204,6 +198,30 @@ class BundlesTest {
           all(50, key -> keys.put("first-" + key, key));
           return requests("/bundles/writes") > before + 1;
         });
+  }
+
+  /**
+   * If a part of a bundle is answered late, the next calls go alone, and may be refused. So each
+   * bundle here has only one part: one partition, and no key twice.
+   */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void moreCallsThanMaxInFlightPassWithoutARefusal(boolean isRemote) {
+    KeyspaceClient keys = (isRemote ? remote : node.client()).keyspace("default");
+    awaitBundles(keys);
+    double refused = Nodes.metric(node, "folkmoot_http_requests_total", "status=\"429\"");
+    assertThat(all(5000, call -> keys.increment(isRemote + "-" + call, 1))).containsOnly(1L);
+    assertThat(Nodes.metric(node, "folkmoot_http_requests_total", "status=\"429\""))
+        .isEqualTo(refused);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theCallsOfAClientGoInBundlesAndCountOneByOne(boolean isRemote) {
+    FolkmootClient client = isRemote ? remote : node.client();
+    KeyspaceClient keys = client.keyspace("parts");
+    String prefix = isRemote + " \u00e4/";
+    awaitBundles(keys);
     double calls = requests("/keys/{key}");
 
     List<Long> versions = all(600, key -> keys.put(prefix + key, key));
@@ -221,17 +239,9 @@ class BundlesTest {
                 call ->
                     keys.put(prefix + 0, call, unchanged).handle((done, failed) -> failed == null)))
         .containsOnlyOnce(true);
-    // The calls of a partition that was late go alone for a second, and then may be refused.
-    Await.until(
-        "more calls than max-in-flight pass without a refusal",
-        () -> {
-          String sum = prefix + UUID.randomUUID();
-          double refused = Nodes.metric(node, "folkmoot_http_requests_total", "status=\"429\"");
-          assertThat(all(5000, call -> keys.increment(sum, 1)))
-              .doesNotHaveDuplicates()
-              .contains(5000L);
-          return Nodes.metric(node, "folkmoot_http_requests_total", "status=\"429\"") == refused;
-        });
+    assertThat(all(600, call -> keys.increment(prefix + "sum", 1)))
+        .doesNotHaveDuplicates()
+        .contains(600L);
     assertThat(all(20, call -> keys.delete(prefix + 1))).containsOnlyOnce(true);
 
     EventStream stream = client.keyspace("log").stream("s-" + isRemote);

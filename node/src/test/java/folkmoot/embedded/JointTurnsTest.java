@@ -25,10 +25,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -48,15 +44,17 @@ class JointTurnsTest {
   private static final String ROUTE = "joint/bundles/commands";
   private static final Map<String, Semaphore> GATES = new ConcurrentHashMap<>();
   private static final Map<String, Integer> SLOW_RUNS = new ConcurrentHashMap<>();
-  private static final AtomicInteger NUMBERS = new AtomicInteger();
+  private static final Map<String, Thread> WORKERS = new ConcurrentHashMap<>();
   private static final EntityType<Act, Tally, Long> TALLY =
       EntityType.of(
           "tally", Act.class, Tally.class, Long.class, new Tally(0, ""), JointTurnsTest::handle);
 
   private static EmbeddedNode node;
+  private static HeldTicks ticks;
   private static FolkmootClient remote;
 
   private static Effect<Tally, Long> handle(EntityContext<Act> context, Tally state, Act act) {
+    WORKERS.put(context.id(), Thread.currentThread());
     String padding = state.padding();
     switch (act.what()) {
       case "reject" -> {
@@ -83,7 +81,11 @@ class JointTurnsTest {
 
   @BeforeAll
   static void start(@TempDir Path folder) {
-    node = Nodes.builder(folder, "folkmoot.entities.handler-timeout = 1s").entities(TALLY).start();
+    String settings =
+        "folkmoot.entities.handler-timeout = 1s, pekko.scheduler.implementation = "
+            + HeldTicks.class.getName();
+    node = Nodes.builder(folder, settings).entities(TALLY).start();
+    ticks = (HeldTicks) node.system().classicSystem().scheduler();
     within(node.ready());
     within(node.client().createKeyspace("joint", Map.of("content", "entities", "partitions", 1)));
     raiseFormat(node, 15, () -> entity("first").ask(new Act("count")));
@@ -125,41 +127,30 @@ class JointTurnsTest {
     return Nodes.metric(node, "folkmoot_entities_" + name, "type=\"tally\"");
   }
 
-  /**
-   * Tries a fresh name for entities and keys until a bundle has gone as wanted, and returns that
-   * name. A slow machine may leave out any command.
-   */
-  private static String nameWith(Predicate<String> hasGoneAsWanted) {
-    AtomicReference<String> name = new AtomicReference<>();
-    Await.until(
-        "a bundle that the machine has not cut short",
-        () -> {
-          name.set("e" + NUMBERS.incrementAndGet());
-          return hasGoneAsWanted.test(name.get());
-        });
-    return name.get();
+  /** Sends a bundle whose turn is never cut short, however slow the machine is. */
+  private static List<Integer> sendUncut(String key, List<Bundle.Item> items) {
+    return ticks.during(() -> statuses(send(key, items)));
   }
 
   @Test
   void eachCommandHasItsOwnOutcomeAlsoInARepetition() {
-    Function<String, List<Bundle.Item>> items =
-        id ->
-            List.of(
-                act(id, "reject"),
-                act(id, "throw"),
-                item("tally|" + id + "|Other", "{}"),
-                item("tally|" + id + "|Act", "{"),
-                act("", "count"),
-                item("no bars", "{}"),
-                item("nobody|x|Act", "{}"),
-                act(id + "|ä", "count"),
-                act(id, "count"),
-                act(id, "count"));
-    String id =
-        nameWith(name -> Collections.frequency(statuses(send(name, items.apply(name))), 303) == 1);
+    String id = "outcomes";
+    List<Bundle.Item> items =
+        List.of(
+            act(id, "reject"),
+            act(id, "throw"),
+            item("tally|" + id + "|Other", "{}"),
+            item("tally|" + id + "|Act", "{"),
+            act("", "count"),
+            item("no bars", "{}"),
+            item("nobody|x|Act", "{}"),
+            act(id + "|ä", "count"),
+            act(id, "count"),
+            act(id, "count"));
+    assertThat(sendUncut(id, items)).containsOnlyOnce(303);
     double turns = metric("turns_total");
 
-    List<Bundle.Result> again = send(id, items.apply(id));
+    List<Bundle.Result> again = send(id, items);
     assertThat(statuses(again)).containsExactly(409, 422, 303, 400, 400, 400, 404, 200, 200, 200);
     assertThat(again.stream().map(BundleRequests::text).collect(Collectors.joining()))
         .containsSubsequence(
@@ -170,11 +161,9 @@ class JointTurnsTest {
             "type|id|Command",
             "entity_type_not_found",
             "{\"reply\":1}{\"reply\":1}{\"reply\":2}");
-    assertThat(text(send(id, items.apply(id), "X-Attempt-Age", "40000").get(9)))
-        .isEqualTo("{\"reply\":2}");
-    assertThat(text(send(id, items.apply(id).subList(8, 10)).get(0)))
-        .contains("idempotency_key_reused");
-    assertThat(send("old", items.apply(id).subList(8, 10), "X-Attempt-Age", "40000"))
+    assertThat(text(send(id, items, "X-Attempt-Age", "40000").get(9))).isEqualTo("{\"reply\":2}");
+    assertThat(text(send(id, items.subList(8, 10)).get(0))).contains("idempotency_key_reused");
+    assertThat(send("old", items.subList(8, 10), "X-Attempt-Age", "40000"))
         .allSatisfy(
             result -> assertThat(text(result)).contains("idempotency_key_forgotten", "unknown"));
     assertThat(List.of(count(id), count(id + "|ä"))).containsExactly(2L, 1L);
@@ -183,9 +172,10 @@ class JointTurnsTest {
 
   @Test
   void oneEntryHoldsTheCommandsOfManyEntitiesAndTheirTimersAndMessagesRun() {
-    Function<String, List<Bundle.Item>> items =
-        name -> IntStream.range(0, 8).mapToObj(each -> act(name + "-" + each, "count")).toList();
-    String id = nameWith(name -> !statuses(send(name, items.apply(name))).contains(303));
+    String id = "many";
+    List<Bundle.Item> items =
+        IntStream.range(0, 8).mapToObj(each -> act(id + "-" + each, "count")).toList();
+    assertThat(sendUncut(id, items)).containsOnly(200);
     assertThat(
             IntStream.range(0, 8)
                 .mapToObj(
@@ -200,31 +190,31 @@ class JointTurnsTest {
                 .distinct())
         .hasSize(1);
 
-    String other =
-        nameWith(
-            name ->
-                !statuses(send(name, List.of(act(name, "echo"), act(name, "later"))))
-                    .contains(303));
+    String other = "echoing";
+    assertThat(sendUncut(other, List.of(act(other, "echo"), act(other, "later"))))
+        .containsOnly(200);
     Await.until("the message and the timer", () -> count(other) == 4);
   }
 
   /** Returns an entity whose handler has outlasted its joint turn, and still runs. */
-  private static String overrunning(String what) {
-    return nameWith(
-        name -> {
-          List<Bundle.Result> results =
-              send(
-                  name,
-                  List.of(
-                      act(name + "-before", "count"),
-                      act(name, what),
-                      act(name + "-after", "count")));
-          assertThat(results.get(1).status()).isEqualTo(303);
-          boolean isAsWanted =
-              gate(name).hasQueuedThreads() && statuses(results).equals(List.of(200, 303, 200));
-          if (!isAsWanted) gate(name).release();
-          return isAsWanted;
-        });
+  private static String overrunning(String id, String what) {
+    List<Bundle.Item> items =
+        List.of(act(id + "-before", "count"), act(id, what), act(id + "-after", "count"));
+    assertThat(ticks.during(() -> sendAndCut(id, items))).containsExactly(200, 303, 200);
+    return id;
+  }
+
+  /** The first tick gives the last command a worker, and the second one cuts the turn. */
+  private static List<Integer> sendAndCut(String id, List<Bundle.Item> items) {
+    CompletableFuture<List<Bundle.Result>> results =
+        CompletableFuture.supplyAsync(() -> send(id, items), task -> new Thread(task).start());
+    Await.until("the slow handler", gate(id)::hasQueuedThreads);
+    ticks.tick();
+    Await.until("the last command", () -> WORKERS.containsKey(id + "-after"));
+    Await.until(
+        "its worker is done", () -> !HeldTicks.isIn(WORKERS.get(id + "-after"), "JointRun"));
+    ticks.tick();
+    return statuses(within(results));
   }
 
   private static CompletableFuture<Long> sendAlone(String id, String what) {
@@ -235,12 +225,10 @@ class JointTurnsTest {
 
   @Test
   void aSlowHandlerHoldsUpNoOtherCommandAndRunsOnce() {
-    String slow = overrunning("wait");
+    String slow = overrunning("slow", "wait");
     assertThat(List.of(count(slow + "-before"), count(slow + "-after"))).containsExactly(1L, 1L);
-    nameWith(
-        name ->
-            statuses(send(name, List.of(act(slow, "count"), act(name, "count"))))
-                .equals(List.of(303, 200)));
+    assertThat(sendUncut("beside", List.of(act(slow, "count"), act("beside", "count"))))
+        .containsExactly(303, 200);
     CompletableFuture<Long> alone = sendAlone(slow, "wait");
 
     gate(slow).release();
@@ -262,7 +250,7 @@ class JointTurnsTest {
 
   @Test
   void aHandlerThatNeverEndsTakesOneThread() {
-    String stuck = overrunning("wait and spin");
+    String stuck = overrunning("stuck", "wait and spin");
     CompletableFuture<Long> alone = sendAlone(stuck, "wait and spin");
     gate(stuck).release();
     assertThat(failure(alone)).hasMessageContaining("has used the CPU for more than");

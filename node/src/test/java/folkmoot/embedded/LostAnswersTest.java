@@ -12,13 +12,11 @@ import folkmoot.client.HeldLock;
 import folkmoot.client.KeyspaceClient;
 import folkmoot.client.NewEvent;
 import folkmoot.embedded.LossyProxy.Fate;
-import folkmoot.node.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -150,17 +148,22 @@ class LostAnswersTest {
   }
 
   @Test
-  void aHolderThatIsCutOffKnowsOfItsLossBeforeTheNextGrant() {
-    within(within(node.client().lock("other", "bob", PATIENCE)).orElseThrow().release());
-    Await.withSomeTtl("the lock is taken although an answer is lost", this::isTakenAndThenCutOff);
+  void aLockIsTakenAlthoughTheAnswerIsLost() {
+    within(within(node.client().lock("warm", "bob", PATIENCE)).orElseThrow().release());
+    loseNextAnswer(() -> {});
+    HeldLock lock = within(client.lock("taken", "ann", Duration.ofHours(1))).orElseThrow();
+    assertThat(lock.isHeld()).isTrue();
+    within(lock.release());
   }
 
-  private boolean isTakenAndThenCutOff(Duration ttl) {
-    String name = "lock-" + ttl.toSeconds();
+  /** The holder may wait, so its client takes the lock anew if the short TTL has run out first. */
+  @Test
+  void aHolderThatIsCutOffKnowsOfItsLossBeforeTheNextGrant() {
+    within(within(node.client().lock("other", "bob", PATIENCE)).orElseThrow().release());
+    String name = "cut-off";
     loseNextAnswer(() -> {});
-    Optional<HeldLock> held = within(client.lock(name, "ann", ttl));
-    if (held.isEmpty()) return false;
-    HeldLock first = held.get();
+    HeldLock first =
+        within(client.lock(name, "ann", Duration.ofSeconds(1), PATIENCE)).orElseThrow();
     CompletableFuture<Boolean> overlaps =
         node.client()
             .lock(name, "bob", PATIENCE, PATIENCE)
@@ -168,6 +171,5 @@ class LostAnswersTest {
     proxy.requests = () -> Fate.VANISHES;
     within(first.lost());
     assertThat(within(overlaps)).isFalse();
-    return true;
   }
 }
