@@ -325,19 +325,20 @@ class CrossPartitionTest {
         400, "not_offered", "POST " + http.create("merged", "'strategy':'crdt'") + "/cuts", "");
   }
 
+  /** Only a machine that needs a second for these requests may take both cuts. */
   @Test
   void aCutRightAfterAnotherIsRefused() {
     String path = http.create("often", "'partitions':2");
-    Await.until(
-        "a cut is refused, although all before it are closed",
-        () -> {
-          HttpResponse<String> answer = http.exchange("POST " + path + "/cuts", "");
-          if (answer.statusCode() != 201)
-            return answer.statusCode() == 429 && answer.body().contains("\"exports\"");
-          String cut = answer.body().replaceAll("(?s).*(\"cut\":\"[^\"]*\").*", "{$1}");
-          http.send(200, "POST " + path + "/cuts/close", cut);
-          return false;
-        });
+    long begun = System.nanoTime();
+    JsonNode cut = http.send(201, "POST " + path + "/cuts", "").get("cut");
+    http.send(200, "POST " + path + "/cuts/close", "{'cut':" + cut + "}");
+    HttpResponse<String> second = http.exchange("POST " + path + "/cuts", "");
+    if (second.statusCode() == 201) {
+      assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThan(Duration.ofSeconds(1));
+    } else {
+      assertThat(second.statusCode()).as(second.body()).isEqualTo(429);
+      assertThat(second.body()).contains("\"exports\"");
+    }
   }
 
   @Test
