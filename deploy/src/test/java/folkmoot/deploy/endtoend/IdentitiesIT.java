@@ -23,7 +23,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class IdentitiesIT {
-  @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.unhurried(3);
+  /** A leader that is cut off does not step down by itself, so it takes writes alone. */
+  @RegisterExtension
+  static final LocalClusterExtension ground =
+      LocalClusterExtension.unhurried(3, "-Dfolkmoot.raft.check-quorum-window=10m");
 
   private static List<RawNode> nodes;
   private static RawNode founder;
@@ -108,7 +111,7 @@ class IdentitiesIT {
     KeptIdentities kept = new KeptIdentities(founder.port(), "failover");
     AtomicReference<RawNode> leader = new AtomicReference<>();
     Poll.until(
-        "a leader that is cut off takes writes for a moment",
+        "the node that is cut off is the leader",
         () -> {
           heal();
           leader.set(leaderAskedAt(founder));
@@ -118,8 +121,11 @@ class IdentitiesIT {
                   + "\"]],\"durationSeconds\":60}";
           HttpAnswer isCut = Http.send(leader.get().port(), "POST", "/v1/faults", cut);
           assertThat(isCut.ok()).as(isCut.text()).isTrue();
-          return kept.writeAlone(leader.get().port());
+          HttpAnswer own =
+              Http.get(leader.get().port(), KeptIdentities.RAFT + "/keys/k?consistency=eventual");
+          return leader.get().id().equals(own.headers().get("x-leader-id"));
         });
+    kept.writeAlone(leader.get().port());
     RawNode other = nodes.get(leader.get() == founder ? 1 : 0);
     awaitWrites(other);
     heal();

@@ -59,14 +59,9 @@ final class KeptIdentities {
   }
 
   /** Keeps the version and the session token of a write that only this node has. */
-  boolean writeAlone(int leaderPort) throws Exception {
+  void writeAlone(int leaderPort) throws Exception {
     port = leaderPort;
-    for (int i = 0; i < 3; i++) {
-      HttpResponse<String> answer = send("PUT", KEY + "?w=1&timeout=500", value(WRITES));
-      if (answer.statusCode() != 200) return false;
-      written = answer;
-    }
-    return true;
+    for (int i = 0; i < 3; i++) written = ok("PUT", KEY + "?w=1", value(WRITES));
   }
 
   /** Returns the outcomes in the order of the table in docs/consistency.md. */
