@@ -2,6 +2,7 @@ package folkmoot.gateway;
 
 import com.typesafe.config.Config;
 import folkmoot.protocol.client.QuorumSize;
+import folkmoot.protocol.lock.QueueRule;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -76,7 +77,8 @@ public record GatewaySettings(
       Duration writePatience,
       int maxHops,
       Duration tick,
-      Duration readyTimeout) {}
+      Duration readyTimeout,
+      Duration lockQueueLease) {}
 
   /** What it refuses. */
   public record Limits(
@@ -130,7 +132,8 @@ public record GatewaySettings(
       int maxUriBytes,
       int maxHeaderBytes,
       int maxHeaderCount,
-      Duration drainNotice) {}
+      Duration drainNotice,
+      Duration drainTimeout) {}
 
   private static final String PATH = "folkmoot.gateway";
   private static final int MIB = 1 << 20;
@@ -222,7 +225,9 @@ public record GatewaySettings(
         block.duration(block.given("write-retry-after", "write-patience"), MILLI, MINUTE),
         block.integer("max-hops", 1, 16),
         block.duration("tick", MILLI, Duration.ofSeconds(1)),
-        block.duration("ready-timeout", MILLI, MINUTE));
+        block.duration("ready-timeout", MILLI, MINUTE),
+        block.duration(
+            "lock-queue-lease", Duration.ofMillis(QueueRule.LEASE_MILLIS), Duration.ofMinutes(10)));
   }
 
   private static Limits limits(SettingsReader block) {
@@ -260,7 +265,8 @@ public record GatewaySettings(
         block.bytes("max-uri-bytes", 2048, MIB),
         block.bytes("max-header-bytes", 256, MIB),
         block.integer("max-header-count", 8, 10_000),
-        block.duration("drain-notice", Duration.ZERO, MINUTE));
+        block.duration("drain-notice", Duration.ZERO, MINUTE),
+        block.duration("drain-timeout", MILLI, Duration.ofMinutes(10)));
   }
 
   private static String notBlank(String text) {

@@ -74,12 +74,12 @@ public final class RunningNode {
 
   private static final Logger LOG = LoggerFactory.getLogger(RunningNode.class);
   private static final Duration HAND_OVER = Duration.ofSeconds(2);
-  private static final Duration DRAIN = Duration.ofSeconds(5);
   private static final Duration FLUSH = Duration.ofSeconds(10);
   private static final Duration PROGRESS = Duration.ofSeconds(5);
 
   private final ActorSystem<Node.Command> system;
   private final GatewayServer server;
+  private final Duration drainTimeout;
   private final CompletableFuture<ExitReason> ending;
   private final DataDirectory data;
   private final PrometheusMeters meters;
@@ -87,11 +87,13 @@ public final class RunningNode {
   private RunningNode(
       ActorSystem<Node.Command> system,
       GatewayServer server,
+      Duration drainTimeout,
       CompletableFuture<ExitReason> ending,
       DataDirectory data,
       PrometheusMeters meters) {
     this.system = system;
     this.server = server;
+    this.drainTimeout = drainTimeout;
     this.ending = ending;
     this.data = data;
     this.meters = meters;
@@ -189,7 +191,8 @@ public final class RunningNode {
               GatewayServer.bind(
                   system, gateway, backends, tls.map(each -> each::createHttpEngine)),
               handles.ending());
-      return new RunningNode(system, server, handles.ending(), data, meters);
+      return new RunningNode(
+          system, server, gateway.server().drainTimeout(), handles.ending(), data, meters);
     } catch (IOException | RuntimeException failed) {
       ExitReason ended = handles.ending().getNow(null);
       progress.step("stops its actor system");
@@ -301,7 +304,7 @@ public final class RunningNode {
     CompletionStage<Engine.ReadyToStop> handedOver =
         AskPattern.ask(system, Node.PrepareStop::new, HAND_OVER, system.scheduler());
     waitQuietly(handedOver, HAND_OVER);
-    waitQuietly(server.drain(DRAIN), DRAIN.plusSeconds(1));
+    waitQuietly(server.drain(drainTimeout), drainTimeout.plusSeconds(1));
     system.tell(new Node.Stop());
     release();
   }

@@ -21,7 +21,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -75,7 +74,9 @@ class ServiceFeaturesTest {
             folder,
             Map.of(
                 "folkmoot.participants.shop.url",
-                "http://127.0.0.1:" + shop.getAddress().getPort()));
+                "http://127.0.0.1:" + shop.getAddress().getPort(),
+                "folkmoot.gateway.lock-queue-lease",
+                "10m"));
     http = new JsonCalls(nodes, 1);
   }
 
@@ -151,31 +152,22 @@ class ServiceFeaturesTest {
     awaitWaiters(lock, 0);
   }
 
-  /** The place is kept for a few seconds only, which a busy machine may miss. */
   @Test
   void aWaiterComesBackToItsPlaceWithItsKey() {
-    AtomicInteger rounds = new AtomicInteger();
-    Await.until("it is served first", () -> isServedFirst("back-" + rounds.incrementAndGet()));
-  }
-
-  private static boolean isServedFirst(String name) {
-    String lock = "/v1/locks/" + name;
+    String lock = "/v1/locks/back";
     long token = http.send(200, "PUT " + lock, wish("first", 0)).get("fencingToken").asLong();
-    http.send(409, "PUT " + lock, wish("back", 1), "Idempotency-Key", name);
+    http.send(409, "PUT " + lock, wish("back", 1), "Idempotency-Key", "back");
     CompletableFuture<JsonNode> later = waitAt(0, lock, "later");
     Await.until("both wait", () -> later.isDone() || http.get(lock).get("waiters").asInt() == 2);
-    if (later.isDone()) return false;
-    CompletableFuture<JsonNode> back = waitAt(2, lock, "back", "Idempotency-Key", name);
+    CompletableFuture<JsonNode> back = waitAt(2, lock, "back", "Idempotency-Key", "back");
     http.send(200, "DELETE " + lock + "?fencingToken=" + token, "");
-    if (!back.thenApply(granted -> true)
-        .applyToEither(later.thenApply(granted -> false), first -> first)
-        .join()) return false;
+    CompletableFuture.anyOf(back, later).join();
+    assertThat(later).as("the waiter that came later").isNotDone();
     http.send(
         200,
         "POST " + lock + "/renew",
         "{'fencingToken':" + back.join().get("fencingToken") + ",'ttlMs':1}");
     assertThat(later.join().has("fencingToken")).as("the end of the TTL wakes it").isTrue();
-    return true;
   }
 
   @Test

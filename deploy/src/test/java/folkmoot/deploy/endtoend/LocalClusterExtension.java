@@ -95,15 +95,16 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
   }
 
   /** Room for nodes whose leaders stay, unless they stop or are silent for so many seconds. */
-  static LocalClusterExtension withElectionTimeout(int nodes, int seconds) {
-    return forNodes(
-        nodes,
-        PATIENT,
-        "-Dfolkmoot.raft.election-timeout-min=" + seconds + "s",
-        "-Dfolkmoot.raft.election-timeout-max=" + (seconds + 1) + "s",
-        "-Dfolkmoot.raft.check-quorum-window=" + (seconds + 1) + "s",
-        "-Dfolkmoot.raft.slow-disk-timeout=10m",
-        "-Dfolkmoot.placement.balance-after=off");
+  static LocalClusterExtension withElectionTimeout(int nodes, int seconds, String... nodeOptions) {
+    Stream<String> patient =
+        Stream.of(
+            PATIENT,
+            "-Dfolkmoot.raft.election-timeout-min=" + seconds + "s",
+            "-Dfolkmoot.raft.election-timeout-max=" + (seconds + 1) + "s",
+            "-Dfolkmoot.raft.check-quorum-window=" + (seconds + 1) + "s",
+            "-Dfolkmoot.raft.slow-disk-timeout=10m",
+            "-Dfolkmoot.placement.balance-after=off");
+    return forNodes(nodes, Stream.concat(patient, Stream.of(nodeOptions)).toArray(String[]::new));
   }
 
   @Override

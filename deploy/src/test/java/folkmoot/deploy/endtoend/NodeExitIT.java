@@ -33,9 +33,18 @@ class NodeExitIT {
 
   @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(3);
 
-  /** No follower stands by itself in the seconds for which a node that stops still answers. */
+  /**
+   * A node that stops waits for a request as long as the test does. Without a handover it would
+   * lead for all that time, or writes would fail until a follower stands by itself.
+   */
   @RegisterExtension
-  static final LocalClusterExtension patient = LocalClusterExtension.withElectionTimeout(3, 10);
+  static final LocalClusterExtension patient =
+      LocalClusterExtension.withElectionTimeout(
+          3,
+          10,
+          "-Dfolkmoot.gateway.server.drain-timeout=10m",
+          "-Dfolkmoot.gateway.server.body-timeout=10m",
+          "-Dfolkmoot.gateway.server.idle-timeout=10m");
 
   @RegisterExtension
   static final LocalClusterExtension withoutRocks =
@@ -124,14 +133,8 @@ class NodeExitIT {
   }
 
   @Test
-  void aLeaderThatIsAskedToStopHandsOverAndAnswersWhatIsUnderWay() throws IOException {
+  void aLeaderThatIsAskedToStopHandsOverAndAnswersWhatIsUnderWay() throws Exception {
     List<RawNode> nodes = RawNode.three(patient);
-    // A node that stops waits for a few seconds only, which a busy machine may miss.
-    Poll.until("a handover in time", () -> handsOverInTime(nodes));
-    assertLogsAreJsonToTheirEnd(nodes);
-  }
-
-  private static boolean handsOverInTime(List<RawNode> nodes) throws Exception {
     nodes.forEach(node -> node.start(Map.of("LOG_FORMAT", "json")));
     Poll.until(nodes::toString, () -> nodes.stream().allMatch(RawNode::isReady));
     RawNode leader = leader(nodes);
@@ -142,14 +145,7 @@ class NodeExitIT {
       leader.askToStop();
       Poll.until(nodes::toString, () -> leader(nodes) != leader);
       underWay.getOutputStream().write("0\"".getBytes(StandardCharsets.US_ASCII));
-      String answer = answer(underWay);
-      if (answer.contains("shutting_down")) {
-        writes.end();
-        nodes.forEach(RawNode::kill);
-        nodes.forEach(RawNode::wipe);
-        return false;
-      }
-      assertThat(answer).startsWith("HTTP/1.1 200 ").contains("\"success\":true");
+      assertThat(answer(underWay)).startsWith("HTTP/1.1 200 ").contains("\"success\":true");
     }
     assertThat(leader.exitCode()).as(leader.log()).isZero();
     writes.more();
@@ -163,7 +159,7 @@ class NodeExitIT {
       node.askToStop();
     }
     for (RawNode node : nodes) assertThat(node.exitCode()).as(node.log()).isZero();
-    return true;
+    assertLogsAreJsonToTheirEnd(nodes);
   }
 
   private static void assertLogsAreJsonToTheirEnd(List<RawNode> nodes) throws IOException {

@@ -5,6 +5,7 @@ import folkmoot.protocol.data.Comparison.Relation;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -20,10 +21,21 @@ import java.util.stream.Stream;
 public interface QueueRule {
   QueueRule STANDARD = new QueueRule() {};
 
+  /** The standard lease of a waiter, which is also the shortest. */
   long LEASE_MILLIS = 3000;
 
-  /** A waiter that has timed out can come back to its place for so long. */
-  long RETURN_MILLIS = 2000;
+  static QueueRule withLease(Duration lease) {
+    return new QueueRule() {
+      @Override
+      public long leaseMillis() {
+        return lease.toMillis();
+      }
+    };
+  }
+
+  default long leaseMillis() {
+    return LEASE_MILLIS;
+  }
 
   /** Returns the prefix of the keys of waiters. No name has this character. */
   static String waiters(String name) {
@@ -81,19 +93,22 @@ public interface QueueRule {
    * Joins the queue, or renews the lease of a waiter. The version of the first result is its place.
    */
   default Transaction join(String name, String waiter) {
-    Step marker = new Step.PutFor(marker(name), new byte[0], LEASE_MILLIS);
+    Step marker = new Step.PutFor(marker(name), new byte[0], leaseMillis());
     return new Transaction(
         List.of(Comparison.of(waiter, Relation.ABSENT)),
-        List.of(new Step.PutFor(waiter, new byte[0], LEASE_MILLIS), marker),
-        List.of(new Step.Extend(waiter, LEASE_MILLIS), new Step.Extend(marker(name), LEASE_MILLIS)),
+        List.of(new Step.PutFor(waiter, new byte[0], leaseMillis()), marker),
+        List.of(
+            new Step.Extend(waiter, leaseMillis()), new Step.Extend(marker(name), leaseMillis())),
         0);
   }
 
+  /** Leaves the queue. A waiter that may return keeps its place for two thirds of a lease. */
   default Transaction leave(String name, String waiter, boolean mayReturn) {
     List<Step> steps =
         mayReturn
             ? List.of(
-                new Step.Extend(waiter, RETURN_MILLIS), new Step.Extend(marker(name), LEASE_MILLIS))
+                new Step.Extend(waiter, leaseMillis() * 2 / 3),
+                new Step.Extend(marker(name), leaseMillis()))
             : List.of(new Step.Delete(waiter));
     return new Transaction(List.of(), steps, List.of(), 0);
   }

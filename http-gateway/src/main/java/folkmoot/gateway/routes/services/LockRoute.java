@@ -174,10 +174,11 @@ public final class LockRoute {
     countWaiters(1);
     ServiceClient client =
         new ServiceClient(shared.behind().store(), shared.behind().watches()::tell);
+    QueueRule rule = QueueRule.withLease(shared.settings().waits().lockQueueLease());
     shared
         .system()
         .systemActorOf(
-            LockWaiter.create(client, QueueRule.STANDARD, waiting, index, last::complete),
+            LockWaiter.create(client, rule, waiting, index, last::complete),
             "lock-waiter-" + UUID.randomUUID(),
             Props.empty());
     return last.whenComplete(

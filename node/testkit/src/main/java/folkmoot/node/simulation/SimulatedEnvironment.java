@@ -31,6 +31,7 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.NodeLocation;
 import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.client.QuorumSize;
+import folkmoot.protocol.lock.QueueRule;
 import folkmoot.protocol.membership.NodeHeartbeat;
 import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.metrics.Meters;
@@ -171,7 +172,8 @@ class SimulatedEnvironment implements NodeEnvironment {
                 Duration.ofMillis(100),
                 3,
                 Duration.ofMillis(10),
-                longest),
+                longest,
+                Duration.ofMillis(QueueRule.LEASE_MILLIS)),
             new GatewaySettings.Limits(
                 MAX_IN_FLIGHT,
                 1 << 20,
@@ -183,7 +185,7 @@ class SimulatedEnvironment implements NodeEnvironment {
                 new GatewaySettings.Scans(100, 1000, 1 << 20),
                 new GatewaySettings.Rate(0, 1, 1)),
             new GatewaySettings.Server(
-                1, 1, longest, longest, 1 << 20, 1 << 14, 1 << 13, 64, Duration.ZERO),
+                1, 1, longest, longest, 1 << 20, 1 << 14, 1 << 13, 64, Duration.ZERO, longest),
             Duration.ZERO,
             new TreeMap<>());
     return new Settings(raft, journal, WATCH, placement, gateway, PRESENCE);
