@@ -1,6 +1,6 @@
 package folkmoot.node.raft;
 
-import static folkmoot.node.Await.PATIENCE;
+import static folkmoot.node.Poll.PATIENCE;
 import static folkmoot.node.raft.ReplicaRig.GROUP;
 import static folkmoot.node.raft.ReplicaRig.SECOND;
 import static folkmoot.node.raft.ReplicaRig.THIRD;
