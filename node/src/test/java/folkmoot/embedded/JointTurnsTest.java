@@ -211,8 +211,7 @@ class JointTurnsTest {
     Poll.until("the slow handler", gate(id)::hasQueuedThreads);
     ticks.tick();
     Poll.until("the last command", () -> WORKERS.containsKey(id + "-after"));
-    Poll.until(
-        "its worker is done", () -> !HeldTicks.isIn(WORKERS.get(id + "-after"), "JointRun"));
+    Poll.until("its worker is done", () -> !HeldTicks.isIn(WORKERS.get(id + "-after"), "JointRun"));
     ticks.tick();
     return statuses(within(results));
   }

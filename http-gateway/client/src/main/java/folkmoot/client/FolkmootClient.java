@@ -144,7 +144,10 @@ public interface FolkmootClient extends AutoCloseable {
      *     be used
      */
     public FolkmootClient build() {
-      Threads threads = new Threads(executor);
+      return build(new Threads(executor));
+    }
+
+    FolkmootClient build(Threads threads) {
       Optional<SSLContext> tls = ca.map(Credentials::trusting);
       Duration toConnect = timeout.multipliedBy(3).dividedBy(10);
       Transport plain = new HttpNodes(urls, token, tls, toConnect, threads);

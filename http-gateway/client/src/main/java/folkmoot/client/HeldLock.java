@@ -93,12 +93,16 @@ public final class HeldLock {
         });
   }
 
+  private long nanoTime() {
+    return calls.cluster().threads().nanoTime();
+  }
+
   private Duration untilRenewal() {
-    return ttl.dividedBy(3).minusNanos(System.nanoTime() - sentNanos);
+    return ttl.dividedBy(3).minusNanos(nanoTime() - sentNanos);
   }
 
   private Duration left() {
-    return ttl.minus(ttl.dividedBy(6)).minusNanos(System.nanoTime() - sentNanos);
+    return ttl.minus(ttl.dividedBy(6)).minusNanos(nanoTime() - sentNanos);
   }
 
   private void renewLater() {
@@ -124,7 +128,7 @@ public final class HeldLock {
   }
 
   private CompletableFuture<Void> renew(Duration limit) {
-    long now = System.nanoTime();
+    long now = nanoTime();
     String body = "{\"fencingToken\":" + token + ",\"ttlMs\":" + ttl.toMillis() + "}";
     return calls
         .cluster()

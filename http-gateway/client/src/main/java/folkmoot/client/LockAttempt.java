@@ -64,7 +64,7 @@ final class LockAttempt {
   }
 
   private CompletableFuture<HeldLock> acquire(long waitMillis, BooleanSupplier isCancelled) {
-    long sentNanos = System.nanoTime();
+    long sentNanos = calls.cluster().threads().nanoTime();
     String body =
         Values.plain(Map.of("owner", owner, "ttlMs", ttl.toMillis(), "waitMs", waitMillis));
     // An attempt that has left may get the lock, so its answer is awaited after a cancellation.

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  * <p>One thread runs the callbacks in their order, so the calls that they make leave together. If
  * it does not come back from one for a few milliseconds, another thread takes over the queue.
  */
-final class Threads {
+class Threads {
   private static final Duration STALL = Duration.ofMillis(2);
 
   private final ExecutorService pool =
@@ -58,6 +58,11 @@ final class Threads {
 
   Executor pool() {
     return pool;
+  }
+
+  /** Returns the time by which locks are renewed. A test may let it run ahead. */
+  long nanoTime() {
+    return System.nanoTime();
   }
 
   /** Runs a task that does not block. Nothing runs after the close. */
