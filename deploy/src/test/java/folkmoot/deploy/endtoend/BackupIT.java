@@ -27,7 +27,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Backs up four JVMs under load, and restores the file into one and into five. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
-@Tag("alone")
 class BackupIT {
   private static final StubNode BANK = closedBank();
 

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * {@code moot demo} find the violation, and end with exit code 7.
  */
 @Tag("long")
-@Tag("alone")
 class BrokenPromiseIT {
   /** Only a leader is gullible, so the node that is cut off must still lead when that happens. */
   @RegisterExtension

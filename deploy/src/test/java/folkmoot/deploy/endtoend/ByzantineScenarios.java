@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.HttpAnswer;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,10 +23,16 @@ abstract class ByzantineScenarios {
 
   @BeforeAll
   static void start() {
+    FiveNodesIT.upUnlessRunning();
     String order =
         "{'name':'disputed','strategy':'pbft','members':['node-1','node-2','node-3','node-4']}";
     Http.send(ground.port(1), "POST", "/v1/keyspaces?timeout=30000", order.replace('\'', '"'));
     for (int node = 1; node <= 4; node++) serves(ground.port(node));
+  }
+
+  @AfterAll
+  static void drop() {
+    ground.dropKeyspaces();
   }
 
   @ParameterizedTest

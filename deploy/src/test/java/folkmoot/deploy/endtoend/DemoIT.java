@@ -13,7 +13,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** {@code moot demo} tells what is so, and leaves the cluster as it was. */
 @Tag("long")
-@Tag("alone")
 class DemoIT {
 
   @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(3);

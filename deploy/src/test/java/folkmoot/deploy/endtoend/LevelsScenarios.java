@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +43,11 @@ abstract class LevelsScenarios {
     LocalClusterExtension.Said heal = ground.moot("heal", "--json");
     assertThat(heal.code()).as(heal.toString()).isZero();
     for (int port : ports) Poll.until("ready at " + port, () -> Http.ready(port));
+  }
+
+  @AfterAll
+  static void drop() {
+    ground.dropKeyspaces();
   }
 
   @Test

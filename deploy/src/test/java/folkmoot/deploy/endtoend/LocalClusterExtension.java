@@ -1,6 +1,7 @@
 package folkmoot.deploy.endtoend;
 
 import static folkmoot.deploy.endtoend.Poll.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -62,6 +63,7 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
 
   private final int nodes;
   private final List<String> nodeOptions;
+  private final Map<String, String> exported = new TreeMap<>();
   private Path folder;
   private int firstPort;
   private OwnProcesses processes;
@@ -170,6 +172,31 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
     return options;
   }
 
+  /** Sets a variable for all later commands, and so for the nodes that they start. */
+  void export(String name, String value) {
+    exported.put(name, value);
+  }
+
+  /** Returns the value of {@code MOOT_NODE_OPTS} that gives the nodes one more option. */
+  String nodeOptionsWith(String option) {
+    return String.join(" ", nodeOptions()) + " " + option;
+  }
+
+  /** Drops the keyspaces that tests have created, because even idle ones cost processor time. */
+  void dropKeyspaces() {
+    Poll.untilAsserted(
+        () -> {
+          Said listed = moot("keyspace", "list", "--json");
+          assertThat(listed.code()).as("%s", listed).isZero();
+          for (JsonNode keyspace : listed.json().get("keyspaces")) {
+            String name = keyspace.get("name").asText();
+            if (name.equals("default") || name.startsWith("_")) continue;
+            Said dropped = moot("keyspace", "drop", name);
+            assertThat(dropped.code()).as("%s", dropped).isZero();
+          }
+        });
+  }
+
   /** Runs a command of {@code moot} to its end; in this process if it can, which saves a JVM. */
   Said moot(String... words) {
     if (NEED_A_PROCESS.contains(words[0])) return launch(words);
@@ -255,6 +282,7 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
       int cores = number % 2 == 1 ? 2 : 4;
       environment.put("MOOT_NODE_" + number + "_OPTS", "-XX:ActiveProcessorCount=" + cores);
     }
+    environment.putAll(exported);
     return environment;
   }
 

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Changes the nodes of a cluster while clients use a keyspace of each engine, and nodes are killed.
  */
 @Tag("long")
-@Tag("alone")
 class MembershipIT {
   private static final int PORTS = 6;
   private static final String VISITS = KeyPath.ofKeyspace("crdt", "visits");

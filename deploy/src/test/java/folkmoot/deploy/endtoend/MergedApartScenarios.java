@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,11 @@ abstract class MergedApartScenarios {
 
   private final List<Integer> ports =
       IntStream.rangeClosed(1, NODES).mapToObj(ground::port).toList();
+
+  @AfterAll
+  static void drop() {
+    ground.dropKeyspaces();
+  }
 
   @Test
   @Order(1)

@@ -25,16 +25,17 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * The first hour with Folkmoot: the commands of the documentation as they stand, and some mistakes.
+ * The tests without the tag {@code long} are the commands of the README.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("alone")
 class NewcomerIT {
   private static final int NODES = 3;
   private static final int LINES = 5000;
 
   @RegisterExtension
   static final LocalClusterExtension ground =
-      LocalClusterExtension.forNodes(NODES, LocalClusterExtension.PATIENT);
+      LocalClusterExtension.forNodes(
+          NODES, LocalClusterExtension.PATIENT, "-Dfolkmoot.gateway.leader-wait=30s");
 
   private static LocalClusterExtension.Said up;
 
@@ -78,9 +79,25 @@ class NewcomerIT {
     }
   }
 
-  /** One after the other on this cluster; {@code down} has tests of its own below. */
+  /** Its last command is that of {@link #downWithWipeRemovesEverything}. */
   @Test
   @Order(3)
+  @Tag("long")
+  void eachCommandOfTheTutorialGivesTheAnswerOnThePage() throws IOException {
+    List<Readme.Line> lines = Readme.lines("docs/tutorial.md");
+    assertThat(lines).hasSizeGreaterThan(20);
+    assertThat(lines.get(0).words()).containsExactly("deploy/moot", "up", "-n", "" + NODES);
+    assertThat(up.out()).contains(lines.get(0).comment());
+    assertThat(lines.get(lines.size() - 1))
+        .isEqualTo(new Readme.Line(List.of("deploy/moot", "down", "--wipe"), ""));
+    TutorialReader reader = new TutorialReader(ground);
+    for (Readme.Line line : lines.subList(1, lines.size() - 1))
+      assertThat(reader.type(line.words())).as("%s", line.words()).contains(line.comment());
+  }
+
+  /** One after the other on this cluster; {@code down} has tests of its own below. */
+  @Test
+  @Order(4)
   @Tag("long")
   void theCommandsOfTheDocumentationWork() throws IOException {
     Path file = ground.file("readme.jsonl");
@@ -95,6 +112,7 @@ class NewcomerIT {
     assertThat(ground.launch("get", "from-readme", "--consistency", "strong").out())
         .isEqualTo("1\n");
     everyoneBack("status");
+    ground.dropKeyspaces();
   }
 
   private static void type(String page, List<String> words, Path file) throws IOException {
@@ -114,7 +132,8 @@ class NewcomerIT {
   }
 
   @Test
-  @Order(4)
+  @Order(5)
+  @Tag("long")
   void statusTellsHowEverythingIs() {
     LocalClusterExtension.Said said = ground.launch("status", "--json");
     assertThat(said.code()).isZero();
@@ -129,23 +148,24 @@ class NewcomerIT {
     }
     assertThat(status.path("answering").asInt()).isEqualTo(NODES);
     assertThat(status.path("canLoseMoreNodes").asInt()).isEqualTo(1);
-    assertThat(ground.launch("status").lines()).hasSize(2 + NODES);
+    assertThat(ground.moot("status").lines()).hasSize(2 + NODES);
   }
 
   @Test
-  @Order(5)
+  @Order(6)
+  @Tag("long")
   void aNodeCanBeKilledAndStartedAgain() {
     LocalClusterExtension.Said killed = ground.launch("kill", "node-3", "--json");
     assertThat(killed.code()).isZero();
     assertThat(process(3).state()).isEqualTo(NodeProcess.State.DEAD);
     Poll.untilAsserted(
         () -> {
-          JsonNode status = ground.launch("status", "--json").json();
+          JsonNode status = ground.moot("status", "--json").json();
           assertThat(status.path("canLoseMoreNodes").asInt(-1)).isZero();
           assertThat(status.path("nodes").get(2).path("state").asText()).isEqualTo("dead");
           assertThat(status.path("nodes").get(2).path("role").asText()).isEqualTo("offline");
         });
-    assertThat(ground.launch("put", "while-one-is-gone", "true").code()).isZero();
+    assertThat(ground.moot("put", "while-one-is-gone", "true").code()).isZero();
     everyoneBack("restart", "n3");
     Poll.untilAsserted(
         () ->
@@ -153,14 +173,15 @@ class NewcomerIT {
   }
 
   @Test
-  @Order(6)
+  @Order(7)
+  @Tag("long")
   void aNodeCanBeHeldStillAndGoesOn() {
     assertThat(ground.launch("pause", "n1").code()).isZero();
     assertThat(process(1).state()).isEqualTo(NodeProcess.State.PAUSED);
-    JsonNode held = ground.launch("status", "--json").json().path("nodes").get(0);
+    JsonNode held = ground.moot("status", "--json").json().path("nodes").get(0);
     assertThat(held.path("state").asText()).isEqualTo("paused");
     Poll.untilAsserted(
-        () -> assertThat(ground.launch("put", "while-one-is-still", "1").code()).isZero());
+        () -> assertThat(ground.moot("put", "while-one-is-still", "1").code()).isZero());
     LocalClusterExtension.Said refused = ground.launch("up");
     assertThat(refused.code()).isEqualTo(5);
     assertThat(refused.err()).contains("node-1 is paused", "moot resume node-1");
@@ -168,7 +189,7 @@ class NewcomerIT {
   }
 
   @Test
-  @Order(7)
+  @Order(8)
   @Tag("long")
   void aLoadGoesOnWhereItWasInterrupted() throws IOException {
     Path file = ground.file("lines.jsonl");
@@ -202,7 +223,8 @@ class NewcomerIT {
   }
 
   @Test
-  @Order(8)
+  @Order(9)
+  @Tag("long")
   void upAgainChangesNothing() {
     List<Long> before = pids();
     LocalClusterExtension.Said again = ground.launch("up", "-n", "" + NODES);
@@ -212,7 +234,8 @@ class NewcomerIT {
   }
 
   @Test
-  @Order(9)
+  @Order(10)
+  @Tag("long")
   void upWithAnotherNumberIsRefused() {
     List<Long> before = pids();
     LocalClusterExtension.Said refused = ground.launch("up", "-n", "5");
@@ -222,7 +245,8 @@ class NewcomerIT {
   }
 
   @Test
-  @Order(10)
+  @Order(11)
+  @Tag("long")
   void aPortThatIsTakenIsNamedAndNothingIsStarted() throws IOException {
     Path elsewhere = ground.file("elsewhere");
     Map<String, String> there = Map.of("MOOT_HOME", elsewhere.toString());
@@ -242,16 +266,21 @@ class NewcomerIT {
     assertThat(elsewhere.resolve("node-1")).doesNotExist();
   }
 
-  /** The nodes come back without a fault lab, for the next test. */
   @Test
-  @Order(11)
-  @Tag("long")
-  void downKeepsTheDataAndUpFindsIt() {
+  @Order(12)
+  void downStopsAllNodes() {
     LocalClusterExtension.Said down = ground.launch("down", "--json");
     assertThat(down.code()).as(down.toString()).isZero();
     assertThat(down.json().path("stopped")).as(down.toString()).hasSize(NODES);
     assertThat(down.json().path("killed")).isEmpty();
     assertThat(ground.living()).isEmpty();
+  }
+
+  /** The nodes come back without a fault lab, for the next test. */
+  @Test
+  @Order(13)
+  @Tag("long")
+  void upFindsTheDataThatDownHasKept() {
     LocalClusterExtension.Said again = ground.launch("up", "--no-faults");
     assertThat(again.code()).as(again.toString()).isZero();
     assertThat(again.lines()).hasSize(1 + NODES);
@@ -262,7 +291,7 @@ class NewcomerIT {
   }
 
   @Test
-  @Order(12)
+  @Order(14)
   @Tag("long")
   void withoutALabNothingCanBeCut() {
     LocalClusterExtension.Said cut = ground.moot("partition", "n1", "--json");
@@ -272,7 +301,8 @@ class NewcomerIT {
   }
 
   @Test
-  @Order(13)
+  @Order(15)
+  @Tag("long")
   void downWithWipeRemovesEverything() {
     assertThat(ground.launch("down", "--wipe").code()).isZero();
     assertThat(ground.living()).isEmpty();
@@ -286,7 +316,7 @@ class NewcomerIT {
   }
 
   @Test
-  @Order(14)
+  @Order(16)
   @Tag("long")
   void simulatingNeedsNoNodesAndSaysLittleBesides() throws IOException {
     LocalClusterExtension.Said said =

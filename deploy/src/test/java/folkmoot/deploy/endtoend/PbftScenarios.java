@@ -8,8 +8,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.HttpConnection;
 import folkmoot.deploy.cluster.ClusterNode;
-import folkmoot.deploy.cluster.NodeProcess;
-import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -31,6 +28,7 @@ abstract class PbftScenarios {
 
   @BeforeAll
   static void start() {
+    FiveNodesIT.upUnlessRunning();
     nodes = ground.cluster().nodes();
     String ledger = "{'name':'ledger','strategy':'pbft'}";
     HttpAnswer made = send(nodes.get(0), "POST", "/v1/keyspaces?timeout=30000", ledger);
@@ -40,13 +38,7 @@ abstract class PbftScenarios {
   /** A node that lies in a later scenario would make this group change its view, too. */
   @AfterAll
   static void drop() {
-    moot("keyspace", "drop", "ledger");
-  }
-
-  private static Said moot(String... words) {
-    Said said = ground.moot(words);
-    assertThat(said.code()).as(said.toString()).isZero();
-    return said;
+    ground.dropKeyspaces();
   }
 
   private static HttpAnswer send(
@@ -163,37 +155,6 @@ abstract class PbftScenarios {
     JsonNode replicas = send(node, "GET", key + "/replicas", "").json().path("replicas");
     assertThat(replicas).as("%s", replicas).hasSize(4);
     return replicas.findValues("value").stream().map(JsonNode::toString).toList();
-  }
-
-  @Test
-  void nothingIsLostWithItsPrimaryAndByARestartOfAllNodes() {
-    JsonNode before = group();
-    String primary = before.path("primary").asText();
-    assertThat(before.path("members").toString()).contains(primary);
-    String sum = LEDGER + "/keys/sum/increment";
-    assertThat(send(nodes.get(0), "POST", sum, "").status()).isEqualTo(200);
-    kill(nodes.stream().filter(node -> node.id().equals(primary)).toList());
-    Set<Long> sums = new TreeSet<>(Set.of(1L));
-    for (ClusterNode node : nodes) {
-      if (node.id().equals(primary)) continue;
-      HttpAnswer answer = send(node, "POST", sum + "?timeout=30000", "");
-      assertThat(answer.status()).as("%s: %s", node.id(), answer.text()).isEqualTo(200);
-      sums.add(answer.json().path("value").asLong());
-    }
-    assertThat(sums).containsExactly(1L, 2L, 3L, 4L, 5L);
-    assertThat(group().path("view").asLong()).isGreaterThan(before.path("view").asLong());
-    kill(nodes);
-    moot("up");
-    for (ClusterNode node : nodes) {
-      HttpAnswer answer = send(node, "GET", LEDGER + "/keys/sum?timeout=30000", "");
-      assertThat(answer.json().path("value").asLong()).as(answer.text()).isEqualTo(5);
-    }
-  }
-
-  private static void kill(List<ClusterNode> all) {
-    List<NodeProcess> processes = all.stream().map(NodeProcess::new).toList();
-    processes.stream().filter(each -> each.state().lives()).forEach(each -> each.signal("KILL"));
-    processes.forEach(each -> each.awaitDeath(PATIENCE));
   }
 
   @Test

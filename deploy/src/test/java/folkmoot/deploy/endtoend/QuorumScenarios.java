@@ -14,6 +14,7 @@ import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -54,6 +55,11 @@ abstract class QuorumScenarios {
             HttpAnswer read = Http.get(node.port(), KEYS + key + "?consistency=one");
             assertThat(read.rawField("value")).as(node + ": " + read.text()).contains(value);
           });
+  }
+
+  @AfterAll
+  static void drop() {
+    ground.dropKeyspaces();
   }
 
   @Test

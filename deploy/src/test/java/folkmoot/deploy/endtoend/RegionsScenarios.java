@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.HttpAnswer;
+import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,8 +23,19 @@ abstract class RegionsScenarios {
   private static final String KEYSPACES = "/v1/keyspaces/";
   private static final Set<String> OVERSEAS = Set.of("node-4", "node-5");
 
+  /**
+   * A leader goes on leading for as long as a test needs it, also without a majority. The nodes
+   * lose this option when {@link NothingLostScenarios} starts them again.
+   */
+  @BeforeAll
+  static void upWithLastingLeaders() {
+    String options = ground.nodeOptionsWith("-Dfolkmoot.raft.check-quorum-window=3m");
+    Said up = ground.moot(Map.of("MOOT_NODE_OPTS", options), "up", "-n", "" + NODES);
+    assertThat(up.code()).as(up.toString()).isZero();
+  }
+
   @AfterEach
-  void heal() {
+  void healAndDropKeyspaces() {
     for (int number = 1; number <= NODES; number++) {
       assertThat(send(number, "DELETE", "/v1/faults", "").ok()).isTrue();
     }
@@ -29,6 +43,7 @@ abstract class RegionsScenarios {
       int port = ground.port(number);
       Poll.until("ready at " + port, () -> Http.ready(port));
     }
+    ground.dropKeyspaces();
   }
 
   private static HttpAnswer send(int node, String method, String path, String body) {

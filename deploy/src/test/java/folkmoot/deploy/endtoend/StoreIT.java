@@ -35,7 +35,6 @@ import org.rocksdb.RocksDBException;
 /** Grows a cluster from one node to five, and uses the commands for ranges, copies and backups. */
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("alone")
 class StoreIT {
   @RegisterExtension
   static final LocalClusterExtension cluster = LocalClusterExtension.unhurried(5);

@@ -1,6 +1,7 @@
 package folkmoot.deploy.endtoend;
 
 import static folkmoot.deploy.endtoend.Poll.PATIENCE;
+import static folkmoot.deploy.endtoend.SecureIT.ground;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.deploy.TlsSockets;
@@ -25,29 +26,20 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** One secure cluster refuses strangers, grows, and gets another CA while it runs. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("long")
-class TlsIT {
+abstract class TlsScenarios {
   private static final List<String> HOSTS = List.of("127.0.0.1", "localhost");
   private static final String NODE = ClusterSecrets.NODE_NAME;
-
-  @RegisterExtension
-  static LocalClusterExtension ground =
-      LocalClusterExtension.unhurried(3, "-Dfolkmoot.tls.reload-interval=200ms");
 
   private static SecureFolder files;
 
   @BeforeAll
-  static void up() {
+  static void writeAKey() {
     files = SecureFolder.in(ground.home());
-    assertThat(moot("up", "--secure", "-n", "2").out())
-        .contains("https://", files.adminToken().toString());
     moot("put", "kept", "1");
   }
 

@@ -1,6 +1,7 @@
 package folkmoot.deploy.endtoend;
 
 import static folkmoot.deploy.endtoend.Poll.PATIENCE;
+import static folkmoot.deploy.endtoend.SecureIT.ground;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,15 +13,10 @@ import folkmoot.deploy.cluster.SecureFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Uses the dashboard of a cluster with TLS and tokens in a real browser. */
-@Tag("long")
-class AccessPageIT {
-  @RegisterExtension
-  static final LocalClusterExtension cluster = LocalClusterExtension.unhurried(2);
+abstract class AccessPageScenarios {
 
   private Page page;
 
@@ -28,19 +24,17 @@ class AccessPageIT {
   void thePageCanDoWhatItsTokenCan() throws IOException {
     try (Chromium chromium = new Chromium()) {
       PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE.toMillis());
-      var up = cluster.moot("up", "--secure", "-n", "2");
-      assertThat(up.code()).as(up.toString()).isZero();
-      SecureFolder files = cluster.cluster().secureFolder();
+      SecureFolder files = ground.cluster().secureFolder();
       byte[] onlyAdmin = Files.readAllBytes(files.accessFile());
       var token =
-          cluster.moot(
+          ground.moot(
               "token", "reader", "--keyspace", "default", "--file", files.accessFile().toString());
       assertThat(token.code()).as(token.toString()).isZero();
       String reader = token.out().strip();
       String admin = Files.readString(files.adminToken()).strip();
 
       page = chromium.window(390, ColorScheme.LIGHT).newPage();
-      page.navigate("https://127.0.0.1:" + cluster.port(1) + "/#try");
+      page.navigate("https://127.0.0.1:" + ground.port(1) + "/#try");
       signIn("no tökén");
       expect("[role=alert]").containsText("one word");
       signIn("fmt_wrong");
@@ -51,13 +45,13 @@ class AccessPageIT {
       page.selectOption("select[aria-label='Node']", "node-2");
       page.click("button:text-is('Send')");
       expect("#request h3").containsText("200");
-      expect(".curl").containsText("https://127.0.0.1:" + cluster.port(2));
+      expect(".curl").containsText("https://127.0.0.1:" + ground.port(2));
       expect(".curl").containsText("Bearer $TOKEN");
       assertThat(page.content() + page.url()).doesNotContain(admin);
       Chromium.inspect(page, "signed-in");
 
       page.click("button:text-is('Sign out')");
-      Path log = cluster.cluster().node("node-1").log();
+      Path log = ground.cluster().node("node-1").log();
       Poll.untilAsserted(() -> assertThat(log).content(UTF_8).contains("changed=reader"));
       signIn(reader);
       page.click("button:text-is('Send')");

@@ -1,9 +1,11 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.FiveNodesIT.ground;
 import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -25,20 +27,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Uses the dashboard of five nodes in a real browser. The screenshots are in {@code
  * target/screenshots}.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("long")
-@Tag("alone")
-class DashboardIT {
-  @RegisterExtension static final LocalClusterExtension cluster = LocalClusterExtension.forNodes(5);
+abstract class DashboardScenarios {
 
   private static final String MARKUP = "<img src=x onerror='alert(1)'>";
   private static final String CART =
@@ -52,9 +49,9 @@ class DashboardIT {
     chromium = new Chromium();
     PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE.toMillis());
     Path opener =
-        Files.writeString(cluster.file("opener"), "#!/bin/sh\nprintf %s \"$1\" > \"$0.url\"\n");
+        Files.writeString(ground.file("opener"), "#!/bin/sh\nprintf %s \"$1\" > \"$0.url\"\n");
     assertThat(opener.toFile().setExecutable(true)).isTrue();
-    var up = cluster.moot(Map.of("BROWSER", opener.toString()), "up", "--open");
+    var up = ground.moot(Map.of("BROWSER", opener.toString()), "up", "--open");
     assertThat(up.code()).as(up.toString()).isZero();
     for (String settings :
         List.of(
@@ -63,19 +60,19 @@ class DashboardIT {
             "'ledger','strategy':'pbft','members':['node-2','node-3','node-4','node-5']")) {
       HttpAnswer created =
           Http.send(
-              cluster.port(1),
+              ground.port(1),
               "POST",
               "/v1/keyspaces?timeout=30000",
               ("{'name':" + settings + "}").replace('\'', '"'));
       assertThat(created.status()).as(created.text()).isEqualTo(201);
     }
-    assertThat(cluster.file("opener.url")).hasContent(url(1));
+    assertThat(ground.file("opener.url")).hasContent(url(1));
   }
 
   @AfterEach
   void noPageHadAnError() {
     // A test that fails must not leave its partition to the next one.
-    cluster.moot("heal");
+    ground.moot("heal");
     assertThat(chromium.closeWindows()).isEmpty();
   }
 
@@ -85,7 +82,7 @@ class DashboardIT {
   }
 
   private static String url(int node) {
-    return "http://127.0.0.1:" + cluster.port(node) + "/";
+    return "http://127.0.0.1:" + ground.port(node) + "/";
   }
 
   private static BrowserContext desktop() {
@@ -124,7 +121,7 @@ class DashboardIT {
   }
 
   private static int status(int node, String method, String path, String body) {
-    return Http.send(cluster.port(node), method, path + "?timeout=1500", body).status();
+    return Http.send(ground.port(node), method, path + "?timeout=1500", body).status();
   }
 
   @Test
@@ -159,7 +156,7 @@ class DashboardIT {
     assertThat(status(1, "PUT", "/key/cut", "1")).isIn(503, 504);
     for (String path : List.of("/key/cut", "/v1/keyspaces/ledger/keys/cut", CART))
       Poll.until(path, () -> status(4, "PUT", path, "4") == 200);
-    assertThat(Http.put(cluster.port(1), CART, "\"" + MARKUP + "\"").status()).isEqualTo(200);
+    assertThat(Http.put(ground.port(1), CART, "\"" + MARKUP + "\"").status()).isEqualTo(200);
     expect(page, "#events").containsText("The alert minority fires");
     expect(page, "#nodes tr:has(td:text-is('leader'))")
         .containsText(Pattern.compile("[1-9]\\d*\\sof"));
@@ -237,14 +234,14 @@ class DashboardIT {
     expect(page, "[name=key]").hasValue(MARKUP);
     shows(page, "Key", "#copies", "3 siblings");
     String lock = "{\"owner\":\"" + MARKUP + "\",\"ttlMs\":600000}";
-    assertThat(Http.send(cluster.port(1), "PUT", "/v1/locks/a?timeout=30000", lock).status())
+    assertThat(Http.send(ground.port(1), "PUT", "/v1/locks/a?timeout=30000", lock).status())
         .isEqualTo(200);
     click(page, "Services");
     click(page, "List");
     shows(page, "Services", "#service-lists", MARKUP);
     assertThat(
             Http.send(
-                    cluster.port(1),
+                    ground.port(1),
                     "POST",
                     "/v1/keyspaces?timeout=30000",
                     "{\"name\":\"bank\",\"content\":\"entities\"}")
@@ -256,7 +253,7 @@ class DashboardIT {
     String account = CART.replace("carts/keys", "bank/entities/bank-account");
     Poll.until(
         "a deposit",
-        () -> Http.send(cluster.port(1), "POST", account + "/Deposit", "{\"amount\":1}").ok());
+        () -> Http.send(ground.port(1), "POST", account + "/Deposit", "{\"amount\":1}").ok());
     choose(page, "Kind", "entities");
     page.fill("[name=type]", "bank-account");
     click(page, "List");
@@ -265,7 +262,8 @@ class DashboardIT {
     shows(page, "Conflicts", "#conflict-rates", MARKUP);
     shows(page, "Latency", "#levels", "carts");
     click(page, "Logs");
-    choose(page, "Group", "ledger.4.0");
+    JsonNode ledger = Http.get(ground.port(1), "/v1/keyspaces/ledger").json();
+    choose(page, "Group", ledger.at("/groups/0/id").asText());
     shows(page, "Logs", "#replicas", "pre-prepared");
     click(page, "Advisor");
     page.getByLabel("both sides").check();
@@ -349,7 +347,7 @@ class DashboardIT {
     Page proxied = open(behindProxy);
     expect(proxied, "#nodes tr:has-text('node-5') >> nth=-1").containsText("via node-1");
 
-    assertThat(cluster.moot("kill", "n1").code()).isZero();
+    assertThat(ground.moot("kill", "n1").code()).isZero();
     expect(page, ".banner").containsText("node-1 does not answer");
     expect(page, "#nodes tbody tr >> nth=0").containsText("silent for");
     expect(page, "#summary").containsText("It cannot reach node-1");
@@ -371,14 +369,14 @@ class DashboardIT {
         "the keyspace exists",
         () -> List.of(201, 409).contains(status(2, "POST", "/v1/keyspaces", held)));
     String cut = "{'kind':'partition','groups':[['n3']],'durationSeconds':120}".replace('\'', '"');
-    assertThat(Http.send(cluster.port(2), "POST", "/v1/faults", cut).status()).isEqualTo(201);
+    assertThat(Http.send(ground.port(2), "POST", "/v1/faults", cut).status()).isEqualTo(201);
     Poll.until(
         "the removal is accepted",
         () -> status(2, "DELETE", "/v1/cluster/nodes/node-1", "") == 202);
     expect(page, "#moves").containsText("node-1 is lost");
     expect(page, "#moves tr:has-text('orders')").containsText("node-3");
     Chromium.inspect(page, "moves");
-    for (int node : List.of(2, 3)) Http.send(cluster.port(node), "DELETE", "/v1/faults", "");
+    for (int node : List.of(2, 3)) Http.send(ground.port(node), "DELETE", "/v1/faults", "");
 
     expect(page, "#reach").containsText("4 of 4");
     expect(page, "#moves").hasCount(0);

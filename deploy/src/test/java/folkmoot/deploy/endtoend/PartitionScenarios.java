@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.ThreeNodesIT.ground;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -15,40 +16,32 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * The fault lab on real nodes: who is cut off serves nothing strong, who is many goes on, and when
  * it is over all have the same, Pekko Cluster included.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("long")
-@Tag("alone")
-class PartitionIT {
+abstract class PartitionScenarios {
   private static final int NODES = 3;
-
-  /** The nodes' own, and what Pekko Cluster says of who is reachable. */
-  private static final String LOGBACK =
-      "-Dlogback.configurationFile=" + PartitionIT.class.getResource("/reachability-logback.xml");
-
-  @RegisterExtension
-  static final LocalClusterExtension ground = LocalClusterExtension.forNodes(NODES, LOGBACK);
 
   private final List<Integer> ports =
       IntStream.rangeClosed(1, NODES).mapToObj(ground::port).toList();
 
-  // ---- one after the other, on the nodes that the first has started
+  /** A test that fails must not leave its fault to the next one. */
+  @AfterEach
+  void heal() {
+    ground.moot("heal");
+  }
 
   @Test
   @Order(1)
   void aLeaderThatIsCutOffServesNothingStrongAndTheOthersGoOn() throws IOException {
-    LocalClusterExtension.Said up = ground.moot("up", "-n", "" + NODES);
-    assertThat(up.code()).as(up.toString()).isZero();
     ClusterNode former = leader(ports);
     assertThat(Http.put(former.port(), "/key/a", "1").status()).isEqualTo(200);
     List<Integer> many = without(former);

@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.FiveNodesIT.ground;
 import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.cluster.NodeProcess;
+import folkmoot.deploy.lifecycle.Shutdown;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,23 +16,22 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Five nodes, clients at all of them, and the worst that may happen to processes: nothing that was
  * acknowledged is lost, nothing that was said not to be is there, no read is stale, and no term has
- * two leaders.
+ * two leaders. The kill of all nodes also hits a PBFT, a quorum and a CRDT keyspace.
  */
-@Tag("long")
-@Tag("alone")
-class NothingLostIT {
+abstract class NothingLostScenarios {
   private static final int NODES = 5;
   private static final int MAJORITY = 3;
   private static final int KEYS = 40;
@@ -39,10 +40,12 @@ class NothingLostIT {
   /** Acknowledged after a fault, before the next: the cluster has worked in between. */
   private static final int WORK = 25;
 
-  private static final Duration STILL = Duration.ofSeconds(3);
+  private static final String PBFT = "/v1/keyspaces/ledger";
+  private static final String QUORUM = "/v1/keyspaces/stock";
+  private static final String CRDT = "/v1/keyspaces/likes";
+  private static final String PATIENTLY = "timeout=30000";
 
-  @RegisterExtension
-  static final LocalClusterExtension ground = LocalClusterExtension.forNodes(NODES);
+  private static final Duration STILL = Duration.ofSeconds(3);
 
   private final WriteLedger writeLedger = new WriteLedger();
   private final LeaderHistory leaderHistory = new LeaderHistory();
@@ -54,21 +57,37 @@ class NothingLostIT {
 
   private final List<String> keys = IntStream.range(0, KEYS).mapToObj(k -> "key-" + k).toList();
 
+  @BeforeAll
+  static void up() {
+    FiveNodesIT.upUnlessRunning();
+  }
+
+  @AfterAll
+  static void drop() {
+    ground.dropKeyspaces();
+  }
+
   @Test
   void nothingAcknowledgedIsLostWhateverIsKilled(TestReporter report) throws IOException {
-    assertThat(ground.moot("up", "-n", "" + NODES).code()).isZero();
+    leader();
+    int earlierLeaders = leadersInTheLogs();
+    assertThat(earlierLeaders).isPositive();
     try (Clients clients = Clients.start(writeLedger, keys, ports)) {
       assertThat(clients).isNotNull();
       work();
       for (int kill = 1; kill <= LEADERS_KILLED; kill++) killTheLeader();
       holdStill(aFollower());
       holdStill(leader());
-      killAllAtOnce();
+      createOtherKeyspaces();
+      List<ClusterNode> survivors = incrementBeforeAndAfterThePbftPrimaryIsKilled();
+      survivors.forEach(NothingLostScenarios::writeToQuorumAndCrdt);
+      killAllAtOnce(survivors);
+      otherKeyspacesHaveAllWrites(survivors);
       work();
     }
     everyNodeHasTheSame();
     assertThat(writeLedger.violations()).isEmpty();
-    noTermHasTwoLeaders();
+    noTermHasTwoLeaders(earlierLeaders);
     assertThat(writeLedger.acknowledgedCount()).isGreaterThan((LEADERS_KILLED + 4) * WORK);
     assertThat(writeLedger.readCount()).isGreaterThan(KEYS * NODES + 100);
     report.publishEntry(
@@ -107,8 +126,92 @@ class NothingLostIT {
     work();
   }
 
-  private void killAllAtOnce() {
-    List<NodeProcess> all = ground.cluster().nodes().stream().map(NodeProcess::new).toList();
+  /** All nodes have a copy of the stock, so none forwards a write to the one that is killed. */
+  private static void createOtherKeyspaces() {
+    for (String settings :
+        List.of(
+            "'ledger','strategy':'pbft'",
+            "'stock','strategy':'quorum','replicas':5",
+            "'likes','strategy':'crdt'")) {
+      String order = ("{'name':" + settings + "}").replace('\'', '"');
+      HttpAnswer created = Http.send(ground.port(1), "POST", "/v1/keyspaces?" + PATIENTLY, order);
+      assertThat(created.status()).as(created.text()).isEqualTo(201);
+    }
+    for (ClusterNode node : ground.cluster().nodes())
+      for (String keyspace : List.of(PBFT, QUORUM, CRDT))
+        Poll.untilAsserted(
+            () ->
+                assertThat(Http.get(node, keyspace + "/keys/none").text())
+                    .contains("key_not_found"));
+  }
+
+  /** Returns the nodes that still run. */
+  private static List<ClusterNode> incrementBeforeAndAfterThePbftPrimaryIsKilled() {
+    List<ClusterNode> survivors = new ArrayList<>(ground.cluster().nodes());
+    Set<Long> sums = new TreeSet<>(Set.of(incrementAt(survivors.get(0))));
+    JsonNode before = pbftGroupAt(survivors.get(0));
+    ClusterNode primary = ground.cluster().node(before.path("primary").asText());
+    assertThat(before.path("members").toString()).contains(primary.id());
+
+    Shutdown.now(List.of(new NodeProcess(primary)));
+    survivors.removeIf(node -> node.id().equals(primary.id()));
+    for (ClusterNode node : survivors) sums.add(incrementAt(node));
+    assertThat(sums).containsExactly(1L, 2L, 3L, 4L, 5L);
+    Poll.untilAsserted(
+        () ->
+            assertThat(pbftGroupAt(survivors.get(0)).path("view").asLong())
+                .isGreaterThan(before.path("view").asLong()));
+    return survivors;
+  }
+
+  private static JsonNode pbftGroupAt(ClusterNode node) {
+    return Http.get(node, PBFT).json().at("/groups/0");
+  }
+
+  private static long incrementAt(ClusterNode node) {
+    return served(node, "POST", PBFT + "/keys/sum/increment?", "").asLong();
+  }
+
+  /** Only the node itself has to have the update of the CRDT when it answers. */
+  private static void writeToQuorumAndCrdt(ClusterNode node) {
+    served(node, "PUT", QUORUM + "/keys/" + node.id() + "?w=quorum&", "" + node.port());
+    String increment = "{\"type\":\"g_counter\",\"op\":\"increment\",\"by\":1}";
+    served(node, "POST", CRDT + "/keys/sum/ops?w=local&", increment);
+  }
+
+  private static void otherKeyspacesHaveAllWrites(List<ClusterNode> writers) {
+    for (ClusterNode node : ground.cluster().nodes()) {
+      assertThat(served(node, "GET", PBFT + "/keys/sum?", "").asLong()).isEqualTo(5);
+      assertThat(firstAnswer(node, CRDT + "/keys/sum?r=all")).isEqualTo(writers.size());
+      for (ClusterNode writer : writers)
+        assertThat(firstAnswer(node, QUORUM + "/keys/" + writer.id() + "?r=quorum"))
+            .isEqualTo(writer.port());
+    }
+  }
+
+  /** Returns the value in the answer. The target ends where one more parameter can follow. */
+  private static JsonNode served(ClusterNode node, String method, String target, String body) {
+    HttpAnswer answer = Http.send(node.port(), method, target + PATIENTLY, body);
+    assertThat(answer.status()).as("%s: %s", node.id(), answer.text()).isEqualTo(200);
+    return answer.json().path("value");
+  }
+
+  /** Asks again only while the node reaches too few copies. */
+  private static int firstAnswer(ClusterNode node, String target) {
+    List<HttpAnswer> answers = new ArrayList<>();
+    Poll.until(
+        () -> target + ": " + answers.get(0).text(),
+        () -> {
+          answers.add(0, Http.get(node, target));
+          return answers.get(0).status() < 500;
+        });
+    HttpAnswer answer = answers.get(0);
+    assertThat(answer.status()).as("%s: %s", node.id(), answer.text()).isEqualTo(200);
+    return answer.json().path("value").asInt();
+  }
+
+  private void killAllAtOnce(List<ClusterNode> running) {
+    List<NodeProcess> all = running.stream().map(NodeProcess::new).toList();
     all.forEach(node -> assertThat(node.signal("KILL")).isTrue());
     all.forEach(node -> assertThat(node.awaitDeath(PATIENCE)).isTrue());
     LocalClusterExtension.Said up = ground.moot("up");
@@ -196,12 +299,17 @@ class NothingLostIT {
     return indices;
   }
 
-  private void noTermHasTwoLeaders() throws IOException {
+  /** Returns how often a node has begun to lead. */
+  private int leadersInTheLogs() throws IOException {
     int begun = 0;
     for (ClusterNode node : ground.cluster().nodes())
       begun += leaderHistory.read(node.id(), node.log());
-    // The first, one after each that was killed or held still, and one after all were killed.
-    assertThat(begun).isGreaterThanOrEqualTo(1 + LEADERS_KILLED + 1 + 1);
+    return begun;
+  }
+
+  private void noTermHasTwoLeaders(int earlierLeaders) throws IOException {
+    // One more after each that was killed or held still, and one after all were killed.
+    assertThat(leadersInTheLogs()).isGreaterThanOrEqualTo(earlierLeaders + LEADERS_KILLED + 1 + 1);
     for (Map.Entry<Long, SortedSet<String>> term : leaderHistory.byTerm().entrySet()) {
       assertThat(term.getValue()).as("leaders of term " + term.getKey()).hasSize(1);
     }

@@ -1,6 +1,7 @@
 package folkmoot.deploy.endtoend;
 
 import static folkmoot.deploy.endtoend.Poll.PATIENCE;
+import static folkmoot.deploy.endtoend.SecureIT.ground;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -23,26 +24,22 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The three single-file clients work with a secure cluster, also while its leader is killed. */
-@Tag("long")
-class ClientsIT {
+abstract class ClientsScenarios {
   private static final int INCREMENTS = 80;
-
-  @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.unhurried(3);
 
   private static String token;
   private static String ca;
   private final List<ClientProcess> started = new ArrayList<>();
 
   @BeforeAll
-  static void startASecureCluster() throws IOException {
-    moot("up", "--secure", "-n", "3");
+  static void createKeyspacesOnThreeNodes() throws IOException {
+    // The third node has joined already, unless these scenarios run on their own.
+    if (ground.cluster().nodes().size() < 3) moot("node", "add");
     moot("ks", "create", "carts", "--strategy", "quorum");
     moot("ks", "create", "people", "--strategy", "quorum", "--conflicts", "merge");
     token = Files.readString(ground.home().resolve("secure/admin.token")).strip();

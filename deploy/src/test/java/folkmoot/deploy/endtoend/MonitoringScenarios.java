@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.SecureIT.ground;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -19,27 +20,21 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The Grafana dashboard and the alert rules fit the metrics of running nodes. */
-@Tag("long")
-class MonitoringIT {
+abstract class MonitoringScenarios {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Path RULES = Path.of("src/main/dist/share/alerts.yaml");
   private static final Path DASHBOARD = RULES.resolveSibling("grafana.json");
   private static final Path RULE_TESTS = Path.of("src/test/resources/alerts-test.yaml");
   private static final String NAME = "\\b(?:folkmoot|jvm)_\\w+";
 
-  @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.unhurried(2);
-
   /** Has the value of each series, with the labels that Prometheus adds. */
   private static final Map<String, Double> SCRAPED = new TreeMap<>();
 
   @BeforeAll
   static void scrapeASecureClusterAfterABackup() {
-    moot("up", "--secure", "-n", "2");
     moot("put", "a", "1");
     moot("get", "a");
     moot("backup", ground.file("backup.zip").toString());

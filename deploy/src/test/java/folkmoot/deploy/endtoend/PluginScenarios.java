@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.ThreeNodesIT.ground;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -8,31 +9,36 @@ import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs the proof-of-work jar on real JVMs, one of which loses it for a while. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("long")
-class PluginIT {
+abstract class PluginScenarios {
   private static final String JAR = "folkmoot-proof-of-work.jar";
   private static final String CHAIN = "/v1/keyspaces/chain";
 
-  @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.unhurried(3);
-
-  @BeforeAll
-  static void start() throws IOException {
+  /** Must be called before the nodes start. They mine only while they have a chain. */
+  static void prepareNodes() throws IOException {
     Files.createDirectories(ground.file("plugins"));
     install();
-    moot("up -n 3");
+    ground.export("PLUGINS_DIR", jar().getParent().toString());
+    ground.export("POW_CPU_SHARE", "0.05");
+  }
+
+  @BeforeAll
+  static void start() {
     moot(
         "keyspace create chain --strategy proof_of_work --set blockMillis=50 --set confirmations=2");
+  }
+
+  @AfterAll
+  static void drop() {
+    ground.dropKeyspaces();
   }
 
   private static Path jar() {
@@ -45,10 +51,7 @@ class PluginIT {
   }
 
   private static Said moot(String line) {
-    Said said =
-        ground.moot(
-            Map.of("PLUGINS_DIR", jar().getParent().toString(), "POW_CPU_SHARE", "0.05"),
-            line.split(" "));
+    Said said = ground.moot(line.split(" "));
     assertThat(said.code()).as("%s", said).isZero();
     return said;
   }

@@ -1,6 +1,7 @@
 package folkmoot.deploy.endtoend;
 
 import static folkmoot.deploy.endtoend.Poll.PATIENCE;
+import static folkmoot.deploy.endtoend.ThreeNodesIT.ground;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,22 +25,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Uses sagas, locks and streams while nodes and clients are killed or paused. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("long")
-@Tag("alone")
-class ServicesIT {
+abstract class ServicesScenarios {
   private static final String SECRET = "q7Zk2-w9Xv4";
   private static final int TOO_MUCH = 1000;
   private static final String ORDER =
@@ -58,10 +54,6 @@ class ServicesIT {
        "compensation":{"call":{"participant":"%1$s","method":"POST","path":"/refunds"}}}\
       """;
 
-  @RegisterExtension
-  static final LocalClusterExtension ground =
-      LocalClusterExtension.forNodes(3, "-Dfolkmoot.placement.balance-after=off");
-
   private static ExampleParticipant payments;
 
   /** Its balance is the number of parcels that it can take. */
@@ -70,8 +62,8 @@ class ServicesIT {
   /** Has the only copy of the stock. While it is paused, a step on the stock is under way. */
   private static ClusterNode warehouse;
 
-  @BeforeAll
-  static void up() throws IOException {
+  /** Must be called before the nodes start. */
+  static void prepareNodes() throws IOException {
     payments = new ExampleParticipant(ground, 100);
     shipping = new ExampleParticipant(ground, 10);
     Files.writeString(
@@ -83,14 +75,19 @@ class ServicesIT {
         }\
         """
             .formatted(payments.url(), shipping.url()));
-    moot("up -n 3 --timeout 120");
+    String option = "-Dconfig.file=" + ground.file("participants.conf");
+    ground.export("MOOT_NODE_OPTS", ground.nodeOptionsWith(option));
+    ground.export("PAY_TOKEN", SECRET);
+  }
+
+  @BeforeAll
+  static void fillTheStock() {
     moot("keyspace create stock --replicas 1");
     moot("put sku 5 --keyspace stock");
     moot("lock first -- true");
     warehouse = leaderOf("stock");
   }
 
-  @AfterAll
   static void stopParticipants() {
     Stream.of(payments, shipping).filter(Objects::nonNull).forEach(ExampleParticipant::close);
   }
@@ -116,8 +113,8 @@ class ServicesIT {
     pauseWarehouse();
     String id = order(30, 1);
     killCoordinatorAtTheStock(id, "running");
-    payments.during("/charges", ServicesIT::killCoordinator);
-    shipping.during("/charges", ServicesIT::killCoordinator);
+    payments.during("/charges", ServicesScenarios::killCoordinator);
+    shipping.during("/charges", ServicesScenarios::killCoordinator);
     assertEnds(id, "completed");
     assertThat(books())
         .isEqualTo(new Books(before.stock() - 1, before.money() - 30, before.parcels() - 1));
@@ -136,7 +133,7 @@ class ServicesIT {
               .isEqualTo(new Books(before.stock() - 1, before.money() - 30, before.parcels()));
           killCoordinator();
         });
-    payments.during("/refunds", ServicesIT::killCoordinator);
+    payments.during("/refunds", ServicesScenarios::killCoordinator);
     assertEnds(id, "compensated");
     assertThat(books()).isEqualTo(before);
   }
@@ -235,7 +232,7 @@ class ServicesIT {
       insist("PUT", "/v1/locks/lost-" + i, "{\"owner\":\"test\",\"ttlMs\":600000}");
     long highest = nextToken("recovered");
     List<ClusterNode> lost = running();
-    lost.forEach(ServicesIT::kill);
+    lost.forEach(ServicesScenarios::kill);
     moot("restart " + warehouse.id());
     String recover = "recover --timeout 100 --lost " + lost.get(0).id() + "," + lost.get(1).id();
     Poll.untilAsserted(() -> assertThat(moot(recover + " --preview").out()).contains("_services"));
@@ -413,15 +410,7 @@ class ServicesIT {
   }
 
   private static Said moot(String line) {
-    String options =
-        String.join(" ", ground.nodeOptions())
-            + " -Dconfig.file="
-            + ground.file("participants.conf");
-    String[] words = line.split(" ");
-    Said said =
-        List.of("up", "restart", "recover").contains(words[0])
-            ? ground.moot(Map.of("MOOT_NODE_OPTS", options, "PAY_TOKEN", SECRET), words)
-            : ground.moot(words);
+    Said said = ground.moot(line.split(" "));
     assertThat(said.code()).as(said.toString()).isZero();
     return said;
   }
