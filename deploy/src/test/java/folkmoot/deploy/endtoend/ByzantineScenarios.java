@@ -8,6 +8,7 @@ import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.node.Poll;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,10 +24,16 @@ abstract class ByzantineScenarios {
 
   @BeforeAll
   static void start() {
+    FiveNodesIT.upUnlessRunning();
     String order =
         "{'name':'disputed','strategy':'pbft','members':['node-1','node-2','node-3','node-4']}";
     Http.send(ground.port(1), "POST", "/v1/keyspaces?timeout=30000", order.replace('\'', '"'));
     for (int node = 1; node <= 4; node++) serves(ground.port(node));
+  }
+
+  @AfterAll
+  static void drop() {
+    ground.dropKeyspaces();
   }
 
   @ParameterizedTest

@@ -15,6 +15,7 @@ import folkmoot.node.Poll;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -55,6 +56,11 @@ abstract class QuorumScenarios {
             HttpAnswer read = Http.get(node.port(), KEYS + key + "?consistency=one");
             assertThat(read.rawField("value")).as(node + ": " + read.text()).contains(value);
           });
+  }
+
+  @AfterAll
+  static void drop() {
+    ground.dropKeyspaces();
   }
 
   @Test
