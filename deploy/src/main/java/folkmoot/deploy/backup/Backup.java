@@ -6,9 +6,9 @@ import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
 import folkmoot.gateway.json.ByteSearch;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.Keyspace;
-import folkmoot.protocol.hold.HoldCommand;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -86,7 +86,8 @@ public final class Backup {
         BackupWriter writer = new BackupWriter(file, options.compresses())) {
       Backup backup = new Backup(cluster, writer, spool, terminal);
       Manifest manifest = backup.all(options);
-      boolean mayGoBack = backup.lacksFormat || cluster.isHeldBelow(HoldCommand.LEVEL);
+      boolean mayGoBack =
+          backup.lacksFormat || cluster.isHeldBelow(Format.ACROSS_PARTITIONS.level());
       writer.finish(mayGoBack ? manifest.forEarlierReleases() : manifest);
       return manifest;
     } catch (UncheckedIOException failed) {

@@ -3,6 +3,7 @@ package folkmoot.gateway.client;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
@@ -55,7 +56,8 @@ public record StoreClient(
 
     if (groups.size() == 1)
       submit(groups.get(0).id(), fitted(operation, groups.get(0)), options, answer);
-    else if (mayCross(keyspace, options.mayForward()) && keyspaces.level() >= HoldCommand.LEVEL)
+    else if (mayCross(keyspace, options.mayForward())
+        && keyspaces.level() >= Format.ACROSS_PARTITIONS.level())
       new CrossTransaction(this, keyspace, asTransaction(operation), options, answer).start();
     else answer.accept(new Answer.Replied(GroupLookup.refusal(keyspace, groups)));
   }

@@ -1,5 +1,6 @@
 package folkmoot.node.catalog;
 
+import folkmoot.protocol.Format;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.CopyLimit;
@@ -11,7 +12,6 @@ import folkmoot.protocol.catalog.NodeLocation;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.data.Transaction;
-import folkmoot.protocol.data.VersionRule;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.engine.raft.RaftStrategy;
@@ -141,7 +141,7 @@ record CatalogPlanner(
     boolean hasVersions = type.exportKind().equals(Optional.of(ExportKind.SNAPSHOT));
     if (hasVersions && membership.placement().rule().wasUsed(catalog, name)) {
       // A node that was not heard counts as an old one, and would cost the keyspace its base.
-      SortedSet<String> unheard = new TreeSet<>(below(VersionRule.LEVEL, catalog));
+      SortedSet<String> unheard = new TreeSet<>(below(Format.BASE_OF_VERSIONS.level(), catalog));
       unheard.removeAll(membership.nodes().heard().keySet());
       if (!unheard.isEmpty())
         return new AwaitNews(
@@ -156,10 +156,10 @@ record CatalogPlanner(
 
   /** While a node lacks the level, the versions begin at 1, as in its release. */
   private Catalog withBase(Catalog catalog, String name, long base) {
-    if (base == 0 || !below(VersionRule.LEVEL, catalog).isEmpty()) return catalog;
+    if (base == 0 || !below(Format.BASE_OF_VERSIONS.level(), catalog).isEmpty()) return catalog;
     return catalog
         .with(catalog.find(name).orElseThrow().startingAt(base))
-        .atLevel(VersionRule.LEVEL);
+        .atLevel(Format.BASE_OF_VERSIONS.level());
   }
 
   private Plan enableSteps(boolean withServices, Catalog catalog) {

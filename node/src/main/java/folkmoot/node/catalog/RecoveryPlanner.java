@@ -1,12 +1,12 @@
 package folkmoot.node.catalog;
 
+import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.Move;
 import folkmoot.protocol.catalog.NodeEntry;
 import folkmoot.protocol.catalog.Topology;
 import folkmoot.protocol.client.CatalogReply;
-import folkmoot.protocol.data.VersionRule;
 import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.placement.PlacementRule;
@@ -75,7 +75,7 @@ record RecoveryPlanner(NodePlanner membership, SortedSet<String> lost, Catalog c
 
   /** Tells whether all survivors can give the recovered groups new versions. */
   boolean mayRebase() {
-    return membership.levels().below(VersionRule.LEVEL, survivors()).isEmpty();
+    return membership.levels().below(Format.BASE_OF_VERSIONS.level(), survivors()).isEmpty();
   }
 
   boolean isGone(Voter copy) {
@@ -148,7 +148,7 @@ record RecoveryPlanner(NodePlanner membership, SortedSet<String> lost, Catalog c
       }
     }
     next = next.with(nodes);
-    if (mayRebase()) next = next.atLevel(VersionRule.LEVEL);
+    if (mayRebase()) next = next.atLevel(Format.BASE_OF_VERSIONS.level());
     SortedMap<String, Voter> byGroup = new TreeMap<>();
     survivors.forEach(
         each -> each.replica().ifPresent(replica -> byGroup.put(each.group(), replica)));

@@ -8,6 +8,7 @@ import folkmoot.crdt.update.UpdateContext;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.time.Clock;
 import folkmoot.node.watch.CrdtFeed;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientReply.Served;
@@ -18,7 +19,6 @@ import folkmoot.protocol.crdt.Copies;
 import folkmoot.protocol.crdt.CopyRule;
 import folkmoot.protocol.crdt.CrdtBudget;
 import folkmoot.protocol.crdt.CrdtMessage;
-import folkmoot.protocol.engine.crdt.CrdtStrategy;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.merge.Breadth;
 import folkmoot.protocol.metrics.Meters;
@@ -304,7 +304,7 @@ public final class CrdtStore {
         dependencies
             .catalog()
             .get()
-            .filter(known -> known.level() >= CrdtStrategy.COMPACT_LEVEL)
+            .filter(known -> known.level() >= Format.COMPACT_FORM.level())
             .isPresent());
   }
 

@@ -2,9 +2,9 @@ package folkmoot.node.entity;
 
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.node.time.Clock;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
-import folkmoot.protocol.entity.EntityFormat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +50,7 @@ final class FormatGate {
   }
 
   boolean isInUse() {
-    return keyspaces.level() >= EntityFormat.LEVEL;
+    return keyspaces.level() >= Format.ASK_AND_INDEX.level();
   }
 
   Optional<Obstacle> obstacle() {
@@ -72,7 +72,8 @@ final class FormatGate {
                 if (command instanceof Raise raise) {
                   if (waiting.isEmpty())
                     catalog.accept(
-                        new CatalogRequest.RaiseLevel(EntityFormat.LEVEL, TIMEOUT, replies));
+                        new CatalogRequest.RaiseLevel(
+                            Format.ASK_AND_INDEX.level(), TIMEOUT, replies));
                   waiting.add(raise.then());
                 } else {
                   obstacle = Optional.of(obstacleIn(((Replied) command).reply()));
@@ -88,7 +89,9 @@ final class FormatGate {
   private Obstacle obstacleIn(CatalogReply reply) {
     if (!(reply instanceof CatalogReply.NotAllUpdated behind))
       return new Obstacle(
-          "The command needs format " + EntityFormat.LEVEL + ", and the catalog has not answered",
+          "The command needs format "
+              + Format.ASK_AND_INDEX.level()
+              + ", and the catalog has not answered",
           false,
           clock.nanos());
     return new Obstacle(

@@ -5,7 +5,7 @@ import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.verify.CopyHashes;
 import folkmoot.gateway.verify.GroupVerification;
 import folkmoot.node.time.Clock;
-import folkmoot.protocol.backup.ExportRequest;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.metrics.Counter;
 import folkmoot.protocol.metrics.MeterFamily;
@@ -103,7 +103,7 @@ public final class CopyVerifier {
     if (node.store()
         .keyspaces()
         .catalog()
-        .filter(catalog -> catalog.level() >= ExportRequest.VERIFY_LEVEL)
+        .filter(catalog -> catalog.level() >= Format.VERIFY.level())
         .isEmpty()) return groups;
     for (Keyspace keyspace : node.store().keyspaces().all()) {
       if (!GroupVerification.isOffered(node.store().keyspaces(), keyspace)) continue;

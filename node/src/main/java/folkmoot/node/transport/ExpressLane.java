@@ -16,9 +16,6 @@ import java.util.Set;
  * refused, and the entries would be sent again.
  */
 final class ExpressLane {
-  /** Nodes of a lower level have no recipient for this lane. */
-  static final int LEVEL = 7;
-
   /** A group is idle after one or two times so many heartbeats of the node; it rests after 20. */
   static final int QUIET_BEATS = 40;
 

@@ -1,6 +1,7 @@
 package folkmoot.node.transport;
 
 import folkmoot.node.time.PreciseTimer;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.faults.Impairment;
 import folkmoot.protocol.membership.Hello;
@@ -190,7 +191,7 @@ final class PeerConnection {
   /** The peer puts chunks together in one order only, and injected faults keep one order, too. */
   private boolean fitsExpress(byte[] message) {
     return express.isPresent()
-        && peerLevel >= ExpressLane.LEVEL
+        && peerLevel >= Format.EXPRESS_LANE.level()
         && !faults.isImpaired()
         && Payload.WHOLE_HEADER_BYTES + message.length <= shared.settings().frameBytes();
   }

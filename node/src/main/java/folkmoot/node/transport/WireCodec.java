@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.client.Forwarded;
 import folkmoot.protocol.crdt.CrdtBudget;
@@ -70,14 +71,14 @@ public final class WireCodec {
     register(mapper, 13, SnapshotMessage.SnapshotChunk.class);
     register(mapper, 14, SnapshotMessage.SnapshotRefused.class);
     register(mapper, 15, RaftMessage.Recovering.class);
-    register(mapper, 16, RaftMessage.AddressedVote.class, 5);
-    register(mapper, 17, RaftMessage.LiftThrottle.class, 5);
+    register(mapper, 16, RaftMessage.AddressedVote.class, Format.MEMBERSHIP);
+    register(mapper, 17, RaftMessage.LiftThrottle.class, Format.MEMBERSHIP);
     register(mapper, 32, Hello.class);
     register(mapper, 33, NodeHeartbeat.class);
-    register(mapper, 34, JoinBlocked.class, 2);
+    register(mapper, 34, JoinBlocked.class, Format.JOIN_BLOCKED);
     // Every node gets it: those of the first release drop it.
     register(mapper, 35, Speaks.class);
-    register(mapper, 36, NodeReport.class, 4);
+    register(mapper, 36, NodeReport.class, Format.REPORTS);
     register(mapper, 48, Forwarded.Request.class);
     register(mapper, 49, Forwarded.Reply.class);
     register(mapper, 64, FaultMessage.Stage.class);
@@ -90,12 +91,12 @@ public final class WireCodec {
     register(mapper, 83, WatchMessage.Changes.class);
     register(mapper, 84, WatchMessage.Gone.class);
     register(mapper, 85, WatchMessage.Refused.class);
-    register(mapper, 88, CrdtMessage.class, 5);
-    register(mapper, 89, CrdtBudget.class, 7);
-    register(mapper, 96, SignedMessage.class, 2);
-    register(mapper, 112, ReplicaMessage.class, 3);
+    register(mapper, 88, CrdtMessage.class, Format.MEMBERSHIP);
+    register(mapper, 89, CrdtBudget.class, Format.MEMORY_BUDGETS);
+    register(mapper, 96, SignedMessage.class, Format.PBFT);
+    register(mapper, 112, ReplicaMessage.class, Format.QUORUM);
     // Only nodes that have the engine get it, and they all know it.
-    register(mapper, 120, EngineMessage.class, 6);
+    register(mapper, 120, EngineMessage.class, Format.PLUG_INS);
   }
 
   /**
@@ -116,7 +117,7 @@ public final class WireCodec {
         return AppendEntriesCodec.encode(VERSION, APPEND_ENTRIES_REPLY, reply);
       }
       Optional<byte[]> cheaper =
-          peerLevel >= ForwardCodec.LEVEL
+          peerLevel >= Format.FORWARDED_PUTS_IN_BINARY.level()
               ? ForwardCodec.encode(VERSION, message)
               : Optional.empty();
       return cheaper.isPresent() ? cheaper.get() : encodeRare(message);
@@ -155,12 +156,13 @@ public final class WireCodec {
   }
 
   private void register(ObjectMapper mapper, int kind, Class<? extends WireMessage> type) {
-    register(mapper, kind, type, Release.FIRST_LEVEL);
+    register(mapper, kind, type, Format.FOUNDING);
   }
 
   private void register(
-      ObjectMapper mapper, int kind, Class<? extends WireMessage> type, int level) {
-    Rare rare = new Rare((byte) kind, level, mapper.readerFor(type), mapper.writerFor(type));
+      ObjectMapper mapper, int kind, Class<? extends WireMessage> type, Format format) {
+    Rare rare =
+        new Rare((byte) kind, format.level(), mapper.readerFor(type), mapper.writerFor(type));
     byKind.put(rare.kind(), rare);
     byType.put(type, rare);
   }

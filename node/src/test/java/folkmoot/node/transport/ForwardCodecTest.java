@@ -3,6 +3,7 @@ package folkmoot.node.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import folkmoot.protocol.Format;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Forwarded;
@@ -50,19 +51,20 @@ class ForwardCodecTest {
   @ParameterizedTest
   @MethodSource("messages")
   void onlyAPeerThatKnowsTheBinaryFormGetsIt(WireMessage message) {
-    byte[] binary = codec.encode(message, ForwardCodec.LEVEL);
+    byte[] binary = codec.encode(message, Format.FORWARDED_PUTS_IN_BINARY.level());
     assertThat(binary[1]).isIn(ForwardCodec.PUT, ForwardCodec.WRITTEN);
     assertThat(codec.decode(binary))
         .usingRecursiveComparison()
         .withStrictTypeChecking()
         .isEqualTo(message);
-    assertThat(codec.encode(message, ForwardCodec.LEVEL - 1)).isEqualTo(codec.encode(message));
+    assertThat(codec.encode(message, Format.FORWARDED_PUTS_IN_BINARY.level() - 1))
+        .isEqualTo(codec.encode(message));
   }
 
   @ParameterizedTest
   @MethodSource("messages")
   void anotherLengthIsRefused(WireMessage message) {
-    byte[] binary = codec.encode(message, ForwardCodec.LEVEL);
+    byte[] binary = codec.encode(message, Format.FORWARDED_PUTS_IN_BINARY.level());
     for (int length = 0; length <= binary.length + 1; length++) {
       byte[] other = Arrays.copyOf(binary, length);
       if (length != binary.length)
@@ -78,7 +80,8 @@ class ForwardCodecTest {
               1,
               new ClientReply.Written(
                   2, 3, 4, 5, new ClientReply.Served("a", role, Optional.empty())));
-      assertThat(codec.decode(codec.encode(reply, ForwardCodec.LEVEL))).isEqualTo(reply);
+      assertThat(codec.decode(codec.encode(reply, Format.FORWARDED_PUTS_IN_BINARY.level())))
+          .isEqualTo(reply);
     }
   }
 

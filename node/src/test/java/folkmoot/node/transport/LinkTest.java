@@ -2,6 +2,7 @@ package folkmoot.node.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.protocol.Format;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.faults.Impairment;
 import folkmoot.protocol.membership.Hello;
@@ -134,7 +135,7 @@ class LinkTest {
 
   @Test
   void aVotePassesAMessageInChunksAndBothArrive() {
-    node2Speaks(ExpressLane.LEVEL);
+    node2Speaks(Format.EXPRESS_LANE.level());
     List<Frame> chunks = say(node1, WireSamples.appendOf(2000), VOTE);
     assertThat(expressFrames).hasSize(1);
     arrive(chunks.get(0));
@@ -146,7 +147,7 @@ class LinkTest {
 
   @Test
   void heartbeatsOfAGroupPassOnlyWhileItIsIdle() {
-    node2Speaks(ExpressLane.LEVEL);
+    node2Speaks(Format.EXPRESS_LANE.level());
     assertThat(goesExpress(BEAT)).isTrue();
     assertThat(goesExpress(HEARTBEAT)).isTrue();
     assertThat(goesExpress(WireSamples.appendOf(10))).isFalse();
@@ -161,7 +162,7 @@ class LinkTest {
 
   @Test
   void aGroupThatConfirmsManyReadsIsNotIdle() {
-    node2Speaks(ExpressLane.LEVEL);
+    node2Speaks(Format.EXPRESS_LANE.level());
     for (int round = 0; round < 3; round++) {
       beat(1);
       for (int sent = 0; sent < ExpressLane.MOST_PER_BEAT; sent++)
@@ -174,14 +175,14 @@ class LinkTest {
 
   @Test
   void aPeerOfAnOlderReleaseHasOneLane() {
-    node2Speaks(ExpressLane.LEVEL - 1);
+    node2Speaks(Format.EXPRESS_LANE.level() - 1);
     assertThat(say(node1, VOTE, BEAT, HEARTBEAT)).hasSize(1);
     assertThat(expressFrames).isEmpty();
   }
 
   @Test
   void anInjectedCutStopsVotesToo() {
-    node2Speaks(ExpressLane.LEVEL);
+    node2Speaks(Format.EXPRESS_LANE.level());
     node1.run(new PeerConnection.Impaired(new Impairment(true, false, 0, 0, 0, 0), 1));
     assertThat(say(node1, VOTE, BEAT)).isEmpty();
     assertThat(expressFrames).isEmpty();

@@ -6,6 +6,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import folkmoot.gateway.metrics.PrometheusMeters;
 import folkmoot.node.FreePorts;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.client.Forwarded;
 import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.membership.NodeHeartbeat;
@@ -158,7 +159,13 @@ class RemotingTransportTest {
     two.system.tell(new Transport.Register(NodeHeartbeat.CHANNEL, two.heard.getRef()));
     two.send(
         one,
-        new Speaks("disk-node-2", 1, ExpressLane.LEVEL, "now", Optional.empty(), Optional.empty()));
+        new Speaks(
+            "disk-node-2",
+            1,
+            Format.EXPRESS_LANE.level(),
+            "now",
+            Optional.empty(),
+            Optional.empty()));
     one.hear();
     one.send(two, new NodeHeartbeat(1, 0));
     assertThat(two.hear()).isEqualTo(new NodeHeartbeat(1, 0));

@@ -1,5 +1,6 @@
 package folkmoot.protocol.backup;
 
+import folkmoot.protocol.Format;
 import folkmoot.protocol.data.ScanRange;
 import java.util.HexFormat;
 import java.util.Locale;
@@ -23,7 +24,7 @@ import java.util.regex.Pattern;
 public record ExportRequest(long id, long index, String from, Purpose purpose) {
   /**
    * Says what a replica does with its snapshot. {@code HASH} and {@code DISCARD} need {@link
-   * #VERIFY_LEVEL}.
+   * Format#VERIFY}.
    */
   public enum Purpose {
     EXPORT,
@@ -39,8 +40,6 @@ public record ExportRequest(long id, long index, String from, Purpose purpose) {
       return name().toLowerCase(Locale.ROOT);
     }
   }
-
-  public static final int VERIFY_LEVEL = 9;
 
   /** Stands before the first record of a snapshot that is open. */
   public static final String START = "00";

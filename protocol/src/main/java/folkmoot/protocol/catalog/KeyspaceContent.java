@@ -1,5 +1,6 @@
 package folkmoot.protocol.catalog;
 
+import folkmoot.protocol.Format;
 import folkmoot.protocol.Release;
 import java.util.Locale;
 import java.util.Optional;
@@ -19,11 +20,6 @@ public enum KeyspaceContent {
   /** The name of the setting. A keyspace stores it only if it is not the default. */
   public static final String OPTION = "content";
 
-  /** Earlier releases would serve the records of streams as keys. */
-  private static final int STREAMS_LEVEL = 10;
-
-  private static final int ENTITIES_LEVEL = 11;
-
   public static KeyspaceContent of(KeyspaceSettings settings) {
     return of(settings.options().getOrDefault(OPTION, ""));
   }
@@ -40,8 +36,8 @@ public enum KeyspaceContent {
   public int level() {
     return switch (this) {
       case KEYS -> Release.FIRST_LEVEL;
-      case STREAMS -> STREAMS_LEVEL;
-      case ENTITIES -> ENTITIES_LEVEL;
+      case STREAMS -> Format.STREAMS.level();
+      case ENTITIES -> Format.ENTITIES.level();
     };
   }
 

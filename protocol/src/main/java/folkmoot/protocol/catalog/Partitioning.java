@@ -19,9 +19,6 @@ public enum Partitioning {
   /** The name of the setting. A keyspace stores it only if it is not the default. */
   public static final String OPTION = "partitionBy";
 
-  /** Earlier releases would look for a key with a tag in another partition. */
-  public static final int TAG_LEVEL = 9;
-
   public static Partitioning of(KeyspaceSettings settings) {
     return of(settings.options().getOrDefault(OPTION, ""));
   }

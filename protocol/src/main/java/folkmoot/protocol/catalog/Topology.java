@@ -1,5 +1,6 @@
 package folkmoot.protocol.catalog;
 
+import folkmoot.protocol.Format;
 import folkmoot.protocol.raft.Voter;
 import java.util.Collections;
 import java.util.List;
@@ -19,7 +20,7 @@ import java.util.TreeSet;
  */
 public record Topology(long revision, SortedMap<String, NodeEntry> nodes, Keyspace.Group system) {
   /** The level of the first release that can change its membership. */
-  public static final int LEVEL = 5;
+  public static final int LEVEL = Format.MEMBERSHIP.level();
 
   public Topology {
     nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));

@@ -268,9 +268,6 @@ public sealed interface Operation {
    * each from the answer. It needs format level 14.
    */
   record Bundle(List<Write> writes, WriteConcern concern) implements Write {
-    /** The format level that bundles need. */
-    public static final int LEVEL = 14;
-
     public Bundle {
       writes = List.copyOf(writes);
     }

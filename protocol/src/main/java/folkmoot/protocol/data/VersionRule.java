@@ -9,9 +9,6 @@ package folkmoot.protocol.data;
  * at which the lost majority had committed others.
  */
 public final class VersionRule {
-  /** The {@linkplain folkmoot.protocol.Release level} that a base above 0 needs. */
-  public static final int LEVEL = 8;
-
   /** No clock gives a higher base. So versions stay below 2^53, which every JSON reader holds. */
   public static final long MAX_BASE = 8_000_000_000_000_000L;
 

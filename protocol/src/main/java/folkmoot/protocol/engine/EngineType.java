@@ -1,5 +1,6 @@
 package folkmoot.protocol.engine;
 
+import folkmoot.protocol.Format;
 import folkmoot.protocol.Internal;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.backup.ExportKind;
@@ -45,7 +46,7 @@ public interface EngineType {
   /** Returns the level that all nodes need for a keyspace with these settings. */
   default int level(KeyspaceSettings settings) {
     return Partitioning.of(settings) == Partitioning.TAG
-        ? Math.max(level(), Partitioning.TAG_LEVEL)
+        ? Math.max(level(), Format.PARTITION_BY_TAG.level())
         : level();
   }
 

@@ -2,9 +2,10 @@ package folkmoot.protocol.entity;
 
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
+import folkmoot.protocol.Format;
 import java.util.Optional;
 
-/** Travels with a {@link Message}, beside its body. It needs {@link EntityFormat#LEVEL}. */
+/** Travels with a {@link Message}, beside its body. It needs {@link Format#ASK_AND_INDEX}. */
 public sealed interface Attachment {
   /** The sender wants an answer, which is one of these two commands. */
   record Question(Message onReply, Message onFailure) implements Attachment {

@@ -17,9 +17,6 @@ import java.util.List;
  * again under other keys.
  */
 public final class CommandBundle {
-  /** The format level of the first hosts that take bundles. */
-  public static final int LEVEL = 15;
-
   /**
    * One command.
    *

@@ -1,9 +1,12 @@
 package folkmoot.protocol.entity;
 
-/** Tells what releases below {@link #LEVEL} cannot read. All else is stored as they store it. */
-public final class EntityFormat {
-  public static final int LEVEL = 13;
+import folkmoot.protocol.Format;
 
+/**
+ * Tells what releases below {@link Format#ASK_AND_INDEX} cannot read. All else is stored as they
+ * store it.
+ */
+public final class EntityFormat {
   private EntityFormat() {}
 
   /** Tells whether a command stores anything of that level. */

@@ -19,9 +19,6 @@ import java.util.Optional;
   @JsonSubTypes.Type(value = HoldCommand.Thaw.class, name = "thaw")
 })
 public sealed interface HoldCommand {
-  /** The format level that these commands need. */
-  int LEVEL = 17;
-
   /** Tells whether others wait for this command, so that no limit may keep it out. */
   default boolean releases() {
     return !(this instanceof Hold || this instanceof Probe || this instanceof Freeze);

@@ -1,5 +1,6 @@
 package folkmoot.protocol.once;
 
+import folkmoot.protocol.Format;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -25,7 +26,7 @@ public record Keyed(
   public static final String FORGOTTEN = "idempotency_key_forgotten";
 
   /** Only nodes of this level read an age. */
-  public static final int AGE_LEVEL = 9;
+  public static final int AGE_LEVEL = Format.ATTEMPT_AGE.level();
 
   public Keyed(Digest name, Digest request, int copies, String leader, Keeping keeping) {
     this(name, request, copies, leader, keeping, Optional.empty());

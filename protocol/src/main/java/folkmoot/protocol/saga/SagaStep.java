@@ -22,9 +22,6 @@ public record SagaStep(
     int retries,
     boolean keepsResult,
     Optional<String> result) {
-  /** Earlier releases cannot read results and inputs. */
-  public static final int RESULTS_LEVEL = 9;
-
   public SagaStep {
     if (compensation.isPresent() && !groupOf(action).equals(groupOf(compensation.get())))
       throw new IllegalArgumentException(

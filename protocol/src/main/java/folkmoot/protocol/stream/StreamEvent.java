@@ -26,9 +26,6 @@ public record StreamEvent(
     byte[] data,
     String id,
     byte[] metadata) {
-  /** Earlier releases cannot read an id or metadata. */
-  public static final int METADATA_LEVEL = 9;
-
   public static byte[] proposed(String type, byte[] data, String id, byte[] metadata) {
     byte[] plain = proposed(type, data);
     return id.isEmpty() && metadata.length == 0

@@ -2,12 +2,14 @@ package folkmoot.protocol.stream;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import folkmoot.protocol.Format;
 import folkmoot.protocol.Release;
 
-/** Tells what releases below {@link #LEVEL} do not know of a keyspace of streams. */
+/**
+ * Tells what releases below {@link Format#ERASURES_AND_CHANGES} do not know of a keyspace of
+ * streams.
+ */
 public final class StreamFormat {
-  public static final int LEVEL = 16;
-
   /** The longest name of a stream, in bytes of UTF-8. */
   public static final int MAX_NAME_BYTES = 255;
 
@@ -18,7 +20,7 @@ public final class StreamFormat {
   /** Returns the level that a write to this stream needs. */
   public static int levelOf(String stream) {
     return StreamKeys.isOfChanges(stream) || stream.getBytes(UTF_8).length > MAX_OLD_NAME_BYTES
-        ? LEVEL
+        ? Format.ERASURES_AND_CHANGES.level()
         : Release.FIRST_LEVEL;
   }
 
@@ -28,7 +30,7 @@ public final class StreamFormat {
         .map(
             stream ->
                 key.equals(StreamKeys.version(stream)) && ErasureRule.isMark(value)
-                    ? LEVEL
+                    ? Format.ERASURES_AND_CHANGES.level()
                     : levelOf(stream))
         .orElse(Release.FIRST_LEVEL);
   }

@@ -1,5 +1,6 @@
 package folkmoot.protocol.watch;
 
+import folkmoot.protocol.Format;
 import java.util.Locale;
 
 /**
@@ -14,10 +15,7 @@ import java.util.Locale;
  */
 public record HistoryBounds(long events, long bytes, boolean refers, boolean omitsEvents) {
   /** The format level that references need. */
-  public static final int REFERENCES_LEVEL = 12;
-
-  /** The format level that a history without the values of events needs. */
-  public static final int WITHOUT_EVENTS_LEVEL = 15;
+  public static final int REFERENCES_LEVEL = Format.HISTORY_THAT_REFERS.level();
 
   /** A value of this size is large. */
   public static final int LARGE_VALUE_BYTES = 16 << 10;
@@ -46,13 +44,13 @@ public record HistoryBounds(long events, long bytes, boolean refers, boolean omi
 
   /** Returns the format level that this history needs, or 0 if every release reads it. */
   public int level() {
-    if (omitsEvents) return WITHOUT_EVENTS_LEVEL;
+    if (omitsEvents) return Format.HISTORY_WITHOUT_EVENTS.level();
     return refers ? REFERENCES_LEVEL : 0;
   }
 
   /** Returns the same bounds for the smallest history that a format level allows. */
   public HistoryBounds atLevel(int level) {
     return new HistoryBounds(
-        events, bytes, level >= REFERENCES_LEVEL, level >= WITHOUT_EVENTS_LEVEL);
+        events, bytes, level >= REFERENCES_LEVEL, level >= Format.HISTORY_WITHOUT_EVENTS.level());
   }
 }

@@ -11,9 +11,9 @@ import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Route;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.StepGate;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.engine.EngineType;
-import folkmoot.protocol.hold.HoldCommand;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -30,7 +30,10 @@ record CutRoute(RouteDependencies shared, StepGate gate) {
       throw BadRequest.bad("A cut needs a keyspace of Raft groups", "not_offered");
     if (request.route() == Route.CUTS)
       return gate.require(
-          HoldCommand.LEVEL, request, timeout, passed -> take(request, keyspace, timeout));
+          Format.ACROSS_PARTITIONS.level(),
+          request,
+          timeout,
+          passed -> take(request, keyspace, timeout));
     CutId cut = parse(JsonFields.of(body, "invalid_parameter", 1, "cut").string("cut"), keyspace);
     CompletableFuture<CutId.Renewal> done = new CompletableFuture<>();
     StoreClient store = shared.submitter().store();

@@ -10,6 +10,7 @@ import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.Keys;
 import folkmoot.gateway.routes.common.StepGate;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.Keyspace;
@@ -81,7 +82,8 @@ public record ImportRoute(PartitionRequest request) {
 
   private int level(BackupRecord record) {
     return switch (KeyspaceContent.of(request.keyspace().settings())) {
-      case ENTITIES -> EntityFormat.isNeeded(record.key(), record.value()) ? EntityFormat.LEVEL : 0;
+      case ENTITIES ->
+          EntityFormat.isNeeded(record.key(), record.value()) ? Format.ASK_AND_INDEX.level() : 0;
       case STREAMS -> StreamFormat.levelOf(record.key(), record.value());
       case KEYS -> 0;
     };
@@ -111,7 +113,7 @@ public record ImportRoute(PartitionRequest request) {
     Operation rebase =
         new Operation.Rebase(VersionRule.baseAt(System.currentTimeMillis()), MAJORITY);
     return gate.passAt(
-        VersionRule.LEVEL,
+        Format.BASE_OF_VERSIONS.level(),
         request.info(),
         request.timeout(),
         catalog ->

@@ -8,7 +8,7 @@ import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.gateway.verify.CopyHashes;
 import folkmoot.gateway.verify.GroupVerification;
-import folkmoot.protocol.backup.ExportRequest;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -39,7 +39,7 @@ final class VerifyRoute {
     if (!GroupVerification.isOffered(gate.keyspaces(), keyspace))
       throw BadRequest.notOfferedBy("A verification", keyspace.settings().strategy(), List.of());
     return gate.require(
-        ExportRequest.VERIFY_LEVEL,
+        Format.VERIFY.level(),
         request,
         timeout,
         passed -> {

@@ -11,10 +11,8 @@ import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.Route;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.StepGate;
-import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.engine.EngineType;
-import folkmoot.protocol.entity.CommandBundle;
-import folkmoot.protocol.watch.HistoryBounds;
 import java.io.ByteArrayOutputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -103,10 +101,10 @@ public final class BundleRoute {
 
   /** Appends would work with the level of all bundles, but cost less with the next one. */
   private static int level(Route route) {
-    if (route == Route.COMMAND_BUNDLE) return CommandBundle.LEVEL;
+    if (route == Route.COMMAND_BUNDLE) return Format.BUNDLES_OF_COMMANDS.level();
     return route == Route.APPEND_BUNDLE
-        ? HistoryBounds.WITHOUT_EVENTS_LEVEL
-        : Operation.Bundle.LEVEL;
+        ? Format.HISTORY_WITHOUT_EVENTS.level()
+        : Format.BUNDLES.level();
   }
 
   private static CompletionStage<HttpResponse> passOn(

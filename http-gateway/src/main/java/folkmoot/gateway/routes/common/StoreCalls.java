@@ -4,13 +4,13 @@ import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RangeDeletion;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.client.StoreClient;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.ScanRange;
-import folkmoot.protocol.hold.HoldCommand;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -46,9 +46,9 @@ public record StoreCalls(
   /** Returns the format level that a batch or a transaction needs for where its keys are. */
   public int levelForKeys(RequestInfo request, Operation.Write write) throws BadRequest {
     return request.keyspace().isPresent()
-            && store.keyspaces().level() < HoldCommand.LEVEL
+            && store.keyspaces().level() < Format.ACROSS_PARTITIONS.level()
             && store.crossesPartitions(request.keyspace().get(), write, request.mayForward())
-        ? HoldCommand.LEVEL
+        ? Format.ACROSS_PARTITIONS.level()
         : Release.FIRST_LEVEL;
   }
 

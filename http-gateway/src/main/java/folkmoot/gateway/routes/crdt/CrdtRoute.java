@@ -19,6 +19,7 @@ import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.gateway.routes.common.StoreCalls;
 import folkmoot.gateway.routes.data.WatchRoute;
 import folkmoot.gateway.routes.monitor.ReplicasRoute;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.ClientReply;
@@ -138,7 +139,7 @@ public final class CrdtRoute {
               .thenApply(answer -> answer(request, merge.key(), merge.breadth(), answer));
         };
     return catalog
-        .ask(timeout, to -> new CatalogRequest.RaiseLevel(CrdtStrategy.COMPACT_LEVEL, timeout, to))
+        .ask(timeout, to -> new CatalogRequest.RaiseLevel(Format.COMPACT_FORM.level(), timeout, to))
         .thenCompose(reply -> then.respond(reply, request, responses));
   }
 
@@ -164,7 +165,7 @@ public final class CrdtRoute {
     requireNoHeaders(request);
     Operation delete = new Operation.DeleteMerged(key, asked.breadth());
     return gate.require(
-        CrdtStrategy.DELETION_LEVEL,
+        Format.DELETING_CRDT_KEYS.level(),
         request,
         asked.timeout(),
         passed ->

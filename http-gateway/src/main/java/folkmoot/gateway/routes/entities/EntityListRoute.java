@@ -10,8 +10,8 @@ import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.ServiceQuery;
 import folkmoot.gateway.routes.common.StepGate;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.client.ReadLevel;
-import folkmoot.protocol.entity.EntityFormat;
 import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.IndexKeys;
 import folkmoot.protocol.entity.IndexRule;
@@ -69,7 +69,7 @@ record EntityListRoute(RouteDependencies shared, StepGate gate) {
                         "invalid_parameter"));
     if (!index.get().matches("[A-Za-z0-9-]{1,64}")) throw unknownIndex(type, index.get());
     // Without that format the index is never built, and waiting for it would not help.
-    int format = offeredIndexes(type).contains(index.get()) ? EntityFormat.LEVEL : 0;
+    int format = offeredIndexes(type).contains(index.get()) ? Format.ASK_AND_INDEX.level() : 0;
     return gate.require(
         format,
         request,

@@ -8,6 +8,7 @@ import folkmoot.gateway.routes.common.JsonFields;
 import folkmoot.gateway.routes.common.Names;
 import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.ServiceQuery;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.data.Counters;
@@ -60,7 +61,7 @@ public record Append(
     int level = Release.FIRST_LEVEL;
     for (JsonFields event :
         fields.objects("events", MAX_EVENTS, "type", "data", "id", "metadata")) {
-      if (event.has("id") || event.has("metadata")) level = StreamEvent.METADATA_LEVEL;
+      if (event.has("id") || event.has("metadata")) level = Format.EVENT_METADATA.level();
       String type = event.line("type", Names.MAX_BYTES);
       if (type.contains(","))
         throw event.wrong(

@@ -4,6 +4,7 @@ import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Responses;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
@@ -12,7 +13,6 @@ import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.metrics.Counter;
 import folkmoot.protocol.stream.ErasureRule;
 import folkmoot.protocol.stream.StreamEvent;
-import folkmoot.protocol.stream.StreamFormat;
 import folkmoot.protocol.stream.StreamKeys;
 import folkmoot.protocol.stream.StreamRule;
 import java.util.ArrayDeque;
@@ -42,7 +42,7 @@ record ErasureRoute(GatewaySettings.Scans scans, Counter erasures) {
   CompletionStage<HttpResponse> serve(ServiceRequest request, String stream) throws BadRequest {
     request.query().allow();
     return request.atLevel(
-        StreamFormat.LEVEL,
+        Format.ERASURES_AND_CHANGES.level(),
         allowed ->
             request.write(
                 ErasureRule.STANDARD.begin(stream),

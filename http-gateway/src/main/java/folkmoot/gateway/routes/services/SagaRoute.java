@@ -9,6 +9,7 @@ import folkmoot.gateway.routes.common.Cursors;
 import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.ServiceQuery;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
@@ -67,7 +68,7 @@ final class SagaRoute {
     SagaBody.Definition asked =
         new SagaBody(settings, keyspaces, request.info().clearance()).parse(text);
     return asked.steps().stream().anyMatch(SagaStep::keepsResult)
-        ? request.atLevel(SagaStep.RESULTS_LEVEL, allowed -> store(request, text, asked))
+        ? request.atLevel(Format.SAGA_RESULT.level(), allowed -> store(request, text, asked))
         : store(request, text, asked);
   }
 

@@ -17,6 +17,7 @@ import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.gateway.routes.data.KeyRoute;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
@@ -98,7 +99,7 @@ final class StreamKeyPut {
     SortedSet<Long> wanted =
         condition.ifMatch().map(Precondition.Tags::versions).orElseGet(TreeSet::new);
     return gate.require(
-        change.isPresent() ? StreamFormat.LEVEL : StreamFormat.levelOf(stream),
+        change.isPresent() ? Format.ERASURES_AND_CHANGES.level() : StreamFormat.levelOf(stream),
         request,
         asked.timeout(),
         allowed ->

@@ -3,10 +3,10 @@ package folkmoot.node.simulation;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.client.StoreClient;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.WriteConcern;
-import folkmoot.protocol.hold.HoldCommand;
 import folkmoot.protocol.hold.HoldRules;
 import java.time.Duration;
 import java.util.Optional;
@@ -46,7 +46,7 @@ record CrossWorld(
             .node(cluster.members().get(chance.nextInt(cluster.members().size())))
             .map(node -> node.actors.client)
             .filter(client -> client.keyspaces().find(keyspace.name()).isPresent())
-            .filter(client -> client.keyspaces().level() >= HoldCommand.LEVEL);
+            .filter(client -> client.keyspaces().level() >= Format.ACROSS_PARTITIONS.level());
     if (store.isEmpty()) {
       within(50, () -> ask(patience, call, then));
       return;

@@ -7,6 +7,7 @@ import folkmoot.gateway.outgoing.AnswerRule;
 import folkmoot.gateway.services.ServiceClient;
 import folkmoot.node.catalog.Keyspaces;
 import folkmoot.node.entity.EntityCode;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.ClientReply;
@@ -20,7 +21,6 @@ import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.entity.Parked;
 import folkmoot.protocol.entity.StoredEntity;
-import folkmoot.protocol.hold.HoldCommand;
 import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.stream.StreamKeys;
 import java.nio.charset.StandardCharsets;
@@ -186,7 +186,7 @@ public final class EntitySimulation extends SimulationDriver {
                 node.actors.tellCatalog(
                     new Keyspaces.Asked(
                         new CatalogRequest.RaiseLevel(
-                            HoldCommand.LEVEL, timeout, nodes.system().nobody()))));
+                            Format.ACROSS_PARTITIONS.level(), timeout, nodes.system().nobody()))));
     go(Duration.ofMillis(200));
     CrossWorld cross =
         new CrossWorld(world, nodes, lots.of("cuts", 0), nodes.keyspace().orElseThrow(), holdRules);

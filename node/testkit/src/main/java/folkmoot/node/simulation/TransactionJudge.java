@@ -6,6 +6,7 @@ import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.node.store.SortedMapStateStore;
 import folkmoot.node.store.StateStore;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
@@ -86,7 +87,7 @@ final class TransactionJudge {
   /** Creates the keyspace, raises the format, and then starts the users. */
   void begin() {
     Catalog catalog = world.catalogs().latest();
-    if (catalog.find(KEYSPACE).isPresent() && catalog.level() >= HoldCommand.LEVEL) {
+    if (catalog.find(KEYSPACE).isPresent() && catalog.level() >= Format.ACROSS_PARTITIONS.level()) {
       start(catalog.find(KEYSPACE).get());
       return;
     }
@@ -98,7 +99,7 @@ final class TransactionJudge {
             ? new CatalogRequest.Create(
                 KEYSPACE, settings, CrossWorld.TIMEOUT, world.system().nobody())
             : new CatalogRequest.RaiseLevel(
-                HoldCommand.LEVEL, CrossWorld.TIMEOUT, world.system().nobody()));
+                Format.ACROSS_PARTITIONS.level(), CrossWorld.TIMEOUT, world.system().nobody()));
     world.within(100, this::begin);
   }
 

@@ -1,5 +1,6 @@
 package folkmoot.protocol.engine.crdt;
 
+import folkmoot.protocol.Format;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.InvalidSetting;
@@ -26,15 +27,10 @@ import java.util.TreeSet;
 public enum CrdtStrategy implements EngineType {
   CRDT;
 
-  /** The catalog has this level before a set or map takes the compact form. */
-  public static final int COMPACT_LEVEL = 7;
-
-  /** From this level on, keys can be deleted. */
-  public static final int DELETION_LEVEL = 9;
-
   /**
-   * The reason of a refusal ends with this if the update needs {@link #COMPACT_LEVEL}. Its code is
-   * {@code too_large}, which older gateways know. Nodes compare this text, so it never changes.
+   * The reason of a refusal ends with this if the update needs {@link Format#COMPACT_FORM}. Its
+   * code is {@code too_large}, which older gateways know. Nodes compare this text, so it never
+   * changes.
    */
   public static final String NEEDS_COMPACT_FORM =
       "; it fits in the compact form, whose first use needs all nodes to run a release of level 7 or higher";

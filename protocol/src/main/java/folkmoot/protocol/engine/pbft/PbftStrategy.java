@@ -1,5 +1,6 @@
 package folkmoot.protocol.engine.pbft;
 
+import folkmoot.protocol.Format;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.InvalidSetting;
 import folkmoot.protocol.catalog.Keyspace;
@@ -26,9 +27,6 @@ import java.util.TreeSet;
 /** Agreement among 3f + 1 nodes, of which f may behave in any way. */
 public enum PbftStrategy implements EngineType {
   PBFT;
-
-  /** The level of the first release that has this strategy. */
-  private static final int LEVEL = 2;
 
   private static final int USUAL_REPLICAS = 4;
   private static final List<Integer> REPLICAS = List.of(4, 7, 10);
@@ -57,12 +55,12 @@ public enum PbftStrategy implements EngineType {
 
   @Override
   public int level() {
-    return LEVEL;
+    return Format.PBFT.level();
   }
 
   @Override
   public int level(KeyspaceSettings settings) {
-    return Math.max(LEVEL, KeyspaceContent.of(settings).level());
+    return Math.max(Format.PBFT.level(), KeyspaceContent.of(settings).level());
   }
 
   @Override

@@ -1,5 +1,6 @@
 package folkmoot.protocol.engine.quorum;
 
+import folkmoot.protocol.Format;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.InvalidSetting;
 import folkmoot.protocol.catalog.KeyspaceRule;
@@ -53,12 +54,6 @@ public enum QuorumStrategy implements EngineType {
   /** The header with the context of a key. */
   public static final String CONTEXT = "x-causal-context";
 
-  /** The level of the first release that has these strategies. */
-  private static final int LEVEL = 3;
-
-  /** The level of the policy {@code merge}, and of lifetimes. */
-  private static final int FIELDS_LEVEL = 9;
-
   private static final int USUAL_REPLICAS = 3;
 
   private static final SortedMap<Feature, SortedSet<String>> CALLS = calls(CONTEXT);
@@ -109,19 +104,21 @@ public enum QuorumStrategy implements EngineType {
 
   @Override
   public int level() {
-    return LEVEL;
+    return Format.QUORUM.level();
   }
 
   @Override
   public int level(KeyspaceSettings settings) {
     return policy(settings) == ConflictPolicy.MERGE
-        ? FIELDS_LEVEL
+        ? Format.QUORUM_MERGE_AND_TTL.level()
         : EngineType.super.level(settings);
   }
 
   @Override
   public int level(Operation.EngineCall call) {
-    return call.parameters().containsKey("ttl") ? FIELDS_LEVEL : LEVEL;
+    return call.parameters().containsKey("ttl")
+        ? Format.QUORUM_MERGE_AND_TTL.level()
+        : Format.QUORUM.level();
   }
 
   @Override

@@ -1,0 +1,88 @@
+package folkmoot.protocol;
+
+/**
+ * Lists each feature that an older node cannot read, with the {@linkplain Release level} of the
+ * format that it needs, in ascending order. All that one release adds shares one new format.
+ *
+ * <p>A feature is named with words from the row of its format in {@code docs/upgrade.md}.
+ */
+public enum Format {
+  /** All that the first release stores and sends. */
+  FOUNDING(1),
+  /** The strategy {@code pbft}. */
+  PBFT(2),
+  /** The message {@code JoinBlocked}. Nodes also read unknown fields and unknown strategies. */
+  JOIN_BLOCKED(2),
+  /** The strategies {@code quorum} and {@code multi_master}. */
+  QUORUM(3),
+  /** The message {@code NodeReport}. */
+  REPORTS(4),
+  /** Nodes are added, removed and replaced. */
+  MEMBERSHIP(5),
+  /** Locks, streams and sagas, and other steps of transactions than put, delete and get. */
+  SERVICES(6),
+  /** Messages between the engines of a plug-in. */
+  PLUG_INS(6),
+  /** The compact form of large sets and maps. */
+  COMPACT_FORM(7),
+  /** The message {@code CrdtBudget}. */
+  MEMORY_BUDGETS(7),
+  /** Urgent frames travel apart from bulk data. Older nodes have no recipient for that lane. */
+  EXPRESS_LANE(7),
+  /** The versions of a keyspace begin above 0. */
+  BASE_OF_VERSIONS(8),
+  /** A write carries the age of its first attempt. */
+  ATTEMPT_AGE(9),
+  /** Older releases assume that the settings of a keyspace never change. */
+  CHANGING_KEYSPACES(9),
+  /** Older releases would look for a key with a tag in another partition. */
+  PARTITION_BY_TAG(9),
+  /** Scans and deletions have bounds, which older releases would ignore. */
+  RANGES(9),
+  /** The policy {@code merge} and lifetimes in quorum keyspaces. */
+  QUORUM_MERGE_AND_TTL(9),
+  /** Keys of CRDT keyspaces can be deleted. */
+  DELETING_CRDT_KEYS(9),
+  /** An event has an id or metadata. */
+  EVENT_METADATA(9),
+  /** A saga keeps the result of a step, and passes it on as an input. */
+  SAGA_RESULT(9),
+  /** The copies of a group are compared by their hashes. */
+  VERIFY(9),
+  /** Keyspaces of streams. Older releases would serve their records as keys. */
+  STREAMS(10),
+  /** Keyspaces of entities. */
+  ENTITIES(11),
+  /** Keys are loaded as a sorted file. */
+  BULK_IMPORTS(12),
+  /** The watch history refers to a large value instead of copying it. */
+  HISTORY_THAT_REFERS(12),
+  /** Older nodes get forwarded puts and their answers as CBOR. */
+  FORWARDED_PUTS_IN_BINARY(12),
+  /** The asks, answers, deadlines and indexes of entities. */
+  ASK_AND_INDEX(13),
+  /** One entry of the log has many writes. */
+  BUNDLES(14),
+  /** A host takes many commands to entities at once. */
+  BUNDLES_OF_COMMANDS(15),
+  /** The watch history omits the values of events. */
+  HISTORY_WITHOUT_EVENTS(15),
+  /** Erasures, changes and long names in keyspaces of streams. */
+  ERASURES_AND_CHANGES(16),
+  /** Transactions and cuts across partitions. */
+  ACROSS_PARTITIONS(17);
+
+  private final int level;
+
+  Format(int level) {
+    this.level = level;
+  }
+
+  public int level() {
+    return level;
+  }
+
+  static int highestLevel() {
+    return values()[values().length - 1].level;
+  }
+}
