@@ -245,13 +245,15 @@ final class ArchitectureRules {
   private static ArchRule noHttpInTheActorOfTheGateway() {
     return noClasses()
         .that()
-        .resideInAnyPackage("folkmoot.gateway", "folkmoot.gateway.client")
+        .resideInAnyPackage("folkmoot.gateway", "folkmoot.gateway.client", "folkmoot.gateway.hold")
         .should()
         .dependOnClassesThat(
             JavaClass.Predicates.resideInAnyPackage(
                     "org.apache.pekko.http..", "folkmoot.gateway.*..")
-                .and(JavaClass.Predicates.resideOutsideOfPackage("folkmoot.gateway.client")))
-        .as("the actor of the gateway and its client know no HTTP");
+                .and(
+                    JavaClass.Predicates.resideOutsideOfPackages(
+                        "folkmoot.gateway.client", "folkmoot.gateway.hold")))
+        .as("the actor of the gateway, its client and the coordinator know no HTTP");
   }
 
   private static ArchRule onlyTheClientSubmits() {

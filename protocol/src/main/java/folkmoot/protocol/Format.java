@@ -68,7 +68,7 @@ public enum Format {
   /** The watch history omits the values of events. */
   HISTORY_WITHOUT_EVENTS(15),
   /** Erasures, changes and long names in keyspaces of streams. */
-  ERASURES_AND_CHANGES(16),
+  ERASURES(16),
   /** Transactions and cuts across partitions. */
   ACROSS_PARTITIONS(17);
 

@@ -10,8 +10,8 @@ import java.util.List;
  * they leave room for other requests. Any thread may call it.
  */
 public final class FanOutBudget {
-  static final Answer NO_ROOM = refusal("held_bytes");
-  static final Answer TOO_MANY = refusal("requests_in_flight");
+  public static final Answer NO_ROOM = refusal("held_bytes");
+  public static final Answer TOO_MANY = refusal("requests_in_flight");
 
   /** The objects of an item take about so many bytes beside its key and its value. */
   private static final int ITEM_BYTES = 128;
@@ -42,7 +42,7 @@ public final class FanOutBudget {
   }
 
   /** Admits all partitions of a request, or none. A request that is alone always gets in. */
-  synchronized boolean tryEnter(int count) {
+  public synchronized boolean tryEnter(int count) {
     if (partitions > 0 && partitions + count > maxPartitions) return false;
     partitions += count;
     return true;
@@ -53,7 +53,7 @@ public final class FanOutBudget {
     leave(1);
   }
 
-  synchronized void leave(int count) {
+  public synchronized void leave(int count) {
     partitions -= count;
   }
 
@@ -64,18 +64,18 @@ public final class FanOutBudget {
     return weight(sum);
   }
 
-  static long weight(long bytes) {
+  public static long weight(long bytes) {
     return bytes > SMALL_BYTES ? bytes : 0;
   }
 
   /** Counts items of this weight, unless others have used up the room. */
-  synchronized boolean tryHold(long weight) {
+  public synchronized boolean tryHold(long weight) {
     if (weight > 0 && bytes >= maxBytes) return false;
     bytes += weight;
     return true;
   }
 
-  synchronized void release(long weight) {
+  public synchronized void release(long weight) {
     bytes -= weight;
   }
 }

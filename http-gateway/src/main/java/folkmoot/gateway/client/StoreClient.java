@@ -37,7 +37,7 @@ public record StoreClient(
     ActorRef<Gateway.Command> gateway,
     KeyspaceCache keyspaces,
     FanOutBudget fanOut,
-    Coordinator coordinator) {
+    Coordination coordinator) {
   /** Waits until a replica has applied what the token names; the key does not matter. */
   private static final Operation BARRIER = new Operation.Read("-", ReadLevel.SESSION, 0);
 
@@ -58,7 +58,7 @@ public record StoreClient(
       submit(groups.get(0).id(), fitted(operation, groups.get(0)), options, answer);
     else if (mayCross(keyspace, options.mayForward())
         && keyspaces.level() >= Format.ACROSS_PARTITIONS.level())
-      new CrossTransaction(this, keyspace, asTransaction(operation), options, answer).start();
+      coordinator.transact(this, keyspace, asTransaction(operation), options, answer);
     else answer.accept(new Answer.Replied(GroupLookup.refusal(keyspace, groups)));
   }
 
@@ -81,7 +81,8 @@ public record StoreClient(
     return new Operation.Transact(new Transaction(List.of(), puts, List.of(), 0), all.concern());
   }
 
-  void submit(String group, HoldCommand command, RequestOptions options, Consumer<Answer> answer) {
+  public void submit(
+      String group, HoldCommand command, RequestOptions options, Consumer<Answer> answer) {
     submit(group, new Operation.Holding(command, new WriteConcern.Majority()), options, answer);
   }
 
@@ -100,7 +101,7 @@ public record StoreClient(
   }
 
   /** A number of copies below a majority lets the leader answer before the commit. */
-  static Operation fitted(Operation operation, Keyspace.Group group) {
+  public static Operation fitted(Operation operation, Keyspace.Group group) {
     int members = Math.max(group.members().size(), group.settled().size());
     return operation instanceof Operation.Write write
             && write.concern() instanceof WriteConcern.Copies some

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.BundleCodec;
 import folkmoot.gateway.FakeFaultInjector;
-import folkmoot.gateway.client.CutId;
+import folkmoot.gateway.hold.CutId;
 import folkmoot.protocol.access.AccessTokens;
 import java.io.IOException;
 import java.net.http.HttpResponse;

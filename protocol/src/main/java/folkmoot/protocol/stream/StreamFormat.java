@@ -5,10 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.Release;
 
-/**
- * Tells what releases below {@link Format#ERASURES_AND_CHANGES} do not know of a keyspace of
- * streams.
- */
+/** Tells what releases below {@link Format#ERASURES} do not know of a keyspace of streams. */
 public final class StreamFormat {
   /** The longest name of a stream, in bytes of UTF-8. */
   public static final int MAX_NAME_BYTES = 255;
@@ -20,7 +17,7 @@ public final class StreamFormat {
   /** Returns the level that a write to this stream needs. */
   public static int levelOf(String stream) {
     return StreamKeys.isOfChanges(stream) || stream.getBytes(UTF_8).length > MAX_OLD_NAME_BYTES
-        ? Format.ERASURES_AND_CHANGES.level()
+        ? Format.ERASURES.level()
         : Release.FIRST_LEVEL;
   }
 
@@ -30,7 +27,7 @@ public final class StreamFormat {
         .map(
             stream ->
                 key.equals(StreamKeys.version(stream)) && ErasureRule.isMark(value)
-                    ? Format.ERASURES_AND_CHANGES.level()
+                    ? Format.ERASURES.level()
                     : levelOf(stream))
         .orElse(Release.FIRST_LEVEL);
   }

@@ -1,8 +1,8 @@
 package folkmoot.gateway.routes.backup;
 
-import folkmoot.gateway.client.Cut;
-import folkmoot.gateway.client.CutId;
 import folkmoot.gateway.client.StoreClient;
+import folkmoot.gateway.hold.Cut;
+import folkmoot.gateway.hold.CutId;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;

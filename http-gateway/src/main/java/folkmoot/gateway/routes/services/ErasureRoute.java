@@ -42,7 +42,7 @@ record ErasureRoute(GatewaySettings.Scans scans, Counter erasures) {
   CompletionStage<HttpResponse> serve(ServiceRequest request, String stream) throws BadRequest {
     request.query().allow();
     return request.atLevel(
-        Format.ERASURES_AND_CHANGES.level(),
+        Format.ERASURES.level(),
         allowed ->
             request.write(
                 ErasureRule.STANDARD.begin(stream),

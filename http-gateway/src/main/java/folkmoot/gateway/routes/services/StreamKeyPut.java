@@ -99,7 +99,7 @@ final class StreamKeyPut {
     SortedSet<Long> wanted =
         condition.ifMatch().map(Precondition.Tags::versions).orElseGet(TreeSet::new);
     return gate.require(
-        change.isPresent() ? Format.ERASURES_AND_CHANGES.level() : StreamFormat.levelOf(stream),
+        change.isPresent() ? Format.ERASURES.level() : StreamFormat.levelOf(stream),
         request,
         asked.timeout(),
         allowed ->

@@ -1,9 +1,9 @@
 package folkmoot.node.simulation;
 
 import folkmoot.gateway.Answer;
-import folkmoot.gateway.client.Cut;
-import folkmoot.gateway.client.CutId;
 import folkmoot.gateway.client.StoreClient;
+import folkmoot.gateway.hold.Cut;
+import folkmoot.gateway.hold.CutId;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.backup.ExportPage;
 import folkmoot.protocol.backup.ExportRequest;

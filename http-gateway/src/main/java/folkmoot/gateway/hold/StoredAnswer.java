@@ -1,4 +1,4 @@
-package folkmoot.gateway.client;
+package folkmoot.gateway.hold;
 
 import folkmoot.gateway.Answer;
 import folkmoot.protocol.client.ClientReply;

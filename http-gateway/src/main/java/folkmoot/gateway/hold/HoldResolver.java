@@ -1,6 +1,8 @@
-package folkmoot.gateway.client;
+package folkmoot.gateway.hold;
 
 import folkmoot.gateway.Gateway;
+import folkmoot.gateway.client.RequestOptions;
+import folkmoot.gateway.client.StoreClient;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.hold.Branch;
 import folkmoot.protocol.hold.Decision;

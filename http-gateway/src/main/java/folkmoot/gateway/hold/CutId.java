@@ -1,6 +1,7 @@
-package folkmoot.gateway.client;
+package folkmoot.gateway.hold;
 
 import folkmoot.gateway.Answer;
+import folkmoot.gateway.client.StoreClient;
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
 import folkmoot.protocol.backup.ExportPage;

@@ -1,4 +1,4 @@
-package folkmoot.gateway.client;
+package folkmoot.gateway.hold;
 
 import java.util.function.Consumer;
 

@@ -1,5 +1,11 @@
-package folkmoot.gateway.client;
+package folkmoot.gateway.hold;
 
+import folkmoot.gateway.Answer;
+import folkmoot.gateway.client.Coordination;
+import folkmoot.gateway.client.RequestOptions;
+import folkmoot.gateway.client.StoreClient;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.hold.HoldId;
 import folkmoot.protocol.hold.HoldRules;
 import java.util.ArrayList;
@@ -8,13 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
  * Holds what the transactions and cuts of one node share. None of it is needed after a crash. It
  * belongs to the thread of the gateway.
  */
-public final class Coordinator {
+public final class Coordinator implements Coordination {
   /** The leaders finish what is not remembered here. */
   private static final int MAX_FINISHED = 4096;
 
@@ -36,15 +43,28 @@ public final class Coordinator {
     this.random = new SplittableRandom(seed);
   }
 
-  HoldRules rules() {
+  @Override
+  public void transact(
+      StoreClient store,
+      Keyspace keyspace,
+      Operation.Transact asked,
+      RequestOptions options,
+      Consumer<Answer> answer) {
+    new CrossTransaction(this, store, keyspace, asked, options, answer).start();
+  }
+
+  @Override
+  public HoldRules rules() {
     return rules;
   }
 
-  long nanos() {
+  @Override
+  public long nanos() {
     return nanoClock.getAsLong();
   }
 
-  long nextNonce() {
+  @Override
+  public long nextNonce() {
     return random.nextLong();
   }
 

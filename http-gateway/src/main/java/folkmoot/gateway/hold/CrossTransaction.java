@@ -1,7 +1,10 @@
-package folkmoot.gateway.client;
+package folkmoot.gateway.hold;
 
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.Gateway;
+import folkmoot.gateway.client.FanOutBudget;
+import folkmoot.gateway.client.RequestOptions;
+import folkmoot.gateway.client.StoreClient;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.IdempotencyKey;
@@ -44,6 +47,7 @@ final class CrossTransaction {
   /** A commit that has no time would only leave its outcome unknown. */
   private static final Duration LEAST_FOR_COMMIT = Duration.ofMillis(200);
 
+  private final Coordinator coordinator;
   private final StoreClient store;
   private final Keyspace keyspace;
   private final Shares shares;
@@ -60,11 +64,13 @@ final class CrossTransaction {
   private long heldBytes;
 
   CrossTransaction(
+      Coordinator coordinator,
       StoreClient store,
       Keyspace keyspace,
       Operation.Transact asked,
       RequestOptions options,
       Consumer<Answer> caller) {
+    this.coordinator = coordinator;
     this.store = store;
     this.keyspace = keyspace;
     this.shares = new Shares(asked.transaction(), keyspace::partitionOf);
@@ -72,7 +78,7 @@ final class CrossTransaction {
     this.concern = asked.concern();
     this.options = options;
     this.caller = caller;
-    this.beganNanos = store.coordinator().nanos();
+    this.beganNanos = coordinator.nanos();
     this.seen = options.token();
   }
 
@@ -105,12 +111,12 @@ final class CrossTransaction {
     boolean isHome = partition == byPartition.firstKey();
     HoldCommand hold =
         new HoldCommand.Hold(
-            store.coordinator().nextNonce(),
+            coordinator.nextNonce(),
             byPartition.get(partition),
             isHome ? Optional.empty() : Optional.of(holdAt(byPartition.firstKey())),
             store.self(),
             patienceMillis,
-            store.coordinator().rules().hold().mayWait(isAskedAlone));
+            coordinator.rules().hold().mayWait(isAskedAlone));
     submit(
         partition,
         hold,
@@ -157,7 +163,7 @@ final class CrossTransaction {
     submit(
         byPartition.firstKey(),
         new HoldCommand.Decide(
-            home.id(), branch, others, stored, store.coordinator().takeFinished(home.group())),
+            home.id(), branch, others, stored, coordinator.takeFinished(home.group())),
         options
             .withTimeout(Collections.max(List.of(left(), LEAST_FOR_COMMIT)))
             .withToken(token)
@@ -174,8 +180,7 @@ final class CrossTransaction {
               branch,
               token,
               haveAllEnded -> {
-                if (rule().mayForget(haveAllEnded))
-                  store.coordinator().finished(home.group(), home.id());
+                if (rule().mayForget(haveAllEnded)) coordinator.finished(home.group(), home.id());
               });
           end(StoredAnswer.first(outcome, replied.reply(), seen.and(replied.seen())));
         });
@@ -241,16 +246,16 @@ final class CrossTransaction {
   }
 
   private DecisionRule rule() {
-    return store.coordinator().rules().decision();
+    return coordinator.rules().decision();
   }
 
   private Duration left() {
-    Duration left = options.timeout().minusNanos(store.coordinator().nanos() - beganNanos);
+    Duration left = options.timeout().minusNanos(coordinator.nanos() - beganNanos);
     return left.isNegative() ? Duration.ZERO : left;
   }
 
   private Optional<IdempotencyKey> agedKey() {
-    long waitedMillis = TimeUnit.NANOSECONDS.toMillis(store.coordinator().nanos() - beganNanos);
+    long waitedMillis = TimeUnit.NANOSECONDS.toMillis(coordinator.nanos() - beganNanos);
     return options
         .key()
         .map(sent -> sent.aged(IdempotencyRule.strict().age(sent.ageMillis(), waitedMillis)));

@@ -1,7 +1,9 @@
-package folkmoot.gateway.client;
+package folkmoot.gateway.hold;
 
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.Gateway;
+import folkmoot.gateway.client.RequestOptions;
+import folkmoot.gateway.client.StoreClient;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Role;

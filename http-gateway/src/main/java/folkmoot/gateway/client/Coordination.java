@@ -1,0 +1,28 @@
+package folkmoot.gateway.client;
+
+import folkmoot.gateway.Answer;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.hold.HoldRules;
+import java.util.function.Consumer;
+
+/**
+ * Does the work that spans partitions. The package {@code hold} implements it on top of {@link
+ * StoreClient}, which therefore knows only this interface.
+ */
+public interface Coordination {
+  /** Runs a transaction across partitions. Any thread may call it. */
+  void transact(
+      StoreClient store,
+      Keyspace keyspace,
+      Operation.Transact asked,
+      RequestOptions options,
+      Consumer<Answer> answer);
+
+  HoldRules rules();
+
+  long nanos();
+
+  /** Only the thread of the gateway may call it. */
+  long nextNonce();
+}
