@@ -1,7 +1,7 @@
 package folkmoot.deploy.endtoend;
 
-import static folkmoot.node.Poll.PATIENCE;
 import static folkmoot.deploy.endtoend.SecureIT.ground;
+import static folkmoot.node.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

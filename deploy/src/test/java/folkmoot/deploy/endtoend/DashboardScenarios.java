@@ -369,7 +369,7 @@ abstract class DashboardScenarios {
     Poll.until(
         "the keyspace exists",
         () -> List.of(201, 409).contains(status(2, "POST", "/v1/keyspaces", held)));
-    String cut = "{'kind':'partition','groups':[['n3']],'durationSeconds':120}".replace('\'', '"');
+    String cut = "{'kind':'partition','groups':[['n3']],'durationSeconds':600}".replace('\'', '"');
     assertThat(Http.send(ground.port(2), "POST", "/v1/faults", cut).status()).isEqualTo(201);
     Poll.until(
         "the removal is accepted",

@@ -1,6 +1,5 @@
 package folkmoot.deploy.endtoend;
 
-import folkmoot.node.Poll;
 import static folkmoot.node.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +13,7 @@ import folkmoot.deploy.cluster.NodeProcess;
 import folkmoot.deploy.command.Shell;
 import folkmoot.node.FreePorts;
 import folkmoot.node.InProcessNode;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -116,7 +116,7 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
   @Override
   public void beforeAll(ExtensionContext context) throws IOException {
     if (isNested(context)) return;
-    folder = Files.createTempDirectory("moot-");
+    folder = Files.createTempDirectory("moot-" + context.getRequiredTestClass().getSimpleName());
     firstPort = FreePorts.row(nodes);
     processes = OwnProcesses.guard("MOOT_HOME=" + home(), tag());
   }
@@ -258,10 +258,17 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
    * start, because Pekko Cluster has not come up within 20 s. An operator would start it again.
    */
   Said mootOfVersion(Path launcher, String... words) {
+    return mootOfVersion(launcher, Map.of(), words);
+  }
+
+  /** The same with changes to the environment. */
+  Said mootOfVersion(Path launcher, Map<String, String> environment, String... words) {
     List<String> line = line(List.of(launcher.toString()), words);
-    Said said = await(start(line, surroundings()));
+    Map<String, String> all = surroundings();
+    all.putAll(environment);
+    Said said = await(start(line, all));
     return said.code() != 0 && said.err().contains("Cluster node must not be terminated")
-        ? await(start(line, surroundings()))
+        ? await(start(line, all))
         : said;
   }
 

@@ -1,6 +1,5 @@
 package folkmoot.deploy.endtoend;
 
-import folkmoot.node.Poll;
 import static folkmoot.deploy.endtoend.FiveNodesIT.ground;
 import static folkmoot.node.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +9,7 @@ import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.cluster.NodeProcess;
 import folkmoot.deploy.lifecycle.Shutdown;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package folkmoot.deploy.endtoend;
 
-import folkmoot.node.Poll;
 import static folkmoot.deploy.endtoend.FiveNodesIT.ground;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
+import folkmoot.node.Poll;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -60,7 +60,7 @@ abstract class RegionsScenarios {
   /** Each datacenter from now on for itself. */
   private static void cutTheOcean() {
     String order =
-        "{'kind':'partition','groups':[['n1','n2','n3'],['n4','n5']],'durationSeconds':60}";
+        "{'kind':'partition','groups':[['n1','n2','n3'],['n4','n5']],'durationSeconds':600}";
     HttpAnswer cut = send(1, "POST", "/v1/faults", order);
     assertThat(cut.status()).as(cut.text()).isEqualTo(201);
   }

@@ -1,7 +1,7 @@
 package folkmoot.deploy.endtoend;
 
-import static folkmoot.node.Poll.PATIENCE;
 import static folkmoot.deploy.endtoend.ThreeNodesIT.ground;
+import static folkmoot.node.Poll.PATIENCE;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
