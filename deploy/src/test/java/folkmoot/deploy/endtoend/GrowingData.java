@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import static folkmoot.deploy.endtoend.JoinedCalls.Counting.atOnce;
 import static folkmoot.deploy.endtoend.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -145,6 +146,83 @@ interface GrowingData {
       assertThat(found.json().path("state").toString())
           .as(found.text())
           .isEqualTo("{\"balance\":%d,\"bookings\":%d}", bookings, bookings);
+    }
+  }
+
+  /** In each step a ticket asks another one for its status, and an index finds both. */
+  final class Asks implements GrowingData {
+    private int count;
+
+    @Override
+    public void grow(int port) {
+      count++;
+      try (FolkmootClient client = FolkmootClient.builder(url(port)).timeout(PATIENCE).build()) {
+        KeyspaceClient desk = client.keyspace("bank");
+        desk.entity(Tickets.TYPE, "asked-" + count).ask(new Tickets.Mark("open")).join();
+        desk.entity(Tickets.TYPE, "asking-" + count)
+            .ask(new Tickets.Absorb("asked-" + count))
+            .join();
+      }
+    }
+
+    @Override
+    public void assertCompleteAt(int port) {
+      assertFound(port, "open", "asking-");
+      assertFound(port, "closed", "asked-");
+    }
+
+    private void assertFound(int port, String status, String prefix) {
+      HttpAnswer found =
+          Http.get(port, "/v1/keyspaces/bank/entities/ticket?index=status&value=" + status);
+      assertThat(found.json().findValuesAsText("id"))
+          .as(found.text())
+          .containsExactlyInAnyOrderElementsOf(
+              IntStream.rangeClosed(1, count).mapToObj(number -> prefix + number).toList());
+    }
+  }
+
+  /** The typed client joins increments and commands to entities, and each must count once. */
+  final class Bundles implements GrowingData {
+    private long rounds;
+
+    /**
+     * The client does not join its first calls, so a step goes on until the node has had bundles.
+     */
+    @Override
+    public void grow(int port) {
+      try (FolkmootClient client = FolkmootClient.builder(url(port)).timeout(PATIENCE).build()) {
+        Poll.until(
+            "bundles of writes and of commands",
+            () -> {
+              playRound(client.keyspace("parts"), client.keyspace("bank"));
+              String metrics = Http.get(port, "/metrics").text();
+              return metrics.contains("/bundles/writes\",status=\"200\"")
+                  && metrics.contains("/bundles/commands\",status=\"200\"");
+            });
+      }
+    }
+
+    private void playRound(KeyspaceClient keys, KeyspaceClient desk) {
+      String before = rounds == 0 ? "new" : "round-" + rounds;
+      Tickets.Mark mark = new Tickets.Mark("round-" + ++rounds);
+      assertThat(atOnce(key -> keys.increment("joined-" + key, 1))).containsExactly(rounds);
+      assertThat(atOnce(key -> desk.entity(Tickets.TYPE, "joined-" + key).ask(mark)))
+          .containsExactly(before);
+    }
+
+    @Override
+    public void assertCompleteAt(int port) {
+      assertAll(port, "/v1/keyspaces/parts/keys?prefix=joined-", "value", "" + rounds);
+      assertAll(
+          port, "/v1/keyspaces/bank/entities/ticket?prefix=joined-", "state", "round-" + rounds);
+    }
+
+    private static void assertAll(int port, String target, String field, String value) {
+      HttpAnswer found = Http.get(port, target);
+      assertThat(found.json().findValuesAsText(field))
+          .as(found.text())
+          .hasSize(JoinedCalls.KEYS)
+          .containsOnly(value);
     }
   }
 }

@@ -5,10 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import folkmoot.client.FolkmootClient;
 import folkmoot.client.KeyspaceClient;
 import java.io.IOException;
-import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,7 +21,7 @@ import java.util.stream.IntStream;
  * go as bundles or as lines, each must count once.
  */
 final class JoinedCalls {
-  private static final int KEYS = 32;
+  static final int KEYS = 32;
 
   private JoinedCalls() {}
 
@@ -35,15 +32,7 @@ final class JoinedCalls {
   /** Does the same with the client of the release that this launcher has built. */
   @SuppressWarnings("unchecked")
   static void assertEachCountsOnce(List<Integer> ports, Path release) throws IOException {
-    List<URL> classes = new ArrayList<>();
-    classes.add(JoinedCalls.class.getProtectionDomain().getCodeSource().getLocation());
-    Path libraries = release.resolveSibling("target/folkmoot/lib");
-    try (DirectoryStream<Path> jars =
-        Files.newDirectoryStream(libraries, "{folkmoot-client,jackson}-*.jar")) {
-      for (Path jar : jars) classes.add(jar.toUri().toURL());
-    }
-    try (URLClassLoader released =
-        new URLClassLoader(classes.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+    try (URLClassLoader released = Release.classes(release, "{folkmoot-client,jackson}-*.jar")) {
       Object counting = released.loadClass(Counting.class.getName()).getConstructor().newInstance();
       assertEachCountsOnce(ports, (BiFunction<String, Duration, List<List<Long>>>) counting);
     } catch (ReflectiveOperationException missing) {
@@ -79,8 +68,8 @@ final class JoinedCalls {
     }
 
     /** Returns the different answers of one call for each key. */
-    private static List<Long> atOnce(IntFunction<CompletableFuture<Long>> call) {
-      List<CompletableFuture<Long>> open = IntStream.range(0, KEYS).mapToObj(call).toList();
+    static <T> List<T> atOnce(IntFunction<CompletableFuture<T>> call) {
+      List<CompletableFuture<T>> open = IntStream.range(0, KEYS).mapToObj(call).toList();
       return open.stream().map(CompletableFuture::join).distinct().toList();
     }
   }

@@ -194,10 +194,17 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
    * start, because Pekko Cluster has not come up within 20 s. An operator would start it again.
    */
   Said mootOfVersion(Path launcher, String... words) {
+    return mootOfVersion(launcher, Map.of(), words);
+  }
+
+  /** The same with changes to the environment. */
+  Said mootOfVersion(Path launcher, Map<String, String> environment, String... words) {
     List<String> line = line(List.of(launcher.toString()), words);
-    Said said = await(start(line, surroundings()));
+    Map<String, String> all = surroundings();
+    all.putAll(environment);
+    Said said = await(start(line, all));
     return said.code() != 0 && said.err().contains("Cluster node must not be terminated")
-        ? await(start(line, surroundings()))
+        ? await(start(line, all))
         : said;
   }
 

@@ -3,8 +3,13 @@ package folkmoot.deploy.endtoend;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** A released version: its sources from the history of this repository, built by its launcher. */
@@ -32,6 +37,24 @@ final class Release {
     if (!succeeds(BUILD_SECONDS, folder, launcher.toString(), "help"))
       throw new AssertionError("commit " + commit + " is not built by " + launcher);
     return launcher;
+  }
+
+  /** Returns the newest format of the release that this launcher has built. */
+  static int format(Path launcher) throws IOException, ReflectiveOperationException {
+    try (URLClassLoader released = classes(launcher, "folkmoot-protocol-*.jar")) {
+      return released.loadClass("folkmoot.protocol.Release").getField("LEVEL").getInt(null);
+    }
+  }
+
+  /** Loads those jars of a release that match a glob, and the classes of the tests. */
+  static URLClassLoader classes(Path launcher, String glob) throws IOException {
+    List<URL> classes = new ArrayList<>();
+    Path libraries = launcher.resolveSibling("target/folkmoot/lib");
+    try (DirectoryStream<Path> jars = Files.newDirectoryStream(libraries, glob)) {
+      for (Path jar : jars) classes.add(jar.toUri().toURL());
+    }
+    classes.add(Release.class.getProtectionDomain().getCodeSource().getLocation());
+    return new URLClassLoader(classes.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
   }
 
   private static void unpack(String commit, Path root, Path folder, Path archive)

@@ -15,19 +15,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * A cluster of a release goes forward and back, node by node, while clients write to keyspaces of
- * all engines. Nothing is lost, and no call of a client that repeats fails.
+ * One cluster goes forward and back between this version and three releases, node by node, while
+ * clients write to keyspaces of all engines. Nothing is lost, and no call of a client that repeats
+ * fails. The format never falls, so each test continues the one before it with a newer release.
  */
 @Tag("long")
-@Tag("alone")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RollbackIT {
   /** PBFT needs so many. */
   private static final int NODES = 4;
@@ -35,54 +43,39 @@ class RollbackIT {
   /** Ordinary traffic raises the format beyond this release, unless the format is held. */
   private static final String RELEASE_OF_FORMAT_6 = "bfd700bb";
 
+  private static final String RELEASE_OF_FORMAT_12 = "16ad9c83";
   private static final Map<String, String> NO_HOLD = Map.of("MAX_FORMAT", "");
   private static final Path PRESENT = Path.of(System.getProperty("moot.launcher"));
+  private static final String TIMEOUT = "" + PATIENCE.toSeconds();
 
   @RegisterExtension
-  static final LocalClusterExtension ground = LocalClusterExtension.forNodes(NODES);
+  static final LocalClusterExtension ground = LocalClusterExtension.unhurried(NODES);
 
-  private final List<Integer> ports =
-      IntStream.rangeClosed(1, NODES).mapToObj(ground::port).toList();
   private final List<KeyWriter> writers = new ArrayList<>();
   private final List<GrowingData> data = new ArrayList<>();
   private final ClientProcess client = new ClientProcess(ClientProcess.Language.JAVA);
+  private List<Integer> ports;
+  private Path previous;
+  private int previousFormat;
   private int count;
 
-  @AfterEach
+  @BeforeAll
+  void prepare() throws IOException, InterruptedException, ReflectiveOperationException {
+    ports = IntStream.rangeClosed(1, NODES).mapToObj(ground::port).toList();
+    previous =
+        Release.launcher(Files.readString(Path.of("src/test/resources/previous-release")).strip());
+    previousFormat = Release.format(previous);
+    PluginJar.install(Tickets.class, ground.file("plugins"));
+  }
+
+  @AfterAll
   void stop() {
     client.close();
     writers.forEach(KeyWriter::close);
-    moot(PRESENT, "down", "--wipe");
   }
 
   @Test
-  void thePreviousReleaseReadsAllThatThisOneWrites() throws IOException, InterruptedException {
-    Path previous =
-        Release.launcher(Files.readString(Path.of("src/test/resources/previous-release")).strip());
-    start(previous);
-    JoinedCalls.assertEachCountsOnce(ports);
-    create("journal", "content", "streams");
-    create("bank", "content", "entities");
-    data.add(new GrowingData.Events("/v1/keyspaces/journal/streams/cart"));
-    data.add(new GrowingData.Orders(ground));
-
-    restart(PRESENT, 1, Map.of("MAX_FORMAT", "11"));
-    String bulk = "/v1/keyspaces/raft/import?partition=0&mode=bulk";
-    // A released node obeys the hold of another node.
-    awaitAnswer("POST", bulk, "", "needs a newer release on node-1:");
-    restart(previous, 1, Map.of());
-    awaitAnswer("POST", bulk, "", "\"count\":0");
-    data.add(new GrowingData.LargeValues("raft"));
-
-    restartAll(PRESENT, NO_HOLD);
-    JoinedCalls.assertEachCountsOnce(ports, previous);
-    awaitFormat("{\"inUse\":12,\"heldAt\":null,");
-    restartAll(previous, Map.of());
-    assertNothingLost();
-    assertCopiesEqual();
-  }
-
-  @Test
+  @Order(1)
   void aHeldFormatKeepsTheWayBackOpen() throws IOException, InterruptedException {
     Path old = Release.launcher(RELEASE_OF_FORMAT_6);
     start(old);
@@ -91,9 +84,7 @@ class RollbackIT {
     restartAll(PRESENT, Map.of("MAX_FORMAT", "6"));
     JoinedCalls.assertEachCountsOnce(ports);
     loseAnAnswerOfTheTypedClient();
-    awaitFormat(
-        "{\"inUse\":6,\"heldAt\":6,\"heldBy\":[\"node-1\",\"node-2\",\"node-3\",\"node-4\"],"
-            + "\"wayBackOpen\":true}");
+    awaitFormat("{\"inUse\":6," + heldAt(6, "\"node-1\",\"node-2\",\"node-3\",\"node-4\""));
     String backup = assertNothingCrossesPartitions("is held");
     restartAll(old, Map.of());
     assertNothingLost();
@@ -101,9 +92,80 @@ class RollbackIT {
     awaitAnswer("GET", "/key/lost", "", "\"value\":2,");
 
     moot(old, "down");
-    requireSuccess(ground.moot(NO_HOLD, "up", "--timeout", "" + PATIENCE.toSeconds()));
+    // The next test needs a format below 12.
+    requireSuccess(ground.moot(Map.of("MAX_FORMAT", "11"), "restart", "n1", "--timeout", TIMEOUT));
+    requireSuccess(ground.moot(NO_HOLD, "up", "--timeout", TIMEOUT));
     assertCopiesEqual();
     assertNothingLost();
+  }
+
+  @Test
+  @Order(2)
+  void anOlderReleaseObeysAHoldAndReadsAllThatThisOneWritesInItsFormat()
+      throws IOException, InterruptedException {
+    Path old = Release.launcher(RELEASE_OF_FORMAT_12);
+    create("journal", "content", "streams");
+    create("bank", "content", "entities");
+    data.add(new GrowingData.Events("/v1/keyspaces/journal/streams/cart"));
+    data.add(new GrowingData.Orders(ground));
+
+    restart(old, 2, Map.of());
+    String bulk = "/v1/keyspaces/raft/import?partition=0&mode=bulk";
+    // A released node obeys the hold of another node.
+    awaitAnswer("POST", bulk, "", "needs a newer release on node-1:");
+    restart(old, 1, Map.of());
+    awaitAnswer("POST", bulk, "", "\"count\":0");
+    JoinedCalls.assertEachCountsOnce(ports);
+    awaitFormat("{\"inUse\":12,\"heldAt\":null,");
+    restart(old, 3, Map.of());
+    restart(old, 4, Map.of());
+    assertAllRun(old);
+    JoinedCalls.assertEachCountsOnce(ports);
+    assertNothingLost();
+    assertCopiesEqual();
+
+    restartFirst(NODES - 1, PRESENT, NO_HOLD);
+    assertNothingCrossesPartitions("a newer release on node-4");
+    restart(PRESENT, NODES, NO_HOLD);
+    assertAllRun(PRESENT);
+    JoinedCalls.assertEachCountsOnce(ports, old);
+    awaitFormat("{\"inUse\":12,\"heldAt\":null,");
+    assertNothingLost();
+  }
+
+  @Test
+  @Order(3)
+  void thePreviousReleaseAndThisOneReadAllThatTheOtherWrites() throws IOException {
+    // One node is enough for the hold and for the tickets, whose index raises the format at once.
+    restart(PRESENT, NODES, withTickets("" + previousFormat));
+    String pair =
+        "{\"name\":\"pair\",\"partitions\":2,\"replicas\":1,\"members\":[\"node-1\",\"node-2\"]}";
+    awaitAnswer("POST", "/v1/keyspaces", pair, "keyspace_exists");
+    Transfers transfers = new Transfers(ground, "pair");
+    data.addAll(
+        List.of(
+            new GrowingData.Asks(),
+            new GrowingData.Bundles(),
+            new Transfers(ground, "parts"),
+            transfers));
+    JoinedCalls.assertEachCountsOnce(ports, previous);
+    assertAllRun(PRESENT);
+    awaitFormat(heldAt(previousFormat, "\"node-4\""));
+
+    restartAllAround(transfers, previous, withTickets("" + previousFormat));
+    assertNothingLost();
+    restartAllAround(transfers, PRESENT, withTickets(""));
+    awaitFormat("\"heldAt\":null,");
+    assertNothingLost();
+    assertCopiesEqual();
+  }
+
+  private static Map<String, String> withTickets(String maxFormat) {
+    return Map.of("MAX_FORMAT", maxFormat, "PLUGINS_DIR", ground.file("plugins").toString());
+  }
+
+  private static String heldAt(int format, String nodes) {
+    return "\"heldAt\":%d,\"heldBy\":[%s],\"wayBackOpen\":true}".formatted(format, nodes);
   }
 
   /** Returns a backup that was made without a cut. */
@@ -121,7 +183,7 @@ class RollbackIT {
   }
 
   private void start(Path release) {
-    moot(release, "up", "-n", "" + NODES, "--timeout", "" + PATIENCE.toSeconds());
+    moot(release, "up", "-n", "" + NODES, "--timeout", TIMEOUT);
     for (String strategy : List.of("raft", "crdt", "quorum", "pbft")) {
       create(strategy, "strategy", strategy);
       writers.add(new KeyWriter(strategy, strategy, ports));
@@ -146,36 +208,75 @@ class RollbackIT {
   }
 
   private void restartAll(Path version, Map<String, String> settings) throws IOException {
-    for (int node = 1; node <= NODES; node++) {
+    restartFirst(NODES, version, settings);
+    assertAllRun(version);
+  }
+
+  private void restartFirst(int nodes, Path version, Map<String, String> settings)
+      throws IOException {
+    for (int node = 1; node <= nodes; node++) {
       restart(version, node, settings);
       assertThat(nodesOf(version)).isEqualTo(node);
       if (node == NODES / 2) JoinedCalls.assertEachCountsOnce(ports);
-      if (node == NODES - 1 && settings.equals(NO_HOLD))
-        assertNothingCrossesPartitions("a newer release on node-4");
     }
+  }
+
+  /**
+   * The first two nodes change their release while a committed transaction is open: one has its
+   * hold, and the other its decision. They must finish it from what the other release has stored.
+   */
+  private void restartAllAround(Transfers transfers, Path version, Map<String, String> settings)
+      throws IOException {
+    int home = transfers.keeperOf(0);
+    int other = transfers.keeperOf(1);
+    assertThat(List.of(home, other)).containsExactlyInAnyOrder(1, 2);
+    data.forEach(each -> each.grow(ground.port(other)));
+    transfers.leaveOneOpen(NODES);
+    // This node does not hear the home, so it may not become ready.
+    restartUntil(version, other, settings, () -> transfers.isHeldAt(other));
+    restartUntil(version, home, settings, this::areAllReady);
+    assertThat(nodesOf(version)).isEqualTo(2);
+    Poll.untilAsserted(() -> transfers.assertCompleteAt(ground.port(other)));
+    JoinedCalls.assertEachCountsOnce(ports);
+    for (int node = 3; node <= NODES; node++) restart(version, node, settings);
+    assertAllRun(version);
+  }
+
+  /** All nodes have this version, and all data grow. */
+  private void assertAllRun(Path version) throws IOException {
+    assertThat(nodesOf(version)).isEqualTo(NODES);
     data.forEach(each -> each.grow(ports.get(0)));
     writers.forEach(KeyWriter::awaitMoreWrites);
   }
 
-  /** The client counts on in one session meanwhile. Only this version takes settings. */
   private void restart(Path version, int node, Map<String, String> settings) {
     data.forEach(each -> each.grow(ground.port(node)));
-    String[] words = {"restart", "n" + node, "--timeout", "" + PATIENCE.toSeconds()};
+    restartUntil(version, node, settings, this::areAllReady);
+  }
+
+  /** The client counts on in one session meanwhile. */
+  private void restartUntil(
+      Path version, int node, Map<String, String> settings, BooleanSupplier isDone) {
+    String[] words = {"restart", "n" + node, "--timeout", TIMEOUT};
     CompletableFuture<Said> restart =
         CompletableFuture.supplyAsync(
             () ->
                 version.equals(PRESENT)
                     ? ground.moot(settings, words)
-                    : ground.mootOfVersion(version, words));
+                    : ground.mootOfVersion(version, settings, words));
     Poll.until(
-        "all nodes are ready again",
+        "the restart of node-" + node,
         () -> {
           count++;
           client.send("increment", "count").send("get", "count").expect("" + count, "" + count);
           if (!restart.isDone()) return false;
           requireSuccess(restart.join());
-          return ports.stream().allMatch(Http::ready);
+          return isDone.getAsBoolean();
         });
+  }
+
+  private boolean areAllReady() {
+    return ports.stream().allMatch(Http::ready);
   }
 
   /** Its repetition would raise the format. Without that, the client cannot learn the outcome. */
@@ -193,7 +294,6 @@ class RollbackIT {
   }
 
   private void assertNothingLost() {
-    writers.forEach(KeyWriter::close);
     writers.forEach(writer -> writer.assertNothingLost(ports));
     for (GrowingData each : data)
       for (int port : ports) Poll.untilAsserted(() -> each.assertCompleteAt(port));
@@ -211,11 +311,11 @@ class RollbackIT {
         });
   }
 
-  private static void awaitFormat(String start) {
+  private static void awaitFormat(String part) {
     Poll.untilAsserted(
         () ->
             assertThat(ground.moot("status", "--json").json().path("format").toString())
-                .startsWith(start));
+                .contains(part));
   }
 
   private static long nodesOf(Path launcher) throws IOException {

@@ -14,18 +14,23 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Three nodes of the first released version are restarted with this version, one by one, while
- * clients write and read at all of them. The leader is always the next. The first one goes back to
- * the released version for a while: that is allowed until all nodes have the new one. Only then can
- * nodes be added and removed.
+ * clients write and read at all of them. The leader is always the next. Nodes can go back to the
+ * released version until the format rises. Only when all have this version can nodes be added and
+ * removed. That raises the format, so it comes last.
  */
 @Tag("long")
-@Tag("alone")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class UpgradeIT {
   /** It wrote format 1. */
   private static final String FIRST_RELEASE = "cd9640c";
@@ -39,35 +44,33 @@ class UpgradeIT {
   @RegisterExtension
   static final LocalClusterExtension ground = LocalClusterExtension.forNodes(NODES + 2);
 
-  private static Path released;
-
   private final WriteLedger writeLedger = new WriteLedger();
-  private List<Integer> ports = IntStream.rangeClosed(1, NODES).mapToObj(ground::port).toList();
   private final List<String> keys = IntStream.range(0, 20).mapToObj(k -> "key-" + k).toList();
+  private Path released;
+  private InheritedReplicaIds inherited;
+  private List<Integer> ports;
   private int visits;
 
   @BeforeAll
-  static void startTheReleasedVersion() throws IOException, InterruptedException {
+  void startTheReleasedVersion() throws IOException, InterruptedException {
     released = Release.launcher(FIRST_RELEASE);
+    ports = IntStream.rangeClosed(1, NODES).mapToObj(ground::port).toList();
     requireSuccess(ground.mootOfVersion(released, "up", "-n", "" + NODES));
     requireSuccess(ground.mootOfVersion(released, "ks", "create", "orders", "--partitions", "4"));
     requireSuccess(ground.mootOfVersion(released, "ks", "create", "stock", "--strategy", "crdt"));
-  }
-
-  @Test
-  void nodesThatAreUpgradedOneByOneUnderLoadKeepAllData() {
     for (int order = 0; order < ORDERS; order++) {
       HttpAnswer put = Http.put(ports.get(0), order(order), "{\"number\":" + order + "}");
       assertThat(put.status()).as(put.text()).isEqualTo(200);
     }
+    inherited = new InheritedReplicaIds(ground, released);
+    inherited.addAtEachNode();
+  }
+
+  @Test
+  @Order(1)
+  void nodesThatAreUpgradedOneByOneUnderLoadKeepAllData() {
     try (Clients clients = Clients.start(writeLedger, keys, ports)) {
       assertThat(clients).isNotNull();
-      work();
-      String first = leader();
-      requireSuccess(ground.moot("restart", first));
-      work();
-      membershipCannotChangeYet(first);
-      requireSuccess(ground.mootOfVersion(released, "restart", first));
       work();
       SortedSet<String> old = new TreeSet<>(List.of("node-1", "node-2", "node-3"));
       while (!old.isEmpty()) {
@@ -76,13 +79,38 @@ class UpgradeIT {
         requireSuccess(ground.moot("restart", next));
         old.remove(next);
         work();
+        if (old.size() == NODES - 1) membershipCannotChangeYet(next);
       }
+      requireSuccess(ground.mootOfVersion(released, "restart", "node-1"));
+      work();
+    }
+    assertAllDataAreKept();
+  }
+
+  @Test
+  @Order(2)
+  void noDotIsUsedAgainByANodeThatInheritedReplicaIds() throws IOException {
+    inherited.assertNoDotIsUsedAgain();
+  }
+
+  @Test
+  @Order(3)
+  void anUpgradedClusterAddsAndRemovesNodesUnderLoad() {
+    // Below format 5, the new disk has got no vote.
+    inherited.replaceDisk(3);
+    try (Clients clients = Clients.start(writeLedger, keys, ports)) {
+      assertThat(clients).isNotNull();
+      work();
       requireSuccess(ground.moot("node", "add"));
       work();
       requireSuccess(ground.moot("node", "remove", "n1"));
       ports = ground.cluster().nodes().stream().map(ClusterNode::port).toList();
       work();
     }
+    assertAllDataAreKept();
+  }
+
+  private void assertAllDataAreKept() {
     assertThat(writeLedger.violations()).isEmpty();
     for (int port : ports) {
       for (int order = 0; order < ORDERS; order++) {

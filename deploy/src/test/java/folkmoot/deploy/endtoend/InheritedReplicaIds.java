@@ -12,40 +12,34 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * The first released version writes on under the replica ids of lost disks, once all nodes have
  * that version. A node that has done so is upgraded, goes back, and is upgraded again. It writes
  * each time, and all nodes get every update: they would miss one if a dot were used for two.
  */
-@Tag("long")
-@Tag("alone")
-class LostDiskUpgradeIT {
-  private static final String FIRST_RELEASE = "cd9640c";
+final class InheritedReplicaIds {
   private static final String TAKES_OVER = "writes on under the names of the disks";
   private static final String WAITS = "node-2 has not heard yet that this node asks";
 
-  @RegisterExtension static final LocalClusterExtension ground = LocalClusterExtension.forNodes(3);
-
-  private static Path released;
-
+  private final LocalClusterExtension ground;
+  private final Path released;
   private final List<String> songs = new ArrayList<>();
 
-  @BeforeAll
-  static void startTheReleasedVersion() throws IOException, InterruptedException {
-    released = Release.launcher(FIRST_RELEASE);
-    requireSuccess(ground.mootOfVersion(released, "up", "-n", "3"));
-    requireSuccess(ground.mootOfVersion(released, "ks", "create", "stock", "--strategy", "crdt"));
+  InheritedReplicaIds(LocalClusterExtension ground, Path released) {
+    this.ground = ground;
+    this.released = released;
   }
 
-  @Test
-  void noDotIsUsedAgainByANodeThatInheritedReplicaIds() throws IOException {
+  void addAtEachNode() {
     for (int node = 1; node <= 3; node++) add(node);
-    requireSuccess(ground.moot("restart", "node-2"));
+  }
+
+  /**
+   * It begins with the released version on node-1, and with this one on node-2. At its end all
+   * nodes have this version.
+   */
+  void assertNoDotIsUsedAgain() throws IOException {
     loseDisk();
     for (int node = 1; node <= 3; node++) replaceDisk(node);
     awaitLog(WAITS);
@@ -59,22 +53,22 @@ class LostDiskUpgradeIT {
     requireSuccess(ground.mootOfVersion(released, "restart", "node-3"));
     add(3);
     requireSuccess(ground.moot("restart", "node-1", "node-2", "node-3"));
-    for (int node = 1; node <= 3; node++) add(node);
+    addAtEachNode();
   }
 
-  private static void loseDisk() throws IOException {
+  private void loseDisk() throws IOException {
     requireSuccess(ground.moot("kill", "node-3"));
     Folders.remove(loser().data());
     requireSuccess(ground.mootOfVersion(released, "restart", "node-3"));
   }
 
   /** As soon as the node was heard on its new disk. */
-  private static void replaceDisk(int number) {
+  void replaceDisk(int number) {
     String[] words = {"node", "replace", "node-" + number};
     Poll.untilAsserted(() -> requireSuccess(ground.moot(words)));
   }
 
-  private static void awaitLog(String line) {
+  private void awaitLog(String line) {
     Path log = loser().log();
     Poll.until(
         line,
@@ -87,7 +81,7 @@ class LostDiskUpgradeIT {
         });
   }
 
-  private static ClusterNode loser() {
+  private ClusterNode loser() {
     return ground.cluster().node("node-3");
   }
 
@@ -111,7 +105,7 @@ class LostDiskUpgradeIT {
   }
 
   /** On all nodes: an update that one node alone has would be lost with its disk. */
-  private static HttpAnswer update(int number, String key, String update) {
+  private HttpAnswer update(int number, String key, String update) {
     String path = KeyPath.ofKeyspace("stock", key) + "/ops?w=all&timeout=5000";
     return Http.send(ground.port(number), "POST", path, update);
   }
@@ -120,7 +114,7 @@ class LostDiskUpgradeIT {
     assertThat(answer.status()).as(answer.text()).isEqualTo(200);
   }
 
-  private static void shows(int node, String key, String value) {
+  private void shows(int node, String key, String value) {
     Poll.untilAsserted(
         () -> {
           HttpAnswer found = Http.get(ground.port(node), KeyPath.ofKeyspace("stock", key));
