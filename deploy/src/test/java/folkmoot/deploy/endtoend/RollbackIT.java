@@ -85,7 +85,7 @@ class RollbackIT {
     restartAll(PRESENT, Map.of("MAX_FORMAT", "6"));
     JoinedCalls.assertEachCountsOnce(ports);
     loseAnAnswerOfTheTypedClient();
-    awaitFormat("{\"inUse\":6," + heldByAllAt(6));
+    awaitFormat("{\"inUse\":6," + heldAt(6, "\"node-1\",\"node-2\",\"node-3\",\"node-4\""));
     String backup = assertNothingCrossesPartitions("is held");
     restartAll(old, Map.of());
     assertNothingLost();
@@ -125,20 +125,20 @@ class RollbackIT {
     assertNothingLost();
     assertCopiesEqual();
 
-    // The next test needs this hold. It allows every format that this test could raise.
-    Map<String, String> settings = withTickets("" + previousFormat);
-    restartFirst(NODES - 1, PRESENT, settings);
+    restartFirst(NODES - 1, PRESENT, NO_HOLD);
     assertNothingCrossesPartitions("a newer release on node-4");
-    restart(PRESENT, NODES, settings);
+    restart(PRESENT, NODES, NO_HOLD);
     assertAllRun(PRESENT);
     JoinedCalls.assertEachCountsOnce(ports, old);
-    awaitFormat("{\"inUse\":12," + heldByAllAt(previousFormat));
+    awaitFormat("{\"inUse\":12,\"heldAt\":null,");
     assertNothingLost();
   }
 
   @Test
   @Order(3)
   void thePreviousReleaseAndThisOneReadAllThatTheOtherWrites() throws IOException {
+    // One node is enough for the hold and for the tickets, whose index raises the format at once.
+    restart(PRESENT, NODES, withTickets("" + previousFormat));
     String pair =
         "{\"name\":\"pair\",\"partitions\":2,\"replicas\":1,\"members\":[\"node-1\",\"node-2\"]}";
     awaitAnswer("POST", "/v1/keyspaces", pair, "keyspace_exists");
@@ -151,7 +151,7 @@ class RollbackIT {
             transfers));
     JoinedCalls.assertEachCountsOnce(ports, previous);
     assertAllRun(PRESENT);
-    awaitFormat(heldByAllAt(previousFormat));
+    awaitFormat(heldAt(previousFormat, "\"node-4\""));
 
     restartAllAround(transfers, previous, withTickets("" + previousFormat));
     assertNothingLost();
@@ -165,10 +165,8 @@ class RollbackIT {
     return Map.of("MAX_FORMAT", maxFormat, "PLUGINS_DIR", ground.file("plugins").toString());
   }
 
-  private static String heldByAllAt(int format) {
-    return "\"heldAt\":"
-        + format
-        + ",\"heldBy\":[\"node-1\",\"node-2\",\"node-3\",\"node-4\"],\"wayBackOpen\":true}";
+  private static String heldAt(int format, String nodes) {
+    return "\"heldAt\":%d,\"heldBy\":[%s],\"wayBackOpen\":true}".formatted(format, nodes);
   }
 
   /** Returns a backup that was made without a cut. */
