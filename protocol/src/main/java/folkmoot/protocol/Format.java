@@ -81,8 +81,4 @@ public enum Format {
   public int level() {
     return level;
   }
-
-  static int highestLevel() {
-    return values()[values().length - 1].level;
-  }
 }

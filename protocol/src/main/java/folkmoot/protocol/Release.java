@@ -14,10 +14,10 @@ import java.util.Optional;
  */
 public record Release(String name, int level) {
   /** The level of the first release, whose nodes do not say their level. */
-  public static final int FIRST_LEVEL = Format.FOUNDING.level();
+  public static final int FIRST_LEVEL = 1;
 
   /** The level of this version. {@link Format} lists what each level adds. */
-  public static final int LEVEL = Format.highestLevel();
+  public static final int LEVEL = 17;
 
   /** This version. Classes that are in no jar have no name of a build. */
   public static final Release CURRENT =

@@ -1,6 +1,5 @@
 package folkmoot.protocol.catalog;
 
-import folkmoot.protocol.Format;
 import folkmoot.protocol.Internal;
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.raft.Voter;
@@ -50,7 +49,7 @@ public record Keyspace(
   }
 
   /** Earlier releases assume that settings never change. */
-  public static final int ALTER_LEVEL = Format.CHANGING_KEYSPACES.level();
+  public static final int ALTER_LEVEL = 9;
 
   /** The Raft group in whose data the catalog is. */
   public static final String SYSTEM = "system";

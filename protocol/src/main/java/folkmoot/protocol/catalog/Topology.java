@@ -1,6 +1,5 @@
 package folkmoot.protocol.catalog;
 
-import folkmoot.protocol.Format;
 import folkmoot.protocol.raft.Voter;
 import java.util.Collections;
 import java.util.List;
@@ -20,7 +19,7 @@ import java.util.TreeSet;
  */
 public record Topology(long revision, SortedMap<String, NodeEntry> nodes, Keyspace.Group system) {
   /** The level of the first release that can change its membership. */
-  public static final int LEVEL = Format.MEMBERSHIP.level();
+  public static final int LEVEL = 5;
 
   public Topology {
     nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));

@@ -3,7 +3,6 @@ package folkmoot.protocol.data;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import folkmoot.protocol.Format;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -24,7 +23,7 @@ public record ScanRange(
     int mostBytes,
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Bounds> bounds) {
   /** Earlier releases ignore {@link #bounds}. */
-  public static final int BOUNDS_LEVEL = Format.RANGES.level();
+  public static final int BOUNDS_LEVEL = 9;
 
   /**
    * Narrows a scan.

@@ -2,7 +2,6 @@ package folkmoot.protocol.data;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import folkmoot.protocol.Format;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedSet;
@@ -98,7 +97,7 @@ public record Transaction(
   }
 
   /** The level of the first release with other steps than put, delete and get. */
-  public static final int NEW_STEPS_LEVEL = Format.SERVICES.level();
+  public static final int NEW_STEPS_LEVEL = 6;
 
   /** Ten years. */
   public static final long MAX_TTL_MILLIS = Duration.ofDays(3650).toMillis();

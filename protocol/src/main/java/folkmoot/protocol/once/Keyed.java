@@ -1,6 +1,5 @@
 package folkmoot.protocol.once;
 
-import folkmoot.protocol.Format;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -26,7 +25,7 @@ public record Keyed(
   public static final String FORGOTTEN = "idempotency_key_forgotten";
 
   /** Only nodes of this level read an age. */
-  public static final int AGE_LEVEL = Format.ATTEMPT_AGE.level();
+  public static final int AGE_LEVEL = 9;
 
   public Keyed(Digest name, Digest request, int copies, String leader, Keeping keeping) {
     this(name, request, copies, leader, keeping, Optional.empty());

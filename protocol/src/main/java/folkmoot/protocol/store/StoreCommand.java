@@ -1,6 +1,5 @@
 package folkmoot.protocol.store;
 
-import folkmoot.protocol.Format;
 import folkmoot.protocol.data.Precondition;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.VersionRule;
@@ -57,7 +56,7 @@ public sealed interface StoreCommand {
    */
   record Load(PutAll keys) implements Change {
     /** The format level that this command needs. */
-    public static final int LEVEL = Format.BULK_IMPORTS.level();
+    public static final int LEVEL = 12;
   }
 
   /**

@@ -15,7 +15,7 @@ import java.util.Locale;
  */
 public record HistoryBounds(long events, long bytes, boolean refers, boolean omitsEvents) {
   /** The format level that references need. */
-  public static final int REFERENCES_LEVEL = Format.HISTORY_THAT_REFERS.level();
+  public static final int REFERENCES_LEVEL = 12;
 
   /** A value of this size is large. */
   public static final int LARGE_VALUE_BYTES = 16 << 10;
