@@ -123,7 +123,7 @@ class RollbackIT {
     assertAllRun(old);
     JoinedCalls.assertEachCountsOnce(ports);
     assertNothingLost();
-    assertCopiesEqual();
+    awaitEqualCopiesOfAnOldRelease();
 
     restartFirst(NODES - 1, PRESENT, NO_HOLD);
     assertNothingCrossesPartitions("a newer release on node-4");
@@ -303,6 +303,11 @@ class RollbackIT {
 
   /** Most entries were applied by nodes of both releases. */
   private static void assertCopiesEqual() {
+    requireSuccess(ground.moot("verify"));
+  }
+
+  /** An old release asks each copy only once, and so may miss a node that has just started. */
+  private static void awaitEqualCopiesOfAnOldRelease() {
     Poll.until(
         "all copies have answered",
         () -> {
