@@ -56,7 +56,8 @@ abstract class ClientContract {
 
   @BeforeAll
   void start(@TempDir Path folder) {
-    node = Nodes.ready(folder, "folkmoot.watch.heartbeat = 200ms");
+    // A watch that nobody has closed must not end by itself while a test waits for its end.
+    node = Nodes.ready(folder, "folkmoot.watch { heartbeat = 200ms, idle-client-timeout = 10m }");
     client = clientOf(node);
     keys = client.keyspace("default");
   }

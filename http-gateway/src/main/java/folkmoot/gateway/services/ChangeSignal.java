@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -31,12 +32,19 @@ public final class ChangeSignal {
   public record Changes(List<ChangeEvent> events, Optional<Position> through) {}
 
   private final ActorContext<WatchReply> context;
+  private final Consumer<WatchRequest> watches;
   private final String group;
   private final ActorRef<Changes> parent;
   private Optional<ActorRef<WatchRequest.OfOne>> watch = Optional.empty();
+  private boolean isAnswered;
 
-  private ChangeSignal(ActorContext<WatchReply> context, String group, ActorRef<Changes> parent) {
+  private ChangeSignal(
+      ActorContext<WatchReply> context,
+      Consumer<WatchRequest> watches,
+      String group,
+      ActorRef<Changes> parent) {
     this.context = context;
+    this.watches = watches;
     this.group = group;
     this.parent = parent;
   }
@@ -58,7 +66,7 @@ public final class ChangeSignal {
                       after.map(seen -> WatchId.NOTHING.with(group.id(), seen)),
                       ServiceClient.TIMEOUT,
                       context.getSelf()));
-          return new ChangeSignal(context, group.id(), parent).waiting();
+          return new ChangeSignal(context, client.watches(), group.id(), parent).waiting();
         });
   }
 
@@ -69,12 +77,14 @@ public final class ChangeSignal {
             PostStop.class,
             stopped -> {
               watch.ifPresent(open -> open.tell(new WatchRequest.Close()));
+              if (!isAnswered) watches.accept(new WatchRequest.Abandon(context.getSelf()));
               return Behaviors.same();
             })
         .build();
   }
 
   private Behavior<WatchReply> onReply(WatchReply reply) {
+    isAnswered = true;
     if (reply instanceof WatchReply.Opened opened) {
       watch = Optional.of(opened.watch());
       opened.watch().tell(new WatchRequest.Next(context.getSelf()));

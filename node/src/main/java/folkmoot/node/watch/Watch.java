@@ -26,7 +26,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 abstract class Watch<A> {
   sealed interface Command {}
 
-  private record Asked(WatchRequest.OfOne request) implements Command {}
+  record Asked(WatchRequest.OfOne request) implements Command {}
 
   private record Told<A>(A answer) implements Command {}
 
@@ -187,8 +187,9 @@ abstract class Watch<A> {
         .onMessage(LookAgain.class, again -> askWhereAgain())
         .onMessage(NoLonger.class, late -> refuse(tooLate()))
         .onMessage(End.class, end -> refuse(new WatchReply.Unavailable(words(end.reason()))))
-        // It is told of when it is open; its timers do not run yet.
-        .onMessage(Asked.class, nobody -> Behaviors.same())
+        // Only a client that has abandoned the watch can have asked anything yet.
+        .onMessage(Asked.class, close -> abandon())
+        // Its timers do not run yet.
         .onMessage(Heartbeat.class, none -> Behaviors.same())
         .onMessage(Silence.class, none -> Behaviors.same())
         .build();
@@ -198,6 +199,11 @@ abstract class Watch<A> {
     return reason == Reason.STOPPING
         ? "This node is about to stop"
         : "This node does not store the keyspace any more";
+  }
+
+  private Behavior<Command> abandon() {
+    leave();
+    return Behaviors.stopped();
   }
 
   private Behavior<Command> askWhereAgain() {

@@ -74,7 +74,8 @@ public final class Watches {
       String nodeId, long firstNumber, ActorRef<Transport.Command> transport) {}
 
   /** A watch, and what it is of. */
-  private record Begun(ActorRef<Watch.Command> watch, SortedSet<String> groups) {
+  private record Begun(
+      ActorRef<Watch.Command> watch, ActorRef<WatchReply> client, SortedSet<String> groups) {
     void end(Reason reason) {
       watch.tell(new Watch.End(reason));
     }
@@ -151,6 +152,10 @@ public final class Watches {
       refusal(open).ifPresentOrElse(why -> refuse(open.replyTo(), why), () -> begin(open));
     } else if (asked.request() instanceof WatchRequest.OpenMerging open) {
       refusal().ifPresentOrElse(why -> refuse(open.replyTo(), why), () -> begin(open));
+    } else if (asked.request() instanceof WatchRequest.Abandon abandon) {
+      for (Begun begun : watches.values())
+        if (begun.client().equals(abandon.replyTo()))
+          begun.watch().tell(new Watch.Asked(new WatchRequest.Close()));
     } else {
       isStopping = true;
       watches.values().forEach(begun -> begun.end(Reason.STOPPING));
@@ -200,21 +205,25 @@ public final class Watches {
   private void begin(WatchRequest.Open open) {
     SortedMap<String, ActorRef<Feed.Request>> feeds = new TreeMap<>();
     for (String group : open.groups().keySet()) feeds.put(group, feed(group, open));
-    begin(place -> RaftWatch.create(place, open, feeds), open.groups().keySet());
+    begin(place -> RaftWatch.create(place, open, feeds), open.replyTo(), open.groups().keySet());
   }
 
   private void begin(WatchRequest.OpenMerging open) {
     begin(
-        place -> CrdtWatch.create(place, open, merging.get()), Collections.singleton(open.group()));
+        place -> CrdtWatch.create(place, open, merging.get()),
+        open.replyTo(),
+        Collections.singleton(open.group()));
   }
 
   private void begin(
-      Function<Watch.Dependencies, Behavior<Watch.Command>> create, Collection<String> groups) {
+      Function<Watch.Dependencies, Behavior<Watch.Command>> create,
+      ActorRef<WatchReply> client,
+      Collection<String> groups) {
     long number = numbers.incrementAndGet();
     Watch.Dependencies place = new Watch.Dependencies(number, settings, meters, roomOfClients);
     ActorRef<Watch.Command> watch = context.spawn(create.apply(place), WATCH + number);
     context.watch(watch);
-    watches.put(number, new Begun(watch, new TreeSet<>(groups)));
+    watches.put(number, new Begun(watch, client, new TreeSet<>(groups)));
     meters.open(watches.size());
   }
 

@@ -85,6 +85,25 @@ class WatchesTest {
   }
 
   @Test
+  void an_abandoned_watch_ends_and_those_of_other_clients_go_on() {
+    Group group = new Group("g");
+    Opened kept = open("a", Optional.empty());
+    TestProbe<WatchReply> gone = KIT.createTestProbe();
+    WatchRequest.Open same = (WatchRequest.Open) ask("a", Optional.empty()).request();
+    watches.tell(
+        new Watches.Asked(
+            new WatchRequest.Open(same.groups(), "a", same.seen(), same.patience(), gone.ref())));
+    Opened abandoned = gone.expectMessageClass(Opened.class);
+
+    watches.tell(new Watches.Asked(new WatchRequest.Abandon(gone.ref())));
+
+    gone.expectTerminated(abandoned.watch());
+    next(kept);
+    group.apply(put("a", "1"));
+    assertThat(told()).containsExactly("g-1-1 PUT a");
+  }
+
+  @Test
   void while_nothing_comes_it_is_told_how_far_all_is_seen() {
     Group group = new Group("g");
     Opened opened = open("a/", Optional.empty());

@@ -46,6 +46,9 @@ public sealed interface WatchRequest {
   record OpenMerging(String group, String prefix, Duration patience, ActorRef<WatchReply> replyTo)
       implements WatchRequest {}
 
+  /** Closes the watch of a client that has stopped before it got the answer to its {@link Open}. */
+  record Abandon(ActorRef<WatchReply> replyTo) implements WatchRequest {}
+
   /** End every watch, and begin none: the node is about to stop. */
   record EndAll() implements WatchRequest {}
 
