@@ -37,8 +37,10 @@
     <scala.binary>2.13</scala.binary>
     <!-- For the JVMs of tests: most end before the optimizing compiler pays off. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
-    <!-- The same for the slow tests. Only those of modules that simulate and search gain from that compiler. -->
+    <!-- The same for the slow tests. -->
     <slow.argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</slow.argLine>
+    <!-- The same for the slow tests of modules that simulate and search. -->
+    <computing.argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</computing.argLine>
     <!-- The tags of the tests that `mvn test` leaves out. -->
     <not.quick>slow,long</not.quick>
     <!-- The tag of the tests that `mvn verify` leaves out. -->
@@ -46,6 +48,8 @@
     <quick.forks>2</quick.forks>
     <slow.forks>2</slow.forks>
     <format.check.phase>none</format.check.phase>
+    <!-- With a commit here, the formatter checks only the files that have changed since. -->
+    <format.since>NONE</format.since>
 
     <pekko.version>1.7.0</pekko.version>
     <pekko-http.version>1.3.0</pekko-http.version>
@@ -548,6 +552,7 @@
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
         <configuration>
+          <ratchetFrom>${format.since}</ratchetFrom>
           <java>
             <googleJavaFormat>
               <version>${google-java-format.version}</version>
@@ -572,6 +577,9 @@
     <profile>
       <id>long</id>
       <properties>
+        <!-- Long simulations gain from the optimizing compiler. Mutants make it compile the same code again and again,
+             so it inlines less and begins later than usual, which nearly halves their processor time. -->
+        <computing.argLine>-XX:+UseSerialGC -XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:Tier4InvocationThreshold=30000 -XX:Tier4MinInvocationThreshold=3000 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=120000 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</computing.argLine>
         <not.quick>slow</not.quick>
         <not.verified/>
         <format.check.phase>prepare-package</format.check.phase>

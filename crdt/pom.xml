@@ -11,7 +11,7 @@
   <name>Folkmoot crdt: values that merge</name>
 
   <properties>
-    <slow.argLine>-XX:+UseSerialGC</slow.argLine>
+    <slow.argLine>${computing.argLine}</slow.argLine>
   </properties>
 
   <dependencies>

@@ -11,7 +11,7 @@
   <name>Folkmoot protocol: what is said and how it is decided</name>
 
   <properties>
-    <slow.argLine>-XX:+UseSerialGC</slow.argLine>
+    <slow.argLine>${computing.argLine}</slow.argLine>
   </properties>
 
   <dependencies>

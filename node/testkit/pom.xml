@@ -12,7 +12,7 @@
   <name>Folkmoot test kit: the simulator, and clusters for tests</name>
 
   <properties>
-    <slow.argLine>-XX:+UseSerialGC</slow.argLine>
+    <slow.argLine>${computing.argLine}</slow.argLine>
   </properties>
 
   <dependencies>

@@ -12,7 +12,7 @@
   <name>Folkmoot checker: judges the histories of clients</name>
 
   <properties>
-    <slow.argLine>-XX:+UseSerialGC</slow.argLine>
+    <slow.argLine>${computing.argLine}</slow.argLine>
   </properties>
 
   <dependencies>

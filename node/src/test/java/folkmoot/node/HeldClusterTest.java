@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,13 +21,13 @@ class HeldClusterTest {
   @Test
   void theLastMemberWithTheSettingHoldsTheFormatAlsoWhileItIsDown(@TempDir Path folder)
       throws IOException {
-    Map<String, Object> settings = new HashMap<>(Map.of("folkmoot.max-format", 1));
-    try (LocalNodes nodes = new LocalNodes(3, folder, settings)) {
+    try (LocalNodes nodes = LocalNodes.unstarted(3, folder, Map.of())) {
+      for (int node = 0; node < 3; node++) nodes.node(node).start(Map.of("MAX_FORMAT", 1));
+      for (int node = 0; node < 3; node++) nodes.node(node).awaitReady();
       Poll.until("reports, which format 1 lacks", () -> hasReportOfAPeer(nodes));
       assertThat(nodes.send("DELETE", 0, "/v1/cluster/nodes/node-3", "").body())
           .contains("This needs format 5, but the format is held at 1", "not_all_updated");
 
-      settings.clear();
       nodes.restart(0);
       nodes.restart(1);
       Poll.until("one holder", () -> heldBy(nodes).equals("[\"node-3\"]"));

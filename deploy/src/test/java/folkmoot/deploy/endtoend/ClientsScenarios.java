@@ -164,7 +164,7 @@ abstract class ClientsScenarios {
           row.replace("@", language.name())
               .replace("KEYS", "/v1/keyspaces/default/keys")
               .replace("CYRILLIC", "ж".repeat(200_000))
-              .split(" +=> ");
+              .split(" +=> ", -1);
       assertThatCode(
               () ->
                   client
