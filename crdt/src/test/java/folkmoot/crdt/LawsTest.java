@@ -3,10 +3,12 @@ package folkmoot.crdt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("long")
 class LawsTest {
   private static final long SEEDS = Long.getLong("folkmoot.crdt.seeds", 150);
 

@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** get, put, delete and incr: what is asked, what is printed, how it ends. */
+@Tag("long")
 class KeyCommandsTest {
   private static final Answer NOT_APPLIED =
       new Answer(503, "{\"error\":\"No leader\",\"outcome\":\"not_applied\"}");

@@ -75,7 +75,7 @@ class AccessIT {
   @BeforeAll
   static void start() throws Exception {
     writeTokens();
-    nodes = ground.threeInThisJvm();
+    nodes = ground.inThisJvm(3);
     node = nodes.get(0).start(settings("FAULTS_ENABLED", "true")).awaitReady();
     expect(201, ROOT, "POST", "/v1/keyspaces", ORDERS);
   }

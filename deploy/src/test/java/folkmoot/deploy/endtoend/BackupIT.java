@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.StubNode;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
+import folkmoot.node.InProcessNode;
 import folkmoot.node.Poll;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,7 +16,9 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -25,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Backs up four JVMs under load, and restores the file into one and into five. */
+/** Backs up four nodes under load, and restores the file into one and into five. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
 class BackupIT {
@@ -36,6 +39,7 @@ class BackupIT {
       LocalClusterExtension.unhurried(
           5, "-Dfolkmoot.participants.bank.url=http://127.0.0.1:" + BANK.port());
 
+  private static List<InProcessNode> nodes;
   private static BackupSample sample;
   private static String file;
   private static int port;
@@ -51,7 +55,7 @@ class BackupIT {
 
   @BeforeAll
   static void start() {
-    moot(0, "up", "-n", "4");
+    nodes = ground.startInThisJvm(4);
     file = ground.file("backup.zip").toString();
     port = ground.port(1);
     sample = new BackupSample(port);
@@ -64,14 +68,21 @@ class BackupIT {
   }
 
   private static Said moot(int code, String... words) {
-    Said said = ground.moot(words);
+    Said said = ground.moot(withUrls(words));
     assertThat(said.code()).as(said.toString()).isEqualTo(code);
     return said;
   }
 
-  private static void newCluster(int nodes) {
-    moot(0, "down", "--wipe");
-    moot(0, "up", "-n", "" + nodes);
+  private static String[] withUrls(String... words) {
+    String urls =
+        nodes.stream().map(node -> GrowingData.url(node.port())).collect(Collectors.joining(","));
+    return Stream.concat(Stream.of(words), Stream.of("--url", urls)).toArray(String[]::new);
+  }
+
+  private static void newCluster(int count) {
+    nodes.forEach(InProcessNode::crash);
+    nodes.forEach(InProcessNode::wipe);
+    nodes = ground.startInThisJvm(count);
   }
 
   private static void assertHigherToken() {
@@ -84,7 +95,7 @@ class BackupIT {
   @Order(1)
   void aBackupRunsWhileClientsWrite() {
     sample.transfer();
-    LocalClusterExtension.Command backup = ground.start(Map.of(), "backup", file);
+    LocalClusterExtension.Command backup = ground.start(Map.of(), withUrls("backup", file));
     Poll.until(
         "the backup has ended",
         () -> {
@@ -95,7 +106,7 @@ class BackupIT {
     Said said = LocalClusterExtension.await(backup);
     assertThat(said.code()).as(said.toString()).isZero();
     // The command turns to another node when one is busy.
-    assertThat(ground.cluster().nodes())
+    assertThat(nodes)
         .anyMatch(
             node ->
                 Http.get(node.port(), "/metrics")
@@ -185,11 +196,11 @@ class BackupIT {
             + "?timeout=2000&cursor="
             + Http.get(ground.port(4), export).json().get("cursor").asText();
     assertThat(Http.get(port, next).status()).isEqualTo(200);
-    moot(0, "kill", "node-4");
+    nodes.get(3).crash();
     assertThat(Http.get(port, next).status()).isEqualTo(410);
     assertThat(moot(0, "backup", file + ".3").err()).contains("carts was read without node-4");
 
-    moot(0, "kill", "node-2", "node-3");
+    nodes.subList(1, 3).forEach(InProcessNode::crash);
     for (String keyspace : List.of("default", "ledger", "carts", "profiles"))
       assertThat(Http.get(port, KEYSPACES + keyspace + "/export?timeout=300").status())
           .as(keyspace)
@@ -241,7 +252,7 @@ class BackupIT {
   void aKilledRestoreIntoFiveNodesIsRepeated() {
     newCluster(5);
     String[] words = {"restore", file, "--above-token=" + highestToken};
-    LocalClusterExtension.Command killed = ground.start(Map.of(), words);
+    LocalClusterExtension.Command killed = ground.start(Map.of(), withUrls(words));
     Poll.until("a counter is restored", () -> Http.get(port, KEYSPACES + "carts/keys/debt").ok());
     killed.process().destroyForcibly();
     assertThat(LocalClusterExtension.await(killed).code()).isNotZero();

@@ -49,7 +49,7 @@ class BadInputIT {
 
   @BeforeAll
   static void up() {
-    nodes = ground.startThreeInThisJvm();
+    nodes = ground.startInThisJvm(3);
     assertThat(Http.put(ground.port(1), "/key/there", "\"before\"").status()).isEqualTo(200);
   }
 
@@ -209,7 +209,7 @@ class BadInputIT {
 
   @Test
   void halfARequestAndThenSilenceEnds() throws IOException {
-    InProcessNode node = impatient.threeInThisJvm().get(0).start(Map.of("PEERS", "")).awaitReady();
+    InProcessNode node = impatient.inThisJvm(3).get(0).start(Map.of("PEERS", "")).awaitReady();
     try (Socket head = open(node.port());
         Socket body = open(node.port())) {
       write(head, "GET /key/a HTTP/1.1\r\nHost: x\r\nX-Half");

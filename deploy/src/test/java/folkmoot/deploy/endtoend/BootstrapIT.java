@@ -41,7 +41,7 @@ class BootstrapIT {
 
   @BeforeAll
   static void threeNodes() {
-    nodes = ground.threeInThisJvm();
+    nodes = ground.inThisJvm(3);
   }
 
   @Test

@@ -34,7 +34,7 @@ abstract class CrdtNodes {
 
   @BeforeAll
   void start() {
-    nodes = ground.startThreeInThisJvm();
+    nodes = ground.startInThisJvm(3);
     String body = "{'name':'stock','strategy':'crdt'}";
     HttpAnswer made = send(0, "POST", KEYSPACES + "?timeout=30000", body);
     assertThat(made.status()).as(made.text()).isEqualTo(201);

@@ -58,7 +58,7 @@ class DamagedDiskIT {
 
   @BeforeAll
   static void threeNodesWithSomethingOnTheirDisks() {
-    nodes = ground.startThreeInThisJvm();
+    nodes = ground.startInThisJvm(3);
     damaged = nodes.get(0);
     second = nodes.get(1);
     third = nodes.get(2);

@@ -39,7 +39,7 @@ class DataIT {
 
   @BeforeAll
   static void start() {
-    nodes = ground.startThreeInThisJvm();
+    nodes = ground.startInThisJvm(3);
   }
 
   @Test

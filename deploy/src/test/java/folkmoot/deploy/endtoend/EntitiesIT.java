@@ -157,6 +157,8 @@ class EntitiesIT {
                 .isEqualTo(8_000_000));
     assertThat(moot("backup " + file + " --keyspace busy --no-cut").err())
         .contains("not of one instant");
+    moot("keyspace drop busy");
+    moot("keyspace drop calm");
   }
 
   @Test
@@ -168,6 +170,7 @@ class EntitiesIT {
             "--keyspace shop --workload transactions --clients 6 --nemesis cut,kill --fault-duration 500");
     assertThat(check.get("verdicts").findValuesAsText("verdict"))
         .containsExactly("pass", "pass", "pass");
+    moot("keyspace drop shop");
   }
 
   @ParameterizedTest

@@ -44,7 +44,7 @@ class ExactlyOnceIT {
 
   @BeforeAll
   static void up() {
-    nodes = ground.startThreeInThisJvm();
+    nodes = ground.startInThisJvm(3);
   }
 
   @Test

@@ -35,7 +35,7 @@ class IdentitiesIT {
 
   @BeforeAll
   static void aFounderAndTwoThatJoin() {
-    nodes = ground.threeInThisJvm();
+    nodes = ground.inThisJvm(3);
     founder = nodes.get(0);
     nodes.forEach(IdentitiesIT::start);
     founder.awaitReady();

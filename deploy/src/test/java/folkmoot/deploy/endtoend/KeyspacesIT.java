@@ -29,7 +29,7 @@ class KeyspacesIT {
 
   @BeforeAll
   static void start() {
-    nodes = ground.startThreeInThisJvm();
+    nodes = ground.startInThisJvm(3);
   }
 
   private static HttpAnswer send(int node, String method, String path, String body) {

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -51,6 +52,15 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
           "-XX:Tier3CompileThreshold=2000",
           "-XX:Tier3BackEdgeThreshold=60000");
 
+  /**
+   * A start takes a quarter less processor time with these than with the collector of a large heap.
+   * A class that gives its nodes any option {@code -X} does not get them.
+   */
+  private static final List<String> CHEAP_HEAP =
+      OS.LINUX.isCurrentOs()
+          ? List.of("-XX:+UseSerialGC", "-XX:+UseTransparentHugePages")
+          : List.of("-XX:+UseSerialGC");
+
   /** The option of nodes that compile as those of users do. */
   static final String AS_SHIPPED = "-XX:TieredStopAtLevel=4";
 
@@ -70,7 +80,7 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
   private Path folder;
   private int firstPort;
   private OwnProcesses processes;
-  private final List<InProcessNode> inThisJvm = new ArrayList<>();
+  private final List<InProcessNode> nodesInThisJvm = new ArrayList<>();
 
   private LocalClusterExtension(int nodes, String... nodeOptions) {
     this.nodes = nodes;
@@ -125,8 +135,8 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
   public void afterAll(ExtensionContext context) throws IOException {
     if (isNested(context)) return;
     try {
-      inThisJvm.forEach(InProcessNode::crash);
-      inThisJvm.clear();
+      nodesInThisJvm.forEach(InProcessNode::crash);
+      nodesInThisJvm.clear();
       processes.end();
     } finally {
       keepLogs(Path.of("target", "end-to-end", context.getRequiredTestClass().getSimpleName()));
@@ -167,33 +177,33 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
   }
 
   /**
-   * Returns three nodes that run in this JVM once they are started. They have the folders, ports
-   * and settings of {@link RawNode#three}, so a test can run one start of a node as a process.
+   * Returns nodes that run in this JVM once they are started. They have the folders, ports and
+   * settings of {@link RawNode#three}, so a test can run one start of a node as a process.
    */
-  List<InProcessNode> threeInThisJvm() {
-    Cluster cluster = RawNode.plan(this);
+  List<InProcessNode> inThisJvm(int count) {
+    Cluster cluster = RawNode.plan(this, count);
     return cluster.nodes().stream()
-        .map(node -> inThisJvm(NodeProcess.settings(cluster, node)))
+        .map(node -> withOptions(NodeProcess.settings(cluster, node)))
         .toList();
   }
 
-  private InProcessNode inThisJvm(Map<String, String> environment) {
+  private InProcessNode withOptions(Map<String, String> environment) {
     Map<String, String> settings = new TreeMap<>(environment);
     for (String option : nodeOptions) {
       String[] setting = option.replaceFirst("^-D", "").split("=", 2);
       settings.put(setting[0], setting[1]);
     }
     InProcessNode node = new InProcessNode(settings);
-    inThisJvm.add(node);
+    nodesInThisJvm.add(node);
     return node;
   }
 
-  /** Starts {@link #threeInThisJvm}, and waits until all serve. */
-  List<InProcessNode> startThreeInThisJvm() {
-    List<InProcessNode> three = threeInThisJvm();
-    three.forEach(InProcessNode::start);
-    three.forEach(InProcessNode::awaitReady);
-    return three;
+  /** Starts nodes {@link #inThisJvm}, and waits until all serve. */
+  List<InProcessNode> startInThisJvm(int count) {
+    List<InProcessNode> started = inThisJvm(count);
+    started.forEach(InProcessNode::start);
+    started.forEach(InProcessNode::awaitReady);
+    return started;
   }
 
   /** Nodes and commands of this ground that run now. */
@@ -205,6 +215,8 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
   List<String> nodeOptions() {
     List<String> options = new ArrayList<>(List.of(tag()));
     if (!nodeOptions.contains(AS_SHIPPED)) options.addAll(SHORT_LIVED);
+    if (nodeOptions.stream().noneMatch(option -> option.startsWith("-X")))
+      options.addAll(CHEAP_HEAP);
     options.addAll(nodeOptions);
     return options;
   }

@@ -32,12 +32,12 @@ final class RawNode {
    */
   RawNode(LocalClusterExtension ground, int number) {
     this.ground = ground;
-    cluster = plan(ground);
+    cluster = plan(ground, 3);
     node = cluster.node("node-" + number);
   }
 
-  static Cluster plan(LocalClusterExtension ground) {
-    return Cluster.plan("raw", Placement.OCEAN, 3, ground.port(1), ground.home());
+  static Cluster plan(LocalClusterExtension ground, int nodes) {
+    return Cluster.plan("raw", Placement.OCEAN, nodes, ground.port(1), ground.home());
   }
 
   static List<RawNode> three(LocalClusterExtension ground) {

@@ -34,7 +34,7 @@ class SnapshotIT {
 
   @Test
   void whoLacksWhatIsCompactedCatchesUpByASnapshot() {
-    List<InProcessNode> nodes = ground.startThreeInThisJvm();
+    List<InProcessNode> nodes = ground.startInThisJvm(3);
     write(nodes.get(0), 0);
     InProcessNode away =
         nodes.stream().filter(node -> node.role().equals("follower")).findFirst().orElseThrow();

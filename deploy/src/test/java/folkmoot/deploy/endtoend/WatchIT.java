@@ -45,7 +45,7 @@ class WatchIT {
 
   @Test
   void nothingIsSkippedOrToldTwiceWhileALeaderIsKilledAndWhoWasAwayForTooLongIsTold() {
-    List<InProcessNode> nodes = ground.startThreeInThisJvm();
+    List<InProcessNode> nodes = ground.startInThisJvm(3);
     List<Integer> ports = nodes.stream().map(InProcessNode::port).toList();
 
     try (Watcher all = new Watcher(ports, "?prefix=w%2F");

@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** Changes of much more than a frame that are made at once spread as changes, in several frames. */
+@Tag("long")
 class CrdtLargeChangesTest extends TwoPeers {
   private static final int KEYS = 60;
   private static final String MUCH = "x".repeat(45_000);

@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.pekko.cluster.ddata.ReplicatedData;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A disk writes under one name, however often its node is killed and started. */
+@Tag("long")
 class CrdtNameTest {
   private static final Voter OWNER = new Voter("a", "disk-a");
   private static final String VIEWS = BucketName.root(Peers.GROUP, "g_counter").id();

@@ -29,10 +29,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One node that is in no cluster. */
+@Tag("long")
 class CrdtStoreTest {
   @TempDir Path folder;
 

@@ -39,6 +39,7 @@ import org.apache.pekko.testkit.CallingThreadDispatcher;
 import org.apache.pekko.util.Version;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import scala.collection.immutable.Set;
 
@@ -46,6 +47,7 @@ import scala.collection.immutable.Set;
  * What one membership actor does with its facts, and when; node a in its incarnation 3. It runs on
  * the thread of the test, so that it has heard what it was told before time passes.
  */
+@Tag("long")
 class MembershipTest {
   private static final Duration PRESENCE_TIMEOUT = Duration.ofSeconds(5);
   private static final FormCluster BY_B = new FormCluster(7, "b", 4);

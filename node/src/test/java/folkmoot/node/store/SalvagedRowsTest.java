@@ -13,10 +13,12 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.RocksDBException;
 
+@Tag("long")
 class SalvagedRowsTest {
   @TempDir private Path folder;
   @TempDir private Path scratch;

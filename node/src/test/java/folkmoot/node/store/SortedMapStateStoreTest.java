@@ -16,8 +16,10 @@ import folkmoot.protocol.store.StoreCommand.Put;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class SortedMapStateStoreTest extends StateStoreContract {
   private final SortedMapStateStore.Medium medium = new SortedMapStateStore.Medium();
   private final Random chance = new Random(5);

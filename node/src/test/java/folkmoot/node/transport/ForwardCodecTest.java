@@ -20,10 +20,12 @@ import folkmoot.protocol.wire.WireMessage;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("long")
 class ForwardCodecTest {
   private final WireCodec codec = new WireCodec();
 

@@ -23,12 +23,14 @@ import org.apache.pekko.actor.testkit.typed.CapturedLogEvent;
 import org.apache.pekko.actor.testkit.typed.javadsl.BehaviorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.event.Level;
 
 /** One link, message by message: {@link #node1} speaks, {@link #node2} listens. */
+@Tag("long")
 class LinkTest {
   private static final String CLUSTER = "c0ffee";
   private static final String ADDRESS = "127.0.0.1:14001";

@@ -10,11 +10,13 @@ import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.raft.RaftRules;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** An attempt that comes after its idempotency key was dropped is not applied again. */
+@Tag("long")
 class LateWritesTest {
   /** Each mutant overrides one decision. */
   private static class Sound implements IdempotencyRule {

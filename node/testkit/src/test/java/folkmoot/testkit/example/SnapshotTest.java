@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Raft §7: who was away while the log was let go of gets a snapshot, and the log goes on. */
+@Tag("long")
 class SnapshotTest {
   private static final Duration LONG = Duration.ofSeconds(10);
 
