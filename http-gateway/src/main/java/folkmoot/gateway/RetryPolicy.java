@@ -66,13 +66,17 @@ final class RetryPolicy {
    * drops those that are meant for its earlier start.
    */
   RequestState sentOnlyTo(RequestState state, String nodeId, long now) {
-    // Each request of a check reads further, and the last one closes the snapshot.
-    boolean isCheck =
+    // Each request of a check reads further, and a second order to discard would hit the new state.
+    boolean isSentOnce =
         state.operation() instanceof Operation.Scan scan
             && ExportRequest.of(scan.range())
-                .filter(export -> export.purpose() == ExportRequest.Purpose.CHECK)
+                .map(ExportRequest::purpose)
+                .filter(
+                    purpose ->
+                        purpose == ExportRequest.Purpose.CHECK
+                            || purpose == ExportRequest.Purpose.DISCARD)
                 .isPresent();
-    if (nodeId.equals(self) || isCheck) return state.sent(state.deadline());
+    if (nodeId.equals(self) || isSentOnce) return state.sent(state.deadline());
     return state.sent(due(state, waits.readPatience().toNanos(), false, now));
   }
 

@@ -37,7 +37,9 @@ class GatewayOneCopyTest extends GatewayFixture {
   }
 
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CHECK")
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"CHECK", "DISCARD"})
   void aLostRequestIsSentAgainToTheSameNode(Purpose purpose) {
     CompletableFuture<Answer> answer = readAt("node-3", purpose);
     Forward lost = forwarder.receiveMessage();
@@ -72,9 +74,10 @@ class GatewayOneCopyTest extends GatewayFixture {
     nothingMoreLeaves();
   }
 
-  @Test
-  void aCheckIsSentOnceSinceEachRequestReadsFurther() {
-    readAt("node-3", Purpose.CHECK);
+  @ParameterizedTest
+  @EnumSource(names = {"CHECK", "DISCARD"})
+  void aRequestThatChangesSomethingIsSentOnce(Purpose purpose) {
+    readAt("node-3", purpose);
     forwarder.receiveMessage();
     pass(TIMEOUT);
     nothingMoreLeaves();

@@ -239,9 +239,9 @@ class BundlesTest {
                 call ->
                     keys.put(prefix + 0, call, unchanged).handle((done, failed) -> failed == null)))
         .containsOnlyOnce(true);
-    assertThat(all(600, call -> keys.increment(prefix + "sum", 1)))
+    assertThat(all(5000, call -> keys.increment(prefix + "sum", 1)))
         .doesNotHaveDuplicates()
-        .contains(600L);
+        .contains(5000L);
     assertThat(all(20, call -> keys.delete(prefix + 1))).containsOnlyOnce(true);
 
     EventStream stream = client.keyspace("log").stream("s-" + isRemote);

@@ -156,18 +156,24 @@ public final class InProcessNode {
     stopAll(List.of(this));
   }
 
+  /** Makes a node that lives stop in good order, and does not wait for it. */
+  public void askToStop() {
+    if (lives()) supervisor.stop();
+  }
+
   /** Stops those of the nodes that live, all at the same time. */
   public static void stopAll(List<InProcessNode> nodes) {
     List<InProcessNode> living = nodes.stream().filter(InProcessNode::lives).toList();
-    living.forEach(node -> node.supervisor.stop());
+    living.forEach(InProcessNode::askToStop);
     assertThat(living.stream().map(InProcessNode::awaitEnd).toList())
         .as("the ends of %s", living.stream().map(InProcessNode::id).toList())
         .allMatch(ExitReason.Stopped.class::isInstance);
   }
 
   /**
-   * Ends the node as SIGKILL does: it hands nothing over, does not leave the Pekko Cluster, and
-   * does not flush its state. Unlike SIGKILL, this lets each actor finish its current message.
+   * Ends the node without a handover, without leaving the Pekko Cluster, and without a flush of its
+   * state. This is still gentler than SIGKILL: each actor finishes its current message, the gateway
+   * answers its open requests with an error, and remoting tells the peers that it ends.
    */
   public void crash() {
     if (!lives()) return;

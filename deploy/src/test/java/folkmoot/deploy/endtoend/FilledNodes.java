@@ -142,12 +142,15 @@ final class FilledNodes {
     return nodes.get(node).lives();
   }
 
+  /** Damage may end a node while it stops, so any end will do. */
   void stop(int node) {
-    nodes.get(node).stop();
+    nodes.get(node).askToStop();
+    Poll.until(nodes.get(node)::log, () -> !runs(node));
   }
 
   void stop() {
-    InProcessNode.stopAll(nodes);
+    nodes.forEach(InProcessNode::askToStop);
+    for (int node = 0; node < count; node++) stop(node);
   }
 
   SortedSet<String> keys() {

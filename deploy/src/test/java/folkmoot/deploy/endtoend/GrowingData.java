@@ -109,10 +109,12 @@ interface GrowingData {
     private static final int DELAY_MILLIS = 3000;
 
     private final LocalClusterExtension ground;
+    private final String keyspace;
     private int count;
 
-    Orders(LocalClusterExtension ground) {
+    Orders(LocalClusterExtension ground, String keyspace) {
       this.ground = ground;
+      this.keyspace = keyspace;
     }
 
     @Override
@@ -127,9 +129,10 @@ interface GrowingData {
     }
 
     private void ask(int port, String command, String body) {
-      String line = "entity ask bank bank-account ann %s %s --url %s --retry-for %d";
+      String line = "entity ask %s bank-account ann %s %s --url %s --retry-for %d";
       Said said =
-          ground.moot(line.formatted(command, body, url(port), PATIENCE.toSeconds()).split(" "));
+          ground.moot(
+              line.formatted(keyspace, command, body, url(port), PATIENCE.toSeconds()).split(" "));
       assertThat(said.code()).as(said.toString()).isZero();
     }
 
@@ -140,10 +143,15 @@ interface GrowingData {
     }
 
     /** Each booking has added 1 on average. */
-    private static void assertAccount(int port, String id, int bookings) {
+    private void assertAccount(int port, String id, int bookings) {
       HttpAnswer found =
           Http.get(
-              port, "/v1/keyspaces/bank/entities/bank-account/" + id + "?consistency=eventual");
+              port,
+              "/v1/keyspaces/"
+                  + keyspace
+                  + "/entities/bank-account/"
+                  + id
+                  + "?consistency=eventual");
       assertThat(found.json().path("state").toString())
           .as(found.text())
           .isEqualTo("{\"balance\":%d,\"bookings\":%d}", bookings, bookings);

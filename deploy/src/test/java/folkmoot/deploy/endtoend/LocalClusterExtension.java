@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.condition.OS;
@@ -74,6 +75,9 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
   private static final Set<String> NEED_A_PROCESS =
       Set.of("up", "restart", "node", "recover", "demo", "check", "lock", "simulate");
 
+  /** The folders whose logs of an earlier run are removed. A class may have several clusters. */
+  private static final Set<Path> CLEARED = ConcurrentHashMap.newKeySet();
+
   private final int nodes;
   private final List<String> nodeOptions;
   private final Map<String, String> exported = new TreeMap<>();
@@ -104,7 +108,7 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
             "-Dfolkmoot.raft.election-timeout-min=450ms",
             "-Dfolkmoot.raft.election-timeout-max=900ms",
             "-Dfolkmoot.raft.check-quorum-window=1800ms",
-            "-Dfolkmoot.raft.slow-disk-timeout=3600ms",
+            "-Dfolkmoot.raft.disk-patience=3600ms",
             "-Dfolkmoot.gateway.leader-wait=4s",
             "-Dpekko.scheduler.tick-duration=20ms");
     return forNodes(nodes, Stream.concat(slower, Stream.of(nodeOptions)).toArray(String[]::new));
@@ -214,6 +218,9 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
   /** Options for the JVM of each node here. */
   List<String> nodeOptions() {
     List<String> options = new ArrayList<>(List.of(tag()));
+    // Each start leaves a file that is not empty, also of an old release or on a disk that is
+    // wiped.
+    options.add("-Xlog:gc+init:file=" + folder.resolve("start-%p"));
     if (!nodeOptions.contains(AS_SHIPPED)) options.addAll(SHORT_LIVED);
     if (nodeOptions.stream().noneMatch(option -> option.startsWith("-X")))
       options.addAll(CHEAP_HEAP);
@@ -385,10 +392,18 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
   }
 
   private void keepLogs(Path kept) throws IOException {
-    Folders.remove(kept.toAbsolutePath());
+    if (CLEARED.add(kept)) Folders.remove(kept.toAbsolutePath());
+    try (Stream<Path> files = Files.list(folder)) {
+      long starts =
+          files
+              .map(Path::toFile)
+              .filter(file -> file.getName().startsWith("start-") && file.length() > 0)
+              .count();
+      Files.writeString(
+          Files.createDirectories(kept).resolve(folder.getFileName() + ".starts"), "" + starts);
+    }
     try (Stream<Path> files = Files.walk(folder)) {
       for (Path log : files.filter(file -> file.endsWith("node.log")).toList()) {
-        Files.createDirectories(kept);
         String name = log.getParent().getFileName() + ".log";
         Files.copy(log, kept.resolve(name), StandardCopyOption.REPLACE_EXISTING);
       }

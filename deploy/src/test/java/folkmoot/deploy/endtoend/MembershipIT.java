@@ -29,7 +29,7 @@ class MembershipIT {
   private static final String VISITS = KeyPath.ofKeyspace("crdt", "visits");
 
   @RegisterExtension
-  static final LocalClusterExtension ground = LocalClusterExtension.forNodes(PORTS);
+  static final LocalClusterExtension ground = LocalClusterExtension.unhurried(PORTS);
 
   private final List<Integer> ports =
       IntStream.rangeClosed(1, PORTS).mapToObj(ground::port).toList();

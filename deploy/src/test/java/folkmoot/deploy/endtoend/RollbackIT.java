@@ -105,10 +105,7 @@ class RollbackIT {
   void anOlderReleaseObeysAHoldAndReadsAllThatThisOneWritesInItsFormat()
       throws IOException, InterruptedException {
     Path old = Release.launcher(RELEASE_OF_FORMAT_12);
-    create("journal", "content", "streams");
-    create("bank", "content", "entities");
-    data.add(new GrowingData.Events("/v1/keyspaces/journal/streams/cart"));
-    data.add(new GrowingData.Orders(ground));
+    addStreamsAndEntities("journal", "bank");
 
     restart(old, 2, Map.of());
     String bulk = "/v1/keyspaces/raft/import?partition=0&mode=bulk";
@@ -120,6 +117,7 @@ class RollbackIT {
     awaitFormat("{\"inUse\":12,\"heldAt\":null,");
     restart(old, 3, Map.of());
     restart(old, 4, Map.of());
+    addStreamsAndEntities("old-journal", "old-bank");
     assertAllRun(old);
     JoinedCalls.assertEachCountsOnce(ports);
     assertNothingLost();
@@ -159,6 +157,14 @@ class RollbackIT {
     awaitFormat("\"heldAt\":null,");
     assertNothingLost();
     assertCopiesEqual();
+  }
+
+  /** The nodes that run now write the entries of these keyspaces into the catalog. */
+  private void addStreamsAndEntities(String streams, String entities) {
+    create(streams, "content", "streams");
+    create(entities, "content", "entities");
+    data.add(new GrowingData.Events("/v1/keyspaces/" + streams + "/streams/cart"));
+    data.add(new GrowingData.Orders(ground, entities));
   }
 
   private static Map<String, String> withTickets(String maxFormat) {

@@ -43,7 +43,7 @@ class UpgradeIT {
   private static final int WORK = 25;
 
   @RegisterExtension
-  static final LocalClusterExtension ground = LocalClusterExtension.forNodes(NODES + 2);
+  static final LocalClusterExtension ground = LocalClusterExtension.unhurried(NODES + 2);
 
   private final WriteLedger writeLedger = new WriteLedger();
   private final List<String> keys = IntStream.range(0, 20).mapToObj(k -> "key-" + k).toList();

@@ -2,15 +2,15 @@ package folkmoot.node.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import folkmoot.node.Poll;
 import java.time.Duration;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
 class FineAlarmTest {
-  private static final ActorTestKit KIT = ActorTestKit.create();
+  private static final ActorTestKit KIT = ActorTestKit.create(ManualTime.config());
 
   private final PreciseTimer alarm = new PreciseTimer("fine-alarm-test");
   private final TestProbe<Integer> probe = KIT.createTestProbe();
@@ -20,11 +20,12 @@ class FineAlarmTest {
     KIT.shutdownTestKit();
   }
 
-  /** The scheduler of the actor system is never this early: it waits for a tick of 10 ms. */
+  /**
+   * The scheduler of the actor system, whose ticks would make the alarm late, stands still here.
+   */
   @Test
-  void it_is_never_early_and_not_always_late() {
+  void it_is_never_early_and_needs_no_tick_of_the_scheduler() {
     for (int round = 0; round < 50; round++) assertThat(millisForFive()).isGreaterThanOrEqualTo(5);
-    Poll.until("an alarm within 8 ms", () -> millisForFive() < 8);
   }
 
   private double millisForFive() {
