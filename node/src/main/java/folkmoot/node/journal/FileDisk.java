@@ -49,7 +49,8 @@ public final class FileDisk implements Disk, Closeable {
     if (Files.isDirectory(folder)) return;
     Path parent = folder.getParent();
     if (parent != null) makeDurably(parent);
-    Files.createDirectory(folder);
+    // Another node may be making the same parent just now.
+    Files.createDirectories(folder);
     if (parent != null) sync(parent);
   }
 
