@@ -325,6 +325,8 @@
             <configuration>
               <groups>!alone</groups>
               <forkCount>2</forkCount>
+              <!-- The longest classes come first in this order, so no fork is left alone at the end. -->
+              <runOrder>reversealphabetical</runOrder>
             </configuration>
           </execution>
         </executions>

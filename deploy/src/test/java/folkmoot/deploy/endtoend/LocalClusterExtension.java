@@ -19,6 +19,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -131,6 +132,9 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
   public void beforeAll(ExtensionContext context) throws IOException {
     if (isNested(context)) return;
     folder = Files.createTempDirectory("moot-" + context.getRequiredTestClass().getSimpleName());
+    // The nodes of some tests run as another user.
+    Files.setPosixFilePermissions(
+        Files.createDirectory(starts()), PosixFilePermissions.fromString("rwxrwxrwx"));
     firstPort = FreePorts.row(nodes);
     processes = OwnProcesses.guard("MOOT_HOME=" + home(), tag());
   }
@@ -220,7 +224,7 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
     List<String> options = new ArrayList<>(List.of(tag()));
     // Each start leaves a file that is not empty, also of an old release or on a disk that is
     // wiped.
-    options.add("-Xlog:gc+init:file=" + folder.resolve("start-%p"));
+    options.add("-Xlog:gc+init:file=" + starts().resolve("%p"));
     if (!nodeOptions.contains(AS_SHIPPED)) options.addAll(SHORT_LIVED);
     if (nodeOptions.stream().noneMatch(option -> option.startsWith("-X")))
       options.addAll(CHEAP_HEAP);
@@ -387,18 +391,18 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
     }
   }
 
+  private Path starts() {
+    return folder.resolve("starts");
+  }
+
   private String tag() {
     return "-Dmoot.ground=" + folder;
   }
 
   private void keepLogs(Path kept) throws IOException {
     if (CLEARED.add(kept)) Folders.remove(kept.toAbsolutePath());
-    try (Stream<Path> files = Files.list(folder)) {
-      long starts =
-          files
-              .map(Path::toFile)
-              .filter(file -> file.getName().startsWith("start-") && file.length() > 0)
-              .count();
+    try (Stream<Path> files = Files.list(starts())) {
+      long starts = files.map(Path::toFile).filter(file -> file.length() > 0).count();
       Files.writeString(
           Files.createDirectories(kept).resolve(folder.getFileName() + ".starts"), "" + starts);
     }

@@ -77,7 +77,7 @@ final class Transfers implements GrowingData {
     Poll.until(
         "an open hold",
         () -> {
-          moot("heal --node n" + third);
+          moot("heal");
           moot("delay 700ms " + link);
           grow(ground.port(home));
           moot("partition " + link);
