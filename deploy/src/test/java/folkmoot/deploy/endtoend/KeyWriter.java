@@ -7,17 +7,21 @@ import folkmoot.deploy.client.KeyPath;
 import folkmoot.node.Poll;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
 /**
  * Writes new keys to a keyspace of any strategy until it is closed. After each write it reads an
  * acknowledged key at some node, which must not be missing.
  */
 final class KeyWriter implements AutoCloseable {
+  private static final int READERS = 24;
 
   private final String keyspace;
   private final String strategy;
@@ -102,11 +106,22 @@ final class KeyWriter implements AutoCloseable {
     assertThat(violations).isEmpty();
   }
 
-  /** Reads every acknowledged key at one of these nodes. */
+  /**
+   * Reads every acknowledged key at one of these nodes. Many reads are open at a time, because the
+   * nodes then answer them in batches, and the writers add few keys meanwhile.
+   */
   void assertNothingLost(List<Integer> at) {
-    for (int number : acknowledged) {
-      int port = at.get(number % at.size());
-      Poll.until(path(number) + " at " + port, () -> read(port, number));
+    ExecutorService readers = Executors.newFixedThreadPool(READERS);
+    try {
+      List<CompletableFuture<Void>> reads = new ArrayList<>();
+      for (int number : acknowledged) {
+        int port = at.get(number % at.size());
+        Runnable read = () -> Poll.until(path(number) + " at " + port, () -> read(port, number));
+        reads.add(CompletableFuture.runAsync(read, readers));
+      }
+      reads.forEach(CompletableFuture::join);
+    } finally {
+      readers.shutdownNow();
     }
     assertThat(violations).isEmpty();
   }
