@@ -37,18 +37,18 @@ public final class LocalNodes implements AutoCloseable {
 
   /** The same with more engines than nodes have: the objects serve one node only. */
   LocalNodes(int count, Path folder, List<EnginePlugin> engines) {
-    this(count, folder, engines, RaftRules.paper());
+    this(unstarted(count, folder, engines, RaftRules.paper(), Map.of()));
+    startAll();
   }
 
   /** Starts nodes that decide by other rules. */
-  LocalNodes(int count, Path folder, List<EnginePlugin> engines, RaftRules rules) {
-    this(unstarted(count, folder, engines, rules, Map.of()));
+  LocalNodes(int count, Path folder, Map<String, ?> moreSettings, RaftRules rules) {
+    this(unstarted(count, folder, List.of(), rules, moreSettings));
     startAll();
   }
 
   public LocalNodes(int count, Path folder, Map<String, ?> moreSettings) {
-    this(unstarted(count, folder, List.of(), RaftRules.paper(), moreSettings));
-    startAll();
+    this(count, folder, moreSettings, RaftRules.paper());
   }
 
   private LocalNodes(List<InProcessNode> nodes) {

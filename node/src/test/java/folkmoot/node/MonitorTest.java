@@ -16,9 +16,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.IntSupplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -78,7 +77,12 @@ class MonitorTest {
         new LocalNodes(
             4,
             folder,
-            List.of(),
+            // The leader stays until the test cuts it off.
+            Map.of(
+                "folkmoot.raft.election-timeout-min", "3s",
+                "folkmoot.raft.election-timeout-max", "4s",
+                "folkmoot.raft.check-quorum-window", "4s",
+                "folkmoot.placement.balance-after", "off"),
             RaftRules.paper().with(always).with(never).with(new ReadsAlone()));
     succeed(
         "POST",
@@ -135,14 +139,6 @@ class MonitorTest {
     succeed("POST", 0, ORDERS + "/batch?w=all", "{'updates':{" + updates + "}}");
     awaitCopies("keyspace=orders", "No difference was found in 100 keys.");
     awaitCopies("keyspace=orders&deep=true", "No difference was found in 2500 keys.");
-    IntSupplier run =
-        () -> nodes.send("GET", 0, "/v1/runbooks/consistency?deep=true", "").statusCode();
-    Poll.until(
-        "the refusal of a second comparison",
-        () -> {
-          CompletableFuture<Integer> other = CompletableFuture.supplyAsync(run::getAsInt);
-          return List.of(run.getAsInt(), other.join()).containsAll(List.of(200, 429));
-        });
   }
 
   @Test
@@ -184,27 +180,19 @@ class MonitorTest {
 
   /** Returns a leader that has acknowledged a write after it was cut off. */
   private static int cutOffTheLeader() {
-    AtomicInteger candidate = new AtomicInteger();
-    Poll.until(
-        "a leader that is cut off",
-        () -> {
-          int node = candidate.updateAndGet(last -> (last + 1) % 3);
-          if (!acceptsAlone(node, "majority")) return false;
-          succeed(
-              "POST",
-              BRIDGE,
-              "/v1/faults",
-              "{'kind':'partition','durationSeconds':300,'groups':[['%s'],['%s','%s']]}"
-                  .formatted(
-                      LocalNodes.id(node),
-                      LocalNodes.id((node + 1) % 3),
-                      LocalNodes.id((node + 2) % 3)));
-          Poll.until("the partition", () -> !get(node, "/v1/faults").get("faults").isEmpty());
-          if (acceptsAlone(node, "1")) return true;
-          heal();
-          return false;
-        });
-    return candidate.get();
+    AtomicInteger leader = new AtomicInteger(-1);
+    Poll.until("a leader", () -> acceptsAlone(leader.incrementAndGet() % 3, "majority"));
+    int node = leader.get() % 3;
+    succeed(
+        "POST",
+        BRIDGE,
+        "/v1/faults",
+        "{'kind':'partition','durationSeconds':300,'groups':[['%s'],['%s','%s']]}"
+            .formatted(
+                LocalNodes.id(node), LocalNodes.id((node + 1) % 3), LocalNodes.id((node + 2) % 3)));
+    Poll.until("the partition", () -> !get(node, "/v1/faults").get("faults").isEmpty());
+    assertThat(acceptsAlone(node, "1")).isTrue();
+    return node;
   }
 
   private static boolean acceptsAlone(int node, String concern) {

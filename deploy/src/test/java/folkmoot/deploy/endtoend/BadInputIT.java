@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.node.InProcessNode;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
@@ -43,12 +45,18 @@ class BadInputIT {
   static final LocalClusterExtension impatient =
       LocalClusterExtension.forNodes(1, "-Dfolkmoot.gateway.server.body-timeout=2s");
 
+  private static final PrintStream STANDARD_ERROR = System.err;
+
+  /** An exception that ends a thread is printed here, and passes no logger. */
+  private static final ByteArrayOutputStream ERROR_OUTPUT = new ByteArrayOutputStream();
+
   private static List<InProcessNode> nodes;
 
   private int next;
 
   @BeforeAll
   static void up() {
+    System.setErr(new PrintStream(ERROR_OUTPUT, true, StandardCharsets.UTF_8));
     nodes = ground.startInThisJvm(3);
     assertThat(Http.put(ground.port(1), "/key/there", "\"before\"").status()).isEqualTo(200);
   }
@@ -72,6 +80,8 @@ class BadInputIT {
 
   @AfterAll
   static void noLogHasAStackTrace() {
+    System.setErr(STANDARD_ERROR);
+    assertThat(ERROR_OUTPUT.toString(StandardCharsets.UTF_8)).doesNotContainPattern(STACK_TRACE);
     for (InProcessNode node : nodes) {
       assertThat(node.log()).as(node.id()).doesNotContainPattern(STACK_TRACE);
       assertThat(Http.status(node.port())).as(node.id()).isPresent();

@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -28,7 +27,7 @@ class IdentitiesIT {
   /** A leader that is cut off does not step down by itself, so it takes writes alone. */
   @RegisterExtension
   static final LocalClusterExtension ground =
-      LocalClusterExtension.unhurried(3, "-Dfolkmoot.raft.check-quorum-window=10m");
+      LocalClusterExtension.withElectionTimeout(3, 2, "-Dfolkmoot.raft.check-quorum-window=10m");
 
   private static List<InProcessNode> nodes;
   private static InProcessNode founder;
@@ -107,24 +106,13 @@ class IdentitiesIT {
   @Order(3)
   void failoverBelowAMajority() throws Exception {
     KeptIdentities kept = new KeptIdentities(founder.port(), "failover");
-    AtomicReference<InProcessNode> leader = new AtomicReference<>();
-    Poll.until(
-        "the node that is cut off is the leader",
-        () -> {
-          heal();
-          leader.set(leaderAskedAt(founder));
-          String cut =
-              "{\"kind\":\"partition\",\"groups\":[[\""
-                  + leader.get().id()
-                  + "\"]],\"durationSeconds\":600}";
-          HttpAnswer isCut = Http.send(leader.get().port(), "POST", "/v1/faults", cut);
-          assertThat(isCut.ok()).as(isCut.text()).isTrue();
-          HttpAnswer own =
-              Http.get(leader.get().port(), KeptIdentities.RAFT + "/keys/k?consistency=eventual");
-          return leader.get().id().equals(own.headers().get("x-leader-id"));
-        });
-    kept.writeAlone(leader.get().port());
-    InProcessNode other = nodes.get(leader.get() == founder ? 1 : 0);
+    InProcessNode leader = leaderAskedAt(founder);
+    String cut =
+        "{\"kind\":\"partition\",\"groups\":[[\"" + leader.id() + "\"]],\"durationSeconds\":600}";
+    HttpAnswer isCut = Http.send(leader.port(), "POST", "/v1/faults", cut);
+    assertThat(isCut.ok()).as(isCut.text()).isTrue();
+    kept.writeAlone(leader.port());
+    InProcessNode other = nodes.get(leader == founder ? 1 : 0);
     awaitWrites(other);
     heal();
     nodes.forEach(IdentitiesIT::awaitWrites);

@@ -290,7 +290,10 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
     Map<String, String> all = surroundings();
     all.putAll(environment);
     Said said = await(start(line, all));
-    return said.code() != 0 && said.err().contains("Cluster node must not be terminated")
+    boolean isRelease = !launcher.equals(Path.of(System.getProperty("moot.launcher")));
+    return isRelease
+            && said.code() != 0
+            && said.err().contains("Cluster node must not be terminated")
         ? await(start(line, all))
         : said;
   }

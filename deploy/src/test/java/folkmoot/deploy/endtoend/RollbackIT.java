@@ -266,11 +266,7 @@ class RollbackIT {
       Path version, int node, Map<String, String> settings, BooleanSupplier isDone) {
     String[] words = {"restart", "n" + node, "--timeout", TIMEOUT};
     CompletableFuture<Said> restart =
-        CompletableFuture.supplyAsync(
-            () ->
-                version.equals(PRESENT)
-                    ? ground.moot(settings, words)
-                    : ground.mootOfVersion(version, settings, words));
+        CompletableFuture.supplyAsync(() -> ground.mootOfVersion(version, settings, words));
     Poll.until(
         "the restart of node-" + node,
         () -> {

@@ -97,6 +97,7 @@ final class GatewayServerFixture implements AutoCloseable {
   /** The actors that the routes ask directly. */
   final List<ActorRef<?>> askedParts = new ArrayList<>();
 
+  private final ActorRef<Gateway.Command> gateway;
   private volatile LongSupplier clock = System::nanoTime;
 
   private final HttpClient client =
@@ -117,7 +118,7 @@ final class GatewayServerFixture implements AutoCloseable {
                   other.tell(forward.request());
                   return Behaviors.same();
                 }));
-    ActorRef<Gateway.Command> gateway =
+    gateway =
         kit.spawn(
             Gateway.create(
                 settings,
@@ -173,6 +174,13 @@ final class GatewayServerFixture implements AutoCloseable {
   void passAllDeadlines() {
     long later = clock.getAsLong() + Duration.ofMinutes(1).toNanos();
     clock = () -> later;
+  }
+
+  /** The gateway actor does nothing until the caller completes the result. */
+  CompletableFuture<Void> pauseTheGateway() {
+    CompletableFuture<Void> resumed = new CompletableFuture<>();
+    gateway.tell(new Gateway.Run(resumed::join));
+    return resumed;
   }
 
   /** Waits until so many operations wait for their answers. */

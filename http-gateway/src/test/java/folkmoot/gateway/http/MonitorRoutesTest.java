@@ -12,6 +12,9 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -76,6 +79,22 @@ class MonitorRoutesTest {
       for (BufferedReader viewer : viewers) viewer.close();
       while (server.send("HEAD", "/v1/events", "").statusCode() == 429) server.monitor.tick();
     }
+  }
+
+  @Test
+  void oneComparisonOfCopiesRunsAtATime() {
+    Supplier<Integer> compare = () -> SERVER.get("/v1/runbooks/consistency").statusCode();
+    Executor ownThread = task -> new Thread(task).start();
+    CompletableFuture<Void> resumed = SERVER.pauseTheGateway();
+    CompletableFuture<Integer> one = CompletableFuture.supplyAsync(compare, ownThread);
+    CompletableFuture<Integer> other = CompletableFuture.supplyAsync(compare, ownThread);
+    try {
+      assertThat(one.applyToEither(other, status -> status).join()).isEqualTo(429);
+    } finally {
+      resumed.complete(null);
+    }
+    assertThat(List.of(one.join(), other.join())).containsExactlyInAnyOrder(200, 429);
+    assertThat(compare.get()).isEqualTo(200);
   }
 
   @Test
