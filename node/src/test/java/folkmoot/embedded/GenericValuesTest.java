@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads by {@link TypeReference} with both clients of one node. Each has keys of its own. */
 @Tag("slow")
+@Tag("long")
 class GenericValuesTest {
   record User(String city) {}
 

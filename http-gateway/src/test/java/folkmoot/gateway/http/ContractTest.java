@@ -22,6 +22,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -29,6 +30,7 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /** Holds every route, status and field of the served {@code openapi.yaml} against the gateway. */
+@Tag("long")
 class ContractTest {
   private static final String KEY = "/key/{key}";
   private static final String V1_KEY = "/v1/keyspaces/{keyspace}/keys/{key}";
@@ -78,8 +80,7 @@ class ContractTest {
               "GET " + KEYSPACES + " 503",
               "GET " + REPLICAS + " 429",
               "GET " + REPLICAS + " 504",
-              // MonitorRoutesTest has the streams, and MonitorTest of the nodes two runbooks at
-              // once.
+              // MonitorRoutesTest has the streams, and two runbooks at once.
               "GET /v1/events 200",
               "GET /v1/events 429",
               "GET " + RUNBOOK + " 429",
