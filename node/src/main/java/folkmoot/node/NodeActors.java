@@ -423,6 +423,7 @@ public final class NodeActors {
 
   /** The process of a peer has ended. */
   public void onPeerDown(String nodeId) {
+    peers.onProcessEnded(nodeId);
     engines.tellAll(new Engine.PeerDown(nodeId));
     tellCatalog(new Keyspaces.Silent(nodeId));
     entities.ifPresent(hosts -> hosts.onPeerDown(nodeId));

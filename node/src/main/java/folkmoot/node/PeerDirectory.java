@@ -125,9 +125,14 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations, Keysp
     spoken.remove(nodeId);
   }
 
+  /** The node does not count as heard until its next Hello. */
+  void onProcessEnded(String nodeId) {
+    heardNanos.keySet().removeIf(voter -> voter.nodeId().equals(nodeId));
+  }
+
   /** The node no longer counts as heard. */
   void forget(String nodeId) {
-    heardNanos.keySet().removeIf(voter -> voter.nodeId().equals(nodeId));
+    onProcessEnded(nodeId);
     lives.remove(nodeId);
   }
 

@@ -49,6 +49,27 @@ class PeerDirectoryTest {
     assertThat(allows(allowed + 1)).isFalse();
   }
 
+  /** Else requests would be sent to it, and would wait for their whole timeout. */
+  @Test
+  void aNodeWhoseProcessHasEndedIsNotHeardUntilItSpeaksAgain() {
+    PeerDirectory patient =
+        new PeerDirectory(
+            "node-1",
+            Clock.system(),
+            Duration.ofDays(1),
+            new HeartbeatTable(Clock.system(), 1),
+            () -> "",
+            Optional.empty());
+    Voter other = new Voter("node-2", "disk");
+    patient.heard(other, 1, 0);
+
+    patient.onProcessEnded("node-2");
+
+    assertThat(patient.votersHeard()).doesNotContain(other);
+    patient.heard(other, 2, 0);
+    assertThat(patient.votersHeard()).contains(other);
+  }
+
   @Test
   void theLowestSettingCountsAndARefusalNamesAllThatForbidIt() {
     peers.speaks("node-2", holding(9, 12, 1));
