@@ -110,6 +110,8 @@ final class Node {
         context ->
             Behaviors.withTimers(
                 timers -> {
+                  // Otherwise Pekko names the logger after a class of its own, and INFO is dropped.
+                  context.setLoggerName(Node.class);
                   timers.startTimerWithFixedDelay(new Look(), PeerDirectory.LOOK);
                   return new Node(context, environment, handles).running();
                 }));

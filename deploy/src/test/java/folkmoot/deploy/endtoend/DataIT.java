@@ -97,6 +97,10 @@ class DataIT {
     InProcessNode leader =
         nodes.stream().filter(node -> node.role().equals("leader")).findFirst().orElseThrow();
     leader.crash();
+    Poll.until(
+        "a peer logs the end",
+        () ->
+            nodes.stream().anyMatch(node -> node.log().contains("the process of " + leader.id())));
     for (Thread client : clients) client.join();
     leader.start().awaitReady();
     long sum = Http.get(nodes.get(0).port(), KEYS + "/sum").json().path("value").asLong();
