@@ -142,7 +142,8 @@ public final class InProcessNode {
 
   /** Waits until the node serves, and fails at once if it ends before. */
   public InProcessNode awaitReady() {
-    Poll.until(this::toString, () -> !lives() || isReady());
+    // Until the node listens, another program may have its port.
+    if (awaitStart()) Poll.until(this::toString, () -> !lives() || isReady());
     assertThat(lives()).as(this::toString).isTrue();
     return this;
   }
