@@ -22,6 +22,10 @@ import java.util.concurrent.Executors;
  */
 final class KeyWriter implements AutoCloseable {
   private static final int READERS = 24;
+  private static final Duration QUICK_READ = Duration.ofSeconds(2);
+
+  /** Readers that give up early and ask again would keep a slow node overloaded. */
+  private static final Duration PATIENT_READ = Duration.ofSeconds(30);
 
   private final String keyspace;
   private final String strategy;
@@ -55,7 +59,10 @@ final class KeyWriter implements AutoCloseable {
       } else {
         acknowledged.add(number);
         int earlier = acknowledged.get(random.nextInt(acknowledged.size()));
-        read(ports.get(random.nextInt(ports.size())), random.nextBoolean() ? number : earlier);
+        read(
+            ports.get(random.nextInt(ports.size())),
+            random.nextBoolean() ? number : earlier,
+            QUICK_READ);
       }
       // The writers leave most of the machine to the nodes that start meanwhile.
       for (int pause = 0; pause < 5; pause++) Poll.pause();
@@ -68,19 +75,26 @@ final class KeyWriter implements AutoCloseable {
             port,
             "POST",
             path(number) + "/ops?w=majority&timeout=" + writeTimeout.toMillis(),
-            "{\"type\":\"g_counter\",\"op\":\"increment\",\"by\":" + number + "}")
+            "{\"type\":\"g_counter\",\"op\":\"increment\",\"by\":" + number + "}",
+            writeTimeout)
         : send(
             port,
             "PUT",
             path(number) + "?timeout=" + writeTimeout.toMillis(),
-            Integer.toString(number));
+            Integer.toString(number),
+            writeTimeout);
   }
 
   /** Returns false if the node could not answer. */
-  private boolean read(int port, int number) {
+  private boolean read(int port, int number, Duration timeout) {
     String level = strategy.equals("crdt") || strategy.equals("quorum") ? "majority" : "strong";
     Optional<HttpAnswer> answer =
-        send(port, "GET", path(number) + "?timeout=2000&consistency=" + level, "")
+        send(
+                port,
+                "GET",
+                path(number) + "?timeout=" + timeout.toMillis() + "&consistency=" + level,
+                "",
+                timeout)
             .filter(got -> !List.of(429, 503, 504).contains(got.status()));
     answer
         .filter(got -> got.json().path("value").asInt() != number)
@@ -92,9 +106,10 @@ final class KeyWriter implements AutoCloseable {
     return KeyPath.ofKeyspace(keyspace, "k" + number);
   }
 
-  private Optional<HttpAnswer> send(int port, String method, String target, String body) {
+  private Optional<HttpAnswer> send(
+      int port, String method, String target, String body, Duration timeout) {
     try {
-      return Optional.of(Http.exchange(port, method, target, body, writeTimeout.plusSeconds(3)));
+      return Optional.of(Http.exchange(port, method, target, body, timeout.plusSeconds(3)));
     } catch (IOException noNode) {
       return Optional.empty();
     }
@@ -116,7 +131,8 @@ final class KeyWriter implements AutoCloseable {
       List<CompletableFuture<Void>> reads = new ArrayList<>();
       for (int number : acknowledged) {
         int port = at.get(number % at.size());
-        Runnable read = () -> Poll.until(path(number) + " at " + port, () -> read(port, number));
+        Runnable read =
+            () -> Poll.until(path(number) + " at " + port, () -> read(port, number, PATIENT_READ));
         reads.add(CompletableFuture.runAsync(read, readers));
       }
       reads.forEach(CompletableFuture::join);
