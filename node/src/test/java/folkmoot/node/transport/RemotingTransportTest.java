@@ -6,6 +6,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import folkmoot.gateway.metrics.PrometheusMeters;
 import folkmoot.node.FreePorts;
+import folkmoot.node.Poll;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.client.Forwarded;
 import folkmoot.protocol.membership.Hello;
@@ -98,7 +99,8 @@ class RemotingTransportTest {
             pekko.actor.provider = remote
             pekko.remote.warn-about-direct-use = off
             pekko.remote.artery.canonical { hostname = "127.0.0.1", port = %d }
-            pekko.remote.artery.advanced.compression.actor-refs.advertisement-interval = %d ms
+            pekko.remote.artery.advanced.compression.actor-refs.advertisement-interval = %2$d ms
+            pekko.remote.artery.advanced.compression.manifests.advertisement-interval = %2$d ms
             pekko.coordinated-shutdown.exit-jvm = off
             """
                 .formatted(port, ADVERTISEMENTS.toMillis()))
@@ -198,6 +200,29 @@ class RemotingTransportTest {
   /**
    * A node's remoting listens before its links are there; what comes in between is lost, no more.
    */
+  /** A sender that keeps such a table over a restart of its peer is not understood any more. */
+  @Test
+  void noPeerIsGivenATableThatShortensManifests() throws ClassNotFoundException {
+    Peer one = start("node-1", 0, 1);
+    Peer two = start("node-2", 0, 1);
+    TestProbe<Object> tables = TestProbe.create(one.system);
+    Class<?> received =
+        Class.forName(
+            "org.apache.pekko.remote.artery.compress.CompressionProtocol$Events"
+                + "$ReceivedClassManifestCompressionTable");
+    one.system.classicSystem().eventStream().subscribe(Adapter.toClassic(tables.ref()), received);
+    one.send(two, WireSamples.timeoutNow(1));
+    two.hear();
+
+    Poll.during(
+        ADVERTISEMENTS.multipliedBy(20),
+        () -> {
+          one.send(two, WireSamples.timeoutNow(1));
+          two.hear();
+          tables.expectNoMessage(Duration.ZERO);
+        });
+  }
+
   @Test
   void whatCameBeforeTheLinksWereThereDoesNotMakeThemDeaf() throws IOException {
     Peer one = start("node-1", 0, 1);
