@@ -2830,7 +2830,7 @@ components:
     Busy:
       description: >-
         Past a limit, whose name is the `code` (requests_in_flight, held_bytes, client_rate, uncommitted_bytes, apply_lag,
-        waiting_reads, forwarded_operations, watches); nothing was applied; try again after Retry-After seconds.
+        waiting_reads, forwarded_operations, link_bytes, watches); nothing was applied; try again after Retry-After seconds.
       headers: { Retry-After: { schema: { type: integer, format: int32 } } }
       content: { application/json: { schema: { $ref: "#/components/schemas/Error" } } }
     Unserved:
@@ -3019,9 +3019,9 @@ components:
       additionalProperties: false
       properties:
         kind:
-          enum: [partition, delay, loss, duplicate, byzantine]
+          enum: [partition, delay, loss, duplicate, byzantine, throttle]
           description: >-
-            A partition stops everything between nodes. Delay, loss and duplicate concern what the links carry, which is all
+            A partition stops everything between nodes. Delay, throttle, loss and duplicate concern what the links carry, which is all
             of consensus, forwarding and Hello. Byzantine nodes lie to the others in PBFT keyspaces.
         groups: &groups
           type: array
@@ -3047,6 +3047,7 @@ components:
           maximum: 10000
           default: 0
           description: Of delay - most that is added by chance; the order is kept.
+        bitsPerSecond: { type: integer, format: int64, minimum: 100000, maximum: 10000000000, description: Of throttle; needed there. }
         mode: &mode
           enum: [silent, equivocate, lie, delay]
           description: >-
@@ -3057,7 +3058,7 @@ components:
       required: [id, kind, groups, oneWay, durationSeconds, remainingSeconds]
       properties:
         id: { type: string }
-        kind: { enum: [partition, delay, loss, duplicate, byzantine] }
+        kind: { enum: [partition, delay, loss, duplicate, byzantine, throttle] }
         groups: *groups
         oneWay: { type: boolean }
         durationSeconds: { type: number }
@@ -3065,6 +3066,7 @@ components:
         probability: { type: number }
         delayMs: { type: integer, format: int32 }
         jitterMs: { type: integer, format: int32 }
+        bitsPerSecond: { type: integer, format: int64 }
         mode: *mode
     Name: { type: string, minLength: 1, maxLength: 200, description: "At most 200 bytes, without control characters." }
     StreamName: { type: string, minLength: 1, maxLength: 255, description: "At most 255 bytes, without control characters." }
@@ -3553,6 +3555,7 @@ components:
         hears: { type: array, items: { type: string } }
         reaches: { type: array, items: { type: string }, description: "Those that also hear this node." }
         faults: { type: array, items: { $ref: "#/components/schemas/InjectedFault" } }
+        slow: { type: [array, "null"], items: { type: string }, description: "Those for which messages wait, because the link is full." }
     InjectedFault:
       type: object
       required: [id, text, remainingMs]

@@ -1,4 +1,4 @@
-// Shows the forecast for a partition of the network, injects it, and heals it.
+// Shows the forecast for a partition of the network, injects it or a throttle, and heals it.
 import { html, nothing } from './lit-html.js';
 import { send } from './api.js';
 import { divergenceNote, side } from './availability.js';
@@ -11,6 +11,7 @@ const state = {
   basis: '',
   duration: '30 s',
   oneWay: false,
+  bandwidth: '2 Mbit/s',
   isSending: false,
   error: '',
   healError: '',
@@ -29,6 +30,11 @@ export async function choose(nodes, target) {
 export function cutCall(target, nodes, durationSeconds, oneWay = false) {
   const body = JSON.stringify({ kind: 'partition', groups: [nodes], durationSeconds, oneWay });
   return { node: target, method: 'POST', path: '/v1/faults', body };
+}
+
+function throttleCall({ node, method, path, body }) {
+  const bitsPerSecond = parseInt(state.bandwidth) * 1e6;
+  return { node, method, path, body: JSON.stringify({ ...JSON.parse(body), kind: 'throttle', bitsPerSecond }) };
 }
 
 async function cut(call) {
@@ -59,6 +65,12 @@ export function cutQuestion({ view, target, live }) {
         Cut
       </button>
       <button @click=${() => choose([], target)}>Cancel</button>
+    </div>
+    <div class="row">
+      ${select('or limit their links to', ['1 Mbit/s', '2 Mbit/s', '10 Mbit/s', '100 Mbit/s'], state.bandwidth, (bandwidth) => update(state, { bandwidth }))}
+      <button class="danger" ?disabled=${!view.faultsEnabled || state.isSending} @click=${() => cut(throttleCall(call))}>
+        Throttle
+      </button>
     </div>
     ${view.faultsEnabled ? nothing : html`<p>This is only a forecast: the node does not have FAULTS_ENABLED=true.</p>`}
     ${problem(state.error)} ${sides.map((each) => side(each, `${list(each.nodes)}, after the cut`))}

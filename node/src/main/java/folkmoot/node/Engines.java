@@ -60,7 +60,8 @@ public final class Engines {
             environment.settings().placement(),
             environment.stateMachine(),
             environment.writeLoad(),
-            environment.hasGrown()));
+            environment.hasGrown(),
+            () -> peers.avoidingLeadership(environment.avoidsLeading())));
   }
 
   /**

@@ -27,6 +27,7 @@ import folkmoot.node.saga.SagaCoordinator;
 import folkmoot.node.saga.SagaMeters;
 import folkmoot.node.store.ReadBudget;
 import folkmoot.node.transport.RemotingFrameSender;
+import folkmoot.node.transport.SendBudget;
 import folkmoot.node.transport.Transport;
 import folkmoot.node.watch.Watches;
 import folkmoot.protocol.FormatHolds;
@@ -81,6 +82,7 @@ public final class NodeActors {
   }
 
   public final ActorRef<Transport.Command> transport;
+  public final SendBudget sendBudget;
   public final ActorRef<Journal.Command> journal;
   public final ActorRef<Watches.Command> watches;
   public final KeyspaceCache keyspaces;
@@ -121,7 +123,9 @@ public final class NodeActors {
             this::notReady,
             environment.maxFormat());
     peers.stands(self(), location.region(), location.datacenter());
-    transport = start(environment.transport(guardian.system()), RemotingFrameSender.LINKS_NAME);
+    sendBudget = SendBudget.ofHeap(environment.heapBytes());
+    transport =
+        start(environment.transport(guardian.system(), sendBudget), RemotingFrameSender.LINKS_NAME);
     journal =
         guardian.spawn(
             Journal.create(

@@ -20,6 +20,7 @@ import folkmoot.node.statemachine.StateMachineSettings;
 import folkmoot.node.store.RowStore;
 import folkmoot.node.store.StateStores;
 import folkmoot.node.time.Clock;
+import folkmoot.node.transport.SendBudget;
 import folkmoot.node.transport.Transport;
 import folkmoot.node.watch.WatchSettings;
 import folkmoot.protocol.call.Participants;
@@ -118,7 +119,11 @@ public interface NodeEnvironment {
   Optional<Path> pluginFolder(String engine);
 
   /** Creates the actor that exchanges messages with other nodes. */
-  Behavior<Transport.Command> transport(ActorSystem<?> system);
+  Behavior<Transport.Command> transport(ActorSystem<?> system, SendBudget budget);
+
+  default long heapBytes() {
+    return Runtime.getRuntime().maxMemory();
+  }
 
   /** Starts the callers of the participants of sagas. */
   Participants participants(ActorSystem<?> system, ParticipantClient.Spawner spawner);
@@ -134,6 +139,11 @@ public interface NodeEnvironment {
   /** Returns the format at which this node holds its cluster. */
   default Optional<Integer> maxFormat() {
     return Optional.empty();
+  }
+
+  /** Tells whether this node leaves the leadership of Raft groups to the others. */
+  default boolean avoidsLeading() {
+    return false;
   }
 
   default ReplicaObserver raftObserver(Keyspace.Group group) {

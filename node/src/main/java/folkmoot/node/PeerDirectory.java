@@ -116,6 +116,22 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations, Keysp
     return new FormatHolds(byNode);
   }
 
+  /**
+   * All nodes must compute the same plan of leaders. So only the peers that are heard count, which
+   * a node that has just started knows as well, and none counts while one has an older release.
+   */
+  SortedSet<String> avoidingLeadership(boolean ownSetting) {
+    SortedSet<String> avoiding = new TreeSet<>();
+    for (Voter peer : votersHeard()) {
+      Optional<Boolean> setting =
+          Optional.ofNullable(spoken.get(peer.nodeId())).flatMap(Speaks::avoidsLeading);
+      if (setting.isEmpty()) return new TreeSet<>();
+      if (setting.get()) avoiding.add(peer.nodeId());
+    }
+    if (ownSetting) avoiding.add(self);
+    return avoiding;
+  }
+
   Speaks withOwnHold(Speaks speaks) {
     return ownHold.map(hold -> speaks.holding(hold, formatLevel())).orElse(speaks);
   }

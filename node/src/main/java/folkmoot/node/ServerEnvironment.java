@@ -17,6 +17,7 @@ import folkmoot.node.store.StateStores;
 import folkmoot.node.time.Clock;
 import folkmoot.node.time.PreciseTimer;
 import folkmoot.node.transport.RemotingFrameSender;
+import folkmoot.node.transport.SendBudget;
 import folkmoot.node.transport.Transport;
 import folkmoot.node.transport.TransportSettings;
 import folkmoot.node.transport.WireCodec;
@@ -85,6 +86,11 @@ record ServerEnvironment(
   }
 
   @Override
+  public boolean avoidsLeading() {
+    return node.avoidsLeading();
+  }
+
+  @Override
   public Signatures signatures() {
     return data.signatures();
   }
@@ -136,13 +142,14 @@ record ServerEnvironment(
   }
 
   @Override
-  public Behavior<Transport.Command> transport(ActorSystem<?> system) {
+  public Behavior<Transport.Command> transport(ActorSystem<?> system, SendBudget budget) {
     return Transport.create(
         TransportSettings.of(self(), node.where().address(), incarnation()),
         new RemotingFrameSender(system),
         new WireCodec(),
         meters,
-        Optional.of(new PreciseTimer("held-frames")));
+        new Transport.Resources(
+            budget, clock()::nanos, Optional.of(new PreciseTimer("held-frames"))));
   }
 
   @Override

@@ -70,7 +70,9 @@ public enum Format {
   /** Erasures, changes and long names in keyspaces of streams. */
   ERASURES(16),
   /** Transactions and cuts across partitions. */
-  ACROSS_PARTITIONS(17);
+  ACROSS_PARTITIONS(17),
+  /** A node confirms the frames that it has read. No stored data depends on it. */
+  FLOW_CONTROL(18);
 
   private final int level;
 

@@ -75,6 +75,7 @@ public final class Commands {
     commands.put("resume", ResumeCommand::new);
     commands.put("partition", PartitionCommand::new);
     commands.put("delay", DelayCommand::new);
+    commands.put("throttle", ThrottleCommand::new);
     commands.put("loss", LossCommand::new);
     commands.put("duplicate", DuplicateCommand::new);
     commands.put("byzantine", ByzantineCommand::new);

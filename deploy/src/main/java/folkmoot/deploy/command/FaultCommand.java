@@ -33,6 +33,7 @@ abstract class FaultCommand extends MootCommand {
           "groups", "NODES",
           "probability", "SHARE",
           "delayMs", "TIME, in ms",
+          "bitsPerSecond", "RATE, in bits a second",
           "jitterMs", "--jitter, in ms");
 
   private static final Pattern TIME = Pattern.compile("(\\d{1,7})(ms|s|m)");

@@ -29,6 +29,7 @@ class FaultCommandsTest extends TwoStubs {
         "partition n1 --one-way --for 2m   | 'kind':'partition','oneWay':true,'durationSeconds':120.0,'groups':[['node-1']]",
         "delay 50ms --jitter 1s            | 'kind':'delay','delayMs':50,'jitterMs':1000,'oneWay':false,'durationSeconds':30.0,'groups':[]",
         "delay 50ms n1,n2                  | 'kind':'delay','delayMs':50,'jitterMs':0,'oneWay':false,'durationSeconds':30.0,'groups':[['node-1','node-2']]",
+        "throttle 1.5Mbit n1 / n2          | 'kind':'throttle','bitsPerSecond':1500000,'oneWay':false,'durationSeconds':30.0,'groups':[['node-1'],['node-2']]",
         "loss 12.5%                        | 'kind':'loss','probability':0.125,'oneWay':false,'durationSeconds':30.0,'groups':[]",
         "duplicate 0.5 n1 / n2             | 'kind':'duplicate','probability':0.5,'oneWay':false,'durationSeconds':30.0,'groups':[['node-1'],['node-2']]",
         "byzantine n2 --mode lie --for 1m  | 'kind':'byzantine','mode':'lie','durationSeconds':60.0,'groups':[['node-2']]",

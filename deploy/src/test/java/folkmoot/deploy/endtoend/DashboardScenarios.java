@@ -134,11 +134,7 @@ abstract class DashboardScenarios {
     assertThat(loadedKibibytes(page)).isBetween(10, 300);
     expect(page, "#keyspaces h3 >> nth=0").hasText("At all nodes");
 
-    BoundingBox box = page.locator("#topology").boundingBox();
-    page.mouse().move(box.x + 0.25 * box.width, box.y + 0.1 * box.height);
-    page.mouse().down();
-    page.mouse().move(box.x + 0.9 * box.width, box.y + 0.75 * box.height);
-    page.mouse().up();
+    dragBetweenTheSides(page);
     expect(page, "#forecast h2").hasText("Cut off node-1 and node-2?");
     expect(page, "#forecast h3")
         .hasText(
@@ -168,6 +164,26 @@ abstract class DashboardScenarios {
     Chromium.inspect(page, "logs");
     healByARunbook(page);
     stepBackIntoThePartition(page);
+    throttleAndHeal(page);
+  }
+
+  private static void dragBetweenTheSides(Page page) {
+    page.locator("#topology").scrollIntoViewIfNeeded();
+    BoundingBox box = page.locator("#topology").boundingBox();
+    page.mouse().move(box.x + 0.25 * box.width, box.y + 0.1 * box.height);
+    page.mouse().down();
+    page.mouse().move(box.x + 0.9 * box.width, box.y + 0.75 * box.height);
+    page.mouse().up();
+  }
+
+  private static void throttleAndHeal(Page page) {
+    click(page, "Overview");
+    dragBetweenTheSides(page);
+    choose(page, "or limit their links to", "100 Mbit/s");
+    click(page, "Throttle");
+    expect(page, "#faults").containsText("throttle to 100000 kbit/s");
+    assertThat(ground.moot("heal").code()).isZero();
+    expect(page, "#faults").hasCount(0);
   }
 
   /** These files are what a visitor waits for before the first sentence. */

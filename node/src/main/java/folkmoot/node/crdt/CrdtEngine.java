@@ -4,11 +4,13 @@ import folkmoot.crdt.bucket.BucketRules;
 import folkmoot.crdt.update.UpdateContext;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineContext;
+import folkmoot.node.transport.Delivery;
 import folkmoot.node.transport.Transport;
 import folkmoot.node.watch.Watches;
 import folkmoot.protocol.crdt.CrdtMessage;
 import folkmoot.protocol.engine.crdt.CrdtStrategy;
 import folkmoot.protocol.membership.DiskAssignments;
+import folkmoot.protocol.wire.WireMessage;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -72,11 +74,24 @@ public final class CrdtEngine implements Engine {
         BucketRules.of(dependencies.settings().bucketBytes()),
         dependencies.replicas(),
         context.node(),
-        (node, message) -> context.transport().tell(new Transport.Send(node, message)),
+        (node, message) ->
+            context.transport().tell(new Transport.Send(node, message, deliveryOf(message))),
         context.directory()::catalog,
         context.random(),
         context.clock(),
         context.meters());
+  }
+
+  /** Questions are repeated with each tick. Entries that are on their way are not sent again. */
+  private static Delivery deliveryOf(WireMessage wire) {
+    if (!(wire instanceof CrdtMessage message)) return Delivery.PLAIN;
+    Object content;
+    if (message.body() instanceof CrdtMessage.Fetched page) content = page.after();
+    else if (message.body() instanceof CrdtMessage.Write write) content = write.id();
+    else if (message.body() instanceof CrdtMessage.Reply reply)
+      content = List.of(reply.id(), reply.askedIn());
+    else return Delivery.PLAIN;
+    return Delivery.once(List.of(message.group(), message.revision(), content));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package folkmoot.node.forwarding;
 
+import folkmoot.node.transport.Delivery;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
@@ -53,6 +54,9 @@ public final class Forwarder {
   private record Received(Transport.Received received) implements Command {}
 
   private record Answered(ClientReply reply) implements Command {}
+
+  /** The link had no room for a request. */
+  private record Unsent(long forwardId) implements Command {}
 
   private enum Tick implements Command {
     TICK
@@ -125,6 +129,7 @@ public final class Forwarder {
         .onMessage(Carry.class, this::onCarry)
         .onMessage(Received.class, this::onReceived)
         .onMessage(Answered.class, this::onAnswered)
+        .onMessage(Unsent.class, this::onUnsent)
         .onMessageEquals(Tick.TICK, this::onTick)
         .build();
   }
@@ -140,6 +145,7 @@ public final class Forwarder {
     long forwardId = ++lastNumber;
     asked.put(forwardId, new Asked(carry.forward().toNode(), request, lastTick(timeLeft)));
     meters.out.begins(asked.size());
+    ActorRef<Command> self = context.getSelf();
 
     transport.tell(
         new Transport.Send(
@@ -153,7 +159,16 @@ public final class Forwarder {
                 request.mark(),
                 request.group(),
                 request.operation(),
-                timeLeft.toMillis())));
+                timeLeft.toMillis()),
+            Delivery.PLAIN.whenRefused(refusal -> self.tell(new Unsent(forwardId)))));
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onUnsent(Unsent unsent) {
+    Asked waiting = asked.remove(unsent.forwardId());
+    if (waiting == null) return Behaviors.same();
+    meters.out.ends(asked.size());
+    waiting.request().replyTo().tell(linkIsFull(waiting.request().requestId()));
     return Behaviors.same();
   }
 
@@ -254,8 +269,26 @@ public final class Forwarder {
   private void answer(Served waiting, ClientReply reply) {
     Forwarded.Request request = waiting.request();
     ClientReply theirs = ReplyNumbering.reply(reply, request.requestId());
+    Delivery delivery =
+        request.operation() instanceof Operation.Query
+            ? Delivery.PLAIN.whenRefused(refusal -> refuseRead(waiting))
+            : Delivery.PLAIN;
     transport.tell(
-        new Transport.SendTo(waiting.address(), new Forwarded.Reply(request.forwardId(), theirs)));
+        new Transport.SendTo(
+            waiting.address(), new Forwarded.Reply(request.forwardId(), theirs), delivery));
+  }
+
+  /** A refusal may fit where the result did not. This runs on the thread of the link. */
+  private void refuseRead(Served read) {
+    Forwarded.Request request = read.request();
+    transport.tell(
+        new Transport.SendTo(
+            read.address(),
+            new Forwarded.Reply(request.forwardId(), linkIsFull(request.requestId()))));
+  }
+
+  private static ClientReply linkIsFull(long requestId) {
+    return new ClientReply.Overloaded(requestId, "link_bytes", RETRY_AFTER_MILLIS);
   }
 
   private long places(Operation operation) {

@@ -50,7 +50,8 @@ public record BootstrapSettings(
     List<String> plugins,
     Supplier<SortedMap<String, Integer>> entities,
     SortedMap<String, TypeDetails> entityDetails,
-    UnaryOperator<Speaks> hold) {
+    UnaryOperator<Speaks> hold,
+    boolean avoidsLeading) {
   public BootstrapSettings {
     configured = Collections.unmodifiableSortedSet(new TreeSet<>(configured));
     expectedIds = Collections.unmodifiableSortedMap(new TreeMap<>(expectedIds));

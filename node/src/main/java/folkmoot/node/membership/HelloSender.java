@@ -128,7 +128,8 @@ final class HelloSender {
                 Optional.of(settings.plugins()),
                 Optional.of(settings.entities().get()),
                 Optional.empty(),
-                Optional.of(settings.entityDetails())));
+                Optional.of(settings.entityDetails()),
+                Optional.of(settings.avoidsLeading())));
   }
 
   private Hello hello(KnownPeers heard, boolean answer) {

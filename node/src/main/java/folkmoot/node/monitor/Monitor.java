@@ -9,6 +9,7 @@ import folkmoot.node.heartbeat.PeerLiveness;
 import folkmoot.node.membership.PeerEntry;
 import folkmoot.node.settings.NodeSettings;
 import folkmoot.node.time.Clock;
+import folkmoot.node.transport.SendBudget;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.client.FaultReply;
 import folkmoot.protocol.client.FaultRequest;
@@ -102,6 +103,7 @@ public final class Monitor {
       ActorRef<Gateway.Command> gateway,
       Optional<ActorRef<FaultInjector.Command>> faults,
       ActorRef<Transport.Command> transport,
+      SendBudget sendBudget,
       PeerLiveness heartbeats,
       Supplier<Latencies> syncTimes,
       IntSupplier stuckSagas,

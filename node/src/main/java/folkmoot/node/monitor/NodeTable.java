@@ -33,6 +33,7 @@ final class NodeTable {
     private final String id;
     private final Deque<ReceivedReport> recent = new ArrayDeque<>();
     private String url;
+    private String address = "";
     private Optional<NodeLocation> location = Optional.empty();
     private Optional<ReceivedReport> latest = Optional.empty();
 
@@ -105,6 +106,7 @@ final class NodeTable {
               .equals(peer.location().map(NodeLocation::voter)))
         known = new KnownNode(id, peer.url());
       known.url = peer.url();
+      known.address = peer.address();
       known.location = peer.location();
       peersById.put(id, known);
     }
@@ -141,6 +143,13 @@ final class NodeTable {
   /** An answer to a heartbeat proves both directions of a link. */
   SortedSet<String> reachedPeers() {
     return peers(voter -> isRecent(node.heartbeats().answeredNanos(voter)));
+  }
+
+  /** Returns the peers that live, and for which messages wait because their link is full. */
+  SortedSet<String> slowPeers() {
+    SortedSet<String> slow = heardPeers();
+    slow.removeIf(id -> !node.sendBudget().isFull(peersById.get(id).address));
+    return slow;
   }
 
   private SortedSet<String> peers(Predicate<Voter> wanted) {

@@ -143,7 +143,8 @@ final class ReportBuilder {
       inForce.add(
           new NodeReport.InjectedFault(
               active.fault().id(), active.fault().inWords(), active.remainingMillis()));
-    return new NodeReport.Links(nodes.heardPeers(), nodes.reachedPeers(), inForce);
+    return new NodeReport.Links(
+        nodes.heardPeers(), nodes.reachedPeers(), inForce, Optional.of(nodes.slowPeers()));
   }
 
   private List<ConflictReport> conflicts(GatewaySample taken) {

@@ -45,6 +45,12 @@ final class CatchUp {
 
   private static final long BYTES = 1 << 20;
 
+  /** All members send a batch up to this size. For a larger one they take turns. */
+  private static final int SMALL_BATCH_BYTES = 16 << 10;
+
+  /** The next member has its turn when a status has been repeated so often. */
+  private static final int REPEATS_OF_A_TURN = 4;
+
   private final ActorContext<PbftReplica.Command> context;
   private final ReplicaParts parts;
   private final PeerStatuses peers;
@@ -58,6 +64,9 @@ final class CatchUp {
 
   /** The members that wait for a snapshot, by the token of the request for it. */
   private final SortedMap<Long, String> receivers = new TreeMap<>();
+
+  /** The number after which each member has last asked for the state. */
+  private final SortedMap<String, Long> fetchedBy = new TreeMap<>();
 
   private long openings;
 
@@ -105,7 +114,8 @@ final class CatchUp {
   /** Says where the replica is, if it is time for that. */
   void look(boolean isBusy) {
     long now = parts.clock().nanos();
-    if (executor.sent() != progressed) {
+    // A replica that has just learned that it is behind waits for batches first.
+    if (executor.sent() != progressed || !isBehind()) {
       progressed = executor.sent();
       progressedNanos = now;
     }
@@ -143,7 +153,9 @@ final class CatchUp {
   /** A member says where it is. */
   void heard(String member, Status status) {
     boolean isStuck =
-        parts.members().contains(member) ? peers.heard(member, status) : peers.heardJoining(status);
+        parts.members().contains(member)
+            ? peers.heard(member, status)
+            : peers.heardJoining(member, status);
     // It has just come from the epoch before, and has missed what was sent until now.
     boolean isNew = !parts.rules().exchange().hasBegun(parts.epoch().number(), status.stable());
     if (isStuck || isNew || isNext(member) && status.executed() + NUMBERS < executor.executed())
@@ -154,6 +166,16 @@ final class CatchUp {
   private boolean isNext(String member) {
     List<String> all = parts.members().nodeIds();
     return all.get((all.indexOf(member) + 1) % all.size()).equals(parts.self());
+  }
+
+  /**
+   * Tells whether this replica sends a batch to a member. Else each member would send the same
+   * bytes over its link. The one after it begins, and the others join while it stands still.
+   */
+  private boolean isOwnTurn(String member, byte[] batch) {
+    List<String> all = parts.members().nodeIds();
+    int before = Math.floorMod(all.indexOf(parts.self()) - all.indexOf(member) - 1, all.size());
+    return batch.length <= SMALL_BATCH_BYTES || peers.repeats(member) >= before * REPEATS_OF_A_TURN;
   }
 
   private void help(String member, Status theirs) {
@@ -174,13 +196,23 @@ final class CatchUp {
                   whenDurable(Revealed.NEW_VIEW, () -> send(member, begun, SignedMessage.NOTHING)));
     views.own().ifPresent(own -> send(member, own, SignedMessage.NOTHING));
     boolean isHere = theirs.entered() && parts.isIn(theirs.view());
+    // Large batches are of no use to a member that fetches the state, or cannot get one before
+    // them.
+    boolean isUseful = theirs.wanted() != fetchedBy.getOrDefault(member, -1L);
     long bytes = 0;
     for (long next = theirs.executed() + 1;
         next <= theirs.executed() + NUMBERS && bytes < BYTES;
         next++) {
       Optional<Certificate<Commit>> committed = promises.committed(next);
-      if (committed.isPresent()) bytes += give(member, committed.get());
-      else if (isHere) vote(member, next);
+      Optional<byte[]> batch = committed.flatMap(this::batchOf);
+      if (batch.isPresent()) {
+        bytes += batch.get().length;
+        if (batch.get().length <= SMALL_BATCH_BYTES || (isUseful && isOwnTurn(member, batch.get())))
+          parts.signer().send(List.of(member), new CommittedBatch(committed.get()), batch.get());
+      } else {
+        isUseful &= next > executor.executed();
+        if (committed.isEmpty() && isHere) vote(member, next);
+      }
     }
     for (Hash missing : theirs.missing())
       promises
@@ -196,13 +228,10 @@ final class CatchUp {
     parts.signer().send(List.of(member), signed, attachment);
   }
 
-  private long give(String member, Certificate<Commit> proof) {
+  private Optional<byte[]> batchOf(Certificate<Commit> proof) {
     Hash digest = proof.message().digest();
     Optional<byte[]> batch = parts.promises().batch(proof.message().sequence(), digest);
-    if (batch.isEmpty() && !digest.equals(Hash.ZERO)) return 0;
-    byte[] bytes = batch.orElse(SignedMessage.NOTHING);
-    parts.signer().send(List.of(member), new CommittedBatch(proof), bytes);
-    return bytes.length;
+    return digest.equals(Hash.ZERO) ? batch.or(() -> Optional.of(SignedMessage.NOTHING)) : batch;
   }
 
   /** Repeats the proposal of the primary and the own votes for a number. */
@@ -217,7 +246,7 @@ final class CatchUp {
     whenDurable(
         Revealed.PREPARE,
         () -> {
-          send(member, proposal.get(), batch);
+          if (parts.isPrimary() || isOwnTurn(member, batch)) send(member, proposal.get(), batch);
           if (!parts.isPrimary()) send(member, accepted);
           if (isPrepared) send(member, new Commit(accepted.view(), sequence, accepted.digest()));
         });
@@ -260,7 +289,13 @@ final class CatchUp {
         Optional.of(
             context.spawn(
                 StateFetcher.create(
-                    parts, transfers, target, failedFetches, stateMachine, context.getSelf()),
+                    parts,
+                    transfers,
+                    target,
+                    parts.members().primary(parts.promises().view()),
+                    failedFetches,
+                    stateMachine,
+                    context.getSelf()),
                 "state-fetcher-" + transfers,
                 disk));
     say();
@@ -302,6 +337,7 @@ final class CatchUp {
   }
 
   private void provide(String member, FetchState fetch) {
+    fetchedBy.put(member, fetch.sequence());
     if (fetch.sequence() < executor.sent()) {
       send(member, new OfferState(fetch.transfer(), executor.sent(), Optional.empty()));
       return;

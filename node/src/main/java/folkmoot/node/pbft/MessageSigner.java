@@ -1,6 +1,7 @@
 package folkmoot.node.pbft;
 
 import folkmoot.node.crypto.Signatures;
+import folkmoot.node.transport.Delivery;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.pbft.Epoch;
 import folkmoot.protocol.pbft.MessageCodec;
@@ -8,6 +9,7 @@ import folkmoot.protocol.pbft.PbftMessage;
 import folkmoot.protocol.pbft.PbftMessage.Request;
 import folkmoot.protocol.pbft.Signed;
 import folkmoot.protocol.pbft.SignedMessage;
+import java.nio.ByteBuffer;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -107,11 +109,15 @@ final class MessageSigner {
 
   private void tell(
       String nodeId, boolean forClient, Signed<?> signed, byte[] bytes, byte[] attachment) {
+    // A signature names its message, but not the attachment.
+    Delivery delivery =
+        Delivery.once(List.of(ByteBuffer.wrap(signed.signature()), attachment.length));
     adversary.send(
         transport,
         new Transport.Send(
             nodeId,
             new SignedMessage(
-                epoch.name(), forClient, signed.signer(), bytes, signed.signature(), attachment)));
+                epoch.name(), forClient, signed.signer(), bytes, signed.signature(), attachment),
+            delivery));
   }
 }

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 final class PeerStatuses {
   private final SortedMap<String, Status> latest = new TreeMap<>();
 
+  private final SortedMap<String, Integer> repeats = new TreeMap<>();
+
   /** The highest view in which each member was seen. */
   private final SortedMap<String, Long> views = new TreeMap<>();
 
@@ -29,12 +31,20 @@ final class PeerStatuses {
   boolean heard(String member, Status status) {
     seenIn(member, status.view());
     Status before = latest.put(member, status);
-    return status.equals(before);
+    boolean isSame = status.equals(before);
+    repeats.put(member, isSame ? repeats(member) + 1 : 0);
+    return isSame;
+  }
+
+  /** Returns how often in a row a member has repeated its latest status. */
+  int repeats(String member) {
+    return repeats.getOrDefault(member, 0);
   }
 
   /** Does the same as {@link #heard} for the joining node. */
-  boolean heardJoining(Status status) {
+  boolean heardJoining(String node, Status status) {
     boolean isSame = joining.equals(Optional.of(status));
+    repeats.put(node, isSame ? repeats(node) + 1 : 0);
     joining = Optional.of(status);
     return isSame;
   }

@@ -46,9 +46,13 @@ final class StateFetcher {
 
   private record Late() implements Command {}
 
+  /** A question or its answer may be lost. */
+  private record AskAgain() implements Command {}
+
   private final ReplicaParts parts;
   private final long transfer;
   private final long sequence;
+  private final String primary;
   private final Duration patience;
   private final long hashingEndsNanos;
   private final ActorRef<StateMachine.Command> stateMachine;
@@ -59,8 +63,16 @@ final class StateFetcher {
   private final Deque<String> sources = new ArrayDeque<>();
   private Hash content = Hash.ZERO;
   private MessageDigest digest = Hash.sha256();
-  private long offset;
   private boolean isLast;
+
+  /** So many bytes have come from the present source. */
+  private long offset;
+
+  /** The offset of the first chunk that has not been asked for. */
+  private long askedEnd;
+
+  /** Chunks that the state machine has not stored yet. */
+  private int unstored;
 
   /** Each source fills a transfer of its own in the state machine. */
   private long attempt;
@@ -71,6 +83,7 @@ final class StateFetcher {
       ReplicaParts parts,
       long transfer,
       long sequence,
+      String primary,
       int failures,
       ActorRef<StateMachine.Command> stateMachine,
       ActorRef<PbftReplica.Command> replica) {
@@ -78,6 +91,7 @@ final class StateFetcher {
     this.parts = parts;
     this.transfer = transfer;
     this.sequence = sequence;
+    this.primary = primary;
     // Failures lengthen both times, so that a large state comes from slow members, too.
     this.patience = PATIENCE.multipliedBy(1L << Math.min(failures / 2, 3));
     this.hashingEndsNanos = parts.clock().nanos() + HASHING.multipliedBy(1L + failures).toNanos();
@@ -95,6 +109,7 @@ final class StateFetcher {
       ReplicaParts parts,
       long transfer,
       long sequence,
+      String primary,
       int failures,
       ActorRef<StateMachine.Command> stateMachine,
       ActorRef<PbftReplica.Command> replica) {
@@ -108,6 +123,7 @@ final class StateFetcher {
                             parts,
                             transfer,
                             sequence,
+                            primary,
                             failures,
                             stateMachine,
                             replica)
@@ -149,6 +165,8 @@ final class StateFetcher {
       return Behaviors.same();
     parts.observer().believes(parts.self(), new TreeSet<>(sources));
     content = offer.content().get();
+    // The link of the primary has all new batches to carry.
+    if (sources.remove(primary)) sources.add(primary);
     return fetchFromNext();
   }
 
@@ -156,19 +174,40 @@ final class StateFetcher {
     if (sources.isEmpty()) return fail();
     attempt++;
     offset = 0;
+    askedEnd = 0;
+    unstored = 0;
+    isLast = false;
     digest = Hash.sha256();
     fetch();
+    awaitChunk();
     return Behaviors.receive(Command.class)
         .onMessage(ChunkCame.class, came -> onChunk(came.chunk(), came.bytes()))
         .onMessage(Stored.class, told -> onStored(told.event()))
         .onMessage(Late.class, late -> leaveSource())
+        .onMessage(AskAgain.class, due -> askAgain())
         .onAnyMessage(other -> Behaviors.same())
         .build();
   }
 
   private void fetch() {
-    parts.signer().send(List.of(sources.peek()), new FetchChunk(transfer, offset));
+    // Most states fit into their first chunk.
+    int chunks = offset == 0 ? 1 : StateProvider.WINDOW_CHUNKS - unstored;
+    while (!isLast && askedEnd < offset + (long) chunks * StateProvider.CHUNK_BYTES) {
+      parts.signer().send(List.of(sources.peek()), new FetchChunk(transfer, askedEnd));
+      askedEnd += StateProvider.CHUNK_BYTES;
+    }
+  }
+
+  private void awaitChunk() {
     timers.startSingleTimer(new Late(), patience);
+    timers.startSingleTimer(new AskAgain(), patience.dividedBy(2));
+  }
+
+  /** The link of the source does not send a chunk again that is still on its way. */
+  private Behavior<Command> askAgain() {
+    askedEnd = offset;
+    fetch();
+    return Behaviors.same();
   }
 
   private Behavior<Command> leaveSource() {
@@ -185,23 +224,34 @@ final class StateFetcher {
     boolean isNext =
         signed.signer().equals(sources.peek())
             && chunk.transfer() == transfer
-            && chunk.offset() == offset;
+            && chunk.offset() == offset
+            && !isLast;
     if (!isNext) return Behaviors.same();
     digest.update(bytes);
     offset += bytes.length;
     isLast = chunk.isLast();
-    timers.startSingleTimer(new Late(), patience);
+    if (!isLast && bytes.length != StateProvider.CHUNK_BYTES) return leaveSource();
+    awaitChunk();
     if (isLast && !Hash.ofDigest(digest.digest()).equals(content)) return leaveSource();
-    if (bytes.length > 0) stateMachine.tell(new StateMachine.Stage(stage(), bytes, stored));
-    else stateMachine.tell(new StateMachine.Complete(stage(), stored));
+    if (bytes.length > 0) {
+      unstored++;
+      stateMachine.tell(new StateMachine.Stage(stage(), bytes, stored));
+    }
+    completeIfAllIsStored();
     return Behaviors.same();
+  }
+
+  private void completeIfAllIsStored() {
+    if (isLast && unstored == 0) stateMachine.tell(new StateMachine.Complete(stage(), stored));
   }
 
   private Behavior<Command> onStored(StateMachine.Event event) {
     if (event instanceof StateMachine.Staged staged && staged.transfer() == stage()) {
       if (!staged.good()) return leaveSource();
-      if (isLast) stateMachine.tell(new StateMachine.Complete(stage(), stored));
-      else fetch();
+      unstored--;
+      timers.startSingleTimer(new Late(), patience);
+      fetch();
+      completeIfAllIsStored();
     }
     if (event instanceof StateMachine.Completed completed && completed.transfer() == stage()) {
       if (completed.end().isEmpty()) return leaveSource();

@@ -6,10 +6,10 @@ import folkmoot.protocol.pbft.Hash;
 import folkmoot.protocol.pbft.PbftMessage.FetchChunk;
 import folkmoot.protocol.pbft.PbftMessage.OfferState;
 import folkmoot.protocol.pbft.PbftMessage.StateChunk;
-import folkmoot.protocol.pbft.SignedMessage;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -25,6 +25,9 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  */
 final class StateProvider {
   static final int CHUNK_BYTES = 64 << 10;
+
+  /** A receiver may ask for so many chunks at a time. */
+  static final int WINDOW_CHUNKS = 8;
 
   /** A receiver that asks for nothing for so long is forgotten. */
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -56,8 +59,11 @@ final class StateProvider {
     private final MessageDigest digest = Hash.sha256();
     private StateSnapshot hashed;
     private StateSnapshot snapshot;
-    private long offset;
-    private byte[] latest = SignedMessage.NOTHING;
+
+    /** The latest chunks by their offsets, for a receiver that has to ask again. */
+    private final NavigableMap<Long, byte[]> chunks = new TreeMap<>();
+
+    private long end;
 
     Transfer(Asked asked) {
       this.asked = asked;
@@ -151,20 +157,19 @@ final class StateProvider {
             && transfer.asked.transfer() == fetch.transfer()
             && transfer.snapshot != null;
     if (!isReady) return Behaviors.same();
-    long end = transfer.offset + transfer.latest.length;
-    if (fetch.offset() == end) {
+    if (fetch.offset() == transfer.end) {
       Optional<byte[]> next = transfer.snapshot.read(CHUNK_BYTES);
       if (next.isEmpty()) return forget(asked.member());
-      transfer.offset = end;
-      transfer.latest = next.get();
-    } else if (fetch.offset() != transfer.offset) {
-      return Behaviors.same();
+      transfer.chunks.put(transfer.end, next.get());
+      transfer.end += next.get().length;
+      if (transfer.chunks.size() > WINDOW_CHUNKS) transfer.chunks.pollFirstEntry();
     }
-    boolean isLast = transfer.latest.length < CHUNK_BYTES;
+    byte[] chunk = transfer.chunks.get(fetch.offset());
+    if (chunk == null) return Behaviors.same();
     signer.send(
         List.of(asked.member()),
-        new StateChunk(fetch.transfer(), fetch.offset(), isLast),
-        transfer.latest);
+        new StateChunk(fetch.transfer(), fetch.offset(), chunk.length < CHUNK_BYTES),
+        chunk);
     awaitNext(asked.member());
     return Behaviors.same();
   }

@@ -34,6 +34,9 @@ import java.util.function.LongSupplier;
 final class CatchUp {
   private static final long PATIENCE_NANOS = Duration.ofSeconds(5).toNanos();
 
+  /** A member that is heard is asked so often for one part, since its link may only be slow. */
+  private static final int MOST_REPEATS = 24;
+
   /** Fetches writes or keys from one other member, a part at a time. */
   private static final class Transfer {
     private final String member;
@@ -45,6 +48,10 @@ final class CatchUp {
     private Optional<String> after = Optional.empty();
     private long number;
     private long untilNanos;
+    private int repeats;
+
+    /** A report of the member has come since it was last asked. */
+    private boolean hasReported;
 
     Transfer(String member, boolean isOfKeys, SeenWrites target) {
       this.member = member;
@@ -56,6 +63,7 @@ final class CatchUp {
   private final Partition partition;
   private final QuorumRules rules;
   private final Peers peers;
+  private final Members members;
   private final LongSupplier numbers;
   private final Consumer<List<Change>> merge;
   private final Consumer<Runnable> whenDurable;
@@ -88,6 +96,7 @@ final class CatchUp {
       Partition partition,
       QuorumRules rules,
       Peers peers,
+      Members members,
       LongSupplier numbers,
       Consumer<List<Change>> merge,
       Consumer<Runnable> whenDurable,
@@ -96,6 +105,7 @@ final class CatchUp {
     this.partition = partition;
     this.rules = rules;
     this.peers = peers;
+    this.members = members;
     this.numbers = numbers;
     this.merge = merge;
     this.whenDurable = whenDurable;
@@ -106,6 +116,9 @@ final class CatchUp {
   void heard(Have have) {
     latest.put(have.report().writer().nodeId(), have);
     silent.remove(have.report().writer().nodeId());
+    transfer
+        .filter(under -> under.member.equals(have.report().writer().nodeId()))
+        .ifPresent(under -> under.hasReported = true);
   }
 
   /** The roster has changed. */
@@ -154,11 +167,22 @@ final class CatchUp {
   void look() {
     long nowNanos = nanos.getAsLong();
     if (transfer.filter(under -> under.untilNanos - nowNanos > 0).isPresent()) return;
+    if (transfer.filter(this::mayBeOnlyLate).isPresent()) {
+      transfer.get().repeats++;
+      ask(transfer.get());
+      return;
+    }
     transfer.ifPresent(late -> silent.add(late.member));
     transfer = comparison().or(this::missing);
     before = new TreeMap<>();
     latest.forEach((member, have) -> before.put(member, have.report().seen()));
     transfer.ifPresent(this::fetch);
+  }
+
+  /** Reports wait behind an answer. If they still come, there is none on its way. */
+  private boolean mayBeOnlyLate(Transfer late) {
+    if (late.repeats > 0 && late.hasReported) return false;
+    return late.repeats < MOST_REPEATS && members.reachable().contains(late.member);
   }
 
   private Optional<Transfer> missing() {
@@ -192,6 +216,13 @@ final class CatchUp {
 
   private void fetch(Transfer next) {
     next.number = numbers.getAsLong();
+    next.repeats = 0;
+    ask(next);
+  }
+
+  /** A repeated question keeps its number, so the answer to either of them counts. */
+  private void ask(Transfer next) {
+    next.hasReported = false;
     next.untilNanos = nanos.getAsLong() + PATIENCE_NANOS;
     peers.send(
         next.member,
@@ -251,6 +282,9 @@ final class CatchUp {
       return;
     }
     current.untilNanos = nanos.getAsLong() + PATIENCE_NANOS;
+    // A second answer must not count for the next part, which is not asked for before the disk.
+    current.number = numbers.getAsLong();
+    current.repeats = MOST_REPEATS;
     whenDurable.accept(
         () -> {
           if (transfer.equals(Optional.of(current))) fetch(current);
@@ -262,7 +296,10 @@ final class CatchUp {
   void asked(Writer member, FetchWrites fetch) {
     PartitionReader.Lacking lacking =
         partition.reader().lacking(partition.durable().seen(), fetch.seen(), partBytes);
-    peers.send(member.nodeId(), new Writes(fetch.number(), lacking.changes(), lacking.isUnable()));
+    peers.answerOnce(
+        member.nodeId(),
+        fetch.number(),
+        new Writes(fetch.number(), lacking.changes(), lacking.isUnable()));
   }
 
   void asked(Writer member, FetchKeys fetch) {
@@ -270,8 +307,9 @@ final class CatchUp {
     // Until then this copy may still confirm writes that count the lost disk of that member.
     if (!durable.roster().has(member)) return;
     PartitionReader.Page page = partition.reader().page(fetch.after(), partBytes);
-    peers.send(
+    peers.answerOnce(
         member.nodeId(),
+        fetch.number(),
         new Keys(
             fetch.number(), page.changes(), page.through(), durable.seen(), durable.timeMicros()));
   }

@@ -1,5 +1,6 @@
 package folkmoot.node.quorum;
 
+import folkmoot.node.transport.Delivery;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.quorum.QuorumMessage;
 import folkmoot.protocol.quorum.QuorumMessageCodec;
@@ -50,11 +51,20 @@ final class Peers {
   }
 
   void send(Collection<String> members, QuorumMessage message) {
+    send(members, message, Delivery.PLAIN);
+  }
+
+  /** Answers a question, unless an answer to the same number is still on its way. */
+  void answerOnce(String member, long number, QuorumMessage answer) {
+    send(List.of(member), answer, Delivery.once(number));
+  }
+
+  private void send(Collection<String> members, QuorumMessage message, Delivery delivery) {
     if (members.isEmpty()) return;
     observer.sent(self, message);
     ReplicaMessage wire =
         new ReplicaMessage(group, self, roster.get().epoch(), QuorumMessageCodec.encode(message));
-    for (String member : members) transport.tell(new Transport.Send(member, wire));
+    for (String member : members) transport.tell(new Transport.Send(member, wire, delivery));
   }
 
   /** Sends a report to all others, and tells each how far its clock is ahead. */

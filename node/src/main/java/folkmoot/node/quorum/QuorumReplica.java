@@ -183,6 +183,7 @@ final class QuorumReplica {
             partition,
             rules,
             peers,
+            members,
             () -> ++numbers,
             this::merge,
             then -> next.add(then),

@@ -7,11 +7,14 @@ import folkmoot.protocol.placement.LeaderPlan;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Chooses the group that this node should hand over next, by the {@link LeaderPlan}. */
 public final class LeaderBalancer {
@@ -36,11 +39,15 @@ public final class LeaderBalancer {
   /**
    * @param after how long a node must have answered before it gets a group
    */
-  public LeaderBalancer(EngineContext engine, PeerLiveness heartbeats, Duration after) {
+  public LeaderBalancer(
+      EngineContext engine,
+      PeerLiveness heartbeats,
+      Duration after,
+      Supplier<SortedSet<String>> avoidingLeadership) {
     this.engine = engine;
     this.heartbeats = heartbeats;
     this.after = after;
-    this.planned = new PlannedLeaders(engine.directory());
+    this.planned = new PlannedLeaders(engine.directory(), avoidingLeadership);
   }
 
   void leads(String group, boolean isLeader) {
@@ -61,14 +68,30 @@ public final class LeaderBalancer {
         plan.surplus(engine.self().nodeId(), led).stream()
             .filter(
                 group -> engine.directory().group(group).flatMap(Keyspace.Group::move).isEmpty())
-            .map(group -> new Transfer(group, plan.leaders().get(group)))
-            .filter(
-                transfer ->
-                    steady.containsKey(transfer.nodeId())
-                        && now - steady.get(transfer.nodeId()).sinceNanos() >= after.toNanos())
+            .flatMap(
+                group ->
+                    successor(plan, group, now).map(node -> new Transfer(group, node)).stream())
             .limit(Math.min(MOST_AT_ONCE, plan.excess(engine.self().nodeId(), led)))
             .toList();
     return last;
+  }
+
+  /** A node that avoids leading waits neither long, nor for a planned leader that is down. */
+  private Optional<String> successor(LeaderPlan plan, String group, long now) {
+    String planned = plan.leaders().get(group);
+    if (!plan.avoided().contains(engine.self().nodeId()))
+      return Optional.of(planned).filter(node -> isSteady(node, after, now));
+    Stream<String> members =
+        engine.directory().group(group).stream()
+            .flatMap(known -> known.nodes().stream())
+            .filter(node -> !plan.avoided().contains(node));
+    return Stream.concat(Stream.of(planned), members)
+        .filter(node -> isSteady(node, INTERVAL, now))
+        .findFirst();
+  }
+
+  private boolean isSteady(String nodeId, Duration time, long now) {
+    return steady.containsKey(nodeId) && now - steady.get(nodeId).sinceNanos() >= time.toNanos();
   }
 
   private void observe(SortedSet<Voter> others, long now) {

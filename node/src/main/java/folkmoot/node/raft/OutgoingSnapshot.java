@@ -83,6 +83,11 @@ final class OutgoingSnapshot {
     return due;
   }
 
+  /** The link had no room for this chunk, so the next answer begins with it. */
+  void unsent(int chunk) {
+    sent = Math.min(sent, chunk);
+  }
+
   private boolean isAllMade() {
     return ahead.filter(bytes -> bytes.length == 0).isPresent();
   }

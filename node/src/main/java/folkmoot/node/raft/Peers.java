@@ -1,5 +1,6 @@
 package folkmoot.node.raft;
 
+import folkmoot.node.transport.Delivery;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.catalog.Hash64;
 import folkmoot.protocol.catalog.Keyspace;
@@ -74,7 +75,12 @@ final class Peers {
             ? new RaftMessage.AddressedVote(
                 vote.group(), vote.term(), vote.from(), to, vote.granted())
             : message;
-    replica.transport().tell(new Transport.Send(to.nodeId(), sent));
+    // It is repeated with each heartbeat, and one is enough in the queue of a slow link.
+    Delivery delivery =
+        message instanceof RaftMessage.InstallSnapshot
+            ? Delivery.once(message.getClass())
+            : Delivery.PLAIN;
+    replica.transport().tell(new Transport.Send(to.nodeId(), sent, delivery));
   }
 
   /**

@@ -7,21 +7,27 @@ import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.placement.LeaderPlan;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.function.Supplier;
 
 /** Computes the {@link LeaderPlan} of all Raft groups, once for each version of the catalog. */
 final class PlannedLeaders {
 
   private final KeyspaceCache directory;
+  private final Supplier<SortedSet<String>> avoiding;
   private Catalog planned = Catalog.EMPTY;
   private LeaderPlan plan = LeaderPlan.of(List.of());
 
-  PlannedLeaders(KeyspaceCache directory) {
+  PlannedLeaders(KeyspaceCache directory, Supplier<SortedSet<String>> avoiding) {
+    this.avoiding = avoiding;
     this.directory = directory;
   }
 
   LeaderPlan plan() {
     Catalog catalog = directory.catalog().orElse(Catalog.EMPTY);
-    if (!catalog.equals(planned)) plan = LeaderPlan.of(groups(catalog));
+    SortedSet<String> avoided = avoiding.get();
+    if (!catalog.equals(planned) || !avoided.equals(plan.avoided()))
+      plan = LeaderPlan.of(groups(catalog), avoided);
     planned = catalog;
     return plan;
   }

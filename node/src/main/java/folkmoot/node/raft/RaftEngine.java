@@ -28,8 +28,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -71,7 +73,8 @@ public final class RaftEngine implements Engine, KeepsStates {
       PlacementSettings placement,
       StateMachineSettings stateMachine,
       WriteLoad load,
-      boolean hasGrown) {}
+      boolean hasGrown,
+      Supplier<SortedSet<String>> avoidingLeadership) {}
 
   /** Holds what the replicas of a node share. */
   private record Shared(SnapshotThrottle throttle, Timeouts timeouts, PlannedLeaders leaders) {}
@@ -115,7 +118,11 @@ public final class RaftEngine implements Engine, KeepsStates {
         new Timeouts(dependencies.rules().backOff(), timing, context.clock(), context.meters());
     SnapshotThrottle throttle =
         new SnapshotThrottle(dependencies.placement().bytesPerSecond(), context.clock()::nanos);
-    Shared shared = new Shared(throttle, timeouts, new PlannedLeaders(context.directory()));
+    Shared shared =
+        new Shared(
+            throttle,
+            timeouts,
+            new PlannedLeaders(context.directory(), dependencies.avoidingLeadership()));
     return RaftGroups.create(
         context,
         new RaftGroups.Dependencies(
@@ -126,7 +133,12 @@ public final class RaftEngine implements Engine, KeepsStates {
                 .placement()
                 .balanceAfter()
                 .map(
-                    after -> new LeaderBalancer(context, dependencies.facts().heartbeats(), after)),
+                    after ->
+                        new LeaderBalancer(
+                            context,
+                            dependencies.facts().heartbeats(),
+                            after,
+                            dependencies.avoidingLeadership())),
             () -> timing.electionMax().multipliedBy(4L * timeouts.factor()),
             upToDate));
   }

@@ -1,5 +1,6 @@
 package folkmoot.node.raft;
 
+import folkmoot.node.transport.Delivery;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogTerms;
@@ -52,6 +53,15 @@ final class Replicator {
   /** What was wanted: consecutive entries; none if the log does not have them. */
   record Found(List<LogEntry> entries, LogTerms log) implements Command {}
 
+  /** The link has not sent the message whose entries began at this index. */
+  private record Refused(long firstIndex, Delivery.Refusal refusal) implements Command {}
+
+  /** The pause after a refusal doubles up to so many heartbeats. */
+  private static final int LONGEST_PAUSE_BEATS = 32;
+
+  /** A probe that seems to be on its way may be lost, and a majority may need this follower. */
+  private static final int LONGEST_PAUSE_OF_A_PROBE = 8;
+
   private final ActorContext<Command> context;
   private final RaftSettings settings;
   private final ProgressRule rule;
@@ -68,6 +78,11 @@ final class Replicator {
   private boolean waitsForEntries;
   private boolean rests;
   private boolean hasSentEntries;
+
+  /** No entries are read for a full link until the follower gets on, or these beats have passed. */
+  private int beatsToWait;
+
+  private int nextPauseBeats = 1;
 
   private Replicator(
       ActorContext<Command> context,
@@ -112,6 +127,7 @@ final class Replicator {
         .onMessage(Replied.class, this::onReplied)
         .onMessage(Found.class, this::onFound)
         .onMessage(Forgotten.class, this::onForgotten)
+        .onMessage(Refused.class, this::onRefused)
         .build();
   }
 
@@ -136,7 +152,10 @@ final class Replicator {
     log = beat.log();
     commitIndex = Math.max(commitIndex, beat.commitIndex());
     rests = beat.rests();
-    if (beat.isHeartbeat()) progress = progress.heartbeat();
+    if (beat.isHeartbeat()) {
+      progress = progress.heartbeat();
+      if (beatsToWait > 0) beatsToWait--;
+    }
     if (!isSilent) speak(List.of());
     hasSentEntries = false;
     if (isTooFarBehind()) replica.tell(new RaftReplica.Lags(term, peer));
@@ -158,7 +177,12 @@ final class Replicator {
 
   private Behavior<Command> onReplied(Replied replied) {
     log = replied.log();
+    Progress before = progress;
     progress = rule.replied(progress, replied.reply(), log);
+    if (progress.match() > before.match() || progress.next() < before.next()) {
+      beatsToWait = 0;
+      nextPauseBeats = 1;
+    }
     want();
     tellCommitIfIdle();
     return Behaviors.same();
@@ -168,6 +192,16 @@ final class Replicator {
     log = forgotten.log();
     progress = progress.forgotten(forgotten.lastIndex(), log);
     want();
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onRefused(Refused refused) {
+    progress = progress.unsent(refused.firstIndex());
+    if (beatsToWait == 0) {
+      boolean isFull = refused.refusal() == Delivery.Refusal.NO_ROOM;
+      beatsToWait = isFull ? nextPauseBeats : Math.min(nextPauseBeats, LONGEST_PAUSE_OF_A_PROBE);
+      nextPauseBeats = Math.min(2 * nextPauseBeats, LONGEST_PAUSE_BEATS);
+    }
     return Behaviors.same();
   }
 
@@ -186,8 +220,9 @@ final class Replicator {
   }
 
   private boolean windowHasRoom() {
-    return progress.maySend(
-        settings.limits().inFlightMessages(), settings.limits().inFlightBytes());
+    return beatsToWait == 0
+        && progress.maySend(
+            settings.limits().inFlightMessages(), settings.limits().inFlightBytes());
   }
 
   /** Sends those of the entries that continue what was sent, cut by bytes, while there is room. */
@@ -229,6 +264,17 @@ final class Replicator {
                 entries,
                 commitIndex,
                 round,
-                rests)));
+                rests),
+            entries.isEmpty() ? Delivery.PLAIN : deliveryAfter(previous)));
+  }
+
+  /** A probe is repeated with each heartbeat, although it may only be late. */
+  private Delivery deliveryAfter(long previous) {
+    ActorRef<Command> self = context.getSelf();
+    Delivery delivery =
+        progress.mode() == Progress.Mode.PROBE
+            ? Delivery.once(List.of(term, previous))
+            : Delivery.PLAIN;
+    return delivery.whenRefused(refusal -> self.tell(new Refused(previous + 1, refusal)));
   }
 }

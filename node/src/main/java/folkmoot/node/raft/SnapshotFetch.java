@@ -48,6 +48,9 @@ final class SnapshotFetch {
 
   private static final int BEATS_TO_ASK_AGAIN = 4;
 
+  /** A source whose link is full is asked only so often. */
+  private static final int ASKS_IN_A_TIMEOUT = 8;
+
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
   private final RaftSettings settings;
@@ -181,6 +184,7 @@ final class SnapshotFetch {
   private Behavior<Command> onHeard(SnapshotMessage message) {
     if (message.transfer() != order.number()) return Behaviors.same();
     if (message instanceof SnapshotMessage.SnapshotRefused refused) return end(refused.reason());
+    if (message instanceof SnapshotMessage.SnapshotDelayed delayed) return onDelayed(delayed);
     SnapshotChunk chunk = (SnapshotChunk) message;
     if (chunk.number() != came || !chunk.isIntact()) return Behaviors.same();
     if (end.isEmpty()) {
@@ -194,6 +198,17 @@ final class SnapshotFetch {
     if ((int) whole.getValue() != chunk.wholeChecksum()) return end("its checksum is wrong");
     allCame = chunk.last();
     stateMachine.tell(new StateMachine.Stage(order.number(), chunk.bytes(), taken));
+    return Behaviors.same();
+  }
+
+  /** The source lives, and its link is full. It forgets a receiver that stops asking. */
+  private Behavior<Command> onDelayed(SnapshotMessage.SnapshotDelayed delayed) {
+    if (allCame) return Behaviors.same();
+    if (end.isEmpty())
+      replica.tell(new RaftReplica.FetchBegun(order.number(), delayed.lastIndex()));
+    askedInVain = 0;
+    timers.startSingleTimer(
+        new AskAgain(), settings.snapshots().timeout().dividedBy(ASKS_IN_A_TIMEOUT));
     return Behaviors.same();
   }
 

@@ -1,12 +1,14 @@
 package folkmoot.node.raft;
 
 import folkmoot.node.statemachine.StateMachine;
+import folkmoot.node.transport.Delivery;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.raft.SnapshotMessage;
 import folkmoot.protocol.raft.SnapshotMessage.FetchSnapshot;
 import folkmoot.protocol.raft.SnapshotMessage.SnapshotChunk;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -31,6 +33,14 @@ final class SnapshotSender {
   record Asked(FetchSnapshot request) implements Command {}
 
   private record Opened(StateMachine.SnapshotOpened opened) implements Command {}
+
+  /**
+   * The link has not sent a chunk.
+   *
+   * @param request that the chunk answered
+   */
+  private record Unsent(FetchSnapshot request, int chunk, Delivery.Refusal refusal)
+      implements Command {}
 
   /** Look for receivers that say nothing any more. */
   private record Look() implements Command {}
@@ -97,6 +107,7 @@ final class SnapshotSender {
     return Behaviors.receive(Command.class)
         .onMessage(Asked.class, asked -> onAsked(asked.request()))
         .onMessage(Opened.class, report -> onOpened(report.opened()))
+        .onMessage(Unsent.class, this::onUnsent)
         .onMessage(Look.class, look -> onLook())
         .onSignal(PostStop.class, stopped -> onPostStop())
         .build();
@@ -158,12 +169,37 @@ final class SnapshotSender {
 
   private void send(Receiver receiver) {
     FetchSnapshot request = receiver.request;
+    ActorRef<Command> self = context.getSelf();
     for (SnapshotChunk chunk : receiver.snapshot.answer(request)) {
+      int number = chunk.number();
+      Delivery delivery =
+          Delivery.once(List.of(request.transfer(), number))
+              .whenRefused(refusal -> self.tell(new Unsent(request, number, refusal)));
       meters.sentBytes.add(chunk.bytes().length);
-      transport.tell(new Transport.Send(request.from().nodeId(), chunk));
+      transport.tell(new Transport.Send(request.from().nodeId(), chunk, delivery));
     }
     if (receiver.snapshot.isWholeThere()) meters.sent.add(1);
     if (receiver.snapshot.isDone()) forget(request.from());
+  }
+
+  /** A receiver that waits for its next chunk is told that it is late, or it would give up. */
+  private Behavior<Command> onUnsent(Unsent unsent) {
+    FetchSnapshot request = unsent.request();
+    Receiver receiver = receivers.get(request.from());
+    if (receiver == null
+        || receiver.snapshot == null
+        || receiver.request.transfer() != request.transfer()) return Behaviors.same();
+    if (unsent.refusal() == Delivery.Refusal.NO_ROOM) receiver.snapshot.unsent(unsent.chunk());
+    if (unsent.chunk() == request.next())
+      transport.tell(
+          new Transport.Send(
+              request.from().nodeId(),
+              new SnapshotMessage.SnapshotDelayed(
+                  settings.group(),
+                  settings.self(),
+                  request.transfer(),
+                  receiver.snapshot.lastIndex())));
+    return Behaviors.same();
   }
 
   private void refuse(FetchSnapshot request, String reason) {

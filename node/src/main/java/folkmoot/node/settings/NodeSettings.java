@@ -38,6 +38,7 @@ import java.util.Optional;
  * @param openNetwork whether it may listen on a network
  * @param logFormat how lines of the log are written
  * @param maxFormat the format at which this node holds its cluster
+ * @param avoidsLeading whether it leaves the leadership of Raft groups to the others
  */
 public record NodeSettings(
     NodeAddresses where,
@@ -59,7 +60,8 @@ public record NodeSettings(
     boolean eventLoop,
     OpenNetwork openNetwork,
     LogFormat logFormat,
-    Optional<Integer> maxFormat) {
+    Optional<Integer> maxFormat,
+    boolean avoidsLeading) {
   /** Stands where the JVM found bytes that are not in the encoding of the locale. */
   private static final char UNREADABLE = '\uFFFD';
 
@@ -101,7 +103,8 @@ public record NodeSettings(
         eventLoop(Setting.of(folkmoot, "event-loop")),
         OpenNetwork.of(Setting.of(folkmoot, "insecure", "INSECURE")),
         logFormat(folkmoot),
-        maxFormat(Setting.of(folkmoot, "max-format", "MAX_FORMAT")));
+        maxFormat(Setting.of(folkmoot, "max-format", "MAX_FORMAT")),
+        Setting.of(folkmoot, "avoid-leading", "AVOID_LEADING").flag());
   }
 
   /** A format that this release does not know is allowed: the setting outlasts a rollback. */

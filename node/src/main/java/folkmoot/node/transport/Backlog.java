@@ -1,9 +1,6 @@
 package folkmoot.node.transport;
 
-import folkmoot.protocol.faults.FaultMessage;
-import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.membership.NodeHeartbeat;
-import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.wire.WireMessage;
 
 /**
@@ -26,9 +23,7 @@ final class Backlog {
       return true;
     }
     if (beats >= SILENT_BEATS && bytes >= MOST_BYTES)
-      return message instanceof Hello
-          || message instanceof Speaks
-          || message instanceof FaultMessage;
+      return PeerConnection.passesTheWindow(message);
     bytes += length;
     return true;
   }

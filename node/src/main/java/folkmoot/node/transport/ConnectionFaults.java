@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -23,11 +24,15 @@ final class ConnectionFaults {
   private final BiConsumer<PeerConnection.Due, Duration> timer;
   private final Consumer<Frame> transport;
   private final TransportMeters meters;
+  private final LongSupplier nanos;
   private final ArrayDeque<Held> held = new ArrayDeque<>();
   private Impairment impairment = Impairment.NONE;
   private RandomGenerator chance = new SplittableRandom(0);
   private int heldBytes;
   private long lastNumber;
+
+  /** Until then a throttled link is busy with the frames that it has taken. */
+  private long busyUntilNanos;
 
   /** A frame that waits, and whether its own time has come. */
   private static final class Held {
@@ -47,7 +52,9 @@ final class ConnectionFaults {
   ConnectionFaults(
       BiConsumer<PeerConnection.Due, Duration> timer,
       Consumer<Frame> transport,
-      TransportMeters meters) {
+      TransportMeters meters,
+      LongSupplier nanos) {
+    this.nanos = nanos;
     this.timer = timer;
     this.transport = transport;
     this.meters = meters;
@@ -57,9 +64,15 @@ final class ConnectionFaults {
   void become(Impairment next, long seed) {
     impairment = next;
     chance = new SplittableRandom(seed);
-    if (next.delayMillis() > 0) return;
+    if (held.isEmpty()) busyUntilNanos = nanos.getAsLong();
+    if (holdsFrames()) return;
+    busyUntilNanos = nanos.getAsLong();
     held.forEach(frame -> frame.due = true);
     release();
+  }
+
+  private boolean holdsFrames() {
+    return impairment.delayMillis() > 0 || impairment.bitsPerSecond() != Impairment.UNLIMITED;
   }
 
   boolean isImpaired() {
@@ -87,7 +100,7 @@ final class ConnectionFaults {
         impairment.fate(chance.nextDouble(), chance.nextDouble(), chance.nextDouble());
     if (fate.copies() == 0) meters.dropped();
     for (int copy = 0; copy < fate.copies(); copy++) {
-      if (fate.delayMillis() == 0) transport.accept(frame);
+      if (!holdsFrames()) transport.accept(frame);
       else hold(frame, Duration.ofMillis(fate.delayMillis()));
     }
   }
@@ -101,7 +114,10 @@ final class ConnectionFaults {
     heldBytes += bytes;
     meters.held(heldBytes);
     held.add(new Held(++lastNumber, frame));
-    timer.accept(new PeerConnection.Due(lastNumber), delay);
+    long now = nanos.getAsLong();
+    long waitNanos = Math.max(0, busyUntilNanos - now) + impairment.transmissionNanos(bytes);
+    busyUntilNanos = now + waitNanos;
+    timer.accept(new PeerConnection.Due(lastNumber), delay.plusNanos(waitNanos));
   }
 
   /** Nobody leaves before those in front of him. */

@@ -54,10 +54,13 @@ final class ExpressLane {
       busy.add(raft.group());
   }
 
-  private static boolean isHeartbeat(RaftMessage message) {
-    return message instanceof RaftMessage.AppendEntries append
-        ? append.entries().isEmpty()
-        : message instanceof RaftMessage.AppendEntriesReply;
+  /** Tells whether this is the heartbeat of a Raft group, or the answer of a follower. */
+  static boolean isHeartbeat(WireMessage message) {
+    return isHeartbeatOfLeader(message) || message instanceof RaftMessage.AppendEntriesReply;
+  }
+
+  static boolean isHeartbeatOfLeader(WireMessage message) {
+    return message instanceof RaftMessage.AppendEntries append && append.entries().isEmpty();
   }
 
   private static boolean isVote(RaftMessage message) {

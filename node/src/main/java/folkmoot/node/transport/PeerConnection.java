@@ -1,12 +1,14 @@
 package folkmoot.node.transport;
 
-import folkmoot.node.time.PreciseTimer;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.Release;
+import folkmoot.protocol.faults.FaultMessage;
 import folkmoot.protocol.faults.Impairment;
 import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.metrics.Meters;
+import folkmoot.protocol.raft.SnapshotMessage;
+import folkmoot.protocol.wire.LinkMessage;
 import folkmoot.protocol.wire.WireMessage;
 import java.time.Duration;
 import java.util.Collections;
@@ -19,6 +21,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
@@ -27,6 +30,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * Sends and receives all messages between this node and one peer. Messages that wait in the mailbox
  * together share a frame: the first of them sends a {@link Flush}, which arrives after the others.
  * Messages of the {@link ExpressLane} have frames of their own, which can pass the other frames.
+ * Those other frames are under {@link FlowControl}, if the peer has a release that confirms them.
  */
 final class PeerConnection {
   /** Most channels that get a warning of their own; further ones are logged at debug. */
@@ -35,7 +39,11 @@ final class PeerConnection {
   sealed interface Command {}
 
   /** A message for the peer. */
-  record Send(WireMessage message) implements Command {}
+  record Send(WireMessage message, Delivery delivery) implements Command {
+    Send(WireMessage message) {
+      this(message, Delivery.PLAIN);
+    }
+  }
 
   /** A frame of the peer. It is not admitted if its node belongs on another disk or address. */
   record Receive(Frame frame, boolean isAdmitted) implements Command {}
@@ -67,23 +75,24 @@ final class PeerConnection {
   /** The time of a frame that was held has come. */
   record Due(long number) implements Command {}
 
+  /** It is time to repeat the position. */
+  enum Repeat implements Command {
+    INSTANCE
+  }
+
   /** Came to the front: all messages that waited when it was sent are packed. */
   private enum Flush implements Command {
     INSTANCE
   }
 
-  /**
-   * What the links of a node have in common.
-   *
-   * @param alarm for frames that are held back; empty for the actor's own timers
-   */
+  /** What the links of a node have in common. */
   record Shared(
       TransportSettings settings,
       FrameSender transport,
       WireCodec codec,
       Meters meters,
       ActorRef<Transport.Command> links,
-      Optional<PreciseTimer> alarm) {}
+      Transport.Resources resources) {}
 
   private final ActorContext<Command> context;
   private final String peer;
@@ -93,6 +102,8 @@ final class PeerConnection {
   private final FrameBatcher expressBatcher;
   private final ExpressLane expressLane = new ExpressLane();
   private final Backlog backlog = new Backlog();
+  private final FlowControl flow;
+  private final TimerScheduler<Command> timers;
   private final Reassembly reassembly;
   private final IncarnationFilter lives = new IncarnationFilter();
   private final TreeSet<String> warned = new TreeSet<>();
@@ -109,6 +120,8 @@ final class PeerConnection {
   private int packed;
 
   private int packedExpress;
+  private boolean isFlushDue;
+  private boolean isRepeatDue;
 
   private PeerConnection(
       ActorContext<Command> context,
@@ -117,19 +130,26 @@ final class PeerConnection {
       Shared shared,
       Subscriptions subscriptions) {
     this.context = context;
+    this.timers = timers;
     this.peer = peer;
     this.shared = shared;
     this.clusterId = subscriptions.clusterId();
     recipients.putAll(subscriptions.recipients());
     meters = new TransportMeters(shared.meters(), peer);
     BiConsumer<Due, Duration> timer =
-        shared.alarm().isPresent()
-            ? (due, delay) -> shared.alarm().get().tell(context.getSelf(), due, delay)
+        shared.resources().alarm().isPresent()
+            ? (due, delay) -> shared.resources().alarm().get().tell(context.getSelf(), due, delay)
             : (due, delay) -> timers.startSingleTimer(due, due, delay);
-    faults = new ConnectionFaults(timer, frame -> shared.transport().send(peer, frame), meters);
+    faults =
+        new ConnectionFaults(
+            timer,
+            frame -> shared.transport().send(peer, frame),
+            meters,
+            shared.resources().nanos());
     batcher = new FrameBatcher(shared.settings().frameBytes());
     express = shared.transport().express();
     expressBatcher = new FrameBatcher(shared.settings().frameBytes());
+    flow = new FlowControl(peer, shared.resources(), this::pack, this::sendPosition, meters);
     reassembly = new Reassembly(shared.settings().messageBytes());
   }
 
@@ -145,7 +165,7 @@ final class PeerConnection {
 
   private Behavior<Command> open() {
     return Behaviors.receive(Command.class)
-        .onMessage(Send.class, this::onCarry)
+        .onMessage(Send.class, this::onSend)
         .onMessage(Receive.class, this::onArrived)
         .onMessage(Flush.class, this::onFlush)
         .onMessage(Subscriptions.class, this::onWiring)
@@ -154,38 +174,82 @@ final class PeerConnection {
         .onMessage(Cut.class, cut -> onCut())
         .onMessage(Impaired.class, this::onImpaired)
         .onMessage(Due.class, this::onDue)
+        .onMessage(Repeat.class, due -> onRepeat())
+        .onSignal(PostStop.class, stopped -> onStopped())
         .build();
   }
 
-  private Behavior<Command> onCarry(Send send) {
-    if (shared.codec().level(send.message()) > peerLevel) {
-      context.getLog().debug("{} does not understand {} yet", peer, send.message().channel());
+  private Behavior<Command> onSend(Send send) {
+    WireMessage message = send.message();
+    String channel = message.channel();
+    if (shared.codec().level(message) > peerLevel) {
+      context.getLog().debug("{} does not understand {} yet", peer, channel);
       return Behaviors.same();
     }
-    byte[] message;
+    Optional<Object> subject = send.delivery().subject();
+    if (subject.isPresent() && flow.isOnItsWay(channel, subject.get())) {
+      send.delivery().onRefusal().accept(Delivery.Refusal.ON_ITS_WAY);
+      return Behaviors.same();
+    }
+    boolean isUrgent =
+        expressLane.admits(message) && !(ExpressLane.isHeartbeat(message) && flow.isBusy(channel));
+    boolean isLimited =
+        peerLevel >= Format.FLOW_CONTROL.level() && !isUrgent && !passesTheWindow(message);
+    byte[] bytes;
     try {
-      message = shared.codec().encode(withHeardStart(send.message()), peerLevel);
+      bytes = shared.codec().encode(withHeardStart(message), peerLevel);
     } catch (IllegalArgumentException refused) {
-      return fail(send.message().channel(), "could not be encoded", refused);
+      return fail(channel, "could not be encoded", refused);
     }
-    if (message.length > shared.settings().messageBytes()) {
-      var tooLarge = new IllegalArgumentException(message.length + " bytes");
-      return fail(send.message().channel(), "is too large", tooLarge);
-    }
-    if (!backlog.admits(send.message(), message.length)) {
-      meters.withheld();
-      return Behaviors.same();
-    }
-    boolean flushing = !batcher.isEmpty() || !expressBatcher.isEmpty();
-    if (expressLane.admits(send.message()) && fitsExpress(message)) {
-      packedExpress++;
-      expressBatcher.add(message).forEach(this::sendExpress);
-    } else {
-      packed++;
-      batcher.add(message).forEach(this::send);
-    }
-    if (!flushing) context.getSelf().tell(Flush.INSTANCE);
+    if (bytes.length > shared.settings().messageBytes())
+      return fail(channel, "is too large", new IllegalArgumentException(bytes.length + " bytes"));
+    if (isLimited && !flow.hasRoom(channel, bytes.length)) return refuse(send);
+    if (!backlog.admits(message, bytes.length)) meters.withheld();
+    else if (isUrgent) packExpress(bytes);
+    else if (!isLimited) pack(bytes);
+    else
+      flow.add(
+          new SendQueue.Message(channel, bytes, subject, ExpressLane.isHeartbeatOfLeader(message)));
     return Behaviors.same();
+  }
+
+  /** Tells whether a message is needed most when the link is full. All of these are small. */
+  static boolean passesTheWindow(WireMessage message) {
+    return message instanceof Hello
+        || message instanceof Speaks
+        || message instanceof FaultMessage
+        || message instanceof SnapshotMessage.SnapshotDelayed;
+  }
+
+  private Behavior<Command> refuse(Send send) {
+    meters.refused();
+    send.delivery().onRefusal().accept(Delivery.Refusal.NO_ROOM);
+    return Behaviors.same();
+  }
+
+  private void sendPosition(long position) {
+    pack(shared.codec().encode(new LinkMessage.Position(position)));
+  }
+
+  private void pack(byte[] message) {
+    packed++;
+    batcher.add(message).forEach(this::send);
+    flushSoon();
+  }
+
+  private void packExpress(byte[] message) {
+    if (!fitsExpress(message)) {
+      pack(message);
+      return;
+    }
+    packedExpress++;
+    expressBatcher.add(message).forEach(this::sendExpress);
+    flushSoon();
+  }
+
+  private void flushSoon() {
+    if (!isFlushDue) context.getSelf().tell(Flush.INSTANCE);
+    isFlushDue = true;
   }
 
   /** The peer puts chunks together in one order only, and injected faults keep one order, too. */
@@ -202,7 +266,23 @@ final class PeerConnection {
   }
 
   private Behavior<Command> onFlush(Flush flush) {
+    isFlushDue = false;
     flush();
+    if (!isRepeatDue && flow.awaitsConfirmation()) {
+      isRepeatDue = true;
+      timers.startSingleTimer(Repeat.INSTANCE, FlowControl.REPEAT);
+    }
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onRepeat() {
+    isRepeatDue = false;
+    flow.repeat();
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onStopped() {
+    flow.reset();
     return Behaviors.same();
   }
 
@@ -251,6 +331,7 @@ final class PeerConnection {
       meters.dropped();
       return Behaviors.same();
     }
+    flow.heard();
     Frame frame = receive.frame();
     switch (lives.hear(frame.from(), frame.incarnation())) {
       case STALE -> {
@@ -262,6 +343,7 @@ final class PeerConnection {
             .getLog()
             .info("{} speaks at {}, incarnation {}", frame.from(), peer, frame.incarnation());
         reassembly.reset();
+        flow.reset();
         peerLevel = Release.FIRST_LEVEL;
       }
       case SAME -> {}
@@ -295,6 +377,10 @@ final class PeerConnection {
       fail("(unknown)", "could not be read", refused);
       return;
     }
+    if (message instanceof LinkMessage own) {
+      onLinkMessage(own);
+      return;
+    }
     if (message instanceof Speaks speaks) {
       peerLevel = speaks.knownLevel();
       lives.hear(speaks.start());
@@ -311,6 +397,13 @@ final class PeerConnection {
       expressLane.heard(message);
       recipient.tell(new Transport.Received(frame.from().nodeId(), peer, message));
     }
+  }
+
+  private void onLinkMessage(LinkMessage message) {
+    if (message instanceof LinkMessage.Confirmation confirmation)
+      flow.onConfirmation(confirmation.bytes());
+    else if (message instanceof LinkMessage.Position position)
+      packExpress(shared.codec().encode(new LinkMessage.Confirmation(position.bytes())));
   }
 
   /** Passes the first message of another cluster to the recipient of Hellos, who then asks. */

@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -21,7 +22,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * Sends messages to other nodes and receives theirs; parent of one {@code link-{peer}} for each
- * peer. A message is delivered at most once: it is neither acknowledged nor repeated.
+ * peer. A message is delivered at most once: it is never repeated.
  *
  * <p>The guardian must start it under the name {@link RemotingFrameSender#LINKS_NAME}, because
  * other nodes know its path. If a connection fails, the transport fails: no message from outside
@@ -47,10 +48,19 @@ public final class Transport {
           Failed {}
 
   /** Sends a message to a node, at most once. A node that is not bound to an address: dropped. */
-  public record Send(String toNode, WireMessage message) implements Command {}
+  public record Send(String toNode, WireMessage message, Delivery delivery) implements Command {
+    public Send(String toNode, WireMessage message) {
+      this(toNode, message, Delivery.PLAIN);
+    }
+  }
 
   /** Sends to an address, for nodes whose id is not known yet ({@code host:remotePort}). */
-  public record SendTo(String toAddress, WireMessage message) implements Command {}
+  public record SendTo(String toAddress, WireMessage message, Delivery delivery)
+      implements Command {
+    public SendTo(String toAddress, WireMessage message) {
+      this(toAddress, message, Delivery.PLAIN);
+    }
+  }
 
   /** From now on this node id is found at this address ({@code host:remotePort}). */
   public record Bind(String nodeId, String address) implements Command {}
@@ -122,6 +132,13 @@ public final class Transport {
   /** A link says that so many messages came to nothing. */
   record Failed(int count) implements Command {}
 
+  /**
+   * What the links take from their node.
+   *
+   * @param alarm for frames that fault injection delays; empty for the timers of the actor system
+   */
+  public record Resources(SendBudget budget, LongSupplier nanos, Optional<PreciseTimer> alarm) {}
+
   private static final Metric ERRORS =
       Metric.counter(
           "folkmoot_link_errors_total",
@@ -144,25 +161,26 @@ public final class Transport {
     this.errors = shared.meters().counter(ERRORS);
   }
 
-  /** Speaks as who {@code settings} says, by {@code transport}. */
+  /** Creates one with the budget of a small node, and with the clock of the system. */
   public static Behavior<Command> create(
       TransportSettings settings, FrameSender sender, WireCodec codec, Meters meters) {
-    return create(settings, sender, codec, meters, Optional.empty());
+    Resources resources =
+        new Resources(new SendBudget(16 << 20), System::nanoTime, Optional.empty());
+    return create(settings, sender, codec, meters, resources);
   }
 
-  /**
-   * @param alarm for what the fault lab holds back; empty for the timers of the actor system
-   */
+  /** Speaks as the node that {@code settings} names. */
   public static Behavior<Command> create(
       TransportSettings settings,
       FrameSender sender,
       WireCodec codec,
       Meters meters,
-      Optional<PreciseTimer> alarm) {
+      Resources resources) {
     return Behaviors.setup(
         context -> {
           var shared =
-              new PeerConnection.Shared(settings, sender, codec, meters, context.getSelf(), alarm);
+              new PeerConnection.Shared(
+                  settings, sender, codec, meters, context.getSelf(), resources);
           if (sender.express().isPresent())
             context.spawn(passingTo(context.getSelf()), RemotingFrameSender.EXPRESS_NAME);
           return new Transport(context, shared).open();
@@ -198,12 +216,13 @@ public final class Transport {
 
   private Behavior<Command> onSend(Send send) {
     String address = addresses.get(send.toNode());
-    if (address != null) return tell(address, new PeerConnection.Send(send.message()));
+    if (address != null)
+      return tell(address, new PeerConnection.Send(send.message(), send.delivery()));
     return fail("no address of node {}", send.toNode());
   }
 
   private Behavior<Command> onSendTo(SendTo send) {
-    return tell(send.toAddress(), new PeerConnection.Send(send.message()));
+    return tell(send.toAddress(), new PeerConnection.Send(send.message(), send.delivery()));
   }
 
   private Behavior<Command> onFrame(Frame frame) {

@@ -15,6 +15,8 @@ final class TransportMeters {
   private final Counter receivedBytes;
   private final Counter droppedFrames;
   private final Counter withheldMessages;
+  private final Counter refusedMessages;
+  private final Gauge waitingBytes;
   private final Gauge heldBytes;
 
   TransportMeters(Meters meters, String peer) {
@@ -31,6 +33,10 @@ final class TransportMeters {
             "dropped_frames", "Frames to and from the peer that fault injection dropped.");
     withheldMessages =
         family.counter("withheld_messages", "Messages not sent because the peer is silent.");
+    refusedMessages =
+        family.counter("refused_messages", "Messages not sent because the link was full.");
+    waitingBytes =
+        family.gauge("waiting_bytes", "Bytes for the peer that are queued or not yet confirmed.");
     heldBytes = family.gauge("held_bytes", "Bytes of frames that fault injection delays.");
   }
 
@@ -57,6 +63,14 @@ final class TransportMeters {
 
   void withheld() {
     withheldMessages.add(1);
+  }
+
+  void refused() {
+    refusedMessages.add(1);
+  }
+
+  void waiting(long bytes) {
+    waitingBytes.set(bytes);
   }
 
   void held(int bytes) {

@@ -27,6 +27,7 @@ import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.SnapshotMessage;
 import folkmoot.protocol.watch.WatchMessage;
 import folkmoot.protocol.wire.EngineMessage;
+import folkmoot.protocol.wire.LinkMessage;
 import folkmoot.protocol.wire.WireMessage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -73,12 +74,15 @@ public final class WireCodec {
     register(mapper, 15, RaftMessage.Recovering.class);
     register(mapper, 16, RaftMessage.AddressedVote.class, Format.MEMBERSHIP);
     register(mapper, 17, RaftMessage.LiftThrottle.class, Format.MEMBERSHIP);
+    register(mapper, 18, SnapshotMessage.SnapshotDelayed.class, Format.FLOW_CONTROL);
     register(mapper, 32, Hello.class);
     register(mapper, 33, NodeHeartbeat.class);
     register(mapper, 34, JoinBlocked.class, Format.JOIN_BLOCKED);
     // Every node gets it: those of the first release drop it.
     register(mapper, 35, Speaks.class);
     register(mapper, 36, NodeReport.class, Format.REPORTS);
+    register(mapper, 37, LinkMessage.Position.class, Format.FLOW_CONTROL);
+    register(mapper, 38, LinkMessage.Confirmation.class, Format.FLOW_CONTROL);
     register(mapper, 48, Forwarded.Request.class);
     register(mapper, 49, Forwarded.Reply.class);
     register(mapper, 64, FaultMessage.Stage.class);

@@ -3,11 +3,11 @@
  * frame, and splits messages that are larger than a frame into chunks, because Pekko's Artery drops
  * larger frames without notice.
  *
- * <p>Delivery is at most once: a message is never repeated or acknowledged. Per peer, only one
- * message that arrives in chunks is kept. {@link folkmoot.node.transport.WireCodec} encodes
- * messages. {@link folkmoot.node.transport.FrameSender} sends frames: by remoting in production,
- * and by the simulated network in the simulation. {@link folkmoot.node.transport.ConnectionFaults}
- * can drop, delay and repeat frames in between.
+ * <p>Delivery is at most once: a message is never repeated. {@code FlowControl} limits the bytes
+ * that wait for a peer. Per peer, only one message that arrives in chunks is kept. {@link
+ * folkmoot.node.transport.WireCodec} encodes messages. {@link folkmoot.node.transport.FrameSender}
+ * sends frames: by remoting in production, and by the simulated network in the simulation. {@link
+ * folkmoot.node.transport.ConnectionFaults} can drop, delay and repeat frames in between.
  *
  * <p>Votes and heartbeats take an express lane, a second TCP connection, on which they pass bulk
  * data. Connections whose packets the network loses are aborted and opened again.
@@ -39,6 +39,10 @@
  *     the injected faults</td></tr>
  * <tr><td>PeerConnection.Due</td><td>timer</td><td>PeerConnection</td>
  *     <td>send a delayed frame</td></tr>
+ * <tr><td>PeerConnection.Repeat</td><td>timer</td><td>PeerConnection</td>
+ *     <td>name the position again, since it is not confirmed</td></tr>
+ * <tr><td>LinkMessage.Position → Confirmation</td><td>PeerConnection</td>
+ *     <td>that of the peer</td><td>the bytes sent so far; they have been read</td></tr>
  * <tr><td>Transport.Failed</td><td>PeerConnection</td><td>Transport</td>
  *     <td>the number of messages that failed</td></tr>
  * <tr><td>ProcessMonitor.Watch → PeerDown</td><td>node</td><td>ProcessMonitor</td>

@@ -6,6 +6,7 @@ import folkmoot.protocol.watch.Position;
 import folkmoot.protocol.watch.WatchMessage;
 import folkmoot.protocol.watch.WatchRules;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -20,8 +21,8 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
  * Asks other nodes for the changes of a group that this one does not keep: one of them for as long
- * as it answers, then the next. Each question has a number of its own, and what comes to another
- * one is passed over: so neither a late answer nor one that the network repeats is told twice.
+ * as it answers, then the next. Each question has a number of its own. The first answer to it, or
+ * to a question that it repeats, counts, and later ones are passed over: so nothing is told twice.
  */
 final class RemoteFeed {
   sealed interface Command permits Feed.Request, Heard, Late, Moved {}
@@ -56,6 +57,14 @@ final class RemoteFeed {
   /** Before another one is asked, if one does not want to. */
   private static final Duration PAUSE = Duration.ofMillis(200);
 
+  private static final int MOST_DOUBLINGS = 4;
+
+  /** The patience halves after so many answers that came in time. */
+  private static final int PROMPT_ANSWERS = 16;
+
+  /** An answer still counts when its question has been repeated so often. */
+  private static final int MOST_LATE = 16;
+
   private final TimerScheduler<Command> timers;
   private final Dependencies dependencies;
   private List<String> nodes;
@@ -67,6 +76,14 @@ final class RemoteFeed {
 
   /** How far such a question has come, by watch. */
   private final TreeMap<Long, Position> further = new TreeMap<>();
+
+  /** The earlier numbers of each repeated question in {@link #asked}, the latest first. */
+  private final TreeMap<Long, List<Long>> repeated = new TreeMap<>();
+
+  /** A late answer shows that the link is slow, and a prompt one that it is not. */
+  private int doublings;
+
+  private long promptAnswers;
 
   /** Which of the nodes is asked. */
   private int turn;
@@ -103,7 +120,12 @@ final class RemoteFeed {
   // ---- asking
 
   private Behavior<Command> ask(Feed.Request request) {
+    return ask(request, List.of());
+  }
+
+  private Behavior<Command> ask(Feed.Request request, List<Long> earlier) {
     long number = dependencies.numbers().getAsLong();
+    if (!earlier.isEmpty()) repeated.put(number, earlier);
     asked.put(number, request);
     WatchMessage question =
         request instanceof Feed.Pull pull
@@ -111,7 +133,10 @@ final class RemoteFeed {
                 dependencies.group(), number, pull.seen(), pull.prefix(), WAIT.toMillis())
             : new WatchMessage.Where(dependencies.group(), number);
     dependencies.transport().tell(new Transport.Send(nodes.get(turn), question));
-    Duration patience = request instanceof Feed.Pull ? WAIT.plus(PATIENCE) : PATIENCE;
+    Duration patience =
+        PATIENCE
+            .multipliedBy(1L << doublings)
+            .plus(request instanceof Feed.Pull ? WAIT : Duration.ZERO);
     timers.startSingleTimer(number, new Late(number), patience);
     return Behaviors.same();
   }
@@ -133,7 +158,11 @@ final class RemoteFeed {
     Feed.Request request = asked.remove(late.number());
     if (request == null) return Behaviors.same();
     turn = (turn + 1) % nodes.size();
-    return poked.remove(late.number()) ? Behaviors.same() : ask(request);
+    List<Long> earlier = new ArrayList<>(List.of(late.number()));
+    earlier.addAll(repeated.getOrDefault(late.number(), List.of()));
+    repeated.remove(late.number());
+    if (poked.remove(late.number())) return Behaviors.same();
+    return ask(request, earlier.stream().limit(MOST_LATE).toList());
   }
 
   private Behavior<Command> onPoke(Feed.Poke poke) {
@@ -161,13 +190,14 @@ final class RemoteFeed {
   private void take(long number) {
     timers.cancel(number);
     asked.remove(number);
+    repeated.remove(number);
     poked.remove(number);
   }
 
   // ---- what others answer
 
   private Behavior<Command> onHeard(WatchMessage.Answer answer) {
-    long number = answer.number();
+    long number = answer instanceof WatchMessage.Changes ? presentNumber(answer) : answer.number();
     Feed.Request request = asked.get(number);
     if (answer instanceof WatchMessage.Refused && request != null) {
       timers.startSingleTimer(number, new Late(number), PAUSE);
@@ -186,6 +216,22 @@ final class RemoteFeed {
       if (!nobodyWaits) pull.replyTo().tell(new Feed.Lost(dependencies.group(), gone.oldest()));
     }
     return Behaviors.same();
+  }
+
+  /**
+   * Returns the number under which the question of an answer waits now, and adapts the patience.
+   */
+  private long presentNumber(WatchMessage.Answer answer) {
+    if (asked.containsKey(answer.number())) {
+      if (++promptAnswers % PROMPT_ANSWERS == 0) doublings = Math.max(0, doublings - 1);
+      return answer.number();
+    }
+    for (Map.Entry<Long, List<Long>> question : repeated.entrySet()) {
+      if (!question.getValue().contains(answer.number())) continue;
+      doublings = Math.min(MOST_DOUBLINGS, doublings + 1);
+      return question.getKey();
+    }
+    return answer.number();
   }
 
   private Feed.Begun judged(Feed.Begin begin, WatchMessage.There there) {

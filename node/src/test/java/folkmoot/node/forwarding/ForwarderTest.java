@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.gateway.metrics.PrometheusMeters;
 import folkmoot.node.time.SettledTime;
+import folkmoot.node.transport.Delivery;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
@@ -201,6 +202,35 @@ class ForwarderTest {
     sentRequest();
     forward(4, Duration.ofSeconds(2));
     assertThat(sentRequest().requestId()).isEqualTo(4);
+  }
+
+  @Test
+  void aRequestForWhichTheLinkHasNoRoomIsRefusedAndFreesItsPlace() {
+    for (int id = 1; id <= 3; id++) {
+      forward(id, Duration.ofSeconds(2));
+      transport
+          .expectMessageClass(Transport.Send.class)
+          .delivery()
+          .onRefusal()
+          .accept(Delivery.Refusal.NO_ROOM);
+      client.expectMessage(new ClientReply.Overloaded(id, "link_bytes", 100));
+    }
+  }
+
+  /** The write may have been applied, so its sender must not be told that it was refused. */
+  @Test
+  void theAnswerToAWriteIsNeverReplacedByARefusal() {
+    arrive("node-3", request("node-3", 7, 2000));
+    ClientRequest asked = engine.receiveMessage();
+    asked.replyTo().tell(written(asked.requestId()));
+
+    transport
+        .expectMessageClass(Transport.SendTo.class)
+        .delivery()
+        .onRefusal()
+        .accept(Delivery.Refusal.NO_ROOM);
+
+    transport.expectNoMessage(Duration.ZERO);
   }
 
   @Test

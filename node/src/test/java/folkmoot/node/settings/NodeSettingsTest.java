@@ -97,7 +97,8 @@ class NodeSettingsTest {
                 Runtime.getRuntime().availableProcessors() <= 2,
                 OpenNetwork.WARNED,
                 LogFormat.TEXT,
-                Optional.empty()));
+                Optional.empty(),
+                false));
   }
 
   @Test

@@ -177,6 +177,21 @@ class LinkFaultsTest {
   }
 
   @Test
+  void aThrottleSendsOneFrameAfterTheOtherAndAddsTheDelay() {
+    List<Duration> waits = new ArrayList<>();
+    ConnectionFaults faults =
+        new ConnectionFaults(
+            (due, wait) -> waits.add(wait),
+            frame -> {},
+            new TransportMeters(Meters.NONE, PEER),
+            () -> 0);
+    faults.become(new Impairment(false, false, 0, 0, 40, 0, 1_000_000), 1);
+    for (int frame = 0; frame < 3; frame++)
+      faults.send(new Frame(WireSamples.N1, PEER, 1, "", new byte[12_500]));
+    assertThat(waits).extracting(Duration::toMillis).containsExactly(140L, 240L, 340L);
+  }
+
+  @Test
   void frames_are_lost_and_repeated_by_chance_and_by_one_seed_always_alike() {
     assertThat(chanceful()).isEqualTo(chanceful());
   }
@@ -188,7 +203,8 @@ class LinkFaultsTest {
         new ConnectionFaults(
             null,
             frame -> numbers.add(frame.incarnation()),
-            new TransportMeters(Meters.NONE, PEER));
+            new TransportMeters(Meters.NONE, PEER),
+            () -> 0);
     faults.become(new Impairment(false, false, 0.3, 0.3, 0, 0), 42);
     for (int number = 1; number <= 1000; number++) {
       faults.send(new Frame(WireSamples.N1, PEER, number, "", new byte[0]));

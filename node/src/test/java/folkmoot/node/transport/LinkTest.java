@@ -13,6 +13,7 @@ import folkmoot.protocol.membership.Start;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.Voter;
+import folkmoot.protocol.wire.LinkMessage;
 import folkmoot.protocol.wire.WireMessage;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +44,7 @@ class LinkTest {
   private static final WireMessage ANSWER =
       new RaftMessage.AppendEntriesReply("default", 1, WireSamples.N1, true, 1, 0, 0, 0, 1);
 
+  private final SendBudget budget = new SendBudget(4 << 20);
   private final List<Frame> frames = new ArrayList<>();
   private final List<Frame> expressFrames = new ArrayList<>();
   private final TestInbox<Transport.Command> transport = TestInbox.create();
@@ -73,7 +75,7 @@ class LinkTest {
             new WireCodec(),
             Meters.NONE,
             transport.getRef(),
-            Optional.empty());
+            new Transport.Resources(budget, () -> 0, Optional.empty()));
     return BehaviorTestKit.create(PeerConnection.create(ADDRESS, shared, wiring(cluster)));
   }
 
@@ -201,6 +203,72 @@ class LinkTest {
     assertThat(say(node1, HELLO)).isNotEmpty();
     tellNode1(BEAT);
     assertThat(say(node1, data)).isNotEmpty();
+  }
+
+  /** Sends data until the window is full, and returns the frames that have left. */
+  private List<Frame> fillTheWindow() {
+    List<Frame> sent = new ArrayList<>();
+    for (int bytes = 0; bytes <= SendWindow.LEAST_BYTES + 8000; bytes += 4000)
+      sent.addAll(say(node1, WireSamples.appendOf(4000)));
+    return sent;
+  }
+
+  @Test
+  void aFullWindowLetsUrgentMessagesPassAndOpensByAConfirmation() {
+    node2Speaks(Format.FLOW_CONTROL.level());
+    List<Frame> sent = fillTheWindow();
+    assertThat(say(node1, WireSamples.appendOf(10))).isEmpty();
+    assertThat(goesExpress(VOTE)).isTrue();
+    assertThat(say(node1, HELLO)).isNotEmpty();
+    beat(2 * ExpressLane.QUIET_BEATS);
+    assertThat(say(node1, HEARTBEAT)).as("it would pass the entries of its group").isEmpty();
+    assertThat(expressFrames).isEmpty();
+
+    sent.forEach(this::arrive);
+    say(node2).forEach(confirmation -> node1.run(new PeerConnection.Receive(confirmation, true)));
+    while (node1.selfInbox().hasMessages()) node1.runOne();
+    frames.stream()
+        .filter(frame -> frame.from().equals(WireSamples.N1))
+        .toList()
+        .forEach(this::arrive);
+
+    assertThat(heard(raft)).endsWith(WireSamples.appendOf(10), HEARTBEAT);
+  }
+
+  @Test
+  void aConfirmationPassesAFullWindowOnALinkWithAnInjectedFault() {
+    node2Speaks(Format.FLOW_CONTROL.level());
+    node1.run(new PeerConnection.Impaired(new Impairment(false, false, 0, 1e-9, 0, 0), 1));
+    fillTheWindow();
+    Frame any = say(node2, BEAT).get(0);
+    byte[] position = Payloads.whole(new WireCodec().encode(new LinkMessage.Position(9)));
+
+    node1.run(new PeerConnection.Receive(withPayload(any, position), true));
+
+    Payload.Whole answer = (Payload.Whole) Payload.read(say(node1).get(0).payload()).get(0);
+    assertThat(new WireCodec().decode(answer.message())).isEqualTo(new LinkMessage.Confirmation(9));
+  }
+
+  @Test
+  void aSenderLearnsWhyItsMessageWasNotSent() {
+    node2Speaks(Format.FLOW_CONTROL.level());
+    fillTheWindow();
+    List<Delivery.Refusal> refusals = new ArrayList<>();
+    for (int subject : new int[] {1, 1})
+      node1.run(new PeerConnection.Send(ANSWER, Delivery.once(subject).whenRefused(refusals::add)));
+    for (int mebibytes = 1; mebibytes < 4; mebibytes++) fillTheWindow();
+    node1.run(
+        new PeerConnection.Send(
+            WireSamples.appendOf(4000), Delivery.PLAIN.whenRefused(refusals::add)));
+    assertThat(refusals).containsExactly(Delivery.Refusal.ON_ITS_WAY, Delivery.Refusal.NO_ROOM);
+  }
+
+  @Test
+  void aPeerOfAReleaseThatConfirmsNothingHasNoWindow() {
+    node2Speaks(Format.FLOW_CONTROL.level() - 1);
+    fillTheWindow();
+    assertThat(say(node1, WireSamples.appendOf(10))).hasSize(1);
+    assertThat(budget.used()).isZero();
   }
 
   @Test

@@ -63,6 +63,7 @@ import folkmoot.protocol.watch.ChangeEvent;
 import folkmoot.protocol.watch.Position;
 import folkmoot.protocol.watch.WatchMessage;
 import folkmoot.protocol.wire.EngineMessage;
+import folkmoot.protocol.wire.LinkMessage;
 import folkmoot.protocol.wire.WireMessage;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -104,6 +105,8 @@ final class WireSamples {
             "",
             0,
             Successions.NONE));
+    all.add(new LinkMessage.Position(1L << 40));
+    all.add(new LinkMessage.Confirmation(1));
     all.add(new JoinBlocked(7, new TreeSet<>(List.of(new ClusterMember("h:1", Long.MIN_VALUE)))));
     all.add(
         new Speaks("disk-ß", Long.MAX_VALUE, 2, "größe", Optional.of("00ff"), Optional.empty()));
@@ -120,7 +123,8 @@ final class WireSamples {
             Optional.of(List.of("mirror")),
             Optional.of(new TreeMap<>(Map.of("account", 2))),
             Optional.of(new Speaks.Hold(6, 12)),
-            Optional.of(new TreeMap<>(Map.of("account", new TypeDetails(1, List.of("owner")))))));
+            Optional.of(new TreeMap<>(Map.of("account", new TypeDetails(1, List.of("owner"))))),
+            Optional.of(true)));
     operations().forEach(it -> all.add(request(it)));
     faults().forEach(all::add);
     all.add(nodeReport());
@@ -182,6 +186,7 @@ final class WireSamples {
         new SnapshotMessage.SnapshotChunk(
             group, N1, 4, 5, 80, Integer.MAX_VALUE, new byte[120 << 10], -1, true, -2),
         new SnapshotMessage.SnapshotRefused(group, N1, 4, "größe"),
+        new SnapshotMessage.SnapshotDelayed(group, N1, 4, 70),
         recovering(),
         new RaftMessage.AddressedVote("default", 5, N1, N1.since(7), true),
         new RaftMessage.LiftThrottle("default", 5, N1, 40),
@@ -197,6 +202,19 @@ final class WireSamples {
             new Fault("a1", FaultKind.PARTITION, groups, true, 30_000, 0, 0, 0, Optional.empty())),
         new FaultMessage.Stage(
             2, new Fault("a2", FaultKind.DELAY, List.of(), false, 100, 0, 10, 5, Optional.empty())),
+        new FaultMessage.Stage(
+            5,
+            new Fault(
+                "a5",
+                FaultKind.THROTTLE,
+                groups,
+                false,
+                100,
+                0,
+                0,
+                0,
+                Optional.empty(),
+                Optional.of(2_000_000L))),
         new FaultMessage.Stage(
             3,
             new Fault(

@@ -4,6 +4,7 @@ import static folkmoot.node.watch.AppliedGroup.keep;
 import static folkmoot.node.watch.AppliedGroup.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.node.Poll;
 import folkmoot.node.time.SettledTime;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.client.WatchReply;
@@ -29,6 +30,7 @@ import java.util.TreeSet;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -49,6 +51,10 @@ class RemoteWatchTest {
 
   /** Nodes that nothing reaches. */
   private final Set<String> cutOff = ConcurrentHashMap.newKeySet();
+
+  private final BlockingQueue<Transport.Received> heldChanges = new LinkedBlockingQueue<>();
+  private final AtomicInteger pulls = new AtomicInteger();
+  private volatile boolean holdsChanges;
 
   private ActorRef<Watches.Command> watched = watches("node-1", 10_000);
   private final ActorRef<Watches.Command> second = watches("node-2", 10_000);
@@ -88,6 +94,11 @@ class RemoteWatchTest {
   }
 
   private Behavior<Transport.Command> carry(String from, String to, WireMessage message) {
+    if (holdsChanges && message instanceof WatchMessage.Changes) {
+      heldChanges.add(new Transport.Received(from, from, message));
+      return Behaviors.same();
+    }
+    if (message instanceof WatchMessage.Next) pulls.incrementAndGet();
     if (nodes.containsKey(to) && !cutOff.contains(from) && !cutOff.contains(to)) {
       nodes.get(to).tell(new Transport.Received(from, from, message));
       nodes.get(to).tell(new Transport.Received(from, from, message));
@@ -133,6 +144,26 @@ class RemoteWatchTest {
       there.apply(put("b", "" + round));
       assertThat(told(opened)).containsExactly("g-%d-1 PUT b".formatted(2 * round + 2));
     }
+  }
+
+  @Test
+  void anAnswerCountsAlthoughItsQuestionHasBeenRepeated() throws InterruptedException {
+    List<AppliedGroup> copies = List.of(group(second), group(third));
+    Opened opened = open("", Optional.empty());
+    holdsChanges = true;
+    copies.forEach(copy -> copy.apply(put("a", "1")));
+    next(opened);
+    Transport.Received late = heldChanges.take();
+    Poll.until(
+        "a repeated question",
+        () -> {
+          TIME.timePasses(Duration.ofMillis(100));
+          return pulls.get() > 1;
+        });
+
+    nodes.get("node-1").tell(late);
+
+    assertThat(toldNext(opened)).containsExactly("g-1-1 PUT a");
   }
 
   @Test

@@ -30,6 +30,7 @@ import java.util.regex.Pattern;
  * @param jitterMillis most that is added to the delay by chance, 0 to {@link #MOST_DELAY_MILLIS}
  * @param mode the name of a {@link ByzantineMode}; empty for other kinds, and then not sent, since
  *     nodes of the first release refuse messages with unknown fields
+ * @param bitsPerSecond of each link that a throttle concerns; empty for other kinds
  */
 public record Fault(
     String id,
@@ -40,11 +41,14 @@ public record Fault(
     double probability,
     long delayMillis,
     long jitterMillis,
-    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> mode) {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> mode,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> bitsPerSecond) {
   public static final long LEAST_DURATION_MILLIS = 100;
   public static final long DEFAULT_DURATION_MILLIS = 30_000;
   public static final long MOST_DURATION_MILLIS = 600_000;
   public static final long MOST_DELAY_MILLIS = 10_000;
+  public static final long LEAST_BITS_PER_SECOND = 100_000;
+  public static final long MOST_BITS_PER_SECOND = 10_000_000_000L;
 
   /** More are never needed, and each must fit in one frame. */
   public static final int MOST_GROUPS = 64;
@@ -74,6 +78,36 @@ public record Fault(
     require(!isByzantine || groups.size() == 1 && !oneWay, "groups");
     require(mode.isPresent() == isByzantine, "mode");
     mode.ifPresent(label -> require(ByzantineMode.named(label).isPresent(), "mode"));
+    require(bitsPerSecond.isPresent() == (kind == FaultKind.THROTTLE), "bitsPerSecond");
+    bitsPerSecond.ifPresent(bits -> require(isBandwidth(bits), "bitsPerSecond"));
+  }
+
+  /** Creates a fault that is no throttle. */
+  public Fault(
+      String id,
+      FaultKind kind,
+      List<SortedSet<String>> groups,
+      boolean oneWay,
+      long durationMillis,
+      double probability,
+      long delayMillis,
+      long jitterMillis,
+      Optional<String> mode) {
+    this(
+        id,
+        kind,
+        groups,
+        oneWay,
+        durationMillis,
+        probability,
+        delayMillis,
+        jitterMillis,
+        mode,
+        Optional.empty());
+  }
+
+  static boolean isBandwidth(long bitsPerSecond) {
+    return bitsPerSecond >= LEAST_BITS_PER_SECOND && bitsPerSecond <= MOST_BITS_PER_SECOND;
   }
 
   /** How the members of PBFT groups on a node are faulty, if this fault makes them so. */
@@ -106,6 +140,7 @@ public record Fault(
     if (!outward) return Impairment.NONE;
     return switch (kind) {
       case DELAY -> new Impairment(false, false, 0, 0, delayMillis, jitterMillis);
+      case THROTTLE -> new Impairment(false, false, 0, 0, 0, 0, bitsPerSecond.orElseThrow());
       case LOSS -> new Impairment(false, false, probability, 0, 0, 0);
       default -> new Impairment(false, false, 0, probability, 0, 0);
     };
@@ -117,6 +152,7 @@ public record Fault(
     mode.ifPresent(label -> words.append(" (").append(label).append(')'));
     if (kind == FaultKind.DELAY)
       words.append(String.format(Locale.ROOT, " of %d+%d ms", delayMillis, jitterMillis));
+    bitsPerSecond.ifPresent(bits -> words.append(" to ").append(bits / 1000).append(" kbit/s"));
     if (probability > 0) words.append(" of ").append(probability);
     List<String> sides = groups.stream().map(group -> String.join(",", group)).toList();
     if (sides.isEmpty()) words.append(" between all");

@@ -16,7 +16,9 @@ public enum FaultKind {
   /** Some frames arrive twice. */
   DUPLICATE,
   /** Nodes lie to the others in the PBFT protocol, see {@link ByzantineMode}. */
-  BYZANTINE;
+  BYZANTINE,
+  /** Frames leave no faster than a bandwidth allows. */
+  THROTTLE;
 
   /** As it is written outside. */
   public String label() {

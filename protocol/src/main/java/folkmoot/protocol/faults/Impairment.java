@@ -11,6 +11,7 @@ package folkmoot.protocol.faults;
  * @param duplication probability that it leaves twice
  * @param delayMillis how long each is held
  * @param jitterMillis most that is added to that by chance
+ * @param bitsPerSecond at which frames leave, or {@link #UNLIMITED}
  */
 public record Impairment(
     boolean cutOut,
@@ -18,8 +19,21 @@ public record Impairment(
     double loss,
     double duplication,
     long delayMillis,
-    long jitterMillis) {
+    long jitterMillis,
+    long bitsPerSecond) {
+  public static final long UNLIMITED = Long.MAX_VALUE;
   public static final Impairment NONE = new Impairment(false, false, 0, 0, 0, 0);
+
+  /** Creates one that does not limit the bandwidth. */
+  public Impairment(
+      boolean cutOut,
+      boolean cutIn,
+      double loss,
+      double duplication,
+      long delayMillis,
+      long jitterMillis) {
+    this(cutOut, cutIn, loss, duplication, delayMillis, jitterMillis, UNLIMITED);
+  }
 
   static Impairment cut(boolean out, boolean in) {
     return out || in ? new Impairment(out, in, 0, 0, 0, 0) : NONE;
@@ -33,7 +47,10 @@ public record Impairment(
    */
   public record Fate(int copies, long delayMillis) {}
 
-  /** Both at once: chances are independent of each other, delays add up. */
+  /**
+   * Both at once: chances are independent of each other, delays add up, and the lower bandwidth
+   * counts.
+   */
   public Impairment and(Impairment other) {
     return new Impairment(
         cutOut || other.cutOut,
@@ -41,7 +58,8 @@ public record Impairment(
         either(loss, other.loss),
         either(duplication, other.duplication),
         delayMillis + other.delayMillis,
-        jitterMillis + other.jitterMillis);
+        jitterMillis + other.jitterMillis,
+        Math.min(bitsPerSecond, other.bitsPerSecond));
   }
 
   /**
@@ -51,6 +69,11 @@ public record Impairment(
     if (cutOut || lossDraw < loss) return new Fate(0, 0);
     int copies = duplicationDraw < duplication ? 2 : 1;
     return new Fate(copies, delayMillis + (long) (jitterDraw * (jitterMillis + 1)));
+  }
+
+  /** Returns the time for which so many bytes occupy the link. */
+  public long transmissionNanos(int bytes) {
+    return bytes * 8_000_000_000L / bitsPerSecond;
   }
 
   private static double either(double one, double other) {

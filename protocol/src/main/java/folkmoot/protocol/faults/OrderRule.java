@@ -89,7 +89,23 @@ public final class OrderRule {
         chance ? probability() : 0,
         millis("delayMs", order.delayMillis().orElse(0), kind == FaultKind.DELAY ? 1 : 0),
         millis("jitterMs", order.jitterMillis().orElse(0), 0),
-        order.mode());
+        order.mode(),
+        bandwidth());
+  }
+
+  private Optional<Long> bandwidth() throws Wrong {
+    requireFit(
+        "bitsPerSecond", order.bitsPerSecond().isPresent(), order.kind() == FaultKind.THROTTLE);
+    if (order.bitsPerSecond().isEmpty()) return Optional.empty();
+    long bits = order.bitsPerSecond().getAsLong();
+    if (Fault.isBandwidth(bits)) return Optional.of(bits);
+    throw new Wrong(
+        "bitsPerSecond",
+        String.format(
+            Locale.ROOT,
+            "allowed is a whole number from %d to %d",
+            Fault.LEAST_BITS_PER_SECOND,
+            Fault.MOST_BITS_PER_SECOND));
   }
 
   private void requireMode(boolean isByzantine) throws Wrong {

@@ -26,6 +26,7 @@ import java.util.regex.Pattern;
  *     are stuck
  * @param hold is present if the sender holds the format
  * @param entityDetails of its types of entities, by their names
+ * @param avoidsLeading is true if the sender has the setting {@code avoid-leading}
  */
 public record Speaks(
     String diskId,
@@ -39,7 +40,8 @@ public record Speaks(
     Optional<List<String>> plugins,
     Optional<SortedMap<String, Integer>> entities,
     Optional<Hold> hold,
-    Optional<SortedMap<String, TypeDetails>> entityDetails)
+    Optional<SortedMap<String, TypeDetails>> entityDetails,
+    Optional<Boolean> avoidsLeading)
     implements WireMessage {
   /** The channel on which a node expects it. */
   public static final String CHANNEL = "speaks";
@@ -108,6 +110,7 @@ public record Speaks(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -129,7 +132,8 @@ public record Speaks(
         plugins,
         entities,
         hold,
-        entityDetails);
+        entityDetails,
+        avoidsLeading);
   }
 
   /** Returns this as a node says it that holds the format. */
@@ -146,7 +150,8 @@ public record Speaks(
         plugins,
         entities,
         Optional.of(held),
-        entityDetails);
+        entityDetails,
+        avoidsLeading);
   }
 
   /** Returns the level of the messages that the sender reads. A hold does not lower it. */

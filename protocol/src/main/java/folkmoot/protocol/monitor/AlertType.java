@@ -25,7 +25,8 @@ public enum AlertType {
   SLOW_READS(60, "ms", Runbook.REPLICATION_LAG),
   SLOW_WRITES(60, "ms", Runbook.REPLICATION_LAG),
   SLOW_CONSENSUS(60, "ms", Runbook.REPLICATION_LAG),
-  HOT_KEY(10, "writes/s", Runbook.CONTENTION);
+  HOT_KEY(10, "writes/s", Runbook.CONTENTION),
+  SLOW_LINK(10, "", Runbook.REPLICATION_LAG);
 
   /** The alert fires when its condition has held for so long. */
   final int forSeconds;

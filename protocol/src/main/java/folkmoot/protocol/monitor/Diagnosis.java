@@ -34,6 +34,14 @@ final class Diagnosis {
         "The replica catches up by itself once the cause is gone. The next steps look for the cause.");
   }
 
+  RunbookStep bandwidth() {
+    return ofAlert(
+        "bandwidth",
+        AlertType.SLOW_LINK,
+        "The node falls behind until less is written than its link carries. Give the link more"
+            + " bandwidth, or keep the busy keyspaces on other nodes.");
+  }
+
   RunbookStep faults() {
     SortedSet<String> faults = new TreeSet<>();
     for (NodeReport report : seen.reports().values())

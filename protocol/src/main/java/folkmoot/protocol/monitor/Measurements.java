@@ -86,6 +86,7 @@ final class Measurements {
               "No index of entities has failed.",
               "An index cannot be finished: ");
       case HOT_KEY -> hotKey();
+      case SLOW_LINK -> slowLinks();
     };
   }
 
@@ -150,6 +151,18 @@ final class Measurements {
         high,
         "CRDT values cannot grow beyond their memory budget, and take most or all of it at ",
         "CRDT values take less than " + CRDT_PERCENT + " % of their memory budget.");
+  }
+
+  private Measurement slowLinks() {
+    List<String> links = new ArrayList<>();
+    reports.forEach(
+        (node, report) ->
+            report
+                .links()
+                .slow()
+                .ifPresent(
+                    peers -> peers.forEach(peer -> links.add("from " + node + " to " + peer))));
+    return counted(links, "Messages wait for bandwidth on the way ", "No link is full.");
   }
 
   private static Measurement counted(List<String> names, String beginning, String otherwise) {

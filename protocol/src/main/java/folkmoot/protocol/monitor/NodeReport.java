@@ -90,13 +90,22 @@ public record NodeReport(
    *
    * @param hears the nodes whose heartbeats arrive
    * @param reaches those of them that also answer the heartbeats of this node
+   * @param slow those of them for which messages wait, because the link is full
    */
   public record Links(
-      SortedSet<String> hears, SortedSet<String> reaches, List<InjectedFault> faults) {
+      SortedSet<String> hears,
+      SortedSet<String> reaches,
+      List<InjectedFault> faults,
+      Optional<SortedSet<String>> slow) {
+    public Links(SortedSet<String> hears, SortedSet<String> reaches, List<InjectedFault> faults) {
+      this(hears, reaches, faults, Optional.empty());
+    }
+
     public Links {
       hears = Collections.unmodifiableSortedSet(new TreeSet<>(hears));
       reaches = Collections.unmodifiableSortedSet(new TreeSet<>(reaches));
       faults = List.copyOf(faults);
+      slow = slow.map(nodes -> Collections.unmodifiableSortedSet(new TreeSet<>(nodes)));
     }
   }
 

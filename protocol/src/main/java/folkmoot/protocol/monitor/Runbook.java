@@ -60,7 +60,8 @@ public enum Runbook {
               check.diskSpeed(),
               check.transfers(),
               check.latency(),
-              check.staleReads());
+              check.staleReads(),
+              check.bandwidth());
       case SPLIT_BRAIN ->
           List.of(
               check.leaders(),

@@ -24,7 +24,8 @@ public record Thresholds(
           ENTITY_PARKED,
           ENTITY_WAITING,
           ENTITY_INDEX_FAILED,
-          CRDT_MEMORY ->
+          CRDT_MEMORY,
+          SLOW_LINK ->
           0;
       case HOLD_STUCK -> Duration.ofSeconds(30).toMillis();
       case HOT_KEY -> keyWritesPerSecond;

@@ -59,6 +59,13 @@ public record Progress(Mode mode, long next, long match, List<Sent> inFlight) {
     return new Progress(mode, mode == Mode.PROBE ? next : lastIndex + 1, match, more);
   }
 
+  /** After the link has refused the message that began at {@code firstIndex}. */
+  public Progress unsent(long firstIndex) {
+    if (mode == Mode.PROBE || firstIndex <= match || firstIndex >= next) return this;
+    List<Sent> before = inFlight.stream().filter(sent -> sent.lastIndex() < firstIndex).toList();
+    return new Progress(mode, firstIndex, match, before);
+  }
+
   /** What a probe sent may be lost: it may be sent again. In a pipeline a refusal says so. */
   public Progress heartbeat() {
     return mode == Mode.PROBE ? new Progress(mode, next, match, List.of()) : this;

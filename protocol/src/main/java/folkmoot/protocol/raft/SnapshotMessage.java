@@ -104,6 +104,20 @@ public sealed interface SnapshotMessage extends WireMessage {
     }
   }
 
+  /**
+   * The chunk that was asked for is late, because the link is full.
+   *
+   * @param lastIndex of the last entry that is applied to the snapshot
+   */
+  record SnapshotDelayed(String group, Voter from, long transfer, long lastIndex)
+      implements SnapshotMessage {
+    @Override
+    @JsonIgnore
+    public String channel() {
+      return channelOfReceiver(group);
+    }
+  }
+
   /** There is no such snapshot here, or not now. */
   record SnapshotRefused(String group, Voter from, long transfer, String reason)
       implements SnapshotMessage {

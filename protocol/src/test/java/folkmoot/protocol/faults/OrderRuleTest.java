@@ -85,6 +85,34 @@ class OrderRuleTest {
     assertThat(((OrderRule.Refused) verdict).field()).isEqualTo(field);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "THROTTLE, , false",
+    "THROTTLE, 99999, false",
+    "THROTTLE, 100000, true",
+    "THROTTLE, 10000000001, false",
+    "PARTITION, 100000, false"
+  })
+  void onlyAThrottleHasABandwidthAndItHasBounds(FaultKind kind, Long bits, boolean isAccepted) {
+    OptionalLong none = OptionalLong.empty();
+    FaultOrder order =
+        new FaultOrder(
+            kind,
+            groups("n1"),
+            false,
+            none,
+            OptionalDouble.empty(),
+            none,
+            none,
+            Optional.empty(),
+            bits == null ? none : OptionalLong.of(bits));
+    OrderRule.Verdict verdict = OrderRule.check(order, "id", KNOWN, List.of());
+    if (isAccepted)
+      assertThat(((OrderRule.Accepted) verdict).fault().impairment(true, true).bitsPerSecond())
+          .isEqualTo(bits);
+    else assertThat(((OrderRule.Refused) verdict).field()).isEqualTo("bitsPerSecond");
+  }
+
   @Test
   void what_is_not_said_has_its_default_and_names_are_made_whole() {
     FaultOrder order =

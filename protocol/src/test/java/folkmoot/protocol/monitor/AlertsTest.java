@@ -79,6 +79,7 @@ class AlertsTest {
                   new NodeReport.Entities(
                       0, List.of(), Optional.empty(), Optional.of(List.of("order|7"))));
       case CRDT_MEMORY -> cluster.node(2).crdtPercent = Optional.of(80);
+      case SLOW_LINK -> cluster.node(2).slow = ObservedCluster.ids(4);
       case DISK_LOW -> cluster.node(2).room = DiskRoom.LOW;
       case NO_REDUNDANCY -> cluster.cut(4, 5);
       case REPLICATION_LAG -> lag(1001);

@@ -60,6 +60,7 @@ final class ObservedCluster {
     Checks checks = Checks.NONE;
     List<ConflictReport> conflicts = List.of();
     List<NodeReport.InjectedFault> faults = List.of();
+    SortedSet<String> slow = ids();
     long reportAgeMillis = 500;
     int silentReplicas;
     Optional<Integer> stuckSagas = Optional.empty();
@@ -80,7 +81,7 @@ final class ObservedCluster {
                   stuckSagas,
                   crdtPercent,
                   entities),
-              new NodeReport.Links(reaches, reaches, faults),
+              new NodeReport.Links(reaches, reaches, faults, Optional.of(slow)),
               NodeReport.Groups.of(replicas, silentReplicas, moving),
               traffic,
               conflicts,

@@ -151,6 +151,18 @@ class PlacementRuleTest {
   }
 
   @Test
+  void aNodeThatAvoidsLeadingHasNoShareUnlessAllDo() {
+    List<Keyspace.Group> groups = cluster(3, RaftStrategy.RAFT, 8).groups();
+    LeaderPlan plan = LeaderPlan.of(groups, new TreeSet<>(List.of("node-1")));
+    assertThat(plan.leaders().values()).containsOnly("node-2", "node-3");
+    assertThat(plan.surplus("node-1", new TreeSet<>(List.of("orders.1.0")))).hasSize(1);
+
+    assertThat(
+            LeaderPlan.of(groups, new TreeSet<>(List.of("node-1", "node-2", "node-3"))).leaders())
+        .isEqualTo(LeaderPlan.of(groups).leaders());
+  }
+
+  @Test
   void leadersSpreadEvenly() {
     LeaderPlan plan = LeaderPlan.of(cluster(5, RaftStrategy.RAFT, 64).groups());
     for (int node = 1; node <= 5; node++)

@@ -28,7 +28,8 @@ public final class FaultBody {
           "probability",
           "delayMs",
           "jitterMs",
-          "mode");
+          "mode",
+          "bitsPerSecond");
 
   /** Of the contract, but not there yet. */
   private static final List<String> LATER = List.of("pause");
@@ -88,9 +89,10 @@ public final class FaultBody {
         oneWay(),
         duration(),
         probability(),
-        millis("delayMs"),
-        millis("jitterMs"),
-        mode());
+        wholeNumber("delayMs", "milliseconds"),
+        wholeNumber("jitterMs", "milliseconds"),
+        mode(),
+        wholeNumber("bitsPerSecond", "bits"));
   }
 
   private FaultKind kind() throws BadRequest, InvalidJson {
@@ -158,11 +160,11 @@ public final class FaultBody {
         : OptionalDouble.empty();
   }
 
-  private OptionalLong millis(String field) throws BadRequest {
+  private OptionalLong wholeNumber(String field, String unit) throws BadRequest {
     if (!fields.containsKey(field)) return OptionalLong.empty();
-    OptionalLong millis = WholeNumber.of(text(field, ""));
-    if (millis.isPresent()) return millis;
-    throw wrong(field, "a whole number of milliseconds");
+    OptionalLong number = WholeNumber.of(text(field, ""));
+    if (number.isPresent()) return number;
+    throw wrong(field, "a whole number of " + unit);
   }
 
   private double number(String field) throws BadRequest {

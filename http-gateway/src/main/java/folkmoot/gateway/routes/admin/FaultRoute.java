@@ -166,6 +166,7 @@ public final class FaultRoute {
     if (fault.delayMillis() > 0) {
       body.field("delayMs", fault.delayMillis()).field("jitterMs", fault.jitterMillis());
     }
+    fault.bitsPerSecond().ifPresent(bits -> body.field("bitsPerSecond", bits.longValue()));
     fault.mode().ifPresent(mode -> body.field("mode", mode));
     return body;
   }

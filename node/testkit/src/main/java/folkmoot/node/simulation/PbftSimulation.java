@@ -112,6 +112,7 @@ public final class PbftSimulation extends SimulationDriver {
   private final PbftOperator operator;
   private final PbftCluster cluster;
   private final PbftFaults faults;
+  private int absences;
   private final List<Judges.Ended> ended = new ArrayList<>();
 
   private PbftSimulation(long seed, Plan plan, Optional<Consumer<String>> trace, Weather healed) {
@@ -141,7 +142,7 @@ public final class PbftSimulation extends SimulationDriver {
                 epochs,
                 new StateMachineSettings(
                     new int[] {500, 4096, 1 << 20}[random.nextInt(3)], Duration.ofMillis(700)),
-                lots.of("kept batches", 0).nextInt(3) == 0 ? 0 : PbftEngine.KEPT_BYTES,
+                keepsNoBatches(seed) ? 0 : PbftEngine.KEPT_BYTES,
                 hasRealCatalog));
     int faultPause = new int[] {400, 1500, 5000}[random.nextInt(3)];
     faults = new PbftFaults(world, cluster.machines(), plan.selection(), faultPause);
@@ -167,6 +168,11 @@ public final class PbftSimulation extends SimulationDriver {
             hasRealCatalog);
   }
 
+  /** On such a seed, a member that misses a stable checkpoint must fetch the state. */
+  static boolean keepsNoBatches(long seed) {
+    return new SeededRandom(seed).of("kept batches", 0).nextInt(3) == 0;
+  }
+
   private Optional<StateStore> storeOf(String nodeId) {
     return cluster.storeOf(nodeId);
   }
@@ -186,6 +192,17 @@ public final class PbftSimulation extends SimulationDriver {
     return new PbftSimulation(seed, plan, Optional.empty(), healed).runSeed();
   }
 
+  /** Runs a seed in which a correct member is down three times, each time for four seconds. */
+  static Simulation.Report runWithAbsences(long seed, Plan plan) {
+    PbftSimulation simulation = new PbftSimulation(seed, plan, Optional.empty(), Weather.FAIR);
+    simulation.absences = 3;
+    return simulation.runSeed();
+  }
+
+  private void crashACorrectMember() {
+    cluster.machines().crash(cluster.members().get(machines(false).get(0)), 4000);
+  }
+
   @Override
   Setup setup() {
     return new Setup(cluster, faults, conditions);
@@ -193,6 +210,8 @@ public final class PbftSimulation extends SimulationDriver {
 
   @Override
   void disturb() {
+    for (int absence = 0; absence < absences; absence++)
+      world.after(1000 + 6000 * absence, this::crashACorrectMember);
     Random rot = lots.of("rots", 0);
     boolean rots = adversaries.isEmpty() && rot.nextBoolean() && (spares == 0 || rot.nextBoolean());
     if (spares > 0) {

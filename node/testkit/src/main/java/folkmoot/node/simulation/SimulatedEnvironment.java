@@ -21,6 +21,7 @@ import folkmoot.node.store.StateStores;
 import folkmoot.node.store.StoreFailedException;
 import folkmoot.node.time.Clock;
 import folkmoot.node.transport.Frame;
+import folkmoot.node.transport.SendBudget;
 import folkmoot.node.transport.Transport;
 import folkmoot.node.transport.TransportSettings;
 import folkmoot.node.transport.WireCodec;
@@ -60,6 +61,9 @@ class SimulatedEnvironment implements NodeEnvironment {
   static final Duration PRESENCE = Duration.ofSeconds(1);
 
   static final int MAX_IN_FLIGHT = 1000;
+
+  /** The manual calls this heap enough for a node. */
+  static final long SMALLEST_HEAP_BYTES = 152 << 20;
 
   /** It keeps no state, and making one takes longer than simulating a second. */
   private static final WireCodec CODEC = new WireCodec();
@@ -296,7 +300,12 @@ class SimulatedEnvironment implements NodeEnvironment {
   }
 
   @Override
-  public Behavior<Transport.Command> transport(ActorSystem<?> system) {
+  public long heapBytes() {
+    return SMALLEST_HEAP_BYTES;
+  }
+
+  @Override
+  public Behavior<Transport.Command> transport(ActorSystem<?> system, SendBudget sendBudget) {
     direct = new DirectTransport(self(), machine.address(), world.network(), this::route);
     Behavior<Transport.Command> transport =
         frames
@@ -304,7 +313,8 @@ class SimulatedEnvironment implements NodeEnvironment {
                 TransportSettings.of(self(), machine.address(), incarnation()),
                 (to, frame) -> world.network().send(machine.address(), to, frame),
                 CODEC,
-                Meters.NONE)
+                Meters.NONE,
+                new Transport.Resources(sendBudget, machine::nanos, Optional.empty()))
             : direct.behavior();
     return MessageFilter.around(transport, Transport.Command.class, this::note);
   }

@@ -1,5 +1,6 @@
 package folkmoot.node.simulation;
 
+import folkmoot.node.transport.Frame;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +31,7 @@ final class SimulatedNetwork {
     /** Its end has stopped in order, and its beginning waits to be spoken to. */
     boolean shuns;
 
+    Optional<NarrowLink> narrow = Optional.empty();
     long lastArrivalNanos;
     long heardNanos = Long.MIN_VALUE / 2;
 
@@ -143,6 +145,11 @@ final class SimulatedNetwork {
     weather = next;
   }
 
+  /** From now on the frames from here to there pass this link, one after the other. */
+  void narrow(String from, String to, NarrowLink link) {
+    way(from, to).narrow = Optional.of(link);
+  }
+
   /** Nothing goes from here to there any more. */
   void cut(String from, String to) {
     way(from, to).cut = true;
@@ -208,6 +215,8 @@ final class SimulatedNetwork {
 
   private void deliver(Way way, Object what) {
     long delay = 50_000 + way.chance.nextLong(weather.maxDelayMillis() * 1_000_000L);
+    if (way.narrow.isPresent() && what instanceof Frame frame && isOpen(way))
+      delay += way.narrow.get().carry(frame, time.nowNanos());
     long arrival = time.nowNanos() + delay;
     if (way.chance.nextDouble() >= weather.reordering()) {
       arrival = Math.max(arrival, way.lastArrivalNanos + 1);

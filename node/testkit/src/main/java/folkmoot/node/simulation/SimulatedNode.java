@@ -119,7 +119,8 @@ final class SimulatedNode implements NodeActors.Guardian {
         Optional.of(environment.pluginStrategies()),
         actors.entities().map(entities -> entities.table().own()),
         Optional.empty(),
-        actors.entities().map(entities -> entities.table().ownDetails()));
+        actors.entities().map(entities -> entities.table().ownDetails()),
+        Optional.of(environment.avoidsLeading()));
   }
 
   @Override

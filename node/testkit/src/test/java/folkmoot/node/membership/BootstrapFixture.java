@@ -98,7 +98,8 @@ final class BootstrapFixture {
               List.of(),
               TreeMap::new,
               new TreeMap<>(),
-              speaks -> speaks);
+              speaks -> speaks,
+              false);
       bootstrap =
           testKit.spawn(
               Bootstrap.create(

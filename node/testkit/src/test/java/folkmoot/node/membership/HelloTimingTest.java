@@ -59,7 +59,8 @@ class HelloTimingTest {
             List.of(),
             TreeMap::new,
             new TreeMap<>(),
-            speaks -> speaks);
+            speaks -> speaks,
+            false);
     testKit.spawn(
         Bootstrap.create(settings, identity, transport.ref(), BootstrapRule.STRICT, parent.ref()));
     Transport.Register register = transport.expectMessageClass(Transport.Register.class);

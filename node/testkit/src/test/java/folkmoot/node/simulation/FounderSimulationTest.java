@@ -173,7 +173,8 @@ class FounderSimulationTest {
               List.of(),
               TreeMap::new,
               new TreeMap<>(),
-              speaks -> speaks);
+              speaks -> speaks,
+              false);
       String name = id + "-" + ++starts;
       system.spawn(
           Behaviors.<Bootstrap.Outcome>setup(context -> node(context, name, settings, identity)),

@@ -57,6 +57,12 @@ final class PbftMutants {
     return new PbftMutant(mistake, PAPER.with(rule));
   }
 
+  static PbftMutant ofStateTransfers() {
+    return of(
+        "§4.6: the first state that is offered is taken over",
+        (StateTransferRule) (members, offering) -> true);
+  }
+
   static List<PbftMutant> all() {
     return List.of(
         of("§4.2: a later proposal replaces the one that was accepted", proposals(true, false)),
@@ -105,9 +111,6 @@ final class PbftMutants {
         of(
             "§4.3: a member that has lost a part of its log goes on",
             (CorruptLogRule) (stable, begun, view, lostView) -> true),
-        of(
-            "§4.6: the first state that is offered is taken over",
-            (StateTransferRule) (members, offering) -> true),
         of("§4.1: the first reply is believed", (ReplyRule) (members, agreeing) -> true),
         of(
             "a client may freeze its group",

@@ -82,9 +82,17 @@ class PbftSimulationTest {
             PbftSimulation.Plan.of(Duration.ofSeconds(50)).withNodes(4).withFixedMembers(),
             (seed, plan) ->
                 PbftSimulation.runWith(seed, plan, new Weather(0, 0, 0, 100)).violations());
+    // Under random faults a group orders too few batches for a member to miss a checkpoint.
+    PbftMutant gullible = PbftMutants.ofStateTransfers();
+    MutationTarget<PbftSimulation.Plan> forgetful =
+        new MutationTarget<>(
+                usual.withNodes(4).withFixedMembers().only(Selection.ALL.withFaults(List.of())),
+                (seed, plan) -> PbftSimulation.runWithAbsences(seed, plan).violations())
+            .on(PbftSimulation::keepsNoBatches);
     return Stream.of(
             hunts(usual.withFixedMembers(), PbftMutants.all()),
             Stream.of(slow.hunt(impatient.toString(), impatient.rules())),
+            Stream.of(forgetful.hunt(gullible.toString(), gullible.rules())),
             hunts(usual, PbftMutants.ofExchanges()))
         .flatMap(all -> all);
   }

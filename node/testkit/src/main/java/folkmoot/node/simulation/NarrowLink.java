@@ -1,0 +1,42 @@
+package folkmoot.node.simulation;
+
+import folkmoot.node.transport.Frame;
+import java.time.Duration;
+
+/**
+ * One direction of a link with a bandwidth. Its queue has no limit, as that of remoting has none.
+ */
+final class NarrowLink {
+  /** The headers of a frame, of remoting and of TCP. */
+  private static final int HEADER_BYTES = 250;
+
+  private final double nanosPerByte;
+  private final long delayNanos;
+  private long busyUntilNanos;
+  private long carriedBytes;
+  private long mostQueuedBytes;
+
+  NarrowLink(long bitsPerSecond, Duration delay) {
+    this.nanosPerByte = 8e9 / bitsPerSecond;
+    this.delayNanos = delay.toNanos();
+  }
+
+  /** Takes a frame, and returns the time after which it arrives. */
+  long carry(Frame frame, long nowNanos) {
+    int bytes = HEADER_BYTES + frame.payload().length;
+    carriedBytes += bytes;
+    busyUntilNanos = Math.max(busyUntilNanos, nowNanos) + (long) (bytes * nanosPerByte);
+    long waitNanos = busyUntilNanos - nowNanos;
+    mostQueuedBytes = Math.max(mostQueuedBytes, (long) (waitNanos / nanosPerByte));
+    return waitNanos + delayNanos;
+  }
+
+  /** Returns the bytes that it has taken, including those that still wait. */
+  long carriedBytes() {
+    return carriedBytes;
+  }
+
+  long mostQueuedBytes() {
+    return mostQueuedBytes;
+  }
+}
