@@ -60,8 +60,7 @@ public final class Engines {
             environment.settings().placement(),
             environment.stateMachine(),
             environment.writeLoad(),
-            environment.hasGrown(),
-            () -> peers.avoidingLeadership(environment.avoidsLeading())));
+            environment.hasGrown()));
   }
 
   /**

@@ -122,6 +122,7 @@ public final class NodeActors {
             heartbeatTable,
             this::notReady,
             environment.maxFormat());
+    peers.readAvoidLeadingFrom(environment::avoidsLeading);
     peers.stands(self(), location.region(), location.datacenter());
     sendBudget = SendBudget.ofHeap(environment.heapBytes());
     transport =

@@ -21,6 +21,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
@@ -41,6 +42,7 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations, Keysp
   private final Supplier<String> notReady;
   private volatile long networkErrors;
   private volatile IntSupplier formatLevel = () -> Release.FIRST_LEVEL;
+  private volatile BooleanSupplier avoidsLeading = () -> false;
   private volatile boolean pluginReadsHeartbeats;
   private volatile String notJoined = Membership.NOT_JOINED;
 
@@ -120,7 +122,8 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations, Keysp
    * All nodes must compute the same plan of leaders. So only the peers that are heard count, which
    * a node that has just started knows as well, and none counts while one has an older release.
    */
-  SortedSet<String> avoidingLeadership(boolean ownSetting) {
+  @Override
+  public SortedSet<String> avoidingLeadership() {
     SortedSet<String> avoiding = new TreeSet<>();
     for (Voter peer : votersHeard()) {
       Optional<Boolean> setting =
@@ -128,7 +131,7 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations, Keysp
       if (setting.isEmpty()) return new TreeSet<>();
       if (setting.get()) avoiding.add(peer.nodeId());
     }
-    if (ownSetting) avoiding.add(self);
+    if (avoidsLeading.getAsBoolean()) avoiding.add(self);
     return avoiding;
   }
 
@@ -229,6 +232,10 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations, Keysp
 
   void networkErrors(long count) {
     networkErrors = count;
+  }
+
+  void readAvoidLeadingFrom(BooleanSupplier ownSetting) {
+    avoidsLeading = ownSetting;
   }
 
   void readFormatLevelFrom(IntSupplier source) {

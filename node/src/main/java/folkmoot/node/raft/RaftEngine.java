@@ -28,10 +28,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -73,8 +71,7 @@ public final class RaftEngine implements Engine, KeepsStates {
       PlacementSettings placement,
       StateMachineSettings stateMachine,
       WriteLoad load,
-      boolean hasGrown,
-      Supplier<SortedSet<String>> avoidingLeadership) {}
+      boolean hasGrown) {}
 
   /** Holds what the replicas of a node share. */
   private record Shared(SnapshotThrottle throttle, Timeouts timeouts, PlannedLeaders leaders) {}
@@ -122,7 +119,7 @@ public final class RaftEngine implements Engine, KeepsStates {
         new Shared(
             throttle,
             timeouts,
-            new PlannedLeaders(context.directory(), dependencies.avoidingLeadership()));
+            new PlannedLeaders(context.directory(), dependencies.facts()::avoidingLeadership));
     return RaftGroups.create(
         context,
         new RaftGroups.Dependencies(
@@ -138,7 +135,7 @@ public final class RaftEngine implements Engine, KeepsStates {
                             context,
                             dependencies.facts().heartbeats(),
                             after,
-                            dependencies.avoidingLeadership())),
+                            dependencies.facts()::avoidingLeadership)),
             () -> timing.electionMax().multipliedBy(4L * timeouts.factor()),
             upToDate));
   }

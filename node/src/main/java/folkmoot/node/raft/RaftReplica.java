@@ -228,6 +228,11 @@ public final class RaftReplica {
       return Release.FIRST_LEVEL;
     }
 
+    /** Returns the nodes that leave the leadership of groups to the others. */
+    default SortedSet<String> avoidingLeadership() {
+      return new TreeSet<>();
+    }
+
     /** Whose node was heard: what a replica goes by while its group rests. */
     default PeerLiveness heartbeats() {
       return PeerLiveness.NONE;

@@ -161,14 +161,6 @@ public final class Transport {
     this.errors = shared.meters().counter(ERRORS);
   }
 
-  /** Creates one with the budget of a small node, and with the clock of the system. */
-  public static Behavior<Command> create(
-      TransportSettings settings, FrameSender sender, WireCodec codec, Meters meters) {
-    Resources resources =
-        new Resources(new SendBudget(16 << 20), System::nanoTime, Optional.empty());
-    return create(settings, sender, codec, meters, resources);
-  }
-
   /** Speaks as the node that {@code settings} names. */
   public static Behavior<Command> create(
       TransportSettings settings,

@@ -12,6 +12,7 @@ import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -44,7 +45,9 @@ class LinkFaultsTest {
               TransportSettings.of(WireSamples.N1, "127.0.0.1:1", 1),
               (to, frame) -> network.ref().tell(frame),
               CODEC,
-              meters));
+              meters,
+              new Transport.Resources(
+                  new SendBudget(16 << 20), System::nanoTime, Optional.empty())));
 
   private boolean deaf;
 

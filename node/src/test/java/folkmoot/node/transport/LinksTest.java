@@ -9,6 +9,7 @@ import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -34,7 +35,14 @@ class LinksTest {
     TransportSettings settings =
         new TransportSettings(new Voter(name, "disk-" + name), address, 1, 1000, 100_000, peers);
     ActorRef<Transport.Command> transport =
-        KIT.spawn(Transport.create(settings, this::carry, new WireCodec(), new PrometheusMeters()));
+        KIT.spawn(
+            Transport.create(
+                settings,
+                this::carry,
+                new WireCodec(),
+                new PrometheusMeters(),
+                new Transport.Resources(
+                    new SendBudget(16 << 20), System::nanoTime, Optional.empty())));
     network.put(address, transport);
     return transport;
   }

@@ -63,7 +63,13 @@ class RemotingTransportTest {
             var transport = new RemotingFrameSender(context.getSystem());
             var links =
                 context.spawn(
-                    Transport.create(settings, transport, CODEC, new PrometheusMeters()),
+                    Transport.create(
+                        settings,
+                        transport,
+                        CODEC,
+                        new PrometheusMeters(),
+                        new Transport.Resources(
+                            new SendBudget(16 << 20), System::nanoTime, Optional.empty())),
                     RemotingFrameSender.LINKS_NAME);
             return Behaviors.receiveMessage(
                 command -> {

@@ -6,6 +6,7 @@ import folkmoot.node.membership.Bootstrap;
 import folkmoot.node.membership.BootstrapSettings;
 import folkmoot.node.membership.Identity;
 import folkmoot.node.transport.Frame;
+import folkmoot.node.transport.SendBudget;
 import folkmoot.node.transport.Transport;
 import folkmoot.node.transport.TransportSettings;
 import folkmoot.node.transport.WireCodec;
@@ -201,7 +202,9 @@ class FounderSimulationTest {
                   TransportSettings.of(identity.voter(), address(id), 1),
                   (to, frame) -> network.send(address(id), to, frame),
                   CODEC,
-                  Meters.NONE));
+                  Meters.NONE,
+                  new Transport.Resources(
+                      new SendBudget(16 << 20), time::nowNanos, Optional.empty())));
       network.listen(address(id), frame -> transport.tell((Frame) frame));
       lives.put(
           id,
