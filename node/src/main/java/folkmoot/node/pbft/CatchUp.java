@@ -168,14 +168,18 @@ final class CatchUp {
     return all.get((all.indexOf(member) + 1) % all.size()).equals(parts.self());
   }
 
+  private static boolean isSmall(byte[] batch) {
+    return batch.length <= SMALL_BATCH_BYTES;
+  }
+
   /**
-   * Tells whether this replica sends a batch to a member. Else each member would send the same
-   * bytes over its link. The one after it begins, and the others join while it stands still.
+   * Tells whether this replica sends large batches to a member. The next member in the list sends
+   * them first. The others join one by one while the member makes no progress.
    */
-  private boolean isOwnTurn(String member, byte[] batch) {
+  private boolean isOwnTurn(String member) {
     List<String> all = parts.members().nodeIds();
     int before = Math.floorMod(all.indexOf(parts.self()) - all.indexOf(member) - 1, all.size());
-    return batch.length <= SMALL_BATCH_BYTES || peers.repeats(member) >= before * REPEATS_OF_A_TURN;
+    return peers.repeats(member) >= before * REPEATS_OF_A_TURN;
   }
 
   private void help(String member, Status theirs) {
@@ -207,7 +211,7 @@ final class CatchUp {
       Optional<byte[]> batch = committed.flatMap(this::batchOf);
       if (batch.isPresent()) {
         bytes += batch.get().length;
-        if (batch.get().length <= SMALL_BATCH_BYTES || (isUseful && isOwnTurn(member, batch.get())))
+        if (isSmall(batch.get()) || (isUseful && isOwnTurn(member)))
           parts.signer().send(List.of(member), new CommittedBatch(committed.get()), batch.get());
       } else {
         isUseful &= next > executor.executed();
@@ -246,7 +250,8 @@ final class CatchUp {
     whenDurable(
         Revealed.PREPARE,
         () -> {
-          if (parts.isPrimary() || isOwnTurn(member, batch)) send(member, proposal.get(), batch);
+          if (parts.isPrimary() || isSmall(batch) || isOwnTurn(member))
+            send(member, proposal.get(), batch);
           if (!parts.isPrimary()) send(member, accepted);
           if (isPrepared) send(member, new Commit(accepted.view(), sequence, accepted.digest()));
         });

@@ -64,9 +64,8 @@ final class ConnectionFaults {
   void become(Impairment next, long seed) {
     impairment = next;
     chance = new SplittableRandom(seed);
-    if (held.isEmpty()) busyUntilNanos = nanos.getAsLong();
+    if (held.isEmpty() || !holdsFrames()) busyUntilNanos = nanos.getAsLong();
     if (holdsFrames()) return;
-    busyUntilNanos = nanos.getAsLong();
     held.forEach(frame -> frame.due = true);
     release();
   }

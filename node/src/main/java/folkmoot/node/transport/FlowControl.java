@@ -14,18 +14,21 @@ import java.util.function.LongSupplier;
  * Limits the bytes that wait for one peer. A message leaves if the {@link SendWindow} has room,
  * else it waits in the {@link SendQueue}, and past the limit it is refused. Used by one link.
  *
- * <p>A link may hold as much as is still free in the {@link SendBudget} of the node (Choudhury and
- * Hahne, dynamic queue length thresholds, 1998). So one slow peer takes half of the budget, two
- * take a third each, and room is always left for the others. The same rule shares the room of a
- * link among its channels.
+ * <p>A link may hold as much as is still free in the {@link SendBudget} of the node. So one slow
+ * peer takes half of the budget, two take a third each, and room is always left for the others. The
+ * same rule shares the room of a link among its channels.
  */
 final class FlowControl {
-  /** While something is unconfirmed, the position is repeated so often, since it may be lost. */
+  /**
+   * The link repeats an unconfirmed position at this interval, since it may be lost. A slow node
+   * repeats it later, which only delays the recovery from a loss.
+   */
   static final Duration REPEAT = Duration.ofMillis(250);
 
   /**
    * Waiting messages are dropped if no frame has come from the peer during so many repeats. It has
-   * then probably missed the messages before them, and they would be of no use.
+   * then probably missed the messages before them, and they would be of no use. A peer that was
+   * only paused loses them too, as it would in a lossy network.
    */
   static final int SILENT_REPEATS = 8;
 
@@ -38,7 +41,10 @@ final class FlowControl {
   /** The notices of a link may take this part of the budget, whatever else waits. */
   private static final int SHARE_OF_NOTICES = 32;
 
-  /** A link that confirms promptly may exceed its share for so long. */
+  /**
+   * A link that confirms promptly may exceed its share for this time. A slow node does not confirm
+   * promptly, so a link to it keeps to its share.
+   */
   private static final Duration BURST = Duration.ofSeconds(2);
 
   /** Names a message that the peer may ask for again. */

@@ -85,7 +85,7 @@ final class PeerConnection {
     INSTANCE
   }
 
-  /** What the links of a node have in common. */
+  /** All links of a node share these parts. */
   record Shared(
       TransportSettings settings,
       FrameSender transport,

@@ -8,13 +8,13 @@ import java.util.PriorityQueue;
 
 /**
  * Keeps the messages that wait for the window of one link. The channels take turns by bytes, and
- * each keeps its order (Golestani, self-clocked fair queueing, 1994). Used by one link.
+ * each keeps its order. Used by one link.
  */
 final class SendQueue {
   /** A message up to this size is a notice, such as the answer to a write or a refusal. */
   static final int NOTICE_BYTES = 512;
 
-  /** What a waiting message takes of the heap beside its bytes. */
+  /** Each waiting message uses about this much heap in addition to its content. */
   private static final int OVERHEAD_BYTES = 96;
 
   /**

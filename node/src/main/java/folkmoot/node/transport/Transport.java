@@ -133,7 +133,7 @@ public final class Transport {
   record Failed(int count) implements Command {}
 
   /**
-   * What the links take from their node.
+   * The node gives its links this budget, clock and timer.
    *
    * @param alarm for frames that fault injection delays; empty for the timers of the actor system
    */

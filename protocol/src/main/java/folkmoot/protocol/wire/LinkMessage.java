@@ -3,7 +3,7 @@ package folkmoot.protocol.wire;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 
 /**
- * What the two ends of a link tell each other for flow control. No other actor gets these messages.
+ * The two ends of a link exchange these messages for flow control. No other actor gets them.
  *
  * <p>They name positions instead of counts, so any later one makes up for those that were lost.
  */
