@@ -97,6 +97,9 @@ public final class Gateway {
   /** Runs a short task, when the replies that were sent before it have been passed on. */
   public record Run(Runnable task) implements Command {}
 
+  /** Runs a short task after a delay. */
+  public record RunLater(Duration delay, Runnable task) implements Command {}
+
   record Replied(ClientReply reply) implements Command {}
 
   enum Tick implements Command {

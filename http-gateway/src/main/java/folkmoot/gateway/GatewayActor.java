@@ -79,6 +79,7 @@ final class GatewayActor implements Flights.Owner {
         .onMessage(SubmitAt.class, this::onSubmitAt)
         .onMessage(Replied.class, this::onReplied)
         .onMessage(Run.class, GatewayActor::onRun)
+        .onMessage(Gateway.RunLater.class, this::onRunLater)
         .onMessage(LeaderIs.class, this::onLeader)
         .onMessage(LeaderUnknown.class, this::onLeaderUnknown)
         .onMessage(PeerDown.class, this::onPeerDown)
@@ -92,6 +93,11 @@ final class GatewayActor implements Flights.Owner {
 
   private static Behavior<Command> onRun(Run run) {
     run.task().run();
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onRunLater(Gateway.RunLater later) {
+    timers.startSingleTimer(later, new Run(later.task()), later.delay());
     return Behaviors.same();
   }
 

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param retryUntil when to stop trying again; set by the first answer that applied nothing
  * @param tries how often it was tried
  * @param last who said that nothing was applied: this node itself, if it ever did
- * @param reason why, in the last such answer; empty if it was for want of a leader
+ * @param reason what the request waits for; empty if it waits for a leader
  */
 record RequestState(
     Request request,

@@ -147,8 +147,11 @@ final class RetryPolicy {
     boolean isHeld = HoldReplies.KEY_HELD_REASON.equals(reason) && !before.uncertain();
     long giveUp =
         isHeld ? before.deadline() - LAST_ATTEMPT_NANOS : giveUp(before, isUncertain, now);
-    RequestState state = before.turnedAway(shown, Optional.ofNullable(reason), isUncertain, giveUp);
     Optional<String> hint = by.leaderId().filter(leader -> !leader.equals(by.nodeId()));
+    // A node that only names the leader says nothing new about what the request waits for.
+    Optional<String> awaited =
+        reason == null && hint.isPresent() ? before.reason() : Optional.ofNullable(reason);
+    RequestState state = before.turnedAway(shown, awaited, isUncertain, giveUp);
     if (!state.mayForward() && reason == null)
       return new NextAction.Finish(new Answer.NotTheLeader(by));
     boolean isDamaged = reason != null && DamagedCopy.isCauseOf(reason);

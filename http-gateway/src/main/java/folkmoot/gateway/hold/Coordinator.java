@@ -28,6 +28,7 @@ public final class Coordinator implements Coordination {
   private final HoldRules rules;
   private final LongSupplier nanoClock;
   private final SplittableRandom random;
+  private final HoldRenewals renewals;
 
   /** The decisions whose holds have all ended, with their homes, oldest first. */
   private final Map<String, List<HoldId>> finished = new LinkedHashMap<>();
@@ -41,6 +42,11 @@ public final class Coordinator implements Coordination {
     this.rules = rules;
     this.nanoClock = nanoClock;
     this.random = new SplittableRandom(seed);
+    this.renewals = new HoldRenewals(nanoClock);
+  }
+
+  HoldRenewals renewals() {
+    return renewals;
   }
 
   @Override

@@ -47,6 +47,9 @@ final class CrossTransaction {
   /** A commit that has no time would only leave its outcome unknown. */
   private static final Duration LEAST_FOR_COMMIT = Duration.ofMillis(200);
 
+  /** A hold with less time would not wait in the queue, and could take the turn of another. */
+  private static final Duration LEAST_FOR_WAIT = Duration.ofMillis(400);
+
   private final Coordinator coordinator;
   private final StoreClient store;
   private final Keyspace keyspace;
@@ -62,6 +65,7 @@ final class CrossTransaction {
   private int attempts;
   private int patienceMillis = FIRST_PATIENCE_MILLIS;
   private long heldBytes;
+  private long firstHeldNanos;
 
   CrossTransaction(
       Coordinator coordinator,
@@ -90,7 +94,7 @@ final class CrossTransaction {
 
   private void attempt() {
     attempts++;
-    hold(byPartition.firstKey(), true, this::holdOthers);
+    holdAlone(byPartition.firstKey(), coordinator.nextNonce());
   }
 
   private void holdOthers() {
@@ -99,19 +103,54 @@ final class CrossTransaction {
     } else if (held.size() == byPartition.size()) {
       decide();
     } else if (attempts > 1 || byPartition.size() == 2) {
-      hold(byPartition.higherKey(held.lastKey()), true, this::holdOthers);
+      holdAlone(byPartition.higherKey(held.lastKey()), coordinator.nextNonce());
     } else {
       Countdown all = new Countdown(byPartition.size() - 1, any -> holdOthers());
       for (int partition : byPartition.tailMap(held.firstKey(), false).keySet())
-        hold(partition, false, () -> all.count(true));
+        hold(
+            partition,
+            coordinator.nextNonce(),
+            false,
+            answer -> {
+              onHeld(partition, answer);
+              all.count(true);
+            });
     }
   }
 
-  private void hold(int partition, boolean isAskedAlone, Runnable then) {
+  /** Waits for the keys of one partition. Its leader answers from time to time that it is alive. */
+  private void holdAlone(int partition, long nonce) {
+    if (!held.isEmpty()) {
+      String group = keyspace.groups().get(partition).id();
+      coordinator
+          .renewals()
+          .begin(
+              nonce,
+              new HoldRenewals.Wait(group, coordinator.nanos(), holds(), firstHeldNanos),
+              store);
+    }
+    hold(
+        partition,
+        nonce,
+        true,
+        answer -> {
+          coordinator.renewals().end(nonce, answer.clientReply().isPresent());
+          boolean mustWait =
+              isConflict(answer, HoldReplies.KEY_HELD) || isConflict(answer, HoldReplies.ABORTED);
+          if (mustWait && left().compareTo(LEAST_FOR_WAIT) >= 0) {
+            holdAlone(partition, nonce);
+            return;
+          }
+          onHeld(partition, mustWait ? refusal(HoldReplies.KEY_HELD_REASON) : answer);
+          holdOthers();
+        });
+  }
+
+  private void hold(int partition, long nonce, boolean isAskedAlone, Consumer<Answer> then) {
     boolean isHome = partition == byPartition.firstKey();
     HoldCommand hold =
         new HoldCommand.Hold(
-            coordinator.nextNonce(),
+            nonce,
             byPartition.get(partition),
             isHome ? Optional.empty() : Optional.of(holdAt(byPartition.firstKey())),
             store.self(),
@@ -119,17 +158,16 @@ final class CrossTransaction {
             coordinator.rules().hold().mayWait(isAskedAlone));
     submit(
         partition,
-        hold,
+        new Operation.Holding(
+            hold, concern, isAskedAlone ? Optional.of(ageMillis()) : Optional.empty()),
         options.withTimeout(left()).withToken(seen).withKey(isHome ? agedKey() : Optional.empty()),
-        answer -> {
-          onHeld(partition, answer);
-          then.run();
-        });
+        then);
   }
 
   private void onHeld(int partition, Answer answer) {
     if (answer.clientReply().orElse(null) instanceof ClientReply.Ran ran
         && ran.firstLeader().isEmpty()) {
+      if (held.isEmpty()) firstHeldNanos = coordinator.nanos();
       held.put(partition, HoldReplies.rehearsal(ran.results()));
       SessionToken told = ((Answer.Replied) answer).seen();
       seen = held.size() == 1 ? told : seen.and(told);
@@ -162,8 +200,10 @@ final class CrossTransaction {
         HoldReplies.encode(key.isPresent() ? StoredAnswer.of(outcome, token) : Outcome.nothing(0));
     submit(
         byPartition.firstKey(),
-        new HoldCommand.Decide(
-            home.id(), branch, others, stored, coordinator.takeFinished(home.group())),
+        new Operation.Holding(
+            new HoldCommand.Decide(
+                home.id(), branch, others, stored, coordinator.takeFinished(home.group())),
+            concern),
         options
             .withTimeout(Collections.max(List.of(left(), LEAST_FOR_COMMIT)))
             .withToken(token)
@@ -208,7 +248,7 @@ final class CrossTransaction {
     boolean wasTooSlow = isConflict(why, HoldReplies.ABORTED);
     if (!wasTooSlow && !isConflict(why, HoldReplies.KEY_HELD)) {
       end(StoredAnswer.repeated(why));
-    } else if (left().isZero()) {
+    } else if (left().compareTo(LEAST_FOR_COMMIT) < 0) {
       end(refusal(HoldReplies.KEY_HELD_REASON));
     } else {
       if (wasTooSlow) patienceMillis = Math.min(2 * patienceMillis, MAX_PATIENCE_MILLIS);
@@ -225,10 +265,9 @@ final class CrossTransaction {
   }
 
   private void submit(
-      int partition, HoldCommand command, RequestOptions how, Consumer<Answer> then) {
+      int partition, Operation.Holding step, RequestOptions how, Consumer<Answer> then) {
     Keyspace.Group group = keyspace.groups().get(partition);
-    Operation.Write write =
-        (Operation.Write) StoreClient.fitted(new Operation.Holding(command, concern), group);
+    Operation.Write write = (Operation.Write) StoreClient.fitted(step, group);
     store.submit(
         group.id(),
         write.concern().mayBeProvisional() ? write.awaiting(new WriteConcern.Majority()) : write,
@@ -254,11 +293,19 @@ final class CrossTransaction {
     return left.isNegative() ? Duration.ZERO : left;
   }
 
+  private long waitedMillis() {
+    return TimeUnit.NANOSECONDS.toMillis(coordinator.nanos() - beganNanos);
+  }
+
+  /** The earlier attempts of the client count, too. */
+  private long ageMillis() {
+    return waitedMillis() + options.key().flatMap(IdempotencyKey::ageMillis).orElse(0L);
+  }
+
   private Optional<IdempotencyKey> agedKey() {
-    long waitedMillis = TimeUnit.NANOSECONDS.toMillis(coordinator.nanos() - beganNanos);
     return options
         .key()
-        .map(sent -> sent.aged(IdempotencyRule.strict().age(sent.ageMillis(), waitedMillis)));
+        .map(sent -> sent.aged(IdempotencyRule.strict().age(sent.ageMillis(), waitedMillis())));
   }
 
   private Answer refusal(String reason) {

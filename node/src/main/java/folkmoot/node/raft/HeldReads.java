@@ -10,6 +10,7 @@ import folkmoot.protocol.hold.HoldRule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
@@ -41,11 +42,27 @@ final class HeldReads {
   /** Returns true if a read that has just run must wait, and then run again. */
   boolean keeps(PendingRead read) {
     if (!known.hasHolds() || !waits(read.query())) return false;
-    List<HoldId> holds = List.of();
-    if (read.query() instanceof Operation.Read one) holds = known.of(one.key()).stream().toList();
-    if (read.query() instanceof Operation.Scan scan && ExportRequest.of(scan.range()).isEmpty())
-      holds = known.within(scan.range());
+    List<HoldId> holds = read.query() instanceof Operation.ReadMany ? List.of() : of(read.query());
     return !holds.isEmpty() && waiting.add(new Waiting(read, holds));
+  }
+
+  private List<HoldId> of(Operation.Query query) {
+    if (query instanceof Operation.Read one) return known.of(one.key()).stream().toList();
+    if (query instanceof Operation.ReadMany many)
+      return many.keys().stream().flatMap(key -> known.of(key).stream()).toList();
+    ScanRange range = ((Operation.Scan) query).range();
+    return ExportRequest.of(range).isEmpty() ? known.within(range) : List.of();
+  }
+
+  /**
+   * Returns the time before which a read misses nothing that was committed, if that is known.
+   *
+   * @param ofState the same for the keys that are not held
+   */
+  OptionalLong freshSince(Operation.Query query, OptionalLong ofState) {
+    OptionalLong since = ofState;
+    if (known.hasHolds()) for (HoldId hold : of(query)) since = known.freshSince(hold, since);
+    return since;
   }
 
   private boolean waits(Operation.Query query) {

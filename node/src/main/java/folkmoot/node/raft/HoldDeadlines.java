@@ -1,11 +1,15 @@
 package folkmoot.node.raft;
 
 import folkmoot.node.journal.FreeSpace;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.hold.Branch;
 import folkmoot.protocol.hold.Decision;
 import folkmoot.protocol.hold.HoldCommand;
+import folkmoot.protocol.hold.HoldId;
 import folkmoot.protocol.hold.HoldState;
 import folkmoot.protocol.hold.HoldState.OpenHold;
+import folkmoot.protocol.hold.Renewal;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.store.StoreCommandCodec;
@@ -15,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Finds the holds, decisions and freezes at a leader that their coordinators have left. It ends
@@ -33,6 +38,9 @@ final class HoldDeadlines {
   /** The log times at which the processes of other nodes have ended. */
   private final Map<String, Long> ends = new HashMap<>();
 
+  /** The log times of the last renewals. The next leader does not know them. */
+  private final Map<HoldId, Long> renewals = new HashMap<>();
+
   private long nextRoundNanos;
   private long proposedIndex;
 
@@ -46,7 +54,21 @@ final class HoldDeadlines {
     ends.put(nodeId, replica.logClock().millis());
   }
 
+  void renew(ClientRequest request, Renewal renewal) {
+    for (HoldId hold : renewal.holds()) renewals.put(hold, replica.logClock().millis());
+    request
+        .replyTo()
+        .tell(
+            new ClientReply.EngineAnswer(
+                request.requestId(),
+                200,
+                new TreeMap<>(),
+                new byte[0],
+                replica.clients().served()));
+  }
+
   void sweep() {
+    renewals.keySet().removeIf(hold -> !replica.holds().isOpen(hold));
     HoldState state = replica.holds().state();
     if (state.isEmpty()
         || replica.clock().nanos() - nextRoundNanos < 0
@@ -78,7 +100,7 @@ final class HoldDeadlines {
   }
 
   private boolean isOverdue(OpenHold hold, long millis) {
-    return millis - hold.sinceMillis() >= hold.patienceMillis()
+    return millis - renewals.getOrDefault(hold.id(), hold.sinceMillis()) >= hold.patienceMillis()
         || hold.sinceMillis() <= ends.getOrDefault(hold.coordinator(), -1L);
   }
 

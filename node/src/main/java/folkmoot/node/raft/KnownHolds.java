@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -19,21 +20,45 @@ import java.util.function.Predicate;
 final class KnownHolds {
   private final Map<HoldId, OpenHold> byId = new HashMap<>();
   private final Map<String, HoldId> byKey = new HashMap<>();
+
+  /**
+   * For each hold that another partition decides, a time at which its entry was not committed yet.
+   * Its transaction may have committed at any later time.
+   */
+  private final Map<HoldId, OptionalLong> uncommittedAt = new HashMap<>();
+
   private HoldState state = HoldState.NONE;
 
   HoldState state() {
     return state;
   }
 
-  void become(HoldState next) {
+  void become(HoldState next, StalenessTracker staleness) {
     Set<HoldId> staying = new HashSet<>();
     for (OpenHold hold : next.holds()) staying.add(hold.id());
     for (OpenHold hold : state.holds())
       if (!staying.contains(hold.id())) byId.remove(hold.id()).keys().forEach(byKey::remove);
     for (OpenHold hold : next.holds())
-      if (byId.putIfAbsent(hold.id(), hold) == null)
+      if (byId.putIfAbsent(hold.id(), hold) == null) {
         hold.keys().forEach(key -> byKey.put(key, hold.id()));
+        if (hold.home().isPresent())
+          uncommittedAt.put(hold.id(), staleness.since(hold.id().index() - 1));
+      }
+    uncommittedAt.keySet().retainAll(staying);
     state = next;
+  }
+
+  /**
+   * Returns the time before which the keys of a hold miss nothing that was committed, if that is
+   * known.
+   *
+   * @param since the same for the other keys
+   */
+  OptionalLong freshSince(HoldId id, OptionalLong since) {
+    OptionalLong ofHold = uncommittedAt.getOrDefault(id, since);
+    return since.isEmpty() || (ofHold.isPresent() && since.getAsLong() - ofHold.getAsLong() < 0)
+        ? since
+        : ofHold;
   }
 
   boolean hasHolds() {

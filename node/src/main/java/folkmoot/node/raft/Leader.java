@@ -5,6 +5,7 @@ import folkmoot.protocol.Invariants;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.Role;
+import folkmoot.protocol.hold.Renewal;
 import folkmoot.protocol.monitor.EngineReport;
 import folkmoot.protocol.monitor.ReplicaReport;
 import folkmoot.protocol.raft.Configuration;
@@ -347,6 +348,11 @@ final class Leader extends ReplicaRole {
   }
 
   @Override
+  void onRenewal(ClientRequest request, Renewal renewal) {
+    holdDeadlines.renew(request, renewal);
+  }
+
+  @Override
   void onPeerDown(String nodeId) {
     holdDeadlines.onPeerDown(nodeId);
   }
@@ -370,6 +376,8 @@ final class Leader extends ReplicaRole {
   @Override
   void onWrite(ClientRequest request, Operation.Write write) {
     if (hasCaughtUp && replica.facts().formatLevel() > historyLevel) keepHistory();
+    // The staleness of a held key counts from the last confirmation before its hold.
+    if (write instanceof Operation.Holding) rounds.keepFresh();
     writes.accept(request, write);
   }
 

@@ -112,7 +112,6 @@ final class LocalReads {
 
   private void moved(long termBefore) {
     long index = terms.lastIndex();
-    staleness.handed(index);
     if (terms.lastTerm() != termBefore) takeOut(this::isLost).forEach(this::lost);
     while (!waiting.isEmpty() && waiting.firstKey() <= index) {
       List<PendingRead> due = waiting.remove(waiting.firstKey());
@@ -212,7 +211,7 @@ final class LocalReads {
   /** A strong read misses nothing that was committed before it came. */
   private Optional<Long> staleness(PendingRead read, long appliedIndex) {
     if (read.given() == ReadLevel.STRONG) return Optional.of(0L);
-    OptionalLong since = staleness.since(appliedIndex);
+    OptionalLong since = held.freshSince(read.query(), staleness.since(appliedIndex));
     if (since.isEmpty()) return Optional.empty();
     long nanos = Math.max(0, clock.nanos() - since.getAsLong());
     return Optional.of((nanos + 999_999) / 1_000_000);

@@ -15,11 +15,12 @@ import folkmoot.protocol.store.StoreCommandCodec;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -29,13 +30,15 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets the writes that a hold or a freeze would stop wait at the leader, first come, first served.
- * A new hold also waits behind the parked writes of its keys.
+ * Lets the writes that a hold or a freeze would stop wait at the leader, oldest first. A new hold
+ * also waits behind the older writes of its keys. Safety does not need this queue.
  *
- * <p>Safety does not need this queue, and it refuses no write of a client itself. A write that has
- * waited long enough, or finds no room, is proposed all the same. Only the state machine knows
- * whether it is a repetition, and else answers {@code HELD}. The gateway then sends it again, and
- * it gets its old place.
+ * <p>It refuses no write of a client itself. A write that has waited long enough, or finds no room,
+ * is proposed all the same. Only the state machine knows whether it is a repetition, and else
+ * answers {@code HELD}. The gateway then sends it again, and it gets its old place.
+ *
+ * <p>A hold with an age is sent back to its coordinator instead, since it could take the keys that
+ * an older one waits for. The coordinator asks again, and the age gives the hold its place.
  */
 final class ParkedWrites {
   /** Takes a write that waits no longer. */
@@ -57,22 +60,44 @@ final class ParkedWrites {
     HoldCommand command() {
       return change instanceof StoreCommand.Holding holding ? holding.command() : null;
     }
+
+    Operation.Write write() {
+      return (Operation.Write) request.operation();
+    }
+
+    Optional<Long> ageMillis() {
+      return write() instanceof Operation.Holding holding && command() instanceof HoldCommand.Hold
+          ? holding.ageMillis()
+          : Optional.empty();
+    }
+
+    long nonce() {
+      return ((HoldCommand.Hold) command()).nonce();
+    }
   }
 
-  private record Parked(Asked asked, long sinceNanos, long untilNanos, int bytes) {}
+  /** Gives a write its place: by the time at which it was first sent, and then by its arrival. */
+  private record Ticket(long sentMillis, long number) {}
+
+  /** A hold that is away only keeps its keys from younger ones, until its coordinator is back. */
+  private record Parked(Asked asked, long sinceNanos, long untilNanos, int bytes, boolean isAway) {}
 
   /** A hold or a freeze that is proposed, and not yet applied. */
   private record Proposed(long index, Collection<String> keys) {}
 
   private final Replica replica;
   private final Proposer proposer;
-  private final SortedMap<Long, Parked> queue = new TreeMap<>();
+  private final SortedMap<Ticket, Parked> queue =
+      new TreeMap<>(Comparator.comparingLong(Ticket::sentMillis).thenComparingLong(Ticket::number));
   private final Set<String> parkedKeys = new HashSet<>();
   private final Deque<Proposed> proposed = new ArrayDeque<>();
   private final Map<String, Long> proposedKeys = new HashMap<>();
 
   /** The tickets of the last writes that were proposed although they were not free. */
-  private final Map<Turn.Place, Long> oldTickets = new LinkedHashMap<>();
+  private final Map<Turn.Place, Ticket> oldTickets = new LinkedHashMap<>();
+
+  /** The tickets of the holds that are away, by their nonces. */
+  private final Map<Long, Ticket> away = new HashMap<>();
 
   private long tickets;
   private long bytes;
@@ -101,6 +126,7 @@ final class ParkedWrites {
     }
     StoreCommand.Change change = WriteCommands.change(write);
     Asked asked = new Asked(request, change, Footprint.keys(change, replica.holdRules().hold()));
+    if (asked.ageMillis().isPresent()) away.remove(asked.nonce());
     if (isEarlyCut(asked.command())) refuseCut(request);
     else if (!mustWait(asked) || replica.holds().hasApplied(asked.command()))
       propose(asked, request, true);
@@ -120,13 +146,16 @@ final class ParkedWrites {
   }
 
   private boolean mustWait(Asked asked) {
+    return isStopped(asked)
+        || (asked.command() instanceof HoldCommand.Hold
+            && asked.keys().stream().anyMatch(parkedKeys::contains));
+  }
+
+  private boolean isStopped(Asked asked) {
     if (isFrozen() && !Footprint.passesFreeze(asked.change(), replica.holdRules().cut()))
       return true;
-    boolean queues = asked.command() instanceof HoldCommand.Hold;
     for (String key : asked.keys())
-      if (replica.holds().of(key).isPresent()
-          || proposedKeys.containsKey(key)
-          || (queues && parkedKeys.contains(key))) return true;
+      if (replica.holds().of(key).isPresent() || proposedKeys.containsKey(key)) return true;
     return false;
   }
 
@@ -155,14 +184,16 @@ final class ParkedWrites {
       propose(asked, request, false);
       return;
     }
-    Optional<Long> oldTicket = place(request).map(oldTickets::remove);
     long now = replica.clock().nanos();
-    Parked parked =
-        new Parked(asked, now, now + waitNanos, StoreCommandCodec.encode(asked.change()).length);
-    queue.put(oldTicket.orElseGet(() -> ++tickets), parked);
-    bytes += parked.bytes();
+    long sentMillis = TimeUnit.NANOSECONDS.toMillis(now) - asked.ageMillis().orElse(0L);
+    Ticket ticket =
+        place(request).map(oldTickets::remove).orElseGet(() -> new Ticket(sentMillis, ++tickets));
+    int size = StoreCommandCodec.encode(asked.change()).length;
+    queue.put(ticket, new Parked(asked, now, now + waitNanos, size, false));
+    bytes += size;
     parkedKeys.addAll(asked.keys());
-    if (oldTicket.isPresent()) resume();
+    // It may be older than all that wait for its keys.
+    if (!isStopped(asked)) resume();
   }
 
   private static Optional<Turn.Place> place(ClientRequest request) {
@@ -170,7 +201,7 @@ final class ParkedWrites {
   }
 
   private void propose(Asked asked, ClientRequest request, boolean isFree) {
-    OptionalLong index = proposer.propose(request, (Operation.Write) request.operation(), isFree);
+    OptionalLong index = proposer.propose(request, asked.write(), isFree);
     if (index.isEmpty()) return;
     if (asked.command() instanceof HoldCommand.Freeze) freezeIndex = index.getAsLong();
     if (asked.command() instanceof HoldCommand.Thaw thaw && thaw.snapshot().isPresent())
@@ -200,27 +231,59 @@ final class ParkedWrites {
     if (queue.isEmpty()) return;
     long now = replica.clock().nanos();
     parkedKeys.clear();
-    for (Iterator<Map.Entry<Long, Parked>> each = queue.entrySet().iterator(); each.hasNext(); ) {
-      Map.Entry<Long, Parked> next = each.next();
-      Parked parked = next.getValue();
-      boolean isFree = !mustWait(parked.asked());
-      if (!isFree && now - parked.untilNanos() < 0) {
+    for (Ticket ticket : List.copyOf(queue.keySet())) {
+      Parked parked = queue.get(ticket);
+      if (stays(ticket, parked, now)) {
         parkedKeys.addAll(parked.asked().keys());
-        continue;
-      }
-      if (!isFree) keepTicket(parked.asked().request(), next.getKey());
-      if (replica
-          .holdRules()
-          .hold()
-          .leavesQueue(isFree, Duration.ofNanos(now - parked.sinceNanos()))) {
-        each.remove();
+      } else {
+        queue.remove(ticket);
         bytes -= parked.bytes();
       }
-      propose(parked.asked(), aged(parked.asked().request(), now - parked.sinceNanos()), isFree);
     }
   }
 
-  private void keepTicket(ClientRequest request, long ticket) {
+  /** Proposes a write or sends it back if it is due, and tells whether it stays in the queue. */
+  private boolean stays(Ticket ticket, Parked parked, long now) {
+    Asked asked = parked.asked();
+    boolean hasTime = now - parked.untilNanos() < 0;
+    if (parked.isAway()) {
+      if (!hasTime) away.remove(asked.nonce(), ticket);
+      return ticket.equals(away.get(asked.nonce()));
+    }
+    boolean isFree = !mustWait(asked);
+    if (!isFree && hasTime) return true;
+    long waitedNanos = now - parked.sinceNanos();
+    ClientRequest request = aged(asked.request(), waitedNanos);
+    if (!isFree && asked.ageMillis().isPresent()) {
+      sendBack(request, asked.write());
+      return keepsKeys(ticket, parked, request.timeLeft(), now);
+    }
+    if (!isFree) keepTicket(request, ticket);
+    propose(asked, request, isFree);
+    return !replica.holdRules().hold().leavesQueue(isFree, Duration.ofNanos(waitedNanos));
+  }
+
+  /** Refuses a hold. One with an idempotency key may be a repetition, which only the log knows. */
+  private void sendBack(ClientRequest request, Operation.Write hold) {
+    if (request.mark().key().isEmpty()) refuseHold(request);
+    else
+      proposer.propose(
+          request, new Operation.Holding(HoldCommand.Decide.NOTHING, hold.concern()), false);
+  }
+
+  /**
+   * Keeps the place of a hold that will come back. Only one with several keys needs that: it would
+   * never find them all free at once.
+   */
+  private boolean keepsKeys(Ticket ticket, Parked parked, Duration timeLeft, long now) {
+    if (parked.asked().keys().size() < 2 || timeLeft.toNanos() < PATIENCE_NANOS + MARGIN_NANOS)
+      return false;
+    away.put(parked.asked().nonce(), ticket);
+    queue.put(ticket, new Parked(parked.asked(), now, now + PATIENCE_NANOS, parked.bytes(), true));
+    return true;
+  }
+
+  private void keepTicket(ClientRequest request, Ticket ticket) {
     place(request).ifPresent(place -> oldTickets.put(place, ticket));
     if (oldTickets.size() > MOST) oldTickets.remove(oldTickets.keySet().iterator().next());
   }
@@ -248,9 +311,10 @@ final class ParkedWrites {
   /** Leadership is lost before these were proposed. */
   void refuseAll() {
     for (Parked parked : queue.values())
-      replica
-          .clients()
-          .notLeader(parked.asked().request().requestId(), parked.asked().request().replyTo());
+      if (!parked.isAway())
+        replica
+            .clients()
+            .notLeader(parked.asked().request().requestId(), parked.asked().request().replyTo());
     queue.clear();
   }
 }

@@ -5,6 +5,7 @@ import folkmoot.node.statemachine.StateMachine;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.Role;
+import folkmoot.protocol.hold.Renewal;
 import folkmoot.protocol.monitor.EngineReport;
 import folkmoot.protocol.monitor.ReplicaReport;
 import folkmoot.protocol.raft.RaftMessage;
@@ -268,6 +269,10 @@ abstract class ReplicaRole {
 
   /** The holds of the state have changed. The entries that did it are reported next. */
   void onHolds() {}
+
+  void onRenewal(ClientRequest request, Renewal renewal) {
+    replica.clients().notLeader(request.requestId(), request.replyTo());
+  }
 
   /** The process of another node has ended. */
   void onPeerDown(String nodeId) {}

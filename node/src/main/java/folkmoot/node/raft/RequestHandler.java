@@ -6,6 +6,7 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.hold.Renewal;
 import folkmoot.protocol.raft.StalenessRule;
 import folkmoot.protocol.token.Point;
 import java.util.OptionalLong;
@@ -39,6 +40,9 @@ final class RequestHandler {
     } else if (request.operation() instanceof Operation.EngineCall call
         && TakeOverHandler.takes(call)) {
       new TakeOverHandler(replica).answer(request, call);
+    } else if (request.operation() instanceof Operation.EngineCall call
+        && call.verb().equals(Renewal.VERB)) {
+      replica.role().onRenewal(request, Renewal.of(call));
     } else {
       request.replyTo().tell(notOffered(request));
     }

@@ -36,8 +36,8 @@ final class StalenessTracker {
     if (known.size() > MOST) known.remove(0);
   }
 
-  /** Entries up to here were handed to the state machine: only the latest index below counts. */
-  void handed(long index) {
+  /** The entries up to this index are applied, so only the latest index below it counts. */
+  void applied(long index) {
     while (known.size() > 1 && known.get(1).index() <= index) known.remove(0);
   }
 

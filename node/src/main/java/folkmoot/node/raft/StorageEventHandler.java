@@ -64,7 +64,7 @@ final class StorageEventHandler {
     } else if (event instanceof StateMachine.HistoryKept kept) {
       historyKept = kept.bounds();
     } else if (event instanceof StateMachine.HoldsKnown known) {
-      replica.holds().become(known.state());
+      replica.holds().become(known.state(), replica.staleness());
       replica.meters().holds.set(known.state().holds().size());
       replica.reads().onHolds();
       replica.role().onHolds();
@@ -91,6 +91,7 @@ final class StorageEventHandler {
   private void applied(StateMachine.Applied applied) {
     replica.stats().applied(applier.appliedIndex(), applied.throughIndex());
     applier.applied(applied.throughIndex());
+    replica.staleness().applied(applied.throughIndex());
     replica.logClock().applied(applied.logMillis());
     replica.observer().applied(replica.self(), applied.results());
     replica.pending().versionBaseIs(applied.versionBase());

@@ -278,11 +278,25 @@ public sealed interface Operation {
     }
   }
 
-  /** Takes a step of a transaction or a cut across partitions. It needs format level 17. */
-  record Holding(HoldCommand command, WriteConcern concern) implements Write {
+  /**
+   * Takes a step of a transaction or a cut across partitions. It needs format level 17.
+   *
+   * @param ageMillis says for how long the transaction of a waiting hold has been under way, which
+   *     gives its place in the queue. Its coordinator asks again if the hold is refused. The age is
+   *     not in the log, and older releases ignore it.
+   */
+  record Holding(
+      HoldCommand command,
+      WriteConcern concern,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> ageMillis)
+      implements Write {
+    public Holding(HoldCommand command, WriteConcern concern) {
+      this(command, concern, Optional.empty());
+    }
+
     @Override
     public Holding awaiting(WriteConcern other) {
-      return new Holding(command, other);
+      return new Holding(command, other, ageMillis);
     }
   }
 

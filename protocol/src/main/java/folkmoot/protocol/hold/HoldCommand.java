@@ -51,6 +51,13 @@ public sealed interface HoldCommand {
   record Decide(
       HoldId id, Branch branch, List<HoldRef> others, byte[] answer, List<HoldId> finished)
       implements HoldCommand {
+    /**
+     * Names no hold, so it is always aborted and changes nothing. Under the idempotency key of a
+     * repeated request, it gets the stored answer instead.
+     */
+    public static final Decide NOTHING =
+        new Decide(new HoldId(0, 0, 0), Branch.ABORT, List.of(), new byte[0], List.of());
+
     public Decide {
       others = List.copyOf(others);
       finished = List.copyOf(finished);

@@ -17,6 +17,8 @@
  * <tr><td>Probe, Freeze, Thaw</td><td>coordinator of a cut</td><td>all</td>
  *     <td>open snapshots of one instant</td></tr>
  * </table>
+ *
+ * <p>A {@link folkmoot.protocol.hold.Renewal} is a message to a leader, and no command.
  */
 @Internal
 package folkmoot.protocol.hold;

@@ -155,6 +155,11 @@ class SimulatedEnvironment implements NodeEnvironment {
     return settings(SLOW_RAFT, new JournalSettings(64 << 10, 16 << 10), PlacementSettings.DEFAULT);
   }
 
+  /** Returns the time after which a gateway repeats a write. It is short, so that many are. */
+  Duration patienceOfWrites() {
+    return Duration.ofMillis(100);
+  }
+
   final Settings settings(
       RaftEngine.Settings raft, JournalSettings journal, PlacementSettings placement) {
     QuorumSize majority = QuorumSize.parse("majority");
@@ -173,7 +178,7 @@ class SimulatedEnvironment implements NodeEnvironment {
                 Duration.ofMillis(20),
                 Duration.ofMillis(200),
                 Duration.ofMillis(300),
-                Duration.ofMillis(100),
+                patienceOfWrites(),
                 3,
                 Duration.ofMillis(10),
                 longest,

@@ -218,6 +218,7 @@ final class TransactionJudge {
 
   /** Each kind is hit about as often as the others, however rare it is. */
   private void onCommitted(Keyspace.Group group, LogEntry entry, HoldCommand command) {
+    if (command instanceof HoldCommand.Decide decide && decide.others().isEmpty()) return;
     String kind = command.getClass().getSimpleName();
     if (world.chance().nextInt(commandsSeen.merge(kind, 1, Integer::sum)) < 2) {
       world.count("aimed_at_" + kind.toLowerCase(Locale.ROOT));
