@@ -3376,6 +3376,7 @@ components:
         offered: { type: array, items: { type: string } }
         header: { type: string, description: "Idempotency-Key, if the request must be sent without it." }
         outcome: { enum: [not_applied, unknown], description: On failed writes. }
+        share: { type: string, description: "With held_bytes: the share of the heap that is full." }
     Status:
       type: object
       required:

@@ -91,6 +91,7 @@ final class ArchitectureRules {
     rules.put("chance", noChanceOfItsOwn());
     rules.put("salt", noSaltedCollections());
     rules.put("futures", noFuturesInActors());
+    rules.put("heap", onlyResourcesAsksForTheHeap());
     rules.put("sleep", noSleep());
     rules.put("printing", noPrinting());
     rules.put("locale", noDefaultLocale());
@@ -226,6 +227,7 @@ final class ArchitectureRules {
                         // The API of CRDT keyspaces has routes of its own.
                         "folkmoot.protocol.engine.crdt",
                         "folkmoot.protocol.faults",
+                        "folkmoot.protocol.heap",
                         "folkmoot.protocol.hold",
                         "folkmoot.protocol.call",
                         "folkmoot.protocol.lock",
@@ -383,6 +385,16 @@ final class ArchitectureRules {
         .areAssignableTo(AskPattern.class)
         .orShould(uses("ActorContext.ask", "ActorContext.askWithStatus", "ActorContext.pipeToSelf"))
         .as("no futures in what is simulated: they run on threads that it does not own");
+  }
+
+  private static ArchRule onlyResourcesAsksForTheHeap() {
+    return noClasses()
+        .that()
+        .resideInAnyPackage(all("node"), all("gateway"), all("protocol"))
+        .and()
+        .doNotHaveFullyQualifiedName("folkmoot.node.settings.Resources")
+        .should(uses("Runtime.maxMemory"))
+        .as("all shares of the heap stand in HeapShares");
   }
 
   private static ArchRule noSleep() {

@@ -85,10 +85,10 @@ final class Flights {
     take(policy.onDue(pending.journey(), now), pending.client(), now);
   }
 
-  /** Returns the group that has answered, or nothing if nobody awaits this reply. */
-  Optional<GroupState> onReply(ClientReply reply, long now) {
+  /** Returns false if nobody awaits this reply. */
+  boolean onReply(ClientReply reply, long now) {
     PendingRequest pending = flights.get(reply.requestId());
-    if (pending == null || !pending.journey().asked()) return Optional.empty();
+    if (pending == null || !pending.journey().asked()) return false;
     flights.remove(reply.requestId());
     GroupState group = pending.client().group();
     group.told(reply);
@@ -101,7 +101,7 @@ final class Flights {
             ? new NextAction.Finish(new Answer.CannotServe(refusal.reason(), refusal.served()))
             : policy.onReply(pending.journey(), reply, now);
     take(action, pending.journey(), pending.client(), now);
-    return Optional.of(group);
+    return true;
   }
 
   /** Tells whether a transaction waits for a held key in the room that others need for results. */

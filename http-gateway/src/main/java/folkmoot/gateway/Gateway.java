@@ -6,6 +6,7 @@ import folkmoot.protocol.client.Forward;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.heap.Heap;
 import folkmoot.protocol.hold.HoldRule;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.token.SessionToken;
@@ -118,7 +119,8 @@ public final class Gateway {
       Consumer<ClientRequest> engine,
       ActorRef<Forward> forwarder,
       AttemptAges ages,
-      HoldRule holds) {}
+      HoldRule holds,
+      Heap heap) {}
 
   /**
    * A gateway.

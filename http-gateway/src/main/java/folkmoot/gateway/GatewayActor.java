@@ -70,7 +70,8 @@ final class GatewayActor implements Flights.Owner {
     this.replies = context.messageAdapter(ClientReply.class, Replied::new);
     this.flights = new Flights(settings, dependencies, numbers, this.meters, this);
     this.waiting =
-        new WaitingWrites(settings.waits().maxTimeout(), flights, nanoClock, this::wakeLater);
+        new WaitingWrites(
+            settings, new ResultRoom(dependencies.heap()), flights, nanoClock, this::wakeLater);
   }
 
   Behavior<Command> serving() {
@@ -182,8 +183,7 @@ final class GatewayActor implements Flights.Owner {
 
   private Behavior<Command> onReplied(Replied replied) {
     long now = nanoClock.getAsLong();
-    Optional<GroupState> group = flights.onReply(replied.reply(), now);
-    if (group.isPresent()) waiting.startReaders(group.get(), now);
+    if (flights.onReply(replied.reply(), now)) waiting.startReaders(now);
     else context.getLog().debug("an answer to nothing that is awaited: {}", replied.reply());
     return Behaviors.same();
   }
@@ -219,9 +219,7 @@ final class GatewayActor implements Flights.Owner {
   private Behavior<Command> onTick(Tick tick) {
     long now = nanoClock.getAsLong();
     flights.onTick(now);
-    if (waiting.size() > 0)
-      for (GroupState group : List.copyOf(groups.values()))
-        waiting.endOverdue(group, tooMany(), now);
+    if (waiting.size() > 0) waiting.endOverdue(List.copyOf(groups.values()), now);
     meters.inFlight(underWay());
     wakeLater();
     return Behaviors.same();

@@ -7,9 +7,7 @@ import folkmoot.protocol.watch.HistoryBounds;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Limits the transactions of one group that may return large values; the others of them wait here.
@@ -33,10 +31,7 @@ final class ReadingTransactions {
 
   private static int resultBytes(Transaction transaction) {
     if (transaction.mostResultBytes() < HistoryBounds.LARGE_VALUE_BYTES) return 0;
-    boolean reads =
-        Stream.concat(transaction.steps(true).stream(), transaction.steps(false).stream())
-            .anyMatch(Transaction.Step.Get.class::isInstance);
-    return reads ? transaction.mostResultBytes() : 0;
+    return transaction.readsValues() ? transaction.mostResultBytes() : 0;
   }
 
   void add(PendingRequest request) {
@@ -47,11 +42,14 @@ final class ReadingTransactions {
     return !waiting.isEmpty();
   }
 
-  /** Returns the next transaction if there is room for its result, which is then reserved. */
-  Optional<PendingRequest> next() {
-    if (waiting.isEmpty() || reservedBytes >= MAX_RESULT_BYTES) return Optional.empty();
+  boolean hasRoom() {
+    return reservedBytes < MAX_RESULT_BYTES;
+  }
+
+  /** Takes out the next transaction, and reserves the room for its result. */
+  PendingRequest next() {
     reservedBytes += resultBytes(waiting.element().journey().operation());
-    return Optional.of(waiting.remove());
+    return waiting.remove();
   }
 
   void release(PendingRequest ended) {

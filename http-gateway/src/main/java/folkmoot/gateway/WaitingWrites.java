@@ -3,6 +3,7 @@ package folkmoot.gateway;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.WriteConcern;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.hold.HoldReplies;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +17,15 @@ import java.util.function.Predicate;
  * there is room for the results of a transaction that reads.
  */
 final class WaitingWrites {
+  private static final Answer NO_ROOM =
+      new Answer.Replied(ClientReply.Overloaded.of(0, Share.TRANSACTION_RESULTS));
+
+  /** A reader that sets out with less time left would only end with an unknown outcome. */
+  private static final long LAST_START_NANOS = Duration.ofMillis(500).toNanos();
+
   private final Duration maxTimeout;
+  private final int maxWaitingReaders;
+  private final ResultRoom room;
   private final Flights flights;
   private final LongSupplier nanoClock;
   private final Runnable wakeLater;
@@ -24,8 +33,15 @@ final class WaitingWrites {
   /** Over all groups. */
   private int waiting;
 
-  WaitingWrites(Duration maxTimeout, Flights flights, LongSupplier nanoClock, Runnable wakeLater) {
-    this.maxTimeout = maxTimeout;
+  WaitingWrites(
+      GatewaySettings settings,
+      ResultRoom room,
+      Flights flights,
+      LongSupplier nanoClock,
+      Runnable wakeLater) {
+    this.maxTimeout = settings.waits().maxTimeout();
+    this.maxWaitingReaders = Math.max(1, settings.limits().maxInFlight() / 2);
+    this.room = room;
     this.flights = flights;
     this.nanoClock = nanoClock;
     this.wakeLater = wakeLater;
@@ -35,22 +51,27 @@ final class WaitingWrites {
     return waiting;
   }
 
-  /** Sets out when there is room for its results. */
+  /** Sets out when there is room for its results. The readers leave places for other requests. */
   void enterAsReader(RequestState state, PendingRequest.Client client, long now) {
+    if (waiting >= maxWaitingReaders && !room.isFreeFor(client.group())) {
+      flights.finish(client.answer(), NO_ROOM);
+      return;
+    }
     waiting++;
-    client.group().readers().add(new PendingRequest(state, client, Optional.empty()));
-    startReaders(client.group(), now);
+    room.add(new PendingRequest(state, client, Optional.empty()));
+    startReaders(now);
+    wakeLater.run();
   }
 
-  void startReaders(GroupState group, long now) {
-    for (var next = group.readers().next(); next.isPresent(); next = group.readers().next()) {
+  void startReaders(long now) {
+    for (var next = room.next(); next.isPresent(); next = room.next()) {
       waiting--;
       PendingRequest reader = next.get();
       PendingRequest.Client client = reader.client();
       enter(
           reader.journey(),
           new PendingRequest.Client(
-              group,
+              client.group(),
               client.key(),
               client.arrivedNanos(),
               client.seen(),
@@ -63,13 +84,13 @@ final class WaitingWrites {
   /** A reader whose key is held goes behind the others, which may need other keys. */
   private void onReaderEnded(PendingRequest reader, Answer answer) {
     ReadingTransactions readers = reader.client().group().readers();
-    readers.release(reader);
+    room.release(reader);
     if (answer instanceof Answer.CannotServe refusal
         && refusal.reason().equals(HoldReplies.KEY_HELD_REASON)
         && readers.hasWaiting()
         && reader.journey().deadline() - nanoClock.getAsLong() > RetryPolicy.LAST_ATTEMPT_NANOS) {
       waiting++;
-      readers.add(reader);
+      room.add(reader);
     } else {
       reader.client().answer().accept(answer);
     }
@@ -155,12 +176,20 @@ final class WaitingWrites {
     return due;
   }
 
-  /** Ends the waits whose time is over; a reader is told {@code refusal}. */
-  void endOverdue(GroupState group, Answer refusal, long now) {
-    refuseReaders(group, reader -> now - reader.journey().deadline() >= 0, refusal);
-    startReaders(group, now);
-    List<PendingRequest> late = group.overdue(now);
-    waiting -= late.size();
-    for (PendingRequest pending : late) flights.onOverdue(pending, now);
+  /** Ends the waits whose time is over. */
+  void endOverdue(List<GroupState> groups, long now) {
+    for (GroupState group : groups) {
+      refuseReaders(group, reader -> isTooLate(reader, now), NO_ROOM);
+      List<PendingRequest> late = group.overdue(now);
+      waiting -= late.size();
+      for (PendingRequest pending : late) flights.onOverdue(pending, now);
+    }
+    startReaders(now);
+  }
+
+  private static boolean isTooLate(PendingRequest reader, long now) {
+    long deadline = reader.journey().deadline();
+    long timeout = deadline - reader.client().arrivedNanos();
+    return deadline - now <= Math.min(LAST_START_NANOS, timeout / 4);
   }
 }

@@ -14,6 +14,7 @@ import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.client.WriteConcern;
+import folkmoot.protocol.heap.Heap;
 import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.once.IdempotencyRule;
@@ -37,6 +38,7 @@ abstract class GatewayFixture {
   static final Operation.Put PUT = new Operation.Put("k", VALUE, new WriteConcern.Majority());
   static final Operation.Read READ = new Operation.Read("k", ReadLevel.STRONG, 0);
 
+  final Heap heap = CountedHeap.smallest();
   private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - 1_000);
   private final AtomicLong numbers = new AtomicLong();
   final AtomicLong heldNanos = new AtomicLong();
@@ -51,7 +53,8 @@ abstract class GatewayFixture {
                   engine.getRef()::tell,
                   forwarder.getRef(),
                   new AttemptAges(IdempotencyRule.strict(), heldNanos::get, formatLevel::get),
-                  HoldRules.STANDARD.hold()),
+                  HoldRules.STANDARD.hold(),
+                  heap),
               nanos::get,
               numbers::incrementAndGet,
               Meters.NONE));

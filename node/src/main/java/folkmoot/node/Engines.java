@@ -119,6 +119,7 @@ public final class Engines {
             host.diskThreads(),
             environment.quorumPartBytes(),
             host.reads(),
+            host.heap(),
             environment.quorumObserver()));
   }
 }

@@ -33,12 +33,16 @@ import folkmoot.node.watch.Watches;
 import folkmoot.protocol.FormatHolds;
 import folkmoot.protocol.call.Participants;
 import folkmoot.protocol.catalog.Catalog;
+import folkmoot.protocol.catalog.CopyLimit;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.NodeLocation;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Forward;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.Role;
+import folkmoot.protocol.heap.HeapAccount;
+import folkmoot.protocol.heap.HeapShares;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.hold.HoldRule;
 import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.membership.Speaks;
@@ -124,7 +128,7 @@ public final class NodeActors {
             environment.maxFormat());
     peers.readAvoidLeadingFrom(environment::avoidsLeading);
     peers.stands(self(), location.region(), location.datacenter());
-    sendBudget = SendBudget.ofHeap(environment.heapBytes());
+    sendBudget = new SendBudget(environment.heap().account(Share.LINKS));
     transport =
         start(environment.transport(guardian.system(), sendBudget), RemotingFrameSender.LINKS_NAME);
     journal =
@@ -139,7 +143,8 @@ public final class NodeActors {
     watches =
         start(
             Watches.create(
-                new Watches.Dependencies(self(), environment.incarnation() << 32, transport),
+                new Watches.Dependencies(
+                    self(), environment.incarnation() << 32, transport, environment.heap()),
                 settings.watch(),
                 environment.rules().raft().watch(),
                 environment.meters()),
@@ -150,7 +155,7 @@ public final class NodeActors {
             HeartbeatSender.create(
                 heartbeatTable, heartbeatTargets, settings.raft().timing().heartbeat(), transport),
             "heart");
-    ReadBudget reads = new ReadBudget(Runtime.getRuntime().maxMemory() / 10);
+    ReadBudget reads = new ReadBudget(environment.heap().account(Share.READS));
     List<Engine> all = chosen.apply(new Engines(environment, peers, guardian, reads));
     keyspaces = new KeyspaceCache(peers, Engines.typesOf(all));
     peers.readFormatLevelFrom(keyspaces::level);
@@ -168,7 +173,8 @@ public final class NodeActors {
             self(),
             gateway,
             keyspaces,
-            new FanOutBudget(environment.settings().gateway().limits().maxInFlight()),
+            new FanOutBudget(
+                environment.settings().gateway().limits().maxInFlight() / 2, environment.heap()),
             new Coordinator(environment.rules().holds(), environment.clock()::nanos, life));
     resolver = new HoldResolver(client);
     sagaMeters = new SagaMeters(environment.meters());
@@ -228,7 +234,8 @@ public final class NodeActors {
             Forwarder.create(
                 ForwarderSettings.of(self(), incarnation, life),
                 transport,
-                new Forwarder.Dependencies(this::execute, peers::incarnation, holds),
+                new Forwarder.Dependencies(
+                    this::execute, peers::incarnation, holds, environment.heap()),
                 environment.meters()),
             "forwarder");
     return start(
@@ -241,7 +248,8 @@ public final class NodeActors {
                     environment.rules().raft().idempotency(),
                     heartbeatTable::heldHereNanos,
                     keyspaces::level),
-                holds),
+                holds,
+                environment.heap()),
             environment.clock()::nanos,
             requestNumbers::incrementAndGet,
             environment.meters()),
@@ -317,6 +325,7 @@ public final class NodeActors {
             environment.rules().catalog(),
             environment.rules().removal(),
             environment.settings().placement(),
+            new CopyLimit(environment.heap().shares().heapBytes()),
             environment.settings().presence(),
             environment.random(),
             environment.clock(),
@@ -337,6 +346,13 @@ public final class NodeActors {
   }
 
   private void onCatalog() {
+    long copies =
+        keyspaces.all().stream()
+            .flatMap(keyspace -> keyspace.groups().stream())
+            .filter(group -> group.isAt(self()))
+            .count();
+    HeapAccount account = environment.heap().account(Share.COPIES);
+    account.add(copies * HeapShares.BYTES_PER_COPY - account.used());
     heartbeatTargets.onCatalog();
     entities.ifPresent(Entities::onCatalog);
   }

@@ -27,6 +27,7 @@ import folkmoot.protocol.call.Participants;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.NodeLocation;
 import folkmoot.protocol.catalog.PlacementSettings;
+import folkmoot.protocol.heap.Heap;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.pbft.Members;
 import folkmoot.protocol.raft.Voter;
@@ -121,9 +122,8 @@ public interface NodeEnvironment {
   /** Creates the actor that exchanges messages with other nodes. */
   Behavior<Transport.Command> transport(ActorSystem<?> system, SendBudget budget);
 
-  default long heapBytes() {
-    return Runtime.getRuntime().maxMemory();
-  }
+  /** Returns the same accounts for each call. */
+  Heap heap();
 
   /** Starts the callers of the participants of sagas. */
   Participants participants(ActorSystem<?> system, ParticipantClient.Spawner spawner);

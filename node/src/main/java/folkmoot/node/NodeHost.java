@@ -8,6 +8,7 @@ import folkmoot.node.store.ReadBudget;
 import folkmoot.node.store.RowStore;
 import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StateStores;
+import folkmoot.protocol.heap.Heap;
 import folkmoot.protocol.raft.Voter;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -24,6 +25,11 @@ record NodeHost(
     String engine,
     Config settings)
     implements EngineHost {
+  @Override
+  public Heap heap() {
+    return environment.heap();
+  }
+
   @Override
   public boolean hasRows() {
     return environment.pluginRows(engine).exist().getAsBoolean();

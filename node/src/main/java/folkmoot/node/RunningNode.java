@@ -3,6 +3,7 @@ package folkmoot.node;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import folkmoot.client.transport.Bundle;
+import folkmoot.gateway.CountedHeap;
 import folkmoot.gateway.Exposure;
 import folkmoot.gateway.FileReloader;
 import folkmoot.gateway.GatewaySettings;
@@ -172,6 +173,7 @@ public final class RunningNode {
               new MeteredDisk(data.journal(), Clock.system(), meters),
               NodeRules.STANDARD.with(rules),
               meters,
+              new CountedHeap(resources.heap()),
               plugins,
               Clock.system(),
               new SecureRandom(),

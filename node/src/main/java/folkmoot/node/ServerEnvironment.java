@@ -24,6 +24,7 @@ import folkmoot.node.transport.WireCodec;
 import folkmoot.protocol.call.Participants;
 import folkmoot.protocol.catalog.NodeLocation;
 import folkmoot.protocol.entity.EntityRules;
+import folkmoot.protocol.heap.Heap;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Locale;
@@ -49,6 +50,7 @@ record ServerEnvironment(
     MeteredDisk disk,
     NodeRules rules,
     PrometheusMeters meters,
+    Heap heap,
     Plugins plugins,
     Clock clock,
     RandomGenerator random,

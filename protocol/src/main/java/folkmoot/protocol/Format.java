@@ -71,6 +71,8 @@ public enum Format {
   ERASURES(16),
   /** Transactions and cuts across partitions. */
   ACROSS_PARTITIONS(17),
+  /** The stored answers to requests with idempotency keys have a limit in bytes. */
+  BYTES_OF_STORED_ANSWERS(18),
   /** A node confirms the frames that it has read. No stored data depends on it. */
   FLOW_CONTROL(18);
 

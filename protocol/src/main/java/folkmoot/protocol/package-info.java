@@ -26,6 +26,7 @@
  * <tr><td>{@link folkmoot.protocol.faults}</td><td>injected network faults</td></tr>
  * <tr><td>{@code folkmoot.protocol.checker}</td><td>histories of client operations, and their
  *     checkers</td></tr>
+ * <tr><td>{@link folkmoot.protocol.heap}</td><td>the shares of the heap</td></tr>
  * <tr><td>{@link folkmoot.protocol.metrics}</td><td>the interface for metrics</td></tr>
  * <tr><td>{@link folkmoot.protocol.wire}</td><td>the interface of all messages between
  *     nodes</td></tr>

@@ -3,6 +3,9 @@ package folkmoot.gateway.client;
 import folkmoot.gateway.Answer;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.heap.Heap;
+import folkmoot.protocol.heap.HeapAccount;
+import folkmoot.protocol.heap.Share;
 import java.util.List;
 
 /**
@@ -10,8 +13,10 @@ import java.util.List;
  * they leave room for other requests. Any thread may call it.
  */
 public final class FanOutBudget {
-  public static final Answer NO_ROOM = refusal("held_bytes");
-  public static final Answer TOO_MANY = refusal("requests_in_flight");
+  public static final Answer NO_ROOM =
+      new Answer.Replied(ClientReply.Overloaded.of(0, Share.PARTIAL_RESULTS));
+  public static final Answer TOO_MANY =
+      new Answer.Replied(new ClientReply.Overloaded(0, "requests_in_flight", 1000));
 
   /** The objects of an item take about so many bytes beside its key and its value. */
   private static final int ITEM_BYTES = 128;
@@ -19,26 +24,17 @@ public final class FanOutBudget {
   private static final int SMALL_BYTES = 16 << 10;
 
   private final int maxPartitions;
-  private final long maxBytes;
+  private final HeapAccount bytes;
   private int partitions;
-  private long bytes;
 
   /**
    * Creates a budget.
    *
-   * @param maxInFlight the operations that the gateway allows; half of them are for these requests
+   * @param maxPartitions so many may be asked at a time
    */
-  public FanOutBudget(int maxInFlight) {
-    this(maxInFlight / 2, Runtime.getRuntime().maxMemory() / 12);
-  }
-
-  public FanOutBudget(int maxPartitions, long maxBytes) {
+  public FanOutBudget(int maxPartitions, Heap heap) {
     this.maxPartitions = maxPartitions;
-    this.maxBytes = maxBytes;
-  }
-
-  private static Answer refusal(String limit) {
-    return new Answer.Replied(new ClientReply.Overloaded(0, limit, 1000));
+    this.bytes = heap.account(Share.PARTIAL_RESULTS);
   }
 
   /** Admits all partitions of a request, or none. A request that is alone always gets in. */
@@ -69,13 +65,13 @@ public final class FanOutBudget {
   }
 
   /** Counts items of this weight, unless others have used up the room. */
-  public synchronized boolean tryHold(long weight) {
-    if (weight > 0 && bytes >= maxBytes) return false;
-    bytes += weight;
+  public boolean tryHold(long weight) {
+    if (weight > 0 && !bytes.hasRoom()) return false;
+    bytes.add(weight);
     return true;
   }
 
-  public synchronized void release(long weight) {
-    bytes -= weight;
+  public void release(long weight) {
+    bytes.add(-weight);
   }
 }

@@ -81,7 +81,7 @@ final class DataRoutes {
     this.offers = new Offers(directory.types());
     this.keys = new KeyRoute(settings, gateway, answers);
     this.largeValues = new LargeValues(gate);
-    this.batches = new BatchRoute(settings, gateway, answers, gate);
+    this.batches = new BatchRoute(settings, gateway, answers, gate, shared.behind().heap());
     this.scans =
         new ScanRoute(
             settings,
@@ -93,7 +93,8 @@ final class DataRoutes {
                     "deleted_keys", "Keys that deletions of ranges at this node have removed."));
     this.increments = new IncrementRoute(settings, gateway, answers);
     this.replicas = new ReplicasRoute(settings, gateway, responses, answers);
-    this.transactions = new TransactionRoute(settings, gateway, answers, gate);
+    this.transactions =
+        new TransactionRoute(settings, gateway, answers, gate, shared.behind().heap());
     this.watches =
         new WatchRoute(
             shared.system(), settings, shared.behind(), responses, answers, shared.log());
@@ -164,6 +165,7 @@ final class DataRoutes {
         return calls.serve(request, body, type, feature, Route.firstSegment(rest));
       if (type.features().contains(Feature.CRDT_OPERATION))
         return merging.serve(request, body, rest);
+      largeValues.observe(request, type, body);
       if (!type.readLevels().contains(ofScans)) ofScans = ReadLevel.EVENTUAL;
     }
     return switch (route) {
@@ -198,7 +200,6 @@ final class DataRoutes {
   private CompletionStage<HttpResponse> key(
       RequestInfo request, Body body, String segment, ReadLevel defaultLevel) throws BadRequest {
     if (segment.indexOf('/') >= 0) throw BadRequest.notFound();
-    largeValues.observe(request, body);
     return keys.serve(request, body, segment, defaultLevel);
   }
 }

@@ -21,6 +21,8 @@ import folkmoot.gateway.routes.common.Route;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.Unanswered;
 import folkmoot.gateway.routes.services.LockRoute;
+import folkmoot.protocol.heap.HeapAccount;
+import folkmoot.protocol.heap.Share;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -58,6 +60,7 @@ public final class RequestPipeline {
   private final Routes routes;
   private final RouteMeters meters;
   private final UnsentResponses unsent;
+  private final HeapAccount unsentLines;
 
   /**
    * @param ids for requests that bear none
@@ -75,7 +78,7 @@ public final class RequestPipeline {
     this.answers = shared.answers();
     this.log = shared.log();
     this.guard = new Guard(shared);
-    this.admission = new AdmissionControl(settings.limits(), backends.meters());
+    this.admission = new AdmissionControl(settings.limits(), backends.heap(), backends.meters());
     GatewaySettings.Rate rate = settings.limits().rate();
     this.rates = rate.perSecond() == 0 ? Optional.empty() : Optional.of(new RateLimiter(rate));
     this.bodies =
@@ -85,7 +88,8 @@ public final class RequestPipeline {
             Math.max(settings.limits().maxValueBytes(), settings.limits().maxBatchBytes()));
     this.smallBodies = new BodyReader(system, settings, LockRoute.MAX_BODY_BYTES);
     this.importBodies = new BodyReader(system, settings, ImportRoute.MAX_BODY_BYTES);
-    this.unsent = new UnsentResponses();
+    this.unsent = new UnsentResponses(backends.heap());
+    this.unsentLines = backends.heap().account(Share.UNSENT_LINES);
     this.meters = new RouteMeters(backends.meters());
     this.routes =
         new Routes(
@@ -188,7 +192,10 @@ public final class RequestPipeline {
         wait.isPresent() ? Optional.of(RateLimiter.LIMIT) : admission.enter(size);
     if (limit.isPresent()) {
       admission.refused(limit.get());
-      HttpResponse refusal = answers.busy(exchange, limit.get(), (wait.orElse(1000) + 999) / 1000);
+      HttpResponse refusal =
+          limit.get().equals(AdmissionControl.BYTES)
+              ? answers.busy(exchange, Share.REQUEST_BODIES)
+              : answers.busy(exchange, limit.get(), (wait.orElse(1000) + 999) / 1000);
       return discard.get().thenApply(gone -> answered(exchange, began, refusal));
     }
     return serve
@@ -199,13 +206,13 @@ public final class RequestPipeline {
               if (failure == null
                   && !exchange.writes()
                   && !unsent.hasRoomFor(answer, this::heldBytes))
-                return answered(exchange, began, answers.busy(exchange, "held_bytes", 1));
+                return answered(exchange, began, answers.busy(exchange, Share.UNSENT_RESPONSES));
               return answered(exchange, began, answer, failure);
             });
   }
 
   private long heldBytes() {
-    return admission.heldBytes() + routes.unsentMultiBytes();
+    return admission.heldBytes() + unsentLines.used();
   }
 
   private CompletionStage<HttpResponse> serve(

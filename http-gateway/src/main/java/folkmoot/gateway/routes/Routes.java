@@ -113,13 +113,10 @@ final class Routes {
     this.metrics =
         new MetricsRoute(
             backends.meters(),
+            backends.heap(),
             node,
             responses,
             shared.system().dispatchers().lookup(DispatcherSelector.blocking()));
-  }
-
-  long unsentMultiBytes() {
-    return multi.unsentBytes();
   }
 
   /** Answers a request, or refuses it. */

@@ -1,6 +1,8 @@
 package folkmoot.gateway.routes;
 
-import java.util.concurrent.atomic.AtomicLong;
+import folkmoot.protocol.heap.Heap;
+import folkmoot.protocol.heap.HeapAccount;
+import folkmoot.protocol.heap.Share;
 import java.util.function.LongSupplier;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -12,8 +14,11 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 public final class UnsentResponses {
   private static final int LARGE_BYTES = 16 << 10;
 
-  private final long maxBytes = Runtime.getRuntime().maxMemory() / 8;
-  private final AtomicLong bytes = new AtomicLong();
+  private final HeapAccount bytes;
+
+  public UnsentResponses(Heap heap) {
+    this.bytes = heap.account(Share.UNSENT_RESPONSES);
+  }
 
   /** Returns the bytes by which a response counts. Streams have limits of their own. */
   public static int sizeOf(HttpResponse response) {
@@ -22,15 +27,16 @@ public final class UnsentResponses {
   }
 
   public void add(long more) {
-    bytes.addAndGet(more);
+    bytes.add(more);
   }
 
   boolean hasRoom() {
-    return bytes.get() < maxBytes;
+    return bytes.hasRoom();
   }
 
   /** The limit is shared with other large things that the requests of the node hold. */
   boolean hasRoomFor(HttpResponse response, LongSupplier otherBytes) {
-    return sizeOf(response) == 0 || bytes.get() + otherBytes.getAsLong() < maxBytes;
+    return sizeOf(response) == 0
+        || (bytes.hasRoom() && bytes.used() + otherBytes.getAsLong() < bytes.limit());
   }
 }

@@ -3,6 +3,7 @@ package folkmoot.gateway.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.gateway.Answer;
+import folkmoot.gateway.CountedHeap;
 import folkmoot.gateway.FakeCatalog;
 import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
@@ -15,6 +16,8 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.heap.Heap;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
@@ -54,7 +57,7 @@ class FanOutTest {
           "node-1",
           gateway.getRef(),
           new KeyspaceCache(FakeCatalog.TYPES),
-          new FanOutBudget(2 * PARTITIONS, PAGE_BYTES),
+          new FanOutBudget(2 * PARTITIONS, heapWithRoomForOnePage()),
           new Coordinator(HoldRules.STANDARD, System::nanoTime, 1));
 
   @Test
@@ -138,5 +141,11 @@ class FanOutTest {
 
   private static ScanRange.Item item(String key, int bytes) {
     return new ScanRange.Item(key, 1, new byte[bytes]);
+  }
+
+  private static Heap heapWithRoomForOnePage() {
+    Heap heap = CountedHeap.smallest();
+    heap.account(Share.PARTIAL_RESULTS).limitTo(PAGE_BYTES);
+    return heap;
   }
 }

@@ -2,6 +2,7 @@ package folkmoot.gateway.hold;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.gateway.CountedHeap;
 import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.client.FanOutBudget;
@@ -28,7 +29,7 @@ class HoldRenewalsTest {
           "node-1",
           gateway.getRef(),
           new KeyspaceCache(new EngineTypes(List.of())),
-          new FanOutBudget(1, 1),
+          new FanOutBudget(1, CountedHeap.smallest()),
           coordinator);
 
   @Test

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigFactory;
 import folkmoot.gateway.AttemptAges;
+import folkmoot.gateway.CountedHeap;
 import folkmoot.gateway.FakeCatalog;
 import folkmoot.gateway.FakeEngine;
 import folkmoot.gateway.FakeFaultInjector;
@@ -32,6 +33,7 @@ import folkmoot.protocol.client.FaultRequest;
 import folkmoot.protocol.client.Forward;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.client.WatchRequest;
+import folkmoot.protocol.heap.Heap;
 import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.once.IdempotencyRule;
 import java.io.IOException;
@@ -87,6 +89,7 @@ final class GatewayServerFixture implements AutoCloseable {
         }
       };
 
+  final Heap heap = CountedHeap.smallest();
   final ActorTestKit kit = ActorTestKit.create(ConfigFactory.load());
   final PrometheusMeters meters = new PrometheusMeters();
   final FakeWatches watches = new FakeWatches();
@@ -126,7 +129,8 @@ final class GatewayServerFixture implements AutoCloseable {
                     engine::tell,
                     forwarder,
                     new AttemptAges(IdempotencyRule.strict(), () -> 0, () -> Release.FIRST_LEVEL),
-                    HoldRules.STANDARD.hold()),
+                    HoldRules.STANDARD.hold(),
+                    heap),
                 () -> clock.getAsLong(),
                 new AtomicLong()::incrementAndGet,
                 meters));
@@ -139,7 +143,7 @@ final class GatewayServerFixture implements AutoCloseable {
             settings.self().nodeId(),
             gateway,
             keyspaces,
-            new FanOutBudget(settings.limits().maxInFlight()),
+            new FanOutBudget(settings.limits().maxInFlight() / 2, heap),
             new Coordinator(HoldRules.STANDARD, System::nanoTime, 1));
     services = new ServiceClient(store, watch -> {});
     ActorRef<CatalogRequest> catalog = kit.spawn(FakeCatalog.create(keyspaces, ready));
@@ -160,6 +164,7 @@ final class GatewayServerFixture implements AutoCloseable {
                     Optional::empty,
                     TreeMap::new,
                     () -> FormatHolds.NONE,
+                    heap,
                     meters))
             .toCompletableFuture()
             .join();

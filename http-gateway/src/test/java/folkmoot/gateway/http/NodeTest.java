@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import folkmoot.gateway.CountedHeap;
 import folkmoot.gateway.FakeCatalog;
 import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
@@ -177,7 +178,7 @@ class NodeTest {
                                   "node-1",
                                   nobody,
                                   new KeyspaceCache(FakeCatalog.TYPES),
-                                  new FanOutBudget(1),
+                                  new FanOutBudget(1, CountedHeap.smallest()),
                                   new Coordinator(HoldRules.STANDARD, System::nanoTime, 1)),
                               door.kit.<CatalogRequest>createTestProbe().getRef(),
                               door.kit.<WatchRequest>createTestProbe().getRef(),
@@ -187,6 +188,7 @@ class NodeTest {
                               Optional::empty,
                               TreeMap::new,
                               () -> FormatHolds.NONE,
+                              CountedHeap.smallest(),
                               door.meters))
                       .toCompletableFuture()
                       .join())

@@ -4,6 +4,7 @@ import static folkmoot.gateway.TestSettings.PATIENCE;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.gateway.CountedHeap;
 import folkmoot.gateway.routes.UnsentResponses;
 import folkmoot.protocol.metrics.Meters;
 import java.io.IOException;
@@ -74,7 +75,7 @@ class ExcessTlsTest {
             new HttpListener.Routes(
                 request -> CompletableFuture.completedFuture(HttpResponse.create()),
                 request -> CompletableFuture.completedFuture(HttpResponse.create().withStatus(202)),
-                new UnsentResponses()))
+                new UnsentResponses(CountedHeap.smallest())))
         .bind("127.0.0.1", 0, 100)
         .toCompletableFuture()
         .join();

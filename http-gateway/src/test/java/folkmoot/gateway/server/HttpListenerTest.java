@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import folkmoot.gateway.CountedHeap;
 import folkmoot.gateway.routes.UnsentResponses;
 import folkmoot.protocol.metrics.Meters;
 import java.io.IOException;
@@ -36,7 +37,9 @@ class HttpListenerTest {
               ServerSettings.create(kit.system().classicSystem()),
               Optional.empty(),
               new HttpListener.Routes(
-                  HttpListenerTest::route, HttpListenerTest::route, new UnsentResponses()))
+                  HttpListenerTest::route,
+                  HttpListenerTest::route,
+                  new UnsentResponses(CountedHeap.smallest())))
           .bind("127.0.0.1", 0, 10)
           .toCompletableFuture()
           .join();

@@ -147,6 +147,7 @@ public final class Keyspaces {
       CatalogRule rule,
       RemovalRule removal,
       PlacementSettings placement,
+      CopyLimit copies,
       Duration presence,
       RandomGenerator secrets,
       Clock clock,
@@ -351,7 +352,7 @@ public final class Keyspaces {
         new NodePlanner(nodes, dependencies.levels(), placement, dependencies.removal()),
         listened.compareTo(dependencies.presence()) >= 0,
         this::drawSeal,
-        new CopyLimit(Runtime.getRuntime().maxMemory()),
+        dependencies.copies(),
         VersionRule.baseAt(dependencies.clock().wallMillis()));
   }
 

@@ -35,7 +35,7 @@ public record CrdtSettings(
           Duration.ofMillis(100),
           500);
 
-  /** Takes the budget that follows from the heap. */
+  /** Has the largest budget that can be set. */
   public CrdtSettings(
       int bucketBytes,
       Limits limits,
@@ -44,22 +44,6 @@ public record CrdtSettings(
       Duration gossip,
       Duration notice,
       int gossipEntries) {
-    this(
-        bucketBytes,
-        limits,
-        waiting,
-        openTexts,
-        gossip,
-        notice,
-        gossipEntries,
-        budgetOf(Runtime.getRuntime().maxMemory()));
-  }
-
-  /**
-   * Returns the default budget for a heap of this size. Each side of a partition may fill the
-   * budget, and merges are never refused: a heap of 152 MiB has room for three sides.
-   */
-  public static long budgetOf(long heapBytes) {
-    return heapBytes / 8;
+    this(bucketBytes, limits, waiting, openTexts, gossip, notice, gossipEntries, 1L << 40);
   }
 }

@@ -1,12 +1,15 @@
 package folkmoot.node.engine;
 
 import com.typesafe.config.Config;
+import folkmoot.gateway.CountedHeap;
 import folkmoot.node.heartbeat.PeerLiveness;
 import folkmoot.node.store.ReadBudget;
 import folkmoot.node.store.RowStore;
 import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StateStores;
 import folkmoot.protocol.Internal;
+import folkmoot.protocol.heap.Heap;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.raft.Voter;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -41,7 +44,13 @@ public interface EngineHost {
   /** Returns the limit that all engines share for large answers on their way to the gateway. */
   @Internal
   default ReadBudget reads() {
-    return new ReadBudget(Long.MAX_VALUE / 4);
+    return new ReadBudget(heap().account(Share.READS));
+  }
+
+  /** Returns the accounts in which all parts of the node count what they hold in the heap. */
+  @Internal
+  default Heap heap() {
+    return CountedHeap.smallest();
   }
 
   /** Returns where to spawn actors that wait for the disk. */

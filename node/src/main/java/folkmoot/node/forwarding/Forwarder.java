@@ -7,6 +7,9 @@ import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Forward;
 import folkmoot.protocol.client.Forwarded;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.heap.Heap;
+import folkmoot.protocol.heap.HeapAccount;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.hold.HoldRule;
 import folkmoot.protocol.metrics.Meters;
 import java.time.Duration;
@@ -47,7 +50,10 @@ public final class Forwarder {
    *     actor's thread
    */
   public record Dependencies(
-      Consumer<ClientRequest> engine, ToLongFunction<String> incarnations, HoldRule holds) {}
+      Consumer<ClientRequest> engine,
+      ToLongFunction<String> incarnations,
+      HoldRule holds,
+      Heap heap) {}
 
   private record Carry(Forward forward) implements Command {}
 
@@ -66,7 +72,7 @@ public final class Forwarder {
   private record Asked(String node, ClientRequest request, long lastTick) {}
 
   /** An operation of another gateway that awaits the answer of this node's engine. */
-  private record Served(String address, Forwarded.Request request, long lastTick) {}
+  private record Served(String address, Forwarded.Request request, long lastTick, long bytes) {}
 
   private final TimerScheduler<Command> timers;
   private final ForwarderSettings settings;
@@ -78,6 +84,7 @@ public final class Forwarder {
   private final ActorContext<Command> context;
   private final TreeMap<Long, Asked> asked = new TreeMap<>();
   private final TreeMap<Long, Served> served = new TreeMap<>();
+  private final HeapAccount servedBytes;
   private final ReplayWindow requests = new ReplayWindow();
   private long lastNumber;
   private long ticks;
@@ -95,6 +102,7 @@ public final class Forwarder {
     this.transport = transport;
     this.dependencies = dependencies;
     this.meters = new ForwarderMeters(meters);
+    this.servedBytes = dependencies.heap().account(Share.FORWARDED_REQUESTS);
     this.log = new ForwarderLog(context.getLog());
     answers = context.messageAdapter(ClientReply.class, Answered::new);
     lastNumber = settings.numberBeforeFirst();
@@ -195,13 +203,22 @@ public final class Forwarder {
       return;
     }
     if (served.size() >= places(request.operation())) {
-      answer(new Served(received.fromAddress(), request, ticks), overloaded(request.requestId()));
+      answer(
+          new Served(received.fromAddress(), request, ticks, 0), overloaded(request.requestId()));
       return;
     }
+    long bytes = RequestSize.heapBytes(request.operation());
+    if (bytes > 0 && !servedBytes.hasRoom()) {
+      answer(
+          new Served(received.fromAddress(), request, ticks, 0),
+          ClientReply.Overloaded.of(request.requestId(), Share.FORWARDED_REQUESTS));
+      return;
+    }
+    servedBytes.add(bytes);
     log.taken(request);
     // Replies name nothing but a number, and the numbers of two gateways may be equal.
     long number = ++lastNumber;
-    served.put(number, new Served(received.fromAddress(), request, lastTick(timeLeft)));
+    served.put(number, new Served(received.fromAddress(), request, lastTick(timeLeft), bytes));
     meters.in.begins(served.size());
 
     dependencies
@@ -235,6 +252,7 @@ public final class Forwarder {
     long number = answered.reply().requestId();
     Served waiting = served.remove(number);
     if (waiting == null) return Behaviors.same();
+    servedBytes.add(-waiting.bytes());
     meters.in.ends(served.size());
 
     log.answered(waiting.request(), answered.reply());
@@ -259,6 +277,7 @@ public final class Forwarder {
       Served waiting = all.next();
       if (waiting.lastTick() > ticks) continue;
       all.remove();
+      servedBytes.add(-waiting.bytes());
       meters.in.expires(served.size());
       log.unanswered(waiting.request());
     }

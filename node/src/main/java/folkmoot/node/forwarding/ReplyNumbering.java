@@ -69,7 +69,7 @@ final class ReplyNumbering {
       return new ClientReply.Refused(id, it.code(), it.reason());
     }
     if (reply instanceof ClientReply.Overloaded it) {
-      return new ClientReply.Overloaded(id, it.limit(), it.retryAfterMillis());
+      return new ClientReply.Overloaded(id, it.limit(), it.retryAfterMillis(), it.share());
     }
     if (reply instanceof ClientReply.Conflict it) {
       return new ClientReply.Conflict(id, it.code(), it.reason(), it.served());

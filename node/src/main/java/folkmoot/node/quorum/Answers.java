@@ -5,6 +5,7 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientReply.Served;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Role;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.quorum.Dot;
 import folkmoot.protocol.quorum.FieldRule;
@@ -172,7 +173,7 @@ final class Answers {
   }
 
   ClientReply noRoom(KeyRequest asked) {
-    return new ClientReply.Overloaded(asked.id(), "held_bytes", 100);
+    return ClientReply.Overloaded.of(asked.id(), Share.QUORUM_VALUES);
   }
 
   ClientReply readLate(KeyRequest asked, Collection<String> replies) {

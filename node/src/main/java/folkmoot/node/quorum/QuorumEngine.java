@@ -6,6 +6,7 @@ import folkmoot.node.engine.UnavailableEngine;
 import folkmoot.node.store.ReadBudget;
 import folkmoot.node.store.RowStore;
 import folkmoot.protocol.engine.quorum.QuorumStrategy;
+import folkmoot.protocol.heap.Heap;
 import folkmoot.protocol.quorum.QuorumRules;
 import folkmoot.protocol.raft.Voter;
 import java.util.List;
@@ -42,6 +43,7 @@ public final class QuorumEngine implements Engine {
       Props replicas,
       int partBytes,
       ReadBudget reads,
+      Heap heap,
       QuorumObserver observer) {}
 
   /** The usual {@code partBytes}. */

@@ -75,7 +75,7 @@ final class QuorumGroups {
     this.context = context;
     this.engine = engine;
     this.dependencies = dependencies;
-    this.budget = new ValueBudget(engine.clock()::nanos, dependencies.reads());
+    this.budget = new ValueBudget(engine.clock()::nanos, dependencies.reads(), dependencies.heap());
     this.redirector = new GroupRedirector(engine.self(), engine.directory(), dependencies.heard());
 
     this.monitor = context.spawn(ConflictMonitor.create(), "conflicts");

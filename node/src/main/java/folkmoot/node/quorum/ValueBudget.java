@@ -1,9 +1,13 @@
 package folkmoot.node.quorum;
 
+import static folkmoot.protocol.heap.Share.QUORUM_VALUES;
+import static folkmoot.protocol.heap.Share.READS;
+
 import folkmoot.node.store.ReadBudget;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
-import java.util.concurrent.atomic.AtomicLong;
+import folkmoot.protocol.heap.Heap;
+import folkmoot.protocol.heap.HeapAccount;
 import java.util.function.LongSupplier;
 
 /**
@@ -12,17 +16,17 @@ import java.util.function.LongSupplier;
  */
 final class ValueBudget {
   private static final int SMALL_BYTES = 16 << 10;
-  private static final long MOST_BYTES = 16 << 20;
 
   /** Each byte that is sent counts for so long, which allows about 32 MiB a second. */
   private static final long NANOS_PER_BYTE = 30;
 
   private final LongSupplier nanos;
   private final ReadBudget answers;
-  private final AtomicLong held = new AtomicLong();
+  private final HeapAccount held;
   private long sentUntilNanos;
 
-  ValueBudget(LongSupplier nanos, ReadBudget answers) {
+  ValueBudget(LongSupplier nanos, ReadBudget answers, Heap heap) {
+    this.held = heap.account(QUORUM_VALUES);
     this.answers = answers;
     this.nanos = nanos;
     this.sentUntilNanos = nanos.getAsLong();
@@ -39,14 +43,14 @@ final class ValueBudget {
     /** Returns false if the other requests have used up the budget. */
     boolean add(int bytes) {
       if (!isLarge(bytes)) return true;
-      if (held.get() - own >= MOST_BYTES) return false;
+      if (held.used() > own && held.free() + own <= 0) return false;
       own += bytes;
-      held.addAndGet(bytes);
+      held.add(bytes);
       return true;
     }
 
     void release() {
-      if (own > 0) held.addAndGet(-own);
+      if (own > 0) held.add(-own);
       own = 0;
     }
   }
@@ -56,7 +60,7 @@ final class ValueBudget {
     int bytes = request.operation().changes() ? 0 : sizeOf(reply);
     if (!isLarge(bytes)) request.replyTo().tell(reply);
     else if (!answers.trySend(bytes, () -> request.replyTo().tell(reply)))
-      request.replyTo().tell(new ClientReply.Overloaded(request.requestId(), "held_bytes", 100));
+      request.replyTo().tell(ClientReply.Overloaded.of(request.requestId(), READS));
   }
 
   private static int sizeOf(ClientReply reply) {
@@ -80,7 +84,7 @@ final class ValueBudget {
     synchronized (this) {
       long now = nanos.getAsLong();
       long ahead = Math.max(0, sentUntilNanos - now);
-      if (ahead >= MOST_BYTES * NANOS_PER_BYTE) return false;
+      if (ahead >= held.limit() * NANOS_PER_BYTE) return false;
       sentUntilNanos = now + ahead + bytes * NANOS_PER_BYTE;
       return true;
     }

@@ -39,7 +39,6 @@ final class Proposals {
   private final long term;
   private final PendingWrites pending;
   private final IntSupplier heard;
-  private final WriteCommands commands;
   private final LateAttempts lateAttempts;
   private List<Proposal> waiting = new ArrayList<>();
   private long waitingBytes;
@@ -59,13 +58,6 @@ final class Proposals {
     this.term = term;
     this.pending = pending;
     this.lateAttempts = new LateAttempts(replica);
-    RaftSettings.Memory memory = replica.settings().memory();
-    this.commands =
-        new WriteCommands(
-            replica.settings().group(),
-            replica.self().nodeId(),
-            memory.sessions(),
-            memory.idempotencyKeys());
   }
 
   int size() {
@@ -114,6 +106,13 @@ final class Proposals {
   }
 
   private byte[] command(Mark mark, Operation.Write write, int copies) {
+    RaftSettings.Memory memory = replica.settings().memory();
+    WriteCommands commands =
+        new WriteCommands(
+            replica.settings().group(),
+            replica.self().nodeId(),
+            memory.sessions(),
+            memory.idempotencyKeys().atLevel(replica.facts().formatLevel()));
     return StoreCommandCodec.encode(commands.command(mark, write, copies));
   }
 

@@ -88,7 +88,7 @@ public record RaftSettings(
 
     /** As {@code reference.conf} has it. */
     public static final Memory DEFAULT =
-        new Memory(new Keeping(100_000, 600_000), new Keeping(1024, 600_000));
+        new Memory(new Keeping(100_000, 600_000, 32 << 20), new Keeping(1024, 600_000));
   }
 
   /**

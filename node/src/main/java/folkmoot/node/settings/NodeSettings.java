@@ -14,6 +14,7 @@ import folkmoot.protocol.Release;
 import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.client.QuorumSize;
 import folkmoot.protocol.client.WriteConcern;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.membership.KnownPeers;
 import folkmoot.protocol.monitor.Thresholds;
 import java.nio.file.InvalidPathException;
@@ -223,8 +224,7 @@ public record NodeSettings(
             .duration(Duration.ofMillis(10), Duration.ofSeconds(10)),
         Setting.of(folkmoot, "crdt.gossip-entries").count(1, 10_000),
         Setting.of(folkmoot, "crdt.max-bytes")
-            .bytesOrAuto(
-                1 << 20, 1L << 40, CrdtSettings.budgetOf(Runtime.getRuntime().maxMemory())));
+            .bytesOrAuto(1 << 20, 1L << 40, Resources.heapOfThisJvm().limit(Share.CRDT_VALUES)));
   }
 
   private static Optional<Thresholds> monitor(Config folkmoot) {

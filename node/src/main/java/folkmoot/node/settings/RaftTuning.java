@@ -45,6 +45,7 @@ final class RaftTuning {
     Duration keyLife =
         Setting.of(folkmoot, "raft.idempotency-key-lifetime")
             .duration(Duration.ofSeconds(1), Duration.ofDays(7));
+    int answerBytes = Setting.of(folkmoot, "raft.idempotency-answer-bytes").bytes(1 << 20, 1 << 30);
     int sessions = Setting.of(folkmoot, "raft.gateway-sessions").count(16, 65_536);
     Duration sessionLife =
         Setting.of(folkmoot, "raft.gateway-session-lifetime")
@@ -54,7 +55,7 @@ final class RaftTuning {
             Setting.of(folkmoot, "raft.history-events").count(100, 10_000_000),
             Setting.of(folkmoot, "raft.history-bytes").bytes(64 << 10, 1 << 30));
     return new Memory(
-        new Keeping(keys, keyLife.toMillis()),
+        new Keeping(keys, keyLife.toMillis(), answerBytes),
         new Keeping(sessions, sessionLife.toMillis()),
         history);
   }

@@ -3,6 +3,7 @@ package folkmoot.node.settings;
 import com.sun.management.OperatingSystemMXBean;
 import com.typesafe.config.Config;
 import folkmoot.node.store.RocksSettings;
+import folkmoot.protocol.heap.HeapShares;
 import java.lang.management.ManagementFactory;
 import java.util.Locale;
 
@@ -31,8 +32,16 @@ public record Resources(
       OperatingSystemMXBean system =
           ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
       return new Hardware(
-          runtime.availableProcessors(), system.getTotalMemorySize(), runtime.maxMemory());
+          runtime.availableProcessors(), system.getTotalMemorySize(), heapOfThisJvm().heapBytes());
     }
+  }
+
+  static HeapShares heapOfThisJvm() {
+    return new HeapShares(Runtime.getRuntime().maxMemory());
+  }
+
+  public HeapShares heap() {
+    return new HeapShares(hardware.heapBytes());
   }
 
   /**
@@ -63,7 +72,8 @@ public record Resources(
         new RocksSettings(
             bytes(folkmoot, "write-buffer-bytes", buffers),
             bytes(folkmoot, "block-cache-bytes", cache),
-            threads(folkmoot, "compaction-threads", Math.max(least.backgroundJobs(), cores / 4))));
+            threads(folkmoot, "compaction-threads", Math.max(least.backgroundJobs(), cores / 4)),
+            new HeapShares(heap).idempotencyKeys()));
   }
 
   private static int threads(Config folkmoot, String key, int automatic) {

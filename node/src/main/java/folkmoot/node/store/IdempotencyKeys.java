@@ -21,7 +21,8 @@ import java.util.function.Supplier;
 
 /**
  * Keeps the first answer to each request with an idempotency key, in a record of its own. Only
- * entries with such a key remove older ones.
+ * entries with such a key remove older ones. Past their limit in bytes, the oldest large answers
+ * are dropped before their keys.
  *
  * <p>The heap holds the order and the expiry of the keys, as far as the share of this group goes.
  * Beyond it, it holds only the oldest keys, and reads all records again when those are gone. The
@@ -40,6 +41,7 @@ final class IdempotencyKeys {
   private final IdempotencyRule rule;
   private final HoldRule holdRule;
   private final RecordStateStore store;
+  private final LargeAnswers largeAnswers;
   private Deque<Kept> oldestFirst;
 
   /** The number of keys that are newer than all of {@link #oldestFirst}. */
@@ -49,6 +51,7 @@ final class IdempotencyKeys {
     this.holdRule = holdRule;
     this.rule = rule;
     this.store = store;
+    this.largeAnswers = new LargeAnswers(store);
     load(Map.of());
     trim();
   }
@@ -129,8 +132,27 @@ final class IdempotencyKeys {
     Outcome.First first = new Outcome.First(keyed.copies(), keyed.leader());
     if (onDiskOnly > 0) onDiskOnly++;
     else oldestFirst.add(new Kept(index, until, keyed.name()));
-    records.set(key, encode(new Answered(keyed.request(), until, outcome, first)));
+    byte[] record = encode(new Answered(keyed.request(), until, outcome, first));
+    records.set(key, record);
+    long mostBytes = keyed.keeping().answerBytes();
+    if (mostBytes > 0 && record.length >= LargeAnswers.LEAST_BYTES) {
+      largeAnswers.add(new LargeAnswers.Listed(index, keyed.name(), record.length), records);
+      while (largeAnswers.bytes() > mostBytes)
+        dropAnswer(largeAnswers.takeOldest(index, records).orElseThrow(), records);
+    }
     return outcome;
+  }
+
+  /** The key stays, since a repetition would else be applied a second time. */
+  private static void dropAnswer(LargeAnswers.Listed listed, StateBatch records) {
+    byte[] key = RecordLayout.idempotencyKey(listed.name());
+    Versioned stored = records.value(key).map(RecordLayout::versioned).orElse(null);
+    // The key may have expired, and been used again.
+    if (stored == null || stored.version() != listed.index()) return;
+    Answered whole = decode(stored);
+    Outcome forgotten = Outcome.refused(Outcome.Kind.KEY_FORGOTTEN, listed.index());
+    records.set(
+        key, encode(new Answered(whole.request(), whole.untilMillis(), forgotten, whole.first())));
   }
 
   /**
@@ -145,7 +167,10 @@ final class IdempotencyKeys {
 
   private void forgetOldest(StateBatch records) {
     records.remove(RecordLayout.idempotencyKey(oldest(records).name()));
-    oldestFirst.remove();
+    long index = oldestFirst.remove().index();
+    while (largeAnswers.takeOldest(index, records).isPresent()) {
+      // The list has nothing of keys that are forgotten.
+    }
   }
 
   private static byte[] encode(Answered answered) {

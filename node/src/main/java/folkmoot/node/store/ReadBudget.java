@@ -1,5 +1,6 @@
 package folkmoot.node.store;
 
+import folkmoot.protocol.heap.HeapAccount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -9,13 +10,12 @@ import java.util.concurrent.Executor;
  * not taken yet. Any thread may call it.
  */
 public final class ReadBudget {
-  private final long mostBytes;
+  private final HeapAccount bytes;
   private final List<Runnable> waiting = new ArrayList<>();
   private volatile Executor behindAnswers = Runnable::run;
-  private volatile long bytes;
 
-  public ReadBudget(long mostBytes) {
-    this.mostBytes = mostBytes;
+  public ReadBudget(HeapAccount bytes) {
+    this.bytes = bytes;
   }
 
   /** From now on, bytes count until this executor has passed the answers that were sent to it. */
@@ -29,17 +29,21 @@ public final class ReadBudget {
    * @param isLikelyLarge leaves the upper half of the budget to other reads
    */
   public boolean hasRoom(boolean isLikelyLarge, Runnable wake) {
-    long limit = isLikelyLarge ? mostBytes / 2 : mostBytes;
-    if (bytes < limit) return true;
+    long limit = isLikelyLarge ? bytes.limit() / 2 : bytes.limit();
+    if (isBelow(limit)) return true;
     synchronized (this) {
-      if (bytes < limit) return true;
+      if (isBelow(limit)) return true;
       waiting.add(wake);
       return false;
     }
   }
 
+  private boolean isBelow(long limit) {
+    return bytes.used() < limit && bytes.hasRoom();
+  }
+
   public synchronized void take(long more) {
-    bytes += more;
+    bytes.add(more);
   }
 
   /** The answers with these bytes are on their way to the gateway. */
@@ -53,7 +57,7 @@ public final class ReadBudget {
    * @return false if there is no room, and nothing was sent
    */
   public boolean trySend(long size, Runnable send) {
-    if (bytes >= mostBytes * 3 / 4) return false;
+    if (!isBelow(bytes.limit() * 3 / 4)) return false;
     take(size);
     send.run();
     giveBack(size);
@@ -61,8 +65,8 @@ public final class ReadBudget {
   }
 
   private synchronized List<Runnable> release(long less) {
-    bytes -= less;
-    if (bytes >= mostBytes) return List.of();
+    bytes.add(-less);
+    if (!bytes.hasRoom()) return List.of();
     List<Runnable> woken = List.copyOf(waiting);
     waiting.clear();
     return woken;

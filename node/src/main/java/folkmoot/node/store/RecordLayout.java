@@ -87,6 +87,11 @@ final class RecordLayout {
   /** In front of the name of an idempotency key. */
   static final byte[] IDEMPOTENCY_KEYS = {COMMANDS, 'k'};
 
+  /** In front of the number of one of the {@link LargeAnswers}. */
+  static final byte[] LARGE_ANSWERS = {COMMANDS, 'a'};
+
+  static final byte[] LARGE_ANSWERS_HEAD = {COMMANDS, 'b'};
+
   /** What is remembered of changes, and how much; see {@link ChangeHistory}. */
   static final byte[] HISTORY_HEAD = {CHANGES, 'h'};
 

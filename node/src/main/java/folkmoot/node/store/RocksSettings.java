@@ -9,10 +9,16 @@ import java.util.Locale;
  * @param blockCacheBytes memory for blocks read from the disk; their filters and indices come on
  *     top, about 2 MiB for a million keys
  * @param backgroundJobs threads that flush and compact, at least 2: one of each
+ * @param idempotencyKeys so many {@link IdempotencyKeys} of all groups are tracked in the heap
  */
-public record RocksSettings(long writeBufferBytes, long blockCacheBytes, int backgroundJobs) {
+public record RocksSettings(
+    long writeBufferBytes, long blockCacheBytes, int backgroundJobs, int idempotencyKeys) {
   /** Modest: several nodes run beside each other on one machine. */
   public static final RocksSettings DEFAULT = new RocksSettings(32L << 20, 16L << 20, 2);
+
+  public RocksSettings(long writeBufferBytes, long blockCacheBytes, int backgroundJobs) {
+    this(writeBufferBytes, blockCacheBytes, backgroundJobs, 1 << 19);
+  }
 
   public RocksSettings {
     refuseBelow("writeBufferBytes", writeBufferBytes, 1 << 20);

@@ -176,6 +176,7 @@ final class RocksStateStore extends RecordStateStore {
       // Ordinary writes delete these, and no request scans over them. If they counted, steady load
       // would rewrite all data again and again.
       if (RecordLayout.startsWith(key, RecordLayout.IDEMPOTENCY_KEYS)
+          || RecordLayout.startsWith(key, RecordLayout.LARGE_ANSWERS)
           || RecordLayout.isHistoryPage(key)
           || RecordLayout.isOfHolding(key)) continue;
       if (value.isEmpty()) tombstones++;

@@ -58,15 +58,13 @@ public final class RocksStores implements AutoCloseable {
   /** The heap in which the {@link WriteBuffer}s of all groups keep small batches. */
   private static final int BUFFERED_BYTES = 8 << 20;
 
-  /** So many {@link IdempotencyKeys} of all groups are in the heap. They take about 35 MiB. */
-  private static final int IDEMPOTENCY_KEYS_IN_HEAP = 1 << 19;
-
   private static final byte[] DEFAULT_FAMILY = RocksDB.DEFAULT_COLUMN_FAMILY;
 
   static {
     RocksDB.loadLibrary();
   }
 
+  private final int idempotencyKeys;
   private final RocksDB database;
   private final RocksFamilies families;
   private final Reclaimer reclaimer;
@@ -96,6 +94,7 @@ public final class RocksStores implements AutoCloseable {
       RocksSettings settings,
       RandomGenerator secrets) {
     this.existingKeys = new ExistingKeyCache.Table(KNOWN_KEYS, secrets);
+    this.idempotencyKeys = settings.idempotencyKeys();
     this.database = database;
     this.families = families;
     this.reclaimer = reclaimer;
@@ -255,7 +254,7 @@ public final class RocksStores implements AutoCloseable {
 
   /** Returns how many idempotency keys of one group may stay in the heap. */
   int idempotencyKeyShare() {
-    return IDEMPOTENCY_KEYS_IN_HEAP / Math.max(1, openStores);
+    return idempotencyKeys / Math.max(1, openStores);
   }
 
   /** Hands out no more stores; does not flush. */

@@ -1,33 +1,27 @@
 package folkmoot.node.transport;
 
+import folkmoot.protocol.heap.HeapAccount;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Counts the bytes that wait for all peers of a node together: in the queues of the links, and
  * unconfirmed in remoting. Safe for use by many threads.
  */
 public final class SendBudget {
-  private final long limit;
-  private final AtomicLong used = new AtomicLong();
+  private final HeapAccount bytes;
   private final Set<String> fullLinks = ConcurrentHashMap.newKeySet();
 
-  public SendBudget(long limit) {
-    this.limit = limit;
-  }
-
-  /** Returns the budget of a node with a heap of so many bytes. */
-  public static SendBudget ofHeap(long heapBytes) {
-    return new SendBudget(heapBytes / 8);
+  public SendBudget(HeapAccount bytes) {
+    this.bytes = bytes;
   }
 
   long limit() {
-    return limit;
+    return bytes.limit();
   }
 
   public long used() {
-    return used.get();
+    return bytes.used();
   }
 
   /** Tells whether messages to this address wait for the window of their link. */
@@ -42,10 +36,10 @@ public final class SendBudget {
 
   /** The result is negative if the last messages were larger than the room that was left. */
   long free() {
-    return limit - used.get();
+    return bytes.free();
   }
 
-  void add(long bytes) {
-    used.addAndGet(bytes);
+  void add(long more) {
+    bytes.add(more);
   }
 }

@@ -1,5 +1,6 @@
 package folkmoot.node.watch;
 
+import folkmoot.protocol.heap.HeapAccount;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -10,15 +11,14 @@ import java.util.TreeMap;
  * small ones. Safe to use from any thread.
  */
 final class FairMemoryBudget {
-  private final long most;
-  private long held;
+  private final HeapAccount held;
   private long turns;
 
   /** Who waits, those who have waited longest first. */
   private final TreeMap<Long, Turn> line = new TreeMap<>();
 
-  FairMemoryBudget(long most) {
-    this.most = most;
+  FairMemoryBudget(HeapAccount held) {
+    this.held = held;
   }
 
   /** The changes of one group for one client. */
@@ -43,7 +43,7 @@ final class FairMemoryBudget {
         wanted = bytes;
         boolean isFirst = line.isEmpty() || line.firstEntry().getValue() == this;
         if (isFirst && fits(bytes)) {
-          held += bytes;
+          held.add(bytes);
           line.remove(number);
           number = 0;
           tellFirst();
@@ -79,12 +79,12 @@ final class FairMemoryBudget {
   /** So many bytes that some turn took are held no longer. */
   synchronized void give(long bytes) {
     if (bytes == 0) return;
-    held -= bytes;
+    held.add(-bytes);
     tellFirst();
   }
 
   private boolean fits(long bytes) {
-    return held == 0 || held + bytes <= most;
+    return held.used() == 0 || bytes <= held.free();
   }
 
   private void tellFirst() {

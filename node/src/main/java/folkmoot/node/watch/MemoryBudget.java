@@ -1,6 +1,6 @@
 package folkmoot.node.watch;
 
-import java.util.concurrent.atomic.AtomicLong;
+import folkmoot.protocol.heap.HeapAccount;
 
 /**
  * How many bytes of changes are held in a node for one purpose, so that memory stays flat whatever
@@ -8,11 +8,10 @@ import java.util.concurrent.atomic.AtomicLong;
  * from any thread.
  */
 final class MemoryBudget {
-  private final long most;
-  private final AtomicLong held = new AtomicLong();
+  private final HeapAccount held;
 
-  MemoryBudget(long most) {
-    this.most = most;
+  MemoryBudget(HeapAccount held) {
+    this.held = held;
   }
 
   /**
@@ -20,16 +19,13 @@ final class MemoryBudget {
    *
    * @return false if there is none; always true while nothing is held
    */
-  boolean take(long bytes) {
-    long before = held.get();
-    while (before == 0 || before + bytes <= most) {
-      if (held.compareAndSet(before, before + bytes)) return true;
-      before = held.get();
-    }
-    return false;
+  synchronized boolean take(long bytes) {
+    if (held.used() > 0 && bytes > held.free()) return false;
+    held.add(bytes);
+    return true;
   }
 
   void give(long bytes) {
-    held.addAndGet(-bytes);
+    held.add(-bytes);
   }
 }

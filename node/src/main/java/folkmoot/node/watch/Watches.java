@@ -5,6 +5,8 @@ import folkmoot.node.transport.Transport;
 import folkmoot.protocol.client.WatchReply;
 import folkmoot.protocol.client.WatchReply.Reason;
 import folkmoot.protocol.client.WatchRequest;
+import folkmoot.protocol.heap.Heap;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.watch.WatchMessage;
 import folkmoot.protocol.watch.WatchRules;
@@ -71,7 +73,7 @@ public final class Watches {
    * @param firstNumber no number from there on was ever used by an earlier start of this node
    */
   public record Dependencies(
-      String nodeId, long firstNumber, ActorRef<Transport.Command> transport) {}
+      String nodeId, long firstNumber, ActorRef<Transport.Command> transport, Heap heap) {}
 
   /** A watch, and what it is of. */
   private record Begun(
@@ -118,8 +120,12 @@ public final class Watches {
     this.settings = settings;
     this.rules = rules;
     this.meters = new WatchMeters(meters);
-    this.roomOfClients = new FairMemoryBudget(settings.heldBytes());
-    this.heldOfGroups = new MemoryBudget(settings.heldBytes());
+    this.roomOfClients =
+        new FairMemoryBudget(
+            dependencies.heap().account(Share.UNSENT_CHANGES).limitTo(settings.heldBytes()));
+    this.heldOfGroups =
+        new MemoryBudget(
+            dependencies.heap().account(Share.RECENT_CHANGES).limitTo(settings.heldBytes()));
   }
 
   /**

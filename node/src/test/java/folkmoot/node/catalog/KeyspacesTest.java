@@ -3,6 +3,7 @@ package folkmoot.node.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.gateway.Answer;
+import folkmoot.gateway.CountedHeap;
 import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.client.FanOutBudget;
@@ -16,6 +17,7 @@ import folkmoot.node.time.Clock;
 import folkmoot.node.watch.Watches;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.CatalogRule;
+import folkmoot.protocol.catalog.CopyLimit;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.catalog.NodeKey;
 import folkmoot.protocol.catalog.PlacementSettings;
@@ -29,6 +31,7 @@ import folkmoot.protocol.data.Precondition;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.engine.raft.RaftStrategy;
+import folkmoot.protocol.heap.HeapShares;
 import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.placement.RemovalRule;
 import folkmoot.protocol.raft.Voter;
@@ -73,7 +76,7 @@ class KeyspacesTest {
                     SELF.nodeId(),
                     gateway.getRef(),
                     cache,
-                    new FanOutBudget(1),
+                    new FanOutBudget(1, CountedHeap.smallest()),
                     new Coordinator(HoldRules.STANDARD, System::nanoTime, 1)),
                 new EngineRouter(cache, List.of()),
                 kit.<GroupStorage.Command>createTestProbe().getRef(),
@@ -83,6 +86,7 @@ class KeyspacesTest {
                 CatalogRule.strict(),
                 RemovalRule.STRICT,
                 PlacementSettings.DEFAULT,
+                new CopyLimit(HeapShares.SMALLEST.heapBytes()),
                 Duration.ofMinutes(1),
                 new Random(1),
                 Clock.system(),

@@ -2,6 +2,7 @@ package folkmoot.node.forwarding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.gateway.CountedHeap;
 import folkmoot.gateway.metrics.PrometheusMeters;
 import folkmoot.node.time.SettledTime;
 import folkmoot.node.transport.Delivery;
@@ -20,6 +21,8 @@ import folkmoot.protocol.client.Role;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.StepResult;
+import folkmoot.protocol.heap.Heap;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.hold.Branch;
 import folkmoot.protocol.hold.HoldCommand;
 import folkmoot.protocol.hold.HoldId;
@@ -61,6 +64,7 @@ class ForwarderTest {
     KIT.shutdownTestKit();
   }
 
+  final Heap heap = CountedHeap.smallest();
   private final TestProbe<Transport.Command> transport = KIT.createTestProbe();
   private final TestProbe<ClientRequest> engine = KIT.createTestProbe();
   private final TestProbe<ClientReply> client = KIT.createTestProbe();
@@ -78,7 +82,8 @@ class ForwarderTest {
     return new Forwarder.Dependencies(
         engine.getRef()::tell,
         node -> node.equals("node-2") ? THERE : 0,
-        HoldRules.STANDARD.hold());
+        HoldRules.STANDARD.hold(),
+        heap);
   }
 
   private ActorRef<Transport.Received> registered() {
@@ -202,6 +207,27 @@ class ForwarderTest {
     sentRequest();
     forward(4, Duration.ofSeconds(2));
     assertThat(sentRequest().requestId()).isEqualTo(4);
+  }
+
+  @Test
+  void largeRequestsOfOtherGatewaysAreRefusedWhileTheirShareIsFull() {
+    heap.account(Share.FORWARDED_REQUESTS).limitTo(100_000);
+    arrive("node-3", largeRequest(1));
+    ClientRequest first = engine.receiveMessage();
+
+    arrive("node-3", largeRequest(2));
+    assertThat(sentReply().reply())
+        .isEqualTo(ClientReply.Overloaded.of(42, Share.FORWARDED_REQUESTS));
+
+    first.replyTo().tell(written(first.requestId()));
+    sentReply();
+    arrive("node-3", largeRequest(3));
+    engine.receiveMessage();
+  }
+
+  private static Forwarded.Request largeRequest(long forwardId) {
+    Operation put = new Operation.Put("k", new byte[100_000], new WriteConcern.Majority());
+    return new Forwarded.Request("node-3", HERE, forwardId, 42, "", MARK, "default", put, 2000);
   }
 
   @Test

@@ -81,7 +81,15 @@ class NodeSettingsTest {
                     Snapshots.DEFAULT),
                 new JournalSettings(16 << 20, 1 << 20, 96 << 20, 64 << 20),
                 WatchSettings.DEFAULT,
-                CrdtSettings.DEFAULT,
+                new CrdtSettings(
+                    64 << 10,
+                    CrdtSettings.DEFAULT.limits(),
+                    10_000,
+                    256,
+                    Duration.ofSeconds(1),
+                    Duration.ofMillis(100),
+                    500,
+                    Runtime.getRuntime().maxMemory() / 8),
                 new ScrubSettings(Optional.of(Duration.ofDays(1)), 16 << 20),
                 new EntitySettings(Duration.ofSeconds(1), 100_000),
                 Optional.of(

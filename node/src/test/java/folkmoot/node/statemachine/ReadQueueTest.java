@@ -2,7 +2,9 @@ package folkmoot.node.statemachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.gateway.CountedHeap;
 import folkmoot.node.store.ReadBudget;
+import folkmoot.protocol.heap.Share;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -12,7 +14,8 @@ import org.junit.jupiter.api.Test;
 class ReadQueueTest {
   private static final int MIB = 1 << 20;
 
-  private final ReadBudget budget = new ReadBudget(8 * MIB);
+  private final ReadBudget budget =
+      new ReadBudget(CountedHeap.smallest().account(Share.READS).limitTo(8 * MIB));
   private final Deque<Runnable> replicas = new ArrayDeque<>();
   private final Deque<Runnable> gateway = new ArrayDeque<>();
   private final List<ReadQueue> groups = new ArrayList<>();

@@ -1,12 +1,15 @@
 package folkmoot.node.store;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.store.StateStore.Change;
+import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.once.Keeping;
 import folkmoot.protocol.once.Keyed;
+import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.store.StateRules;
 import folkmoot.protocol.store.StoreCommand;
 import java.util.ArrayList;
@@ -47,6 +50,58 @@ class IdempotencyKeysTest {
     assertThat(inHeapOf(320, 10)).isEqualTo(20);
   }
 
+  @Test
+  void theOldestLargeAnswersAreDroppedButTheirWritesAreNotAppliedAgain() {
+    Keeping keeping = new Keeping(1000, 1000, 10_000);
+    try (StateStore store = withShare(3)) {
+      store.apply(List.of(putLargeValue()));
+      for (int key = 1; key <= 20; key++) store.apply(List.of(read(1 + key, 0, key, keeping)));
+
+      for (int key = 1; key <= 20; key++)
+        assertThat(store.apply(List.of(read(21 + key, 0, key, keeping))).get(0).kind())
+            .as("the retry with key %d", key)
+            .isEqualTo(key <= 11 ? Outcome.Kind.KEY_FORGOTTEN : Outcome.Kind.SUCCEEDED);
+      assertThat(store.get("count").orElseThrow().value()).asString(UTF_8).isEqualTo("20");
+    }
+  }
+
+  @Test
+  void theListOfLargeAnswersSurvivesRestartsAndEndsWithItsKeys() {
+    Random random = new Random(1);
+    SortedMapStateStore.Medium medium = new SortedMapStateStore.Medium();
+    try (StateStore running = withShare(2)) {
+      for (long index = 1; index <= 200; index++) {
+        Keeping keeping =
+            new Keeping(5 + random.nextInt(20), 5 + random.nextInt(40), 3000L * random.nextInt(4));
+        List<Change> batch =
+            List.of(index == 1 ? putLargeValue() : read(index, index, random.nextInt(30), keeping));
+        try (StateStore restarted = SortedMapStateStore.open(medium)) {
+          assertThat(restarted.apply(batch))
+              .usingRecursiveComparison()
+              .isEqualTo(running.apply(batch));
+          assertThat(restarted.contentHash()).isEqualTo(running.contentHash());
+          restarted.flush();
+        }
+      }
+      running.apply(List.of(read(201, 201, 99, new Keeping(100, 10, 10_000))));
+      assertThat(new LargeAnswers((RecordStateStore) running).bytes()).isBetween(1000L, 10_000L);
+      running.apply(List.of(increment(202, 1000, 0, new Keeping(10, 10))));
+      assertThat(new LargeAnswers((RecordStateStore) running).bytes()).isZero();
+    }
+  }
+
+  private static Change putLargeValue() {
+    byte[] value = "1".repeat(1000).getBytes(UTF_8);
+    return new Change(1, 1, 0, Optional.of(new StoreCommand.Put("large", value)));
+  }
+
+  private static Change read(long index, long millis, int key, Keeping keeping) {
+    List<Transaction.Step> steps =
+        List.of(new Transaction.Step.Increment("count", 1), new Transaction.Step.Get("large"));
+    Transaction transaction = new Transaction(List.of(), steps, List.of(), 2000);
+    return keyed(index, millis, key, keeping, new StoreCommand.Transact(transaction));
+  }
+
   private static int inHeapOf(int keys, int share) {
     try (StateStore store = withShare(share)) {
       for (int key = 1; key <= keys; key++)
@@ -66,10 +121,13 @@ class IdempotencyKeysTest {
   }
 
   private static Change increment(long index, long millis, int key, Keeping keeping) {
+    return keyed(index, millis, key, keeping, new StoreCommand.Increment("count", 1));
+  }
+
+  private static Change keyed(
+      long index, long millis, int key, Keeping keeping, StoreCommand.Change change) {
     Keyed keyed = new Keyed(new Digest(0, key), new Digest(0, 0), 2, "node-1", keeping);
-    StoreCommand once =
-        new StoreCommand.Once(
-            Optional.empty(), Optional.of(keyed), new StoreCommand.Increment("count", 1));
+    StoreCommand once = new StoreCommand.Once(Optional.empty(), Optional.of(keyed), change);
     return new Change(index, 1, millis, Optional.of(once));
   }
 }

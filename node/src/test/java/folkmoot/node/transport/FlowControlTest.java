@@ -2,6 +2,8 @@ package folkmoot.node.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.gateway.CountedHeap;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.metrics.Meters;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +16,8 @@ class FlowControlTest {
   private static final int LARGE = 128 << 10;
   private static final long MILLISECOND = 1_000_000;
 
-  private final SendBudget budget = new SendBudget(LIMIT);
+  private final SendBudget budget =
+      new SendBudget(CountedHeap.smallest().account(Share.LINKS).limitTo(LIMIT));
   private final Link link = new Link("slow:1");
   private long nanos;
 

@@ -2,9 +2,11 @@ package folkmoot.node.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.gateway.CountedHeap;
 import folkmoot.gateway.metrics.PrometheusMeters;
 import folkmoot.node.time.SettledTime;
 import folkmoot.protocol.faults.Impairment;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.raft.RaftMessage;
@@ -47,7 +49,9 @@ class LinkFaultsTest {
               CODEC,
               meters,
               new Transport.Resources(
-                  new SendBudget(16 << 20), System::nanoTime, Optional.empty())));
+                  new SendBudget(CountedHeap.smallest().account(Share.LINKS).limitTo(16 << 20)),
+                  System::nanoTime,
+                  Optional.empty())));
 
   private boolean deaf;
 

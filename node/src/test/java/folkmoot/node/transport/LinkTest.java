@@ -2,9 +2,11 @@ package folkmoot.node.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.gateway.CountedHeap;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.faults.Impairment;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.membership.JoinBlocked;
 import folkmoot.protocol.membership.NodeHeartbeat;
@@ -44,7 +46,8 @@ class LinkTest {
   private static final WireMessage ANSWER =
       new RaftMessage.AppendEntriesReply("default", 1, WireSamples.N1, true, 1, 0, 0, 0, 1);
 
-  private final SendBudget budget = new SendBudget(4 << 20);
+  private final SendBudget budget =
+      new SendBudget(CountedHeap.smallest().account(Share.LINKS).limitTo(4 << 20));
   private final List<Frame> frames = new ArrayList<>();
   private final List<Frame> expressFrames = new ArrayList<>();
   private final TestInbox<Transport.Command> transport = TestInbox.create();

@@ -2,7 +2,9 @@ package folkmoot.node.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.gateway.CountedHeap;
 import folkmoot.gateway.metrics.PrometheusMeters;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.raft.Voter;
@@ -42,7 +44,9 @@ class LinksTest {
                 new WireCodec(),
                 new PrometheusMeters(),
                 new Transport.Resources(
-                    new SendBudget(16 << 20), System::nanoTime, Optional.empty())));
+                    new SendBudget(CountedHeap.smallest().account(Share.LINKS).limitTo(16 << 20)),
+                    System::nanoTime,
+                    Optional.empty())));
     network.put(address, transport);
     return transport;
   }

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import folkmoot.gateway.CountedHeap;
 import folkmoot.gateway.metrics.PrometheusMeters;
 import folkmoot.node.FreePorts;
 import folkmoot.node.Poll;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.client.Forwarded;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.membership.NodeHeartbeat;
 import folkmoot.protocol.membership.Speaks;
@@ -69,7 +71,10 @@ class RemotingTransportTest {
                         CODEC,
                         new PrometheusMeters(),
                         new Transport.Resources(
-                            new SendBudget(16 << 20), System::nanoTime, Optional.empty())),
+                            new SendBudget(
+                                CountedHeap.smallest().account(Share.LINKS).limitTo(16 << 20)),
+                            System::nanoTime,
+                            Optional.empty())),
                     RemotingFrameSender.LINKS_NAME);
             return Behaviors.receiveMessage(
                 command -> {

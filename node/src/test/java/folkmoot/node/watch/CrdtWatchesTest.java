@@ -2,6 +2,7 @@ package folkmoot.node.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.gateway.CountedHeap;
 import folkmoot.node.transport.Transport;
 import folkmoot.node.watch.CrdtFeed.Begin;
 import folkmoot.node.watch.CrdtFeed.Begun;
@@ -41,7 +42,7 @@ class CrdtWatchesTest {
   private final ActorRef<Watches.Command> watches =
       KIT.spawn(
           Watches.create(
-              new Watches.Dependencies("node-1", 1000, transport.ref()),
+              new Watches.Dependencies("node-1", 1000, transport.ref(), CountedHeap.smallest()),
               SETTINGS,
               WatchRules.strict(),
               Meters.NONE));

@@ -2,10 +2,13 @@ package folkmoot.node.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.gateway.CountedHeap;
+import folkmoot.protocol.heap.Share;
 import org.junit.jupiter.api.Test;
 
 class HeldBytesTest {
-  private final MemoryBudget room = new MemoryBudget(10);
+  private final MemoryBudget room =
+      new MemoryBudget(CountedHeap.smallest().account(Share.RECENT_CHANGES).limitTo(10));
 
   @Test
   void as_much_as_there_is_room_for() {

@@ -4,6 +4,7 @@ import static folkmoot.node.watch.AppliedGroup.keep;
 import static folkmoot.node.watch.AppliedGroup.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.gateway.CountedHeap;
 import folkmoot.node.Poll;
 import folkmoot.node.time.SettledTime;
 import folkmoot.node.transport.Transport;
@@ -72,7 +73,8 @@ class RemoteWatchTest {
     Duration heartbeat = Duration.ofMillis(heartbeatMillis);
     return KIT.spawn(
         Watches.create(
-            new Watches.Dependencies(nodeId, 1000, KIT.spawn(links(nodeId))),
+            new Watches.Dependencies(
+                nodeId, 1000, KIT.spawn(links(nodeId)), CountedHeap.smallest()),
             new WatchSettings(3, heartbeat, Duration.ofSeconds(30), 1000, 4000),
             WatchRules.strict(),
             Meters.NONE));

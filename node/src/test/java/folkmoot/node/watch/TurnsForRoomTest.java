@@ -2,12 +2,15 @@ package folkmoot.node.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.gateway.CountedHeap;
+import folkmoot.protocol.heap.Share;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class TurnsForRoomTest {
-  private final FairMemoryBudget room = new FairMemoryBudget(10);
+  private final FairMemoryBudget room =
+      new FairMemoryBudget(CountedHeap.smallest().account(Share.RECENT_CHANGES).limitTo(10));
   private final List<String> told = new ArrayList<>();
   private final FairMemoryBudget.Turn one = room.turn(() -> told.add("one"));
   private final FairMemoryBudget.Turn two = room.turn(() -> told.add("two"));

@@ -6,6 +6,7 @@ import static folkmoot.node.watch.AppliedGroup.keep;
 import static folkmoot.node.watch.AppliedGroup.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.gateway.CountedHeap;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.time.SettledTime;
 import folkmoot.node.transport.Transport;
@@ -49,7 +50,7 @@ class WatchesTest {
   private final ActorRef<Watches.Command> watches =
       KIT.spawn(
           Watches.create(
-              new Watches.Dependencies("node-1", 1000, transport.ref()),
+              new Watches.Dependencies("node-1", 1000, transport.ref(), CountedHeap.smallest()),
               SETTINGS,
               WatchRules.strict(),
               Meters.NONE));

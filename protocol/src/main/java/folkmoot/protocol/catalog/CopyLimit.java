@@ -1,5 +1,6 @@
 package folkmoot.protocol.catalog;
 
+import folkmoot.protocol.heap.HeapShares;
 import folkmoot.protocol.raft.Voter;
 import java.util.Locale;
 import java.util.Map;
@@ -13,17 +14,10 @@ import java.util.TreeMap;
  */
 public record CopyLimit(long heapBytes) {
   private static final long MIB = 1 << 20;
-  private static final long OTHER_USES = 64 * MIB;
-
-  /** This is twice the measured size of an idle Raft replica. */
-  private static final long PER_COPY = 150 << 10;
-
-  /** Even the smallest heap may hold so many. */
-  private static final int LEAST = 64;
 
   /** Returns why a node of the keyspace cannot hold all that the catalog places on it. */
   public Optional<InvalidSetting> check(Catalog catalog, String keyspace) {
-    long most = Math.max(LEAST, (heapBytes - OTHER_USES) / PER_COPY);
+    long most = new HeapShares(heapBytes).copies();
     Map<String, Integer> copies = new TreeMap<>();
     for (Keyspace each : catalog.keyspaces().values())
       for (Keyspace.Group group : each.groups())

@@ -1,11 +1,13 @@
 package folkmoot.protocol.client;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import folkmoot.protocol.Internal;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.StepResult;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.merge.Shown;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.token.Point;
@@ -426,8 +428,24 @@ public sealed interface ClientReply
    * Past a limit; nothing applied; try again after {@code retryAfterMillis}.
    *
    * @param limit its name, in snake case: the code of the HTTP answer
+   * @param share names the share of the heap that is full, if that is the limit
    */
-  record Overloaded(long requestId, String limit, long retryAfterMillis) implements ClientReply {}
+  record Overloaded(
+      long requestId,
+      String limit,
+      long retryAfterMillis,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> share)
+      implements ClientReply {
+    public Overloaded(long requestId, String limit, long retryAfterMillis) {
+      this(requestId, limit, retryAfterMillis, Optional.empty());
+    }
+
+    /** Says that a share of the heap is full. */
+    @Internal
+    public static Overloaded of(long requestId, Share share) {
+      return new Overloaded(requestId, "held_bytes", 100, Optional.of(share.label()));
+    }
+  }
 
   /** The version of the entry that it says was applied, 0 if it says none. */
   @JsonIgnore

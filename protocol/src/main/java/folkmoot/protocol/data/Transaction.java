@@ -2,6 +2,7 @@ package folkmoot.protocol.data;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import folkmoot.protocol.Internal;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedSet;
@@ -116,6 +117,11 @@ public record Transaction(
     compare = List.copyOf(compare);
     then = List.copyOf(then);
     otherwise = List.copyOf(otherwise);
+  }
+
+  @Internal
+  public boolean readsValues() {
+    return Stream.concat(then.stream(), otherwise.stream()).anyMatch(Step.Get.class::isInstance);
   }
 
   /** Every key that it names, on whichever side. */

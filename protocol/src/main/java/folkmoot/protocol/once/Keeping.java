@@ -1,5 +1,6 @@
 package folkmoot.protocol.once;
 
+import folkmoot.protocol.Format;
 import java.util.Locale;
 
 /**
@@ -8,10 +9,20 @@ import java.util.Locale;
  *
  * @param most how many at a time; of more, the oldest is forgotten
  * @param millis how long each, in log time
+ * @param answerBytes limits the large answers under idempotency keys; 0 for no limit
  */
-public record Keeping(int most, long millis) {
+public record Keeping(int most, long millis, long answerBytes) {
+  public Keeping(int most, long millis) {
+    this(most, millis, 0);
+  }
+
+  /** Returns what the nodes of a format level can read of this. */
+  public Keeping atLevel(int formatLevel) {
+    return formatLevel >= Format.BYTES_OF_STORED_ANSWERS.level() ? this : new Keeping(most, millis);
+  }
+
   public Keeping {
-    if (most < 1 || millis < 1) {
+    if (most < 1 || millis < 1 || answerBytes < 0) {
       throw new IllegalArgumentException(
           String.format(Locale.ROOT, "keeping %d for %d ms is no keeping", most, millis));
     }

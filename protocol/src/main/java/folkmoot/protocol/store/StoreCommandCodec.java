@@ -59,6 +59,7 @@ public final class StoreCommandCodec {
   private static final int HAS_TURN = 1;
   private static final int HAS_KEY = 2;
   private static final int HAS_AGE = 4;
+  private static final int HAS_ANSWER_BYTES = 8;
 
   private StoreCommandCodec() {}
 
@@ -149,7 +150,8 @@ public final class StoreCommandCodec {
         + 4
         + utf8Length(keyed.leader())
         + size(keyed.keeping())
-        + keyed.ageMillis().map(VarInt::size).orElse(0);
+        + keyed.ageMillis().map(VarInt::size).orElse(0)
+        + (keyed.keeping().answerBytes() > 0 ? VarInt.size(keyed.keeping().answerBytes()) : 0);
   }
 
   private static int size(Keeping keeping) {
@@ -232,7 +234,10 @@ public final class StoreCommandCodec {
   private static void writeOnce(StoreCommand.Once once, ByteBuffer into) {
     int bears = (once.turn().isPresent() ? HAS_TURN : 0) | (once.keyed().isPresent() ? HAS_KEY : 0);
     Optional<Long> age = once.keyed().flatMap(Keyed::ageMillis);
-    into.put((byte) (bears | (age.isPresent() ? HAS_AGE : 0)));
+    long answerBytes = once.keyed().map(keyed -> keyed.keeping().answerBytes()).orElse(0L);
+    into.put(
+        (byte)
+            (bears | (age.isPresent() ? HAS_AGE : 0) | (answerBytes > 0 ? HAS_ANSWER_BYTES : 0)));
     if (once.turn().isPresent()) {
       Turn turn = once.turn().get();
       VarInt.put(into, turn.session());
@@ -246,6 +251,7 @@ public final class StoreCommandCodec {
       VarInt.put(into, keyed.copies());
       block(into, utf8(keyed.leader()));
       write(keyed.keeping(), into);
+      if (answerBytes > 0) VarInt.put(into, answerBytes);
       age.ifPresent(millis -> VarInt.put(into, millis));
     }
     write(once.change(), into);
@@ -359,15 +365,13 @@ public final class StoreCommandCodec {
   private static StoreCommand.Once readOnce(ByteBuffer from) {
     byte bears = from.get();
     if (bears < 1
-        || bears > (HAS_TURN | HAS_KEY | HAS_AGE)
-        || (bears & (HAS_KEY | HAS_AGE)) == HAS_AGE) {
+        || bears > (HAS_TURN | HAS_KEY | HAS_AGE | HAS_ANSWER_BYTES)
+        || ((bears & HAS_KEY) == 0 && bears != HAS_TURN)) {
       throw new IllegalArgumentException("unknown marks of a store command: " + bears);
     }
     Optional<Turn> turn = (bears & HAS_TURN) == 0 ? Optional.empty() : Optional.of(readTurn(from));
     Optional<Keyed> key =
-        (bears & HAS_KEY) == 0
-            ? Optional.empty()
-            : Optional.of(readKeyed(from, (bears & HAS_AGE) != 0));
+        (bears & HAS_KEY) == 0 ? Optional.empty() : Optional.of(readKeyed(from, bears));
     return new StoreCommand.Once(turn, key, readChange(from.get(), from));
   }
 
@@ -377,7 +381,7 @@ public final class StoreCommandCodec {
     return new Turn(session, sequence, sequence - VarInt.get(from));
   }
 
-  private static Keyed readKeyed(ByteBuffer from, boolean hasAge) {
+  private static Keyed readKeyed(ByteBuffer from, byte bears) {
     Digest name = new Digest(from.getLong(), from.getLong());
     Digest request = new Digest(from.getLong(), from.getLong());
     int copies = VarInt.getInt(from);
@@ -386,8 +390,11 @@ public final class StoreCommandCodec {
         request,
         copies,
         text(from),
-        readKeeping(from),
-        hasAge ? Optional.of(VarInt.get(from)) : Optional.empty());
+        new Keeping(
+            VarInt.getInt(from),
+            VarInt.get(from),
+            (bears & HAS_ANSWER_BYTES) != 0 ? VarInt.get(from) : 0),
+        (bears & HAS_AGE) != 0 ? Optional.of(VarInt.get(from)) : Optional.empty());
   }
 
   private static Keeping readKeeping(ByteBuffer from) {

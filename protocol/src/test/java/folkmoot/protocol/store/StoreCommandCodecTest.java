@@ -50,7 +50,10 @@ class StoreCommandCodecTest {
                 new Digest(random.nextLong(), random.nextLong()),
                 random.nextInt(5),
                 key(random),
-                keeping(random),
+                new Keeping(
+                    1 + random.nextInt(1_000_000),
+                    1 + number(random),
+                    random.nextInt(2) * number(random)),
                 Optional.of(random.nextLong(1L << 40)).filter(age -> age % 2 == 0));
         boolean isKeyed = turn.isEmpty() || random.nextBoolean();
         yield new StoreCommand.Once(

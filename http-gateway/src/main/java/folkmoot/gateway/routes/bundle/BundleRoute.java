@@ -13,6 +13,7 @@ import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.engine.EngineType;
+import folkmoot.protocol.heap.Share;
 import java.io.ByteArrayOutputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -85,7 +86,8 @@ public final class BundleRoute {
             : BundleRequest.of(request, body, waits);
     boolean mayAnswerMuch = !request.writes() || request.route() == Route.COMMAND_BUNDLE;
     if (mayAnswerMuch && !accounts.hasRoom())
-      return CompletableFuture.completedFuture(shared.answers().busy(request, "held_bytes", 1));
+      return CompletableFuture.completedFuture(
+          shared.answers().busy(request, Share.UNSENT_RESPONSES));
     return gate.require(
         level(request.route()),
         request,

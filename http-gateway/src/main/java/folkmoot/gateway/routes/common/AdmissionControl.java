@@ -1,6 +1,9 @@
 package folkmoot.gateway.routes.common;
 
 import folkmoot.gateway.GatewaySettings;
+import folkmoot.protocol.heap.Heap;
+import folkmoot.protocol.heap.HeapAccount;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.metrics.Counter;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.metrics.Metric;
@@ -21,7 +24,7 @@ public final class AdmissionControl {
   static final String REQUESTS = "requests_in_flight";
 
   /** The name of the limit of bytes of bodies that are read or held. */
-  static final String BYTES = "held_bytes";
+  public static final String BYTES = "held_bytes";
 
   private static final Metric REFUSALS =
       Metric.counter(
@@ -32,14 +35,16 @@ public final class AdmissionControl {
   private static final int LARGE_BODY_BYTES = 16 << 10;
 
   /** A body is in the heap about five times on its way to the disk. */
-  private final long roomForLargeBodies = Runtime.getRuntime().maxMemory() / 15;
+  private static final int COPIES_OF_A_BODY = 5;
 
   private final GatewaySettings.Limits limits;
   private final SortedMap<String, Counter> refusals = new TreeMap<>();
   private final AtomicInteger requests = new AtomicInteger();
   private final AtomicLong bytes = new AtomicLong();
+  private final HeapAccount heap;
 
-  public AdmissionControl(GatewaySettings.Limits limits, Meters meters) {
+  public AdmissionControl(GatewaySettings.Limits limits, Heap heap, Meters meters) {
+    this.heap = heap.account(Share.REQUEST_BODIES);
     this.limits = limits;
     for (String limit : List.of(REQUESTS, BYTES, RateLimiter.LIMIT)) {
       refusals.put(limit, meters.counter(REFUSALS, limit));
@@ -62,9 +67,10 @@ public final class AdmissionControl {
       requests.decrementAndGet();
       return Optional.of(REQUESTS);
     }
-    long held = size > 0 ? bytes.addAndGet(size) : 0;
-    if (held > limits.maxHeldBytes()
-        || (size > LARGE_BODY_BYTES && held - size >= roomForLargeBodies)) {
+    if (size <= 0) return Optional.empty();
+    boolean fitsHeap = size <= LARGE_BODY_BYTES || heap.hasRoom();
+    heap.add(COPIES_OF_A_BODY * size);
+    if (bytes.addAndGet(size) > limits.maxHeldBytes() || !fitsHeap) {
       leave(size);
       return Optional.of(BYTES);
     }
@@ -74,6 +80,7 @@ public final class AdmissionControl {
   /** Counts more bytes, or fewer, for a request that stays after it has left. */
   public void hold(long more) {
     bytes.addAndGet(more);
+    heap.add(COPIES_OF_A_BODY * more);
   }
 
   /** Returns the bytes of the bodies that are let in. */
@@ -83,6 +90,6 @@ public final class AdmissionControl {
 
   public void leave(long size) {
     requests.decrementAndGet();
-    if (size > 0) bytes.addAndGet(-size);
+    if (size > 0) hold(-size);
   }
 }

@@ -9,6 +9,7 @@ import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.FaultRequest;
 import folkmoot.protocol.client.WatchRequest;
 import folkmoot.protocol.entity.OfferedCode;
+import folkmoot.protocol.heap.Heap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -39,6 +40,7 @@ public record Backends(
     Supplier<Optional<String>> notMember,
     Supplier<SortedMap<String, SortedMap<String, OfferedCode>>> entityTypes,
     Supplier<FormatHolds> formatHolds,
+    Heap heap,
     PrometheusMeters meters) {
   public KeyspaceCache keyspaces() {
     return store.keyspaces();

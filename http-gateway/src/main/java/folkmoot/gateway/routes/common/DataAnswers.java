@@ -14,6 +14,7 @@ import folkmoot.protocol.client.Role;
 import folkmoot.protocol.data.Precondition;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.entity.EntityRefusals;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.hold.HoldReplies;
 import folkmoot.protocol.once.Keyed;
 import java.util.ArrayList;
@@ -250,7 +251,7 @@ public final class DataAnswers {
           List.of(),
           served(request, answer, lost.served()));
     if (reply instanceof ClientReply.Overloaded over)
-      return busy(request, over.limit(), (over.retryAfterMillis() + 999) / 1000);
+      return busy(request, over.limit(), (over.retryAfterMillis() + 999) / 1000, over.share());
     throw new IllegalStateException("an answer to another question: " + reply);
   }
 
@@ -350,7 +351,19 @@ public final class DataAnswers {
    * @param limit its name, in snake case
    */
   public HttpResponse busy(RequestInfo request, String limit, long retryAfterSeconds) {
-    JsonWriter body = Responses.error("Limit reached: " + limit.replace('_', ' '), limit);
+    return busy(request, limit, retryAfterSeconds, Optional.empty());
+  }
+
+  /** Says that a share of the heap is full. */
+  public HttpResponse busy(RequestInfo request, Share share) {
+    return busy(request, AdmissionControl.BYTES, 1, Optional.of(share.label()));
+  }
+
+  private HttpResponse busy(
+      RequestInfo request, String limit, long retryAfterSeconds, Optional<String> share) {
+    String where = share.map(name -> " in the heap share " + name).orElse("");
+    JsonWriter body = Responses.error("Limit reached: " + limit.replace('_', ' ') + where, limit);
+    share.ifPresent(name -> body.field("share", name));
     if (request.writes()) body.field("outcome", Responses.NOT_APPLIED);
     String seconds = Long.toString(Math.max(1, retryAfterSeconds));
     return responses.json(request, 429, body, header("Retry-After", seconds));

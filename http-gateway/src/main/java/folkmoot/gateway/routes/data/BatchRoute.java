@@ -14,28 +14,31 @@ import folkmoot.gateway.routes.common.StoreCalls;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.WriteConcern;
+import folkmoot.protocol.heap.Heap;
+import folkmoot.protocol.heap.HeapAccount;
+import folkmoot.protocol.heap.Share;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Several keys at once, all or none: POST. */
 public final class BatchRoute {
   /** A key takes several hundred bytes on its way to the disk, however short it is in the body. */
-  private static final long MAX_KEYS_OF_NODE = Runtime.getRuntime().maxMemory() / 5000;
+  private static final long BYTES_PER_KEY = 500;
 
   /** A batch of up to so many keys is not counted. */
   private static final int FEW_KEYS = 100;
 
-  private final AtomicLong heldKeys = new AtomicLong();
+  private final HeapAccount heldKeys;
   private final GatewaySettings settings;
   private final StoreCalls gateway;
   private final DataAnswers answers;
   private final StepGate gate;
 
   public BatchRoute(
-      GatewaySettings settings, StoreCalls gateway, DataAnswers answers, StepGate gate) {
+      GatewaySettings settings, StoreCalls gateway, DataAnswers answers, StepGate gate, Heap heap) {
+    this.heldKeys = heap.account(Share.BATCH_KEYS);
     this.gate = gate;
     this.settings = settings;
     this.gateway = gateway;
@@ -62,12 +65,12 @@ public final class BatchRoute {
       RequestInfo request, Operation.PutAll batch, Parameters asked, Optional<IdempotencyKey> key)
       throws BadRequest {
     int keys = batch.updates().size() > FEW_KEYS ? batch.updates().size() : 0;
-    if (keys > 0 && heldKeys.get() >= MAX_KEYS_OF_NODE)
-      return CompletableFuture.completedFuture(answers.busy(request, "held_bytes", 1));
+    if (keys > 0 && !heldKeys.hasRoom())
+      return CompletableFuture.completedFuture(answers.busy(request, Share.BATCH_KEYS));
     CompletionStage<Answer> written = gateway.write(request, batch, asked, key);
-    heldKeys.addAndGet(keys);
+    heldKeys.add(keys * BYTES_PER_KEY);
     return written
-        .whenComplete((answer, failure) -> heldKeys.addAndGet(-keys))
+        .whenComplete((answer, failure) -> heldKeys.add(-keys * BYTES_PER_KEY))
         .thenApply(answer -> answers.batch(request, batch.updates().keySet(), answer));
   }
 }

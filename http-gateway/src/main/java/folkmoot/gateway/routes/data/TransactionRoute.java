@@ -1,6 +1,8 @@
 package folkmoot.gateway.routes.data;
 
+import folkmoot.gateway.Answer;
 import folkmoot.gateway.GatewaySettings;
+import folkmoot.gateway.routes.common.BackgroundRaise;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.DataAnswers;
@@ -10,22 +12,34 @@ import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Route;
 import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.gateway.routes.common.StoreCalls;
+import folkmoot.protocol.Format;
+import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.heap.Heap;
+import folkmoot.protocol.heap.HeapAccount;
+import folkmoot.protocol.heap.Share;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Compare, then or else, all or none: POST. */
 public final class TransactionRoute {
+  private static final int SMALL_BYTES = 256;
+
   private final GatewaySettings settings;
   private final StoreCalls gateway;
   private final DataAnswers answers;
   private final StepGate gate;
+  private final HeapAccount unsentResponses;
+  private final BackgroundRaise limitOfAnswers;
 
   public TransactionRoute(
-      GatewaySettings settings, StoreCalls gateway, DataAnswers answers, StepGate gate) {
+      GatewaySettings settings, StoreCalls gateway, DataAnswers answers, StepGate gate, Heap heap) {
+    this.unsentResponses = heap.account(Share.UNSENT_RESPONSES);
+    this.limitOfAnswers = new BackgroundRaise(gate, Format.BYTES_OF_STORED_ANSWERS, 4 << 20);
     this.gate = gate;
     this.settings = settings;
     this.gateway = gateway;
@@ -41,6 +55,9 @@ public final class TransactionRoute {
     Operation.Transact operation =
         new Operation.Transact(transaction, asked.concern(request.keyspace(), settings.quorums()));
     Optional<IdempotencyKey> key = Idempotency.of(request, "txn", "", text);
+    // An answer cannot be refused once the transaction has run.
+    if (transaction.readsValues() && !unsentResponses.hasRoom())
+      return CompletableFuture.completedFuture(answers.busy(request, Share.UNSENT_RESPONSES));
     int level = gateway.levelForKeys(request, operation);
     if (level > Transaction.NEW_STEPS_LEVEL)
       return gate.require(
@@ -58,6 +75,20 @@ public final class TransactionRoute {
       throws BadRequest {
     return gateway
         .write(request, operation, asked, key)
-        .thenApply(answer -> answers.transaction(request, operation.transaction(), answer));
+        .thenApply(
+            answer -> {
+              if (key.isPresent()) limitOfAnswers.count(bytesRead(answer));
+              return answers.transaction(request, operation.transaction(), answer);
+            });
+  }
+
+  /** Small values do not count: the number of idempotency keys limits them well enough. */
+  private static long bytesRead(Answer answer) {
+    return answer.clientReply().orElse(null) instanceof ClientReply.Ran ran
+        ? ran.results().stream()
+            .mapToLong(step -> step.value().length)
+            .filter(bytes -> bytes > SMALL_BYTES)
+            .sum()
+        : 0;
   }
 }

@@ -7,6 +7,8 @@ import folkmoot.gateway.routes.admin.NodeRoutes;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
 import folkmoot.protocol.Release;
+import folkmoot.protocol.heap.Heap;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.metrics.Metric;
 import java.util.List;
 import java.util.Map;
@@ -40,19 +42,26 @@ public final class MetricsRoute {
       Metric.gauge(
           "folkmoot_format_held_at",
           "The format at which the cluster is held; 0 if it is not held.");
+  private static final Metric HEAP_USED =
+      Metric.gauge(
+          "folkmoot_heap_share_used_bytes", "Bytes that a share of the heap holds.", "share");
+  private static final Metric HEAP_LIMIT =
+      Metric.gauge("folkmoot_heap_share_limit_bytes", "The limit of a share of the heap.", "share");
   private static final String READY =
       "# HELP folkmoot_ready 1 if /health/ready answers 200.\n"
           + "# TYPE folkmoot_ready gauge\nfolkmoot_ready ";
 
   private final PrometheusMeters meters;
+  private final Heap heap;
   private final NodeRoutes node;
   private final Responses responses;
   private final Executor blocking;
   private final AtomicReference<CompletableFuture<byte[]>> underWay = new AtomicReference<>();
 
   public MetricsRoute(
-      PrometheusMeters meters, NodeRoutes node, Responses responses, Executor blocking) {
+      PrometheusMeters meters, Heap heap, NodeRoutes node, Responses responses, Executor blocking) {
     this.blocking = blocking;
+    this.heap = heap;
     this.node = node;
     this.meters = meters;
     this.responses = responses;
@@ -65,6 +74,10 @@ public final class MetricsRoute {
   public CompletionStage<HttpResponse> serve(RequestInfo request) {
     meters.gauge(FORMAT).set(node.formatInUse().orElse(0));
     meters.gauge(HELD_AT).set(node.formatHolds().heldAt().orElse(0));
+    for (Share share : Share.values()) {
+      meters.gauge(HEAP_USED, share.label()).set(heap.account(share).used());
+      meters.gauge(HEAP_LIMIT, share.label()).set(heap.account(share).limit());
+    }
     return scrape()
         .thenCompose(
             scraped ->

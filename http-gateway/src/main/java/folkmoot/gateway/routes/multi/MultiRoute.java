@@ -10,11 +10,11 @@ import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.Route;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.SessionTokens;
+import folkmoot.protocol.heap.Share;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
@@ -43,17 +43,11 @@ public final class MultiRoute {
 
   private final RouteDependencies shared;
   private final Function<HttpRequest, CompletionStage<HttpResponse>> pipeline;
-  private final AtomicLong unsentBytes = new AtomicLong();
 
   public MultiRoute(
       RouteDependencies shared, Function<HttpRequest, CompletionStage<HttpResponse>> pipeline) {
     this.shared = shared;
     this.pipeline = pipeline;
-  }
-
-  /** Returns the bytes of the answers that wait for their clients. */
-  public long unsentBytes() {
-    return unsentBytes.get();
   }
 
   public CompletionStage<HttpResponse> serve(RequestInfo request, Body body) throws BadRequest {
@@ -73,8 +67,8 @@ public final class MultiRoute {
         new MultiRun(
             lines,
             line -> pipeline.apply(inner(request, sender, line, beganNanos)),
-            line -> shared.answers().busy(request, "held_bytes", 1),
-            unsentBytes);
+            line -> shared.answers().busy(request, Share.UNSENT_LINES),
+            shared.behind().heap().account(Share.UNSENT_LINES));
     CompletionStage<Void> due = AnswerParts.due(shared.system(), run.finished());
     run.start();
     List<HttpHeader> served = List.of(Responses.header("X-Served-By", shared.responses().self()));

@@ -1,6 +1,7 @@
 package folkmoot.gateway.routes.multi;
 
 import folkmoot.gateway.json.JsonWriter;
+import folkmoot.protocol.heap.HeapAccount;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -9,7 +10,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
@@ -28,10 +28,6 @@ final class MultiRun {
   private static final int MAX_WHOLE_BYTES = 256 << 10;
   private static final int MAX_UNSENT_BYTES = 4 << 20;
 
-  /** Above this, a node drops large answers to reads. Above twice as much it starts no line. */
-  private static final long MAX_BYTES_OF_NODE =
-      Math.min(24 << 20, Runtime.getRuntime().maxMemory() / 15);
-
   /** The client of a write that has waited for longer may have repeated it elsewhere. */
   private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -40,7 +36,7 @@ final class MultiRun {
   private final Deque<MultiBody.Line> waiting;
   private final Function<MultiBody.Line, CompletionStage<HttpResponse>> serve;
   private final Function<MultiBody.Line, HttpResponse> busy;
-  private final AtomicLong bytesOfNode;
+  private final HeapAccount bytesOfNode;
   private final CompletableFuture<Void> finished = new CompletableFuture<>();
   private ByteString unsent = ByteString.emptyByteString();
   private CompletableFuture<Optional<ByteString>> reader;
@@ -58,13 +54,14 @@ final class MultiRun {
    * Creates a run that has not started.
    *
    * @param busy makes the answer of a line for which the node has no room
-   * @param bytesOfNode counts the answers that wait in all runs
+   * @param bytesOfNode counts the answers that wait in all runs. Above half of its limit, large
+   *     answers to reads are dropped. Above the limit no line starts.
    */
   MultiRun(
       List<MultiBody.Line> lines,
       Function<MultiBody.Line, CompletionStage<HttpResponse>> serve,
       Function<MultiBody.Line, HttpResponse> busy,
-      AtomicLong bytesOfNode) {
+      HeapAccount bytesOfNode) {
     this.waiting = new ArrayDeque<>(lines);
     this.serve = serve;
     this.busy = busy;
@@ -86,7 +83,7 @@ final class MultiRun {
       MultiBody.Line line = next;
       boolean isLate =
           line.method() != HttpMethods.GET && System.nanoTime() - beganNanos > MAX_WAIT_NANOS;
-      if (isLate || bytesOfNode.get() > 2 * MAX_BYTES_OF_NODE) onAnswer(line, busy.apply(line));
+      if (isLate || bytesOfNode.used() > bytesOfNode.limit()) onAnswer(line, busy.apply(line));
       else serve.apply(line).thenAccept(response -> onAnswer(line, response));
     }
   }
@@ -102,14 +99,16 @@ final class MultiRun {
   private void onAnswer(MultiBody.Line line, HttpResponse response) {
     boolean isLarge = content(response).size() > LARGE_BYTES;
     boolean isDropped =
-        isLarge && line.method() == HttpMethods.GET && bytesOfNode.get() > MAX_BYTES_OF_NODE;
+        isLarge
+            && line.method() == HttpMethods.GET
+            && (!bytesOfNode.hasRoom() || bytesOfNode.used() > bytesOfNode.limit() / 2);
     ByteString answer = written(line, isDropped ? busy.apply(line) : response);
     boolean isLast;
     synchronized (this) {
       running--;
       if (isClosed) return;
       unsent = unsent.concat(answer);
-      bytesOfNode.addAndGet(answer.size());
+      bytesOfNode.add(answer.size());
       if (isLarge) maxRunning = MAX_RUNNING_IF_LARGE;
       isLast = isDone();
     }
@@ -162,7 +161,7 @@ final class MultiRun {
   }
 
   private void release() {
-    bytesOfNode.addAndGet(-takenBytes);
+    bytesOfNode.add(-takenBytes);
     takenBytes = 0;
   }
 

@@ -9,6 +9,7 @@ import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.data.WatchRoute;
 import folkmoot.gateway.services.ServiceClient;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.heap.Share;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -59,7 +59,6 @@ final class ServiceEvents {
   private final RouteDependencies shared;
   private final Supplier<Optional<String>> leaving;
   private final Semaphore places;
-  private final AtomicLong unsentBytes = new AtomicLong();
 
   ServiceEvents(RouteDependencies shared, Supplier<Optional<String>> leaving) {
     this.shared = shared;
@@ -99,7 +98,7 @@ final class ServiceEvents {
             .system()
             .systemActorOf(
                 feed.actor().apply(client), "subscription-" + UUID.randomUUID(), Props.empty());
-    UnsentEvents unsent = new UnsentEvents(unsentBytes);
+    UnsentEvents unsent = new UnsentEvents(shared.behind().heap().account(Share.UNSENT_EVENTS));
     // Unlike mapAsync, unfoldAsync keeps no batch in reserve, which would not be counted.
     Source<ByteString, NotUsed> batches =
         Source.unfoldAsync(

@@ -1,5 +1,6 @@
 package folkmoot.gateway.routes.services;
 
+import folkmoot.protocol.heap.HeapAccount;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -10,9 +11,8 @@ import org.apache.pekko.util.ByteString;
 /** Counts the large batches of one subscription until its connection has sent them. */
 final class UnsentEvents {
   private static final int LARGE_BYTES = 16 << 10;
-  private static final long MAX_BYTES_OF_NODE = Runtime.getRuntime().maxMemory() / 16;
 
-  private final AtomicLong bytesOfNode;
+  private final HeapAccount bytesOfNode;
   private final AtomicLong bytes = new AtomicLong();
   private volatile boolean wasRefused;
 
@@ -21,14 +21,14 @@ final class UnsentEvents {
    *
    * @param bytesOfNode counts the batches of all subscriptions
    */
-  UnsentEvents(AtomicLong bytesOfNode) {
+  UnsentEvents(HeapAccount bytesOfNode) {
     this.bytesOfNode = bytesOfNode;
   }
 
   /** Counts a batch, or returns false if the node has no room for it. */
   boolean tryAdd(ByteString batch) {
     if (batch.size() <= LARGE_BYTES) return true;
-    wasRefused = bytesOfNode.get() >= MAX_BYTES_OF_NODE;
+    wasRefused = !bytesOfNode.hasRoom();
     if (!wasRefused) add(batch.size());
     return !wasRefused;
   }
@@ -62,6 +62,6 @@ final class UnsentEvents {
 
   private void add(long more) {
     bytes.addAndGet(more);
-    bytesOfNode.addAndGet(more);
+    bytesOfNode.add(more);
   }
 }

@@ -1,5 +1,6 @@
 package folkmoot.node.simulation;
 
+import folkmoot.gateway.CountedHeap;
 import folkmoot.gateway.Exposure;
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.outgoing.ParticipantClient;
@@ -32,6 +33,7 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.NodeLocation;
 import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.client.QuorumSize;
+import folkmoot.protocol.heap.Heap;
 import folkmoot.protocol.lock.QueueRule;
 import folkmoot.protocol.membership.NodeHeartbeat;
 import folkmoot.protocol.membership.Speaks;
@@ -62,9 +64,6 @@ class SimulatedEnvironment implements NodeEnvironment {
 
   static final int MAX_IN_FLIGHT = 1000;
 
-  /** The manual calls this heap enough for a node. */
-  static final long SMALLEST_HEAP_BYTES = 152 << 20;
-
   /** It keeps no state, and making one takes longer than simulating a second. */
   private static final WireCodec CODEC = new WireCodec();
 
@@ -94,6 +93,7 @@ class SimulatedEnvironment implements NodeEnvironment {
   private final Machines.World world;
   private final NodeRules rules;
   final boolean frames;
+  private final Heap heap = CountedHeap.smallest();
   private DirectTransport direct;
 
   /**
@@ -305,8 +305,8 @@ class SimulatedEnvironment implements NodeEnvironment {
   }
 
   @Override
-  public long heapBytes() {
-    return SMALLEST_HEAP_BYTES;
+  public Heap heap() {
+    return heap;
   }
 
   @Override

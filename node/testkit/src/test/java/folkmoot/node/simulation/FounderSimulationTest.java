@@ -2,6 +2,7 @@ package folkmoot.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.gateway.CountedHeap;
 import folkmoot.node.membership.Bootstrap;
 import folkmoot.node.membership.BootstrapSettings;
 import folkmoot.node.membership.Identity;
@@ -10,6 +11,7 @@ import folkmoot.node.transport.SendBudget;
 import folkmoot.node.transport.Transport;
 import folkmoot.node.transport.TransportSettings;
 import folkmoot.node.transport.WireCodec;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.membership.BootstrapRule;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.membership.Hello;
@@ -204,7 +206,9 @@ class FounderSimulationTest {
                   CODEC,
                   Meters.NONE,
                   new Transport.Resources(
-                      new SendBudget(16 << 20), time::nowNanos, Optional.empty())));
+                      new SendBudget(CountedHeap.smallest().account(Share.LINKS).limitTo(16 << 20)),
+                      time::nowNanos,
+                      Optional.empty())));
       network.listen(address(id), frame -> transport.tell((Frame) frame));
       lives.put(
           id,

@@ -3,6 +3,8 @@ package folkmoot.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.raft.RaftSettings.Snapshots;
+import folkmoot.protocol.heap.HeapShares;
+import folkmoot.protocol.heap.Share;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +39,7 @@ class SlowLinkTest {
       cluster.run(Duration.ofSeconds(5));
 
       assertThat(cluster.mostQueuedInRemoting()).isLessThan(2 << 20);
-      assertThat(cluster.mostBudgetUsed()).isLessThan(SimulatedEnvironment.SMALLEST_HEAP_BYTES / 8);
+      assertThat(cluster.mostBudgetUsed()).isLessThan(HeapShares.SMALLEST.limit(Share.LINKS));
     }
   }
 

@@ -1,0 +1,49 @@
+package folkmoot.protocol.heap;
+
+import java.util.Locale;
+
+/** Names a use of the heap. The first four divide all of it, and the others are parts of work. */
+public enum Share {
+  /** The actors of an idle node, and its caches. They count as full. */
+  NODE,
+  /** The copies of partitions, even while they are idle. */
+  COPIES,
+  CRDT_VALUES,
+  /** All work in progress. It also gets what the copies and the CRDT values leave unused. */
+  WORK,
+  /** The bodies of requests, with their copies on the way to the disk. */
+  REQUEST_BODIES,
+  /** The keys of large batches. */
+  BATCH_KEYS,
+  /** The requests of other gateways that wait for an engine of this node. */
+  FORWARDED_REQUESTS,
+  /** The room for the results of transactions that read. */
+  TRANSACTION_RESULTS,
+  /** The large answers of engines on their way to the gateway. */
+  READS,
+  /** What scans and transactions have from some partitions while they wait for others. */
+  PARTIAL_RESULTS,
+  /** The large values that requests to quorum keyspaces hold. */
+  QUORUM_VALUES,
+  /** The large responses that their clients have not taken yet. */
+  UNSENT_RESPONSES,
+  /** The same for the lines of multi requests. */
+  UNSENT_LINES,
+  /** The same for the events of subscriptions. */
+  UNSENT_EVENTS,
+  /** The same for the changes of watches. */
+  UNSENT_CHANGES,
+  /** The latest changes of the partitions that are watched. */
+  RECENT_CHANGES,
+  /** The messages that wait for other nodes. */
+  LINKS;
+
+  public boolean isPartOfWork() {
+    return compareTo(WORK) > 0;
+  }
+
+  /** Returns the name in metrics and errors. */
+  public String label() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}
