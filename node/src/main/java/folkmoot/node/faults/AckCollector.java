@@ -34,12 +34,7 @@ final class AckCollector {
    */
   record Ended(long round, SortedSet<String> answered) {}
 
-  /**
-   * What a round is about.
-   *
-   * @param whole also if all have answered, nothing is reported before the deadline
-   */
-  record Task(FaultMessage message, SortedSet<String> peers, Duration deadline, boolean whole) {}
+  record Task(FaultMessage message, SortedSet<String> peers, Duration deadline) {}
 
   private final Task task;
   private final ActorRef<Transport.Command> transport;
@@ -85,7 +80,7 @@ final class AckCollector {
   }
 
   private Behavior<Command> next() {
-    return silent.isEmpty() && !task.whole() ? end() : open();
+    return silent.isEmpty() ? end() : open();
   }
 
   private void tell() {

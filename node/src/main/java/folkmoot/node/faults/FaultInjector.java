@@ -43,6 +43,9 @@ public final class FaultInjector {
   /** How long is waited for the nodes to take note; one that is away costs as much. */
   static final Duration STAGING = Duration.ofSeconds(1);
 
+  /** A node that has prepared a fault is alive, so it gets more time to confirm the beginning. */
+  static final Duration APPLYING = Duration.ofSeconds(2);
+
   /** From the answer to the beginning: what answers take, so that they still get through. */
   static final Duration LEAD = Duration.ofMillis(150);
 
@@ -72,6 +75,8 @@ public final class FaultInjector {
   private record RoundEnded(AckCollector.Ended ended) implements Command {}
 
   private record Begin(String id) implements Command {}
+
+  private record Announce(Runnable answer) implements Command {}
 
   private record Expired(String id) implements Command {}
 
@@ -151,6 +156,7 @@ public final class FaultInjector {
         .onMessage(Received.class, received -> then(() -> onReceived(received.received())))
         .onMessage(RoundEnded.class, over -> then(() -> onRoundEnded(over.ended())))
         .onMessage(Begin.class, begin -> then(() -> begin(begin.id())))
+        .onMessage(Announce.class, due -> then(due.answer()))
         .onMessage(Expired.class, over -> then(() -> end(over.id(), "its time is over")))
         .onMessage(Forgotten.class, forgotten -> then(() -> staged.remove(forgotten.id())))
         .build();
@@ -188,20 +194,24 @@ public final class FaultInjector {
         number -> new FaultMessage.Stage(number, fault),
         new TreeSet<>(nodes.keySet()),
         STAGING,
-        false,
         ready -> apply(fault, ready, inject.replyTo()));
   }
 
+  /** This node begins last, since a partition here would stop the confirmations that are late. */
   private void apply(Fault fault, SortedSet<String> ready, ActorRef<FaultReply> replyTo) {
-    beginSoon(fault.id());
     round(
         number -> new FaultMessage.Apply(number, fault.id()),
         ready,
-        LEAD.plus(GRACE),
-        true,
+        APPLYING,
         told -> {
-          begin(fault.id());
-          replyTo.tell(new FaultReply.Injected(fault, withSelf(told), missing(told)));
+          beginSoon(fault.id());
+          Announce announce =
+              new Announce(
+                  () -> {
+                    begin(fault.id());
+                    replyTo.tell(new FaultReply.Injected(fault, withSelf(told), missing(told)));
+                  });
+          timers.startSingleTimer(announce, LEAD.plus(GRACE));
         });
   }
 
@@ -231,7 +241,6 @@ public final class FaultInjector {
         number -> new FaultMessage.Heal(number, heal.id()),
         new TreeSet<>(nodes.keySet()),
         HEALING,
-        false,
         told -> heal.replyTo().tell(new FaultReply.Healed(healed, withSelf(told), missing(told))));
   }
 
@@ -343,10 +352,9 @@ public final class FaultInjector {
     FaultMessage message(long round);
   }
 
-  private void round(
-      Numbered what, SortedSet<String> peers, Duration deadline, boolean whole, Continuation then) {
+  private void round(Numbered what, SortedSet<String> peers, Duration deadline, Continuation then) {
     long number = dependencies.random().nextLong();
-    AckCollector.Task task = new AckCollector.Task(what.message(number), peers, deadline, whole);
+    AckCollector.Task task = new AckCollector.Task(what.message(number), peers, deadline);
     ActorRef<AckCollector.Ended> reportTo =
         context.messageAdapter(AckCollector.Ended.class, RoundEnded::new);
     ActorRef<AckCollector.Command> actor =

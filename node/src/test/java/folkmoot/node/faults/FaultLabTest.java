@@ -59,6 +59,7 @@ class FaultLabTest {
       };
 
   private volatile Duration passed = Duration.ZERO;
+  private volatile Duration thirdIsSlowUntil = Duration.ZERO;
 
   @AfterEach
   void stop() {
@@ -112,6 +113,9 @@ class FaultLabTest {
           impaired.getOrDefault(to.address, Impairment.NONE).cutOut()
               || to.impaired.getOrDefault(address, Impairment.NONE).cutIn();
       if (cut || away.contains(nodeId) || away.contains(to.nodeId)) return;
+      if (send.message() instanceof FaultMessage.Apply
+          && to.nodeId.equals("node-3")
+          && passed.compareTo(thirdIsSlowUntil) < 0) return;
       to.told++;
       to.recipient.tell(new Transport.Received(nodeId, address, send.message()));
     }
@@ -234,6 +238,17 @@ class FaultLabTest {
     assertThat(place(3).impaired().keySet()).containsExactly("h:1", "h:2");
     assertThat(place(3).deafTo).containsExactly("h:1", "h:2");
     assertThat(active(2).get(0).fault()).isEqualTo(injected.fault());
+  }
+
+  @Test
+  void aNodeThatConfirmsTheBeginningLateIsNotMissing() {
+    start();
+    thirdIsSlowUntil = Duration.ofMillis(800);
+
+    ask(1, partition(false, "node-1", "node-2,node-3"));
+
+    assertThat(injected().missing()).isEmpty();
+    assertThat(active(3)).hasSize(1);
   }
 
   @Test
