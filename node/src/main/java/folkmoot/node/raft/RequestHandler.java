@@ -6,7 +6,7 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
-import folkmoot.protocol.hold.Renewal;
+import folkmoot.protocol.client.Renewal;
 import folkmoot.protocol.raft.StalenessRule;
 import folkmoot.protocol.token.Point;
 import java.util.OptionalLong;

@@ -18,7 +18,7 @@
  *     <td>open snapshots of one instant</td></tr>
  * </table>
  *
- * <p>A {@link folkmoot.protocol.hold.Renewal} is a message to a leader, and no command.
+ * <p>A {@code Renewal} is a message to a leader, and no command.
  */
 @Internal
 package folkmoot.protocol.hold;

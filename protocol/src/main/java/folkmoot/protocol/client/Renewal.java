@@ -1,8 +1,9 @@
-package folkmoot.protocol.hold;
+package folkmoot.protocol.client;
 
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
-import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.Internal;
+import folkmoot.protocol.hold.HoldId;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -10,6 +11,7 @@ import java.util.TreeMap;
  * Tells the leader of a partition that the coordinator of these holds still needs them. It makes no
  * entry. It travels as a call to the engine, which an older release refuses without harm.
  */
+@Internal
 public record Renewal(List<HoldId> holds) {
   public static final String VERB = "renew-holds";
 
