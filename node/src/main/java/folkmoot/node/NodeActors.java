@@ -280,6 +280,7 @@ public final class NodeActors {
             settings.presence(),
             environment.clock(),
             environment.random(),
+            environment.heap(),
             environment.meters()));
   }
 

@@ -24,8 +24,9 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -48,7 +49,7 @@ final class HttpCalls implements Participants {
   private final ActorSystem system;
   private final ParticipantSettings participant;
   private final Resolver resolver;
-  private final ExecutorService threads;
+  private final ThreadPoolExecutor threads;
   private final boolean isSecure;
   private final int port;
 
@@ -56,7 +57,12 @@ final class HttpCalls implements Participants {
     this.system = system;
     this.participant = participant;
     this.resolver = resolver;
-    this.threads = Executors.newCachedThreadPool(this::newThread);
+    // A lookup of a name cannot be ended, so its thread may outlive the call.
+    int most = participant.maxInFlight();
+    this.threads =
+        new ThreadPoolExecutor(
+            most, most, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), this::newThread);
+    threads.allowCoreThreadTimeOut(true);
     system.registerOnTermination((Runnable) threads::shutdown);
     URI url = participant.url();
     this.isSecure = url.getScheme().equals("https");
@@ -78,7 +84,7 @@ final class HttpCalls implements Participants {
   }
 
   /** Holds the state of one call. Its thread and its timer both end it; the first one counts. */
-  private final class Exchange {
+  private final class Exchange implements Runnable {
     private final CallRequest call;
     private final URI url;
     private final Consumer<CallResult> result;
@@ -87,6 +93,7 @@ final class HttpCalls implements Participants {
     private Socket socket = new Socket(Proxy.NO_PROXY);
     private boolean hasEnded;
     private volatile boolean isSent;
+    private Cancellable timer;
 
     Exchange(CallRequest call, URI url, Consumer<CallResult> result) {
       this.call = call;
@@ -96,15 +103,22 @@ final class HttpCalls implements Participants {
     }
 
     void start() {
-      Cancellable timer =
+      timer =
           system
               .scheduler()
-              .scheduleOnce(call.timeout(), () -> end(timedOut()), system.dispatcher());
-      threads.execute(
-          () -> {
-            end(run());
-            timer.cancel();
-          });
+              .scheduleOnce(call.timeout(), (Runnable) this::onTimeout, system.dispatcher());
+      threads.execute(this);
+    }
+
+    private void onTimeout() {
+      threads.remove(this);
+      end(timedOut());
+    }
+
+    @Override
+    public void run() {
+      end(send());
+      timer.cancel();
     }
 
     private String timedOut() {
@@ -112,7 +126,7 @@ final class HttpCalls implements Participants {
     }
 
     /** Returns why there is no answer, in case there is none. */
-    private String run() {
+    private String send() {
       try {
         List<InetAddress> allowed = new ArrayList<>();
         String objection = "";

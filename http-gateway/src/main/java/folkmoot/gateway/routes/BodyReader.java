@@ -82,7 +82,8 @@ final class BodyReader {
             most,
             (int) Math.min(most, announced),
             server.maxDiscardedBytes(),
-            server.bodyTimeout());
+            server.bodyTimeout(),
+            request.getAttribute(HttpInput.ON_PIECE).orElse(() -> {}));
     return request.entity().withoutSizeLimit().getDataBytes().runWith(sink, system);
   }
 }

@@ -33,11 +33,13 @@ final class BodySink
   private final int announced;
   private final long discardLimit;
   private final Duration within;
+  private final Runnable onPiece;
 
   /**
    * @param announced the size that the client has told, up to the limit; 0 if it has told none
    */
-  BodySink(int limit, int announced, long discardLimit, Duration within) {
+  BodySink(int limit, int announced, long discardLimit, Duration within, Runnable onPiece) {
+    this.onPiece = onPiece;
     this.announced = announced;
     this.limit = limit;
     this.discardLimit = discardLimit;
@@ -123,6 +125,7 @@ final class BodySink
     }
 
     private void take(ByteString piece) {
+      onPiece.run();
       if (seen + piece.size() <= limit) keep(piece);
       seen += piece.size();
       if (seen > discardLimit && seen > limit) verdict.complete(new Body.TooLarge());

@@ -4,6 +4,7 @@ import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.BundleCodec;
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.json.JsonWriter;
+import folkmoot.gateway.routes.admin.KeyspaceRoute;
 import folkmoot.gateway.routes.backup.ImportRoute;
 import folkmoot.gateway.routes.bundle.BundleRoute;
 import folkmoot.gateway.routes.common.AdmissionControl;
@@ -57,6 +58,8 @@ public final class RequestPipeline {
   private final BodyReader smallBodies;
 
   private final BodyReader importBodies;
+  private final BodyReader systemBodies;
+  private final HttpInput input;
   private final Routes routes;
   private final RouteMeters meters;
   private final UnsentResponses unsent;
@@ -88,6 +91,8 @@ public final class RequestPipeline {
             Math.max(settings.limits().maxValueBytes(), settings.limits().maxBatchBytes()));
     this.smallBodies = new BodyReader(system, settings, LockRoute.MAX_BODY_BYTES);
     this.importBodies = new BodyReader(system, settings, ImportRoute.MAX_BODY_BYTES);
+    this.systemBodies = new BodyReader(system, settings, KeyspaceRoute.MOST_BYTES);
+    this.input = new HttpInput(backends.heap());
     this.unsent = new UnsentResponses(backends.heap());
     this.unsentLines = backends.heap().account(Share.UNSENT_LINES);
     this.meters = new RouteMeters(backends.meters());
@@ -99,6 +104,11 @@ public final class RequestPipeline {
   /** Returns the count that the connections of this node keep up to date. */
   public UnsentResponses unsent() {
     return unsent;
+  }
+
+  /** Returns the count of the input of all connections. */
+  public HttpInput input() {
+    return input;
   }
 
   /** Answers {@code request}; the stage never fails. */
@@ -126,9 +136,7 @@ public final class RequestPipeline {
           .discard(request)
           .thenCompose(gone -> respond(exchange, gone))
           .handle((answer, failure) -> answered(exchange, began, answer, failure));
-    if (!route.isAboutData())
-      return serve(request, exchange, bodies)
-          .handle((answer, failure) -> answered(exchange, began, answer, failure));
+    if (!route.isAboutData()) return answerAboutSystem(request, exchange, began);
     CompletionStage<HttpResponse> answer = answerAboutData(request, exchange, began);
     return route.has(Route.Trait.FOLLOWS_DATA) && EventSourceRefusal.isFor(request)
         ? answer.thenApply(EventSourceRefusal::of)
@@ -167,6 +175,21 @@ public final class RequestPipeline {
         attempt.bundle().items().stream().mapToLong(BundleCodec::mostBytes).sum(),
         () -> respond(exchange, new Body.Calls(attempt, onResults)),
         () -> CompletableFuture.completedFuture(null));
+  }
+
+  private CompletionStage<HttpResponse> answerAboutSystem(
+      HttpRequest request, RequestInfo exchange, long began) {
+    long size = systemBodies.size(request);
+    if (!input.tryResize(0, size))
+      return bodies
+          .discard(request)
+          .thenApply(gone -> answered(exchange, began, answers.busy(exchange, Share.HTTP_INPUT)));
+    return serve(request, exchange, systemBodies)
+        .handle(
+            (answer, failure) -> {
+              input.release(size);
+              return answered(exchange, began, answer, failure);
+            });
   }
 
   private CompletionStage<HttpResponse> answerAboutData(

@@ -82,7 +82,7 @@ final class Routes {
     this.keyspaces =
         new KeyspaceRoute(settings, catalog, gateway, responses, backends.keyspaces().types());
     this.gate = new StepGate(backends.keyspaces(), catalog, responses);
-    this.multi = new MultiRoute(shared, pipeline);
+    this.multi = new MultiRoute(shared, pipeline, accounts::holdRequest);
     this.defaultTimeout = settings.waits().defaultTimeout();
     this.maxTimeout = settings.waits().maxTimeout();
 

@@ -94,7 +94,8 @@ public final class GatewayServer {
                 backends.meters()),
             tuned,
             tls,
-            new HttpListener.Routes(requests::answer, requests::answerExcess, requests.unsent()));
+            new HttpListener.Routes(
+                requests::answer, requests::answerExcess, requests.unsent(), requests.input()));
     GatewaySettings.Address address = settings.address();
     return listener
         .bind(address.host(), address.port(), server.backlog())

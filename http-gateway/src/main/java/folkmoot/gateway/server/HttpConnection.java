@@ -1,5 +1,6 @@
 package folkmoot.gateway.server;
 
+import folkmoot.gateway.routes.HttpInput;
 import folkmoot.gateway.routes.UnsentResponses;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Route;
@@ -98,6 +99,7 @@ final class HttpConnection implements Attributes.Attribute {
   private final Limits limits;
   private final BooleanSupplier isFull;
   private final UnsentResponses unsent;
+  private final ConnectionInput input;
   private final AtomicLong unsentBytes = new AtomicLong();
   private final CompletableFuture<Done> closed = new CompletableFuture<>();
   private volatile CompletableFuture<HttpResponse> response = NO_RESPONSE;
@@ -133,7 +135,9 @@ final class HttpConnection implements Attributes.Attribute {
       Function<HttpRequest, CompletionStage<HttpResponse>> routes,
       Limits limits,
       BooleanSupplier isFull,
-      UnsentResponses unsent) {
+      UnsentResponses unsent,
+      HttpInput input) {
+    this.input = new ConnectionInput(input);
     this.unsent = unsent;
     this.socket = socket;
     this.routes = routes;
@@ -167,11 +171,16 @@ final class HttpConnection implements Attributes.Attribute {
     hasPartOfHead = false;
     hasLongRequest = !request.entity().isStrict();
     postedTo = !hasLongRequest && request.method() == HttpMethods.POST ? request.getUri() : null;
-    response =
-        routes
-            .apply(
-                request.addAttribute(RequestInfo.IS_CLOSED, () -> hasClientLeft || closed.isDone()))
-            .toCompletableFuture();
+    if (!input.tryHoldHead(request)) {
+      inStream.invoke(logic::reset);
+      return new CompletableFuture<>();
+    }
+    // A request that had arrived whole is served even after its connection has closed.
+    if (closed.isDone()) input.close();
+    HttpRequest marked =
+        request.addAttribute(RequestInfo.IS_CLOSED, () -> hasClientLeft || closed.isDone());
+    if (hasLongRequest) marked = marked.addAttribute(HttpInput.ON_PIECE, input::onPassedOn);
+    response = routes.apply(marked).toCompletableFuture();
     return response;
   }
 
@@ -199,6 +208,7 @@ final class HttpConnection implements Attributes.Attribute {
     // An idle connection must not keep its last response in the heap.
     response = NO_RESPONSE;
     hasLongResponse = !answer.entity().isStrict();
+    if (!hasLongResponse) input.releaseHead();
     if (isFinishing) finish();
     return answer;
   }
@@ -270,6 +280,7 @@ final class HttpConnection implements Attributes.Attribute {
     @Override
     public void postStop() {
       closed.complete(Done.getInstance());
+      input.close();
       release(Long.MAX_VALUE);
     }
 
@@ -309,7 +320,8 @@ final class HttpConnection implements Attributes.Attribute {
     }
 
     private void reset() {
-      failStage(new TimeoutException("the connection was idle, or did not close in time"));
+      failStage(
+          new TimeoutException("the connection was idle, had no room, or did not close in time"));
     }
 
     /** False if the first request does not begin with a method and a space. */
@@ -337,6 +349,7 @@ final class HttpConnection implements Attributes.Attribute {
           hasPartOfHead = true;
           headNanos = movedNanos;
         }
+        input.onReceived(bytes.size());
         push(TO_HTTP, new SessionBytes(NO_TLS, bytes));
         if (!hasMethod && !beginsWithMethod(bytes)) endInput();
       }
@@ -352,7 +365,8 @@ final class HttpConnection implements Attributes.Attribute {
     private final class ToHttp extends AbstractOutHandler {
       @Override
       public void onPull() {
-        if (!hasBeenPulled(FROM_CLIENT)) pull(FROM_CLIENT);
+        if (!input.tryHoldUnfinished()) reset();
+        else if (!hasBeenPulled(FROM_CLIENT)) pull(FROM_CLIENT);
       }
 
       /** What the client sends from now on is discarded. */

@@ -1,6 +1,7 @@
 package folkmoot.gateway.server;
 
 import folkmoot.gateway.GatewaySettings;
+import folkmoot.gateway.routes.HttpInput;
 import folkmoot.gateway.routes.UnsentResponses;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBufAllocator;
@@ -46,7 +47,8 @@ final class HttpListener {
   record Routes(
       Function<HttpRequest, CompletionStage<HttpResponse>> ordinary,
       Function<HttpRequest, CompletionStage<HttpResponse>> excess,
-      UnsentResponses unsent) {}
+      UnsentResponses unsent,
+      HttpInput input) {}
 
   /** Time to send the last response of a connection. */
   private static final Duration LAST = Duration.ofMillis(500);
@@ -160,7 +162,12 @@ final class HttpListener {
         excess.isEmpty() ? routes.ordinary() : request -> answer(socket, excess.get(), request);
     HttpConnection connection =
         new HttpConnection(
-            socket, from(socket.remoteAddress(), answers), limits, places::isFull, routes.unsent());
+            socket,
+            from(socket.remoteAddress(), answers),
+            limits,
+            places::isFull,
+            routes.unsent(),
+            routes.input());
     excess.ifPresentOrElse(state -> places.takeSpare(connection, state), places::take);
     connections.put(socket, connection);
     starting++;

@@ -24,9 +24,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Scanner;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -350,6 +352,27 @@ class ParticipantClientTest {
         .isEqualTo(
             new CallResult.Failed(
                 CallResult.Cause.UNAVAILABLE, "status 503: try later", Duration.ofSeconds(7)));
+  }
+
+  @Test
+  void lookupsThatHangTakeNoMoreThreadsThanMaxInFlight() throws IOException {
+    CompletableFuture<InetAddress[]> lookup = new CompletableFuture<>();
+    Set<Thread> threads = ConcurrentHashMap.newKeySet();
+    client =
+        new HttpCalls(
+            KIT.system().classicSystem(),
+            settings,
+            host -> {
+              threads.add(Thread.currentThread());
+              return lookup.join();
+            });
+    for (int i = 0; i < 5; i++)
+      assertThat(call("pay", Duration.ofMillis(20)).join()).isInstanceOf(CallResult.Failed.class);
+
+    lookup.complete(new InetAddress[] {mock.getInetAddress()});
+
+    assertThat(resultOf("HTTP/1.1 200 OK||")).isEqualTo(new CallResult.Succeeded());
+    assertThat(threads).hasSize(settings.maxInFlight());
   }
 
   @Test

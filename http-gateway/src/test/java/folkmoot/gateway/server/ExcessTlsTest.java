@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.gateway.CountedHeap;
+import folkmoot.gateway.routes.HttpInput;
 import folkmoot.gateway.routes.UnsentResponses;
 import folkmoot.protocol.metrics.Meters;
 import java.io.IOException;
@@ -75,7 +76,8 @@ class ExcessTlsTest {
             new HttpListener.Routes(
                 request -> CompletableFuture.completedFuture(HttpResponse.create()),
                 request -> CompletableFuture.completedFuture(HttpResponse.create().withStatus(202)),
-                new UnsentResponses(CountedHeap.smallest())))
+                new UnsentResponses(CountedHeap.smallest()),
+                new HttpInput(CountedHeap.smallest())))
         .bind("127.0.0.1", 0, 100)
         .toCompletableFuture()
         .join();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import folkmoot.gateway.CountedHeap;
+import folkmoot.gateway.routes.HttpInput;
 import folkmoot.gateway.routes.UnsentResponses;
 import folkmoot.protocol.metrics.Meters;
 import java.io.IOException;
@@ -39,7 +40,8 @@ class HttpListenerTest {
               new HttpListener.Routes(
                   HttpListenerTest::route,
                   HttpListenerTest::route,
-                  new UnsentResponses(CountedHeap.smallest())))
+                  new UnsentResponses(CountedHeap.smallest()),
+                  new HttpInput(CountedHeap.smallest())))
           .bind("127.0.0.1", 0, 10)
           .toCompletableFuture()
           .join();

@@ -32,6 +32,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
@@ -94,7 +95,8 @@ final class ActiveEntity {
   private enum Signal implements Command {
     COUNTED,
     FORMAT_KNOWN,
-    LIST_WRITTEN
+    LIST_WRITTEN,
+    ROOM_GRANTED
   }
 
   private static final int MOST_ATTEMPTS = 3;
@@ -109,6 +111,7 @@ final class ActiveEntity {
   private final EntityId entity;
   private final EntityNode.TypeInGroup ofType;
   private final ActorRef<Command> self;
+  private final Room.Claim room;
 
   /** The record as it was last read or written. */
   private Optional<EntityStore.Value> known = Optional.empty();
@@ -127,14 +130,24 @@ final class ActiveEntity {
     this.entity = address.entity();
     this.ofType = new EntityNode.TypeInGroup(group, entity.type());
     this.self = self;
+    this.room = host.turns().claim(() -> self.tell(Signal.ROOM_GRANTED));
   }
 
   static Behavior<Command> create(
       HostParts host, Mailbox.Address address, Consumer<Ended> onEnded) {
     return Behaviors.setup(
-        context ->
-            Behaviors.receiveMessage(
-                new ActiveEntity(host, address, onEnded, context.getSelf())::onMessage));
+        context -> {
+          ActiveEntity entity = new ActiveEntity(host, address, onEnded, context.getSelf());
+          return Behaviors.receive(Command.class)
+              .onAnyMessage(entity::onMessage)
+              .onSignal(PostStop.class, stopped -> entity.onStopped())
+              .build();
+        });
+  }
+
+  private Behavior<Command> onStopped() {
+    room.release();
+    return Behaviors.same();
   }
 
   private Behavior<Command> onMessage(Command command) {
@@ -148,6 +161,7 @@ final class ActiveEntity {
     else if (command instanceof AttemptsRead read) whenRead(read.reply(), this::onAttempts);
     else if (command == Signal.FORMAT_KNOWN) end(Optional.empty());
     else if (command == Signal.LIST_WRITTEN) onListWritten();
+    else if (command == Signal.ROOM_GRANTED) onTake(take);
     else end(new Verdict.Counted());
     return Behaviors.same();
   }
@@ -174,7 +188,19 @@ final class ActiveEntity {
     begin();
   }
 
+  private int knownBytes() {
+    return known.map(value -> value.bytes().length).orElse(0);
+  }
+
+  /** Without room the record is forgotten, and the turn begins again when there is some. */
+  private boolean holdOrWait(long bytes) {
+    if (room.holdOrWait(bytes)) return true;
+    known = Optional.empty();
+    return false;
+  }
+
   private void begin() {
+    if (!holdOrWait(TurnSize.beforeRun(knownBytes()))) return;
     Optional<StoredEntity> stored = host.readable(known.orElseThrow());
     List<Input> readable =
         take.inputs().stream()
@@ -249,6 +275,8 @@ final class ActiveEntity {
 
   private void onRan(TurnRun.Result result) {
     host.jobStarts().remove(address);
+    if (result.transaction().isPresent()
+        && !holdOrWait(TurnSize.afterRun(knownBytes(), result.transaction().get()))) return;
     verdicts.putAll(result.verdicts());
     if (result.awaitsFormat()) {
       node.format().raise(() -> self.tell(Signal.FORMAT_KNOWN));
@@ -399,7 +427,10 @@ final class ActiveEntity {
     end(Optional.empty());
   }
 
+  /** The record stays for the next turn only if no other entity needs its room. */
   private void end(Optional<String> trouble) {
+    room.release();
+    if (!room.tryHold(TurnSize.beforeRun(knownBytes()))) known = Optional.empty();
     onEnded.accept(new Ended(address, verdicts, isUncertain, trouble));
   }
 }

@@ -2,6 +2,7 @@ package folkmoot.node.entity;
 
 import folkmoot.protocol.entity.Call;
 import folkmoot.protocol.entity.Due;
+import folkmoot.protocol.heap.HeapAccount;
 import folkmoot.protocol.stream.StreamKeys;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -54,19 +55,29 @@ final class CallLanes {
       return isReading || skipped.isPresent();
     }
 
-    boolean hasRoomFor(int calls) {
-      return open + calls <= MAX_OPEN && bytes < MAX_BYTES;
+    /** A little always fits, since the calls to a participant that is down keep their room. */
+    boolean hasRoomFor(int calls, HeapAccount share) {
+      return open + calls <= MAX_OPEN
+          && bytes < MAX_BYTES
+          && (bytes < Room.SMALL_BYTES || share.hasRoom());
     }
   }
 
   private final Set<String> participants;
+  private final HeapAccount share;
   private final SortedMap<String, Lane> lanes = new TreeMap<>();
   private final Map<String, Open> open = new HashMap<>();
 
   /** The calls whose results no host could take, by their lanes. */
   private final SortedMap<String, Lane> held = new TreeMap<>();
 
-  CallLanes(Set<String> participants) {
+  /**
+   * Creates lanes without calls.
+   *
+   * @param share in which {@link Deliveries} counts the open calls
+   */
+  CallLanes(Set<String> participants, HeapAccount share) {
+    this.share = share;
     this.participants = participants;
   }
 
@@ -84,7 +95,7 @@ final class CallLanes {
   boolean begin(Due due, Call call, int bytes, boolean isOfGap) {
     if (open.containsKey(Deliveries.keyOf(due))) return false;
     Lane lane = lanes.computeIfAbsent(laneOf(call), Lane::new);
-    if (!lane.hasRoomFor(1) || (lane.isBehind() && !isOfGap)) {
+    if (!lane.hasRoomFor(1, share) || (lane.isBehind() && !isOfGap)) {
       lane.skip(StreamKeys.numberOf(due.key()), StreamKeys.numberOf(due.key()));
       return false;
     }
@@ -106,7 +117,8 @@ final class CallLanes {
   List<Gap> takeGaps() {
     List<Gap> gaps = new ArrayList<>();
     for (Lane lane : lanes.values()) {
-      if (lane.isReading || lane.skipped.isEmpty() || !lane.hasRoomFor(MAX_OPEN / 4)) continue;
+      if (lane.isReading || lane.skipped.isEmpty() || !lane.hasRoomFor(MAX_OPEN / 4, share))
+        continue;
       gaps.add(lane.skipped.get());
       lane.skipped = Optional.empty();
       lane.isReading = true;

@@ -2,6 +2,7 @@ package folkmoot.node.entity;
 
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.EntityId;
+import folkmoot.protocol.heap.HeapAccount;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,6 +21,7 @@ final class Deliveries {
   static final int MAX_COMMANDS = 128;
   private static final int MAX_BYTES = 256 << 10;
 
+  private final HeapAccount share;
   private final Consumer<List<Due>> deliver;
   private final boolean isOrdered;
 
@@ -36,7 +38,8 @@ final class Deliveries {
    *
    * @param isOrdered true if a command that is held holds back the later ones of its entity
    */
-  Deliveries(boolean isOrdered, Consumer<List<Due>> deliver) {
+  Deliveries(HeapAccount share, boolean isOrdered, Consumer<List<Due>> deliver) {
+    this.share = share;
     this.isOrdered = isOrdered;
     this.deliver = deliver;
   }
@@ -45,17 +48,25 @@ final class Deliveries {
     return due.version() + due.key();
   }
 
+  /**
+   * Tells whether another command fits into the heap. Each queue may always have a little under
+   * way, since the commands of a partition that does not answer keep their room.
+   */
+  boolean fitsHeap() {
+    return bytes < Room.SMALL_BYTES || share.hasRoom();
+  }
+
   /** Returns how many more commands may be under way; 0 if a scan is not worth it yet. */
   int room() {
     int room = MAX_COMMANDS - underWay.size();
-    return bytes >= MAX_BYTES || room < MAX_COMMANDS / 4 ? 0 : room;
+    return bytes >= MAX_BYTES || room < MAX_COMMANDS / 4 || !fitsHeap() ? 0 : room;
   }
 
   /** Counts a command as under way. Returns false if it is so already, or must wait. */
   boolean begin(Due due, int size) {
     if (held.contains(due.message().to()) || underWay.putIfAbsent(keyOf(due), size) != null)
       return false;
-    bytes += size;
+    count(size);
     return true;
   }
 
@@ -84,7 +95,17 @@ final class Deliveries {
   }
 
   private void end(Due due) {
-    bytes -= underWay.remove(keyOf(due));
+    count(-underWay.remove(keyOf(due)));
+  }
+
+  private void count(int more) {
+    bytes += more;
+    share.add(more);
+  }
+
+  /** Gives back the room of all commands. Nothing may be called afterwards. */
+  void close() {
+    count(-bytes);
   }
 
   /** The next scan begins at the first command, so what was held may be tried again. */

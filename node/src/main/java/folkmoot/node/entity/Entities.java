@@ -16,6 +16,8 @@ import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.entity.HostRule;
+import folkmoot.protocol.heap.Heap;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.membership.TypeDetails;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.monitor.NodeReport;
@@ -71,6 +73,7 @@ public final class Entities implements Consumer<ClientRequest> {
       Duration presence,
       Clock clock,
       RandomGenerator random,
+      Heap heap,
       Meters meters) {}
 
   private static final int MOST_REPORTED = 4;
@@ -97,7 +100,9 @@ public final class Entities implements Consumer<ClientRequest> {
             new ConcurrentSkipListMap<>(),
             new ConcurrentHashMap<>(),
             new ConcurrentHashMap<>(),
-            new Semaphore(IndexBuilder.MAX_PAGES));
+            new Semaphore(IndexBuilder.MAX_PAGES),
+            parts.heap(),
+            new Room(parts.heap().account(Share.ENTITY_MESSAGES)));
     partitions =
         parts
             .spawner()

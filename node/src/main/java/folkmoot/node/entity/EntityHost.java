@@ -5,6 +5,7 @@ import folkmoot.protocol.entity.CommandBundle;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.entity.HostRule;
+import folkmoot.protocol.heap.Share;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -114,7 +115,8 @@ final class EntityHost {
                           node.setup().workers().apply(code),
                           new EntityMeters(node.meters(), code.name()),
                           partitions,
-                          new ConcurrentHashMap<>());
+                          new ConcurrentHashMap<>(),
+                          new Room(node.heap().account(Share.ENTITY_TURNS)));
                   return new EntityHost(context, timers, host, maxCommands).hosting();
                 }));
   }

@@ -6,6 +6,7 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.heap.Heap;
 import folkmoot.protocol.metrics.Meters;
 import java.time.Duration;
 import java.util.List;
@@ -26,6 +27,7 @@ import org.apache.pekko.actor.typed.ChildFailed;
  * @param indexLists as they were last read; none for one that is absent
  * @param unindexed why an index is not finished; {@link IndexBuilder} writes it
  * @param walks limits the pages that all builders of indexes hold
+ * @param relays limits the pages that all relays hold
  */
 record EntityNode(
     Entities.Setup setup,
@@ -40,7 +42,9 @@ record EntityNode(
     Map<String, List<QueueSurvey.Queue>> queues,
     Map<TypeInGroup, EntityStore.Value> indexLists,
     Map<TypeInGroup, String> unindexed,
-    Semaphore walks) {
+    Semaphore walks,
+    Heap heap,
+    Room relays) {
   record TypeInGroup(String group, String type) {}
 
   /** Work whose wake was lost is found after this time. */

@@ -5,6 +5,8 @@ import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.entity.Call;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.heap.HeapAccount;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.stream.StreamEvent;
 import folkmoot.protocol.stream.StreamKeys;
 import java.time.Duration;
@@ -13,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
@@ -106,9 +109,12 @@ final class EntityScheduler {
     this.timers = timers;
     this.node = node;
     this.subject = subject;
-    this.lanes = new CallLanes(node.setup().participants());
+    HeapAccount share =
+        node.heap().account(isOfCalls() ? Share.ENTITY_CALLS : Share.ENTITY_MESSAGES);
+    this.lanes = new CallLanes(node.setup().participants(), share);
     this.deliveries =
         new Deliveries(
+            share,
             subject.queue() == DueQueue.INBOX,
             commands -> {
               Set<String> some = new TreeSet<>();
@@ -129,9 +135,18 @@ final class EntityScheduler {
                       EntityNode.POLL.plusMillis(node.random().nextInt(1000)),
                       EntityNode.POLL);
                   context.getSelf().tell(Signal.HOST_CHANGED);
-                  return Behaviors.receiveMessage(
-                      new EntityScheduler(context, timers, node, subject, host)::onMessage);
+                  EntityScheduler scheduler =
+                      new EntityScheduler(context, timers, node, subject, host);
+                  return Behaviors.receive(Command.class)
+                      .onAnyMessage(scheduler::onMessage)
+                      .onSignal(PostStop.class, stopped -> scheduler.onStopped())
+                      .build();
                 }));
+  }
+
+  private Behavior<Command> onStopped() {
+    deliveries.close();
+    return Behaviors.same();
   }
 
   private Behavior<Command> onMessage(Command command) {
@@ -274,6 +289,10 @@ final class EntityScheduler {
       if (due.isPresent() && subject.queue() == DueQueue.TIMERS && due.get().atMillis() > now) {
         setAlarm(due.get().atMillis());
         hasMore = false;
+        break;
+      }
+      if (!isOfCalls() && !deliveries.fitsHeap()) {
+        hasMore = true;
         break;
       }
       cursor = Optional.of(item.key());

@@ -18,6 +18,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  * Holds what all turns of one type share. Any thread may use it.
  *
  * @param jobStarts when the turns of single entities that are at a worker were given to it
+ * @param turns is of this type alone, so the slow handlers of another type cannot stop it
  */
 record HostParts(
     EntityNode node,
@@ -25,7 +26,8 @@ record HostParts(
     Workers workers,
     EntityMeters meters,
     ActorRef<EntityPartitions.Command> partitions,
-    Map<Mailbox.Address, Long> jobStarts) {
+    Map<Mailbox.Address, Long> jobStarts,
+    Room turns) {
 
   /** Returns the record in a value, unless it is damaged or needs newer code. */
   Optional<StoredEntity> readable(EntityStore.Value value) {

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
@@ -53,6 +54,8 @@ final class JointTurn {
   private record Committed(JointTurnBuilder.Built built, EntityStore.Reply<ClientReply.Ran> reply)
       implements Command {}
 
+  private record RoomGranted() implements Command {}
+
   private enum Tick implements Command {
     FIRST,
     LAST
@@ -79,11 +82,13 @@ final class JointTurn {
   private final Consumer<Ended> onEnded;
   private final ActorRef<Command> self;
   private final TimerScheduler<Command> timers;
+  private final Room.Claim room;
   private List<PendingBundle> open;
   private Optional<JointRun> job = Optional.empty();
   private boolean isFresh;
   private boolean wasCut;
   private int conflicts;
+  private long readBytes;
 
   private JointTurn(
       HostParts host,
@@ -99,6 +104,7 @@ final class JointTurn {
     this.onEnded = onEnded;
     this.self = self;
     this.timers = timers;
+    this.room = host.turns().claim(() -> self.tell(new RoomGranted()));
     this.open = take.bundles();
   }
 
@@ -111,14 +117,23 @@ final class JointTurn {
                   JointTurn turn =
                       new JointTurn(host, take, overruns, onEnded, context.getSelf(), timers);
                   turn.load(!host.node().leads(take.group()));
-                  return Behaviors.receiveMessage(turn::onMessage);
+                  return Behaviors.receive(Command.class)
+                      .onAnyMessage(turn::onMessage)
+                      .onSignal(PostStop.class, stopped -> turn.onStopped())
+                      .build();
                 }));
+  }
+
+  private Behavior<Command> onStopped() {
+    room.release();
+    return Behaviors.same();
   }
 
   private Behavior<Command> onMessage(Command command) {
     if (command instanceof Loaded loaded) return onLoaded(loaded.reply());
     if (command instanceof Ran ran) return onRan(ran.built());
     if (command instanceof Committed done) return onCommitted(done.built(), done.reply());
+    if (command instanceof RoomGranted) return load(isFresh);
     if (command == Tick.LAST) {
       wasCut = job.orElseThrow().cut();
     } else {
@@ -136,6 +151,7 @@ final class JointTurn {
   /** An old state does no harm, since the transaction compares all that the turn has seen. */
   private Behavior<Command> load(boolean mustBeFresh) {
     isFresh = mustBeFresh;
+    job = Optional.empty();
     List<String> keys =
         new ArrayList<>(List.of(EntityKeys.PAUSED, IndexKeys.list(host.code().name())));
     for (PendingBundle bundle : open) keys.add(bundle.asked().whole().key());
@@ -167,6 +183,9 @@ final class JointTurn {
     open = undecided;
     // Large receipts have left no room for the rest.
     if (open.isEmpty() || values.size() < firstRecord) return end();
+    readBytes = 0;
+    for (EntityStore.Value value : values) readBytes += value.bytes().length;
+    if (!room.holdOrWait(TurnSize.beforeRun(readBytes))) return Behaviors.same();
     run(keyspace.get(), values.get(INDEX_LIST), values.subList(firstRecord, values.size()));
     return Behaviors.same();
   }
@@ -220,6 +239,10 @@ final class JointTurn {
   private Behavior<Command> onRan(JointTurnBuilder.Built built) {
     timers.cancel(Tick.class);
     if (open.stream().anyMatch(this::isTooOld)) return load(true);
+    if (!room.holdOrWait(TurnSize.afterRun(readBytes, built.transaction()))) {
+      job = Optional.empty();
+      return Behaviors.same();
+    }
     node.store()
         .write(
             take.group(),

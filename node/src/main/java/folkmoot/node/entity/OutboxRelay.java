@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
@@ -33,12 +34,16 @@ final class OutboxRelay {
 
   private record Trimmed(Optional<ClientReply.Ran> ran) implements Command {}
 
+  /** A page is in the heap as its items, as messages, and as their copy. */
+  private static final int COPIES_OF_A_PAGE = 3;
+
   private final ActorContext<Command> context;
   private final EntityNode node;
   private final RelayRule rule;
   private final ActorRef<EntityPartitions.Command> partitions;
   private final String source;
   private final String target;
+  private final Room.Claim room;
   private EntityStore.Value watermark = EntityStore.Value.ABSENT;
 
   private OutboxRelay(
@@ -53,6 +58,8 @@ final class OutboxRelay {
     this.partitions = partitions;
     this.source = source;
     this.target = EntityNode.sibling(source, target);
+    ActorRef<Command> self = context.getSelf();
+    this.room = node.relays().claim(() -> self.tell(new Begin()));
   }
 
   static Behavior<Command> create(
@@ -70,18 +77,15 @@ final class OutboxRelay {
                   Scanned.class,
                   scanned -> scanned.page().map(relay::onPage).orElseGet(relay::later))
               .onMessage(Copied.class, relay::onCopied)
-              .onMessage(
-                  Trimmed.class,
-                  trimmed ->
-                      trimmed.ran().filter(ClientReply.Ran::succeeded).isPresent()
-                          ? relay.scan()
-                          : relay.later())
+              .onMessage(Trimmed.class, relay::onTrimmed)
+              .onSignal(PostStop.class, stopped -> relay.onStopped())
               .build();
         });
   }
 
   /** After any doubt, the watermark must be read before the outbox. */
   private Behavior<Command> later() {
+    room.release();
     context.scheduleOnce(EntityNode.PAUSE, context.getSelf(), new Begin());
     return Behaviors.same();
   }
@@ -113,6 +117,9 @@ final class OutboxRelay {
   }
 
   private Behavior<Command> onPage(ClientReply.Page found) {
+    long bytes =
+        found.items().stream().mapToLong(item -> item.key().length() + item.value().length).sum();
+    if (!room.holdOrWait(COPIES_OF_A_PAGE * bytes)) return Behaviors.same();
     Optional<List<Due>> page =
         Stored.read(
             () -> found.items().stream().map(item -> Due.ofEvent(item, Message::decode)).toList());
@@ -147,6 +154,16 @@ final class OutboxRelay {
   private Behavior<Command> trim(List<Due> copied) {
     ActorRef<Command> self = context.getSelf();
     node.store().write(source, rule.trim(copied), reply -> self.tell(new Trimmed(reply.value())));
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onTrimmed(Trimmed trimmed) {
+    room.release();
+    return trimmed.ran().filter(ClientReply.Ran::succeeded).isPresent() ? scan() : later();
+  }
+
+  private Behavior<Command> onStopped() {
+    room.release();
     return Behaviors.same();
   }
 }

@@ -11,6 +11,9 @@ import java.util.TreeMap;
  * small ones. Safe to use from any thread.
  */
 final class FairMemoryBudget {
+  /** So much is given without waiting even if nothing is free. */
+  private static final int SMALL_BYTES = 16 << 10;
+
   private final HeapAccount held;
   private long turns;
 
@@ -74,6 +77,18 @@ final class FairMemoryBudget {
    */
   Turn turn(Runnable room) {
     return new Turn(room);
+  }
+
+  /**
+   * Holds room for some of {@code most} items without waiting, and returns their number. They get
+   * an eighth of what is free, and at least one item fits.
+   */
+  synchronized int takeSome(int most, long bytesOfEach) {
+    if (bytesOfEach == 0) return most;
+    long room = Math.max(SMALL_BYTES, held.free() / 8);
+    int count = (int) Math.max(1, Math.min(most, room / bytesOfEach));
+    held.add(count * bytesOfEach);
+    return count;
   }
 
   /** So many bytes that some turn took are held no longer. */

@@ -32,6 +32,9 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 final class RaftWatch extends Watch<Feed.Answer> {
   private static final Duration LOOK_AGAIN = Duration.ofMillis(50);
 
+  /** An id has an entry in a map for each group, and its text is copied once. */
+  private static final int ID_BYTES_PER_GROUP = 72;
+
   private final WatchRequest.Open asked;
   private final SortedMap<String, ActorRef<Feed.Request>> feeds;
   private final SortedMap<String, FairMemoryBudget.Turn> turns = new TreeMap<>();
@@ -148,14 +151,24 @@ final class RaftWatch extends Watch<Feed.Answer> {
     return Behaviors.same();
   }
 
-  private void tell(String group, Batch batch) {
+  /** Each event gets an id of all groups. Those whose ids have no room are told the next time. */
+  private void tell(String group, Batch whole) {
+    // The size of an event includes the id of its own group.
+    long idBytes = (feeds.size() - 1L) * ID_BYTES_PER_GROUP;
+    List<ChangeEvent> events = whole.events();
+    int count = takeSome(events.size(), idBytes);
+    Batch batch = whole;
+    if (count < events.size()) {
+      batch = new Batch(events.subList(0, count), events.get(count - 1).position());
+      held.put(group, new Batch(events.subList(count, events.size()), whole.through()));
+    }
     List<WatchReply.Told> told = new ArrayList<>(batch.events().size());
     for (ChangeEvent event : batch.events()) {
       see(group, event.position());
       told.add(new WatchReply.Told(seen, event));
     }
     see(group, batch.through());
-    tell(new WatchReply.Events(told), told.size(), batch.size());
+    tell(new WatchReply.Events(told), count, batch.size() + count * idBytes);
   }
 
   private void see(String group, Position position) {

@@ -153,6 +153,11 @@ abstract class Watch<A> {
     return dependencies.room().turn(() -> self.tell(new LookAgain()));
   }
 
+  /** See {@link FairMemoryBudget#takeSome}. */
+  final int takeSome(int most, long bytesOfEach) {
+    return dependencies.room().takeSome(most, bytesOfEach);
+  }
+
   final void giveBack(long bytes) {
     dependencies.room().give(bytes);
   }

@@ -17,7 +17,11 @@ import folkmoot.protocol.client.WatchReply.Opened;
 import folkmoot.protocol.client.WatchReply.Progress;
 import folkmoot.protocol.client.WatchReply.Reason;
 import folkmoot.protocol.client.WatchRequest;
+import folkmoot.protocol.heap.Heap;
+import folkmoot.protocol.heap.HeapAccount;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.metrics.Meters;
+import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.watch.Position;
 import folkmoot.protocol.watch.WatchId;
 import folkmoot.protocol.watch.WatchRules;
@@ -29,6 +33,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -47,10 +52,11 @@ class WatchesTest {
       new WatchSettings(3, Duration.ofSeconds(10), Duration.ofSeconds(30), 1000, 4000);
 
   private final TestProbe<Transport.Command> transport = KIT.createTestProbe();
+  private final Heap heap = CountedHeap.smallest();
   private final ActorRef<Watches.Command> watches =
       KIT.spawn(
           Watches.create(
-              new Watches.Dependencies("node-1", 1000, transport.ref(), CountedHeap.smallest()),
+              new Watches.Dependencies("node-1", 1000, transport.ref(), heap),
               SETTINGS,
               WatchRules.strict(),
               Meters.NONE));
@@ -353,6 +359,34 @@ class WatchesTest {
     group.apply(put("a", "\"" + "x".repeat(5000) + "\""));
     next(large);
     assertThat(told()).as("while nothing else is held").containsExactly("g-2-1 PUT a");
+  }
+
+  @Test
+  void the_ids_of_many_groups_count_and_a_batch_is_told_in_parts_that_fit() {
+    String[] names = IntStream.range(0, 48).mapToObj(each -> "g." + each).toArray(String[]::new);
+    Group first = new Group(names[0]);
+    for (int each = 1; each < names.length; each++) new Group(names[each]);
+    watches.tell(new Watches.Asked(openOf(Optional.empty(), names)));
+    Opened opened = client.expectMessageClass(Opened.class);
+    List<String> keys = IntStream.range(0, 14).mapToObj(each -> "k" + each).toList();
+    first.apply(keys.stream().map(key -> put(key, "1")).toArray(StoreCommand[]::new));
+    HeapAccount share = heap.account(Share.UNSENT_CHANGES);
+
+    List<String> told = new ArrayList<>();
+    while (told.size() < keys.size()) {
+      next(opened);
+      List<WatchReply.Told> part = client.expectMessageClass(Events.class).events();
+      // An entry of a TreeMap has 40 bytes.
+      assertThat(share.used()).isBetween(part.size() * names.length * 40L, 20_000L);
+      for (WatchReply.Told each : part) {
+        assertThat(each.id().groups()).containsEntry(names[0], each.event().position());
+        told.add(each.event().key());
+      }
+    }
+
+    assertThat(told).isEqualTo(keys);
+    opened.watch().tell(new WatchRequest.Close());
+    client.awaitAssert(() -> assertThat(share.used()).isZero());
   }
 
   /** Or a large change would wait for ever where others are told of small ones all the time. */

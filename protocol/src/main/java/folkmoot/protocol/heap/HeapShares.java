@@ -22,6 +22,8 @@ public record HeapShares(long heapBytes) {
       case NODE -> FIXED_BYTES + BYTES_PER_IDEMPOTENCY_KEY * idempotencyKeys();
       case COPIES -> BYTES_PER_COPY * Math.min(copies(), MOST_PARTITIONS);
       case WORK -> work(limit(Share.COPIES) + limit(Share.CRDT_VALUES));
+      case ENTITY_TURNS, HTTP_INPUT -> heapBytes / 12;
+      case ENTITY_MESSAGES, ENTITY_CALLS -> heapBytes / 24;
       case REQUEST_BODIES, FORWARDED_REQUESTS -> heapBytes / 3;
       case CRDT_VALUES, UNSENT_RESPONSES, LINKS -> heapBytes / 8;
       case BATCH_KEYS, READS -> heapBytes / 10;

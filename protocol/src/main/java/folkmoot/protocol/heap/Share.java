@@ -11,6 +11,14 @@ public enum Share {
   CRDT_VALUES,
   /** All work in progress. It also gets what the copies and the CRDT values leave unused. */
   WORK,
+  /** The large states and transactions of entities that are in a turn. */
+  ENTITY_TURNS,
+  /** The messages and timers of entities that are relayed or wait for their turn. */
+  ENTITY_MESSAGES,
+  /** The open calls of entities to participants. */
+  ENTITY_CALLS,
+  /** Large input that admission control does not count, such as the heads of requests. */
+  HTTP_INPUT,
   /** The bodies of requests, with their copies on the way to the disk. */
   REQUEST_BODIES,
   /** The keys of large batches. */

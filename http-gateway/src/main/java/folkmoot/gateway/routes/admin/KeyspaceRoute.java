@@ -37,7 +37,9 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** The keyspaces themselves: list, create, describe, alter, drop. */
 public final class KeyspaceRoute {
-  private static final int MOST_BYTES = 64 * 1024;
+  /** No other route about the system takes a larger body. */
+  public static final int MOST_BYTES = 64 * 1024;
+
   private static final Duration GLANCE = Duration.ofSeconds(1);
 
   /** Of a keyspace that only a plug-in or a later release can serve. */

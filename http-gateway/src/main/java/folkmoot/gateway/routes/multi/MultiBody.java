@@ -22,7 +22,13 @@ import org.apache.pekko.http.javadsl.model.HttpMethods;
 public final class MultiBody {
   /** One request. Its path has the query, and is still percent-encoded. */
   public record Line(
-      long id, HttpMethod method, String path, List<HttpHeader> headers, String body) {}
+      long id, HttpMethod method, String path, List<HttpHeader> headers, String body) {
+    long size() {
+      long size = (long) path.length() + body.length();
+      for (HttpHeader header : headers) size += header.value().length();
+      return size;
+    }
+  }
 
   static final int MAX_BYTES = 1 << 20;
   private static final int MAX_LINES = 256;

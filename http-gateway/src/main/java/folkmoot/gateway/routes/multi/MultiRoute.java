@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
@@ -43,9 +44,18 @@ public final class MultiRoute {
 
   private final RouteDependencies shared;
   private final Function<HttpRequest, CompletionStage<HttpResponse>> pipeline;
+  private final LongConsumer admission;
 
+  /**
+   * Creates the route.
+   *
+   * @param admission counts more bytes of requests, or fewer
+   */
   public MultiRoute(
-      RouteDependencies shared, Function<HttpRequest, CompletionStage<HttpResponse>> pipeline) {
+      RouteDependencies shared,
+      Function<HttpRequest, CompletionStage<HttpResponse>> pipeline,
+      LongConsumer admission) {
+    this.admission = admission;
     this.shared = shared;
     this.pipeline = pipeline;
   }
@@ -72,7 +82,12 @@ public final class MultiRoute {
     CompletionStage<Void> due = AnswerParts.due(shared.system(), run.finished());
     run.start();
     List<HttpHeader> served = List.of(Responses.header("X-Served-By", shared.responses().self()));
-    return due.thenApply(ready -> shared.responses().streamed(request, answers(run), served));
+    return due.thenApply(
+        ready -> {
+          // Admission control counts a request only until the head of its response.
+          run.countWaitingLines(admission);
+          return shared.responses().streamed(request, answers(run), served);
+        });
   }
 
   /** Returns an empty request with all that says who asks. */

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
@@ -45,6 +46,7 @@ final class MultiRun {
   /** The stream has taken these, and has not asked for more yet. */
   private int takenBytes;
 
+  private LongConsumer waitingBytes = bytes -> {};
   private int running;
   private int maxRunning = MAX_RUNNING;
   private boolean isStarting;
@@ -73,6 +75,12 @@ final class MultiRun {
     return finished;
   }
 
+  /** From now on, each line that waits is counted until it starts or is dropped. */
+  synchronized void countWaitingLines(LongConsumer count) {
+    waitingBytes = count;
+    for (MultiBody.Line line : waiting) count.accept(line.size());
+  }
+
   /** Starts as many lines as there is room for. */
   void start() {
     synchronized (this) {
@@ -91,8 +99,12 @@ final class MultiRun {
   private synchronized MultiBody.Line nextLine() {
     boolean hasRoom = running < maxRunning && unsent.size() + takenBytes < MAX_UNSENT_BYTES;
     MultiBody.Line line = hasRoom ? waiting.poll() : null;
-    if (line == null) isStarting = false;
-    else running++;
+    if (line == null) {
+      isStarting = false;
+    } else {
+      running++;
+      waitingBytes.accept(-line.size());
+    }
     return line;
   }
 
@@ -168,7 +180,7 @@ final class MultiRun {
   /** Starts no more lines, and forgets all answers. */
   synchronized void close() {
     isClosed = true;
-    waiting.clear();
+    while (!waiting.isEmpty()) waitingBytes.accept(-waiting.remove().size());
     take();
     release();
   }
