@@ -180,7 +180,7 @@ public final class Folkmoot {
       Map<String, String> query,
       Map<String, String> headers) {
     long began = now();
-    long deadline = began + timeoutMillis;
+    Waits waits = new Waits(began + timeoutMillis);
     boolean writes = !method.equalsIgnoreCase("GET") && !method.equalsIgnoreCase("HEAD");
     String target = target(path, query);
     Map<String, String> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -201,7 +201,7 @@ public final class Folkmoot {
           hasAge
               ? Optional.of(began - number(all.getOrDefault("X-Attempt-Age", "")))
               : Optional.empty();
-      long end = Math.min(deadline, now() + attemptMillis());
+      long end = Math.min(waits.deadline, now() + attemptMillis());
       Answer answer = node.checked(method, target, attempt(node, request, target, end, first));
       if (answer.isAboutAnotherKey(method, target))
         throw new Failure(
@@ -229,8 +229,8 @@ public final class Folkmoot {
       node.id = Optional.empty();
       node.avoidUntil = now() + AVOID_MILLIS;
       current = after(node);
-      if (uncertain && !all.containsKey("Idempotency-Key") || !pause(answer, failures, deadline))
-        throw new Failure(answer, uncertain);
+      if (uncertain && !all.containsKey("Idempotency-Key")) throw new Failure(answer, true);
+      if (!pause(answer, failures, waits)) throw new Failure(waits.longest, uncertain);
     }
   }
 
@@ -245,14 +245,14 @@ public final class Folkmoot {
     Map<String, String> query = new TreeMap<>();
     query.put("prefix", prefix);
     if (after != null && !after.isEmpty()) query.put("from", after);
-    long deadline = now() + timeoutMillis;
+    Waits waits = new Waits(now() + timeoutMillis);
     int failures = 0;
     for (Node node = current; ; node = after(node)) {
       Answer answer = node.noAnswer("the stream has ended", "not_applied");
       HttpURLConnection connection = null;
       try {
         // A silent node would keep the stream waiting for much longer.
-        identify(node, Math.min(deadline, now() + attemptMillis()));
+        identify(node, Math.min(waits.deadline, now() + attemptMillis()));
         connection = openStream(node.uri(target(keyspace + "/watch", query)));
         var head =
             new Answer(connection.getResponseCode(), connection.getHeaderFields(), new Json(""));
@@ -260,7 +260,7 @@ public final class Folkmoot {
           var lines = new BufferedReader(new InputStreamReader(connection.getInputStream(), UTF_8));
           for (Event event; (event = nextEvent(lines)) != null; ) {
             failures = 0;
-            deadline = Long.MAX_VALUE;
+            waits.deadline = Long.MAX_VALUE;
             if (!event.id().isEmpty()) query.put("from", event.id());
             if (event.type().equals("compacted"))
               throw new Failure(new Answer(410, Map.of(), event.json()), false);
@@ -276,8 +276,8 @@ public final class Folkmoot {
       } finally {
         if (connection != null) connection.disconnect();
       }
-      if (!answer.isTemporary() || !pause(answer, failures++, deadline))
-        throw new Failure(answer, false);
+      if (!answer.isTemporary()) throw new Failure(answer, false);
+      if (!pause(answer, failures++, waits)) throw new Failure(waits.longest, false);
     }
   }
 
@@ -379,12 +379,13 @@ public final class Folkmoot {
   }
 
   /** Waits for the next attempt. Returns false at once if there is no time for one. */
-  private boolean pause(Answer answer, int failures, long deadline) {
+  private boolean pause(Answer answer, int failures, Waits waits) {
     long asked = answer.header("Retry-After").map(Folkmoot::retryAfterMillis).orElse(0L);
     // A maintenance page speaks only for its URL.
     if (answer.status() >= 500 && nodes.size() > 1) asked = Math.min(asked, 1000);
     long millis = asked + (long) ((10 << Math.min(failures, 5)) * (1 + Math.random()));
-    if (now() + millis + SHORTEST_ATTEMPT_MILLIS > deadline) return false;
+    waits.add(answer, now() + millis);
+    if (now() + millis + SHORTEST_ATTEMPT_MILLIS > waits.deadline) return false;
     try {
       Thread.sleep(millis);
       return true;
@@ -450,6 +451,28 @@ public final class Folkmoot {
 
   private static long now() {
     return System.nanoTime() / 1_000_000;
+  }
+
+  /**
+   * Knows which failure has taken most of the time of a call. Its last attempt is short, and often
+   * meets another.
+   */
+  private static final class Waits {
+    private final Map<String, Long> millisByCode = new HashMap<>();
+    private long counted = now();
+    long deadline;
+    Answer longest;
+
+    Waits(long deadline) {
+      this.deadline = deadline;
+    }
+
+    void add(Answer answer, long pauseEnd) {
+      long until = Math.min(pauseEnd, deadline);
+      long millis = millisByCode.merge(answer.json().string("code"), until - counted, Long::sum);
+      counted = until;
+      if (millisByCode.values().stream().allMatch(other -> other <= millis)) longest = answer;
+    }
   }
 
   /** Holds what a node has answered. The status is 0 if it has not. */

@@ -72,7 +72,7 @@ export class Folkmoot {
   /** Sends any request about data. The body is JSON text. A parameter that is undefined or null is left out. */
   async call(method, path, body, query, moreHeaders) {
     const began = performance.now();
-    const deadline = began + this.#timeoutMs;
+    const waits = new Waits(began + this.#timeoutMs);
     const writes = !['GET', 'HEAD'].includes(method.toUpperCase());
     const target = toTarget(path, query);
     const headers = { ...this.#authorization, ...Object.fromEntries(entries(moreHeaders).map(toHeader)) };
@@ -85,7 +85,7 @@ export class Folkmoot {
     let answer;
     for (let failures = 0; ; failures++) {
       const node = this.#node;
-      const end = Math.min(deadline, performance.now() + this.#timeoutMs * ATTEMPT_SHARE);
+      const end = Math.min(waits.deadline, performance.now() + this.#timeoutMs * ATTEMPT_SHARE);
       const hasAge = uncertain && takesAge;
       answer = await node.attempt(method, target, body, headers, end, hasAge ? began : undefined);
       if (hasAge && answer.json.code === 'not_all_updated') {
@@ -112,7 +112,11 @@ export class Folkmoot {
       node.id = undefined;
       node.avoidUntil = performance.now() + AVOID_MS;
       this.#node = this.#after(node);
-      if ((uncertain && !headers['idempotency-key']) || !(await this.#pause(answer, failures, deadline))) break;
+      if (uncertain && !headers['idempotency-key']) break;
+      if (!(await this.#pause(answer, failures, waits))) {
+        answer = waits.longest;
+        break;
+      }
     }
     throw new FolkmootError(answer, uncertain ? 'unknown' : 'not_applied');
   }
@@ -122,7 +126,7 @@ export class Folkmoot {
    * `signal` aborts it. After the error `compacted`, scan the keys again.
    */
   async *watch(prefix = '', after = undefined, signal = undefined) {
-    let deadline = performance.now() + this.#timeoutMs;
+    const waits = new Waits(performance.now() + this.#timeoutMs);
     for (let node = this.#node, failures = 0; ; node = this.#after(node), failures++) {
       const path = toTarget(`${this.#keyspace}/watch`, { prefix, from: after });
       const timeout = this.#timeoutMs * ATTEMPT_SHARE;
@@ -131,7 +135,7 @@ export class Folkmoot {
         const response = await node.send({ path, headers: this.#authorization, timeout, signal });
         if (response.statusCode === 200 && isOfNode(response)) {
           for await (const event of events(response.setTimeout(SILENCE_MS))) {
-            [after, failures, deadline] = [event.id || after, 0, Infinity];
+            [after, failures, waits.deadline] = [event.id || after, 0, Infinity];
             if (event.type === 'compacted') throw new FolkmootError({ ...event, status: 410, headers: {} });
             if (event.type !== 'end') yield event;
           }
@@ -143,7 +147,8 @@ export class Folkmoot {
         answer = node.noAnswer(cause.message || cause.code);
       }
       if (signal?.aborted) return;
-      if (!isTemporary(answer) || !(await this.#pause(answer, failures, deadline))) throw new FolkmootError(answer);
+      if (!isTemporary(answer)) throw new FolkmootError(answer);
+      if (!(await this.#pause(answer, failures, waits))) throw new FolkmootError(waits.longest);
     }
   }
 
@@ -156,13 +161,14 @@ export class Folkmoot {
   }
 
   /** Waits for the next attempt. Returns false at once if there is no time for one. */
-  async #pause(answer, failures, deadline) {
+  async #pause(answer, failures, waits) {
     const header = answer.headers['retry-after'] ?? '0'; // It has seconds or a date.
     let asked = Math.max(0, header.endsWith('GMT') ? Date.parse(header) - Date.now() : 1000 * Number(header)) || 0;
     // A maintenance page speaks only for its URL.
     if (answer.status >= 500 && this.#nodes.length > 1) asked = Math.min(asked, 1000);
     const millis = asked + 10 * 2 ** Math.min(failures, 5) * (1 + Math.random());
-    if (performance.now() + millis + SHORTEST_ATTEMPT_MS > deadline) return false;
+    waits.add(answer, performance.now() + millis);
+    if (performance.now() + millis + SHORTEST_ATTEMPT_MS > waits.deadline) return false;
     await sleep(millis);
     return true;
   }
@@ -172,6 +178,25 @@ export class Folkmoot {
     if (!leader || leader === this.#node.id) return;
     const usable = (id) => this.#nodes.find((node) => node.id === id && node.avoidUntil <= performance.now());
     this.#node = usable(leader) ?? usable(undefined) ?? this.#node;
+  }
+}
+
+/** Knows which failure has taken most of the time of a call. Its last attempt is short, and often meets another. */
+class Waits {
+  longest;
+  #counted = performance.now();
+  #millis = new Map();
+
+  constructor(deadline) {
+    this.deadline = deadline;
+  }
+
+  add(answer, pauseEnd) {
+    const until = Math.min(pauseEnd, this.deadline);
+    const millis = (this.#millis.get(answer.json.code) ?? 0) + until - this.#counted;
+    this.#millis.set(answer.json.code, millis);
+    this.#counted = until;
+    if (millis === Math.max(...this.#millis.values())) this.longest = answer;
   }
 }
 

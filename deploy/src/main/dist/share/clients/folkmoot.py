@@ -84,7 +84,7 @@ class Folkmoot:
     def call(self, method, path, body=None, query=None, headers=None):
         """Sends any request about data. The body is JSON text. A parameter that is None is left out."""
         began = time.monotonic()
-        deadline = began + self._timeout
+        waits = _Waits(began + self._timeout)
         method, target, body = method.upper(), _target(path, query), body.encode() if isinstance(body, str) else body
         if not isinstance(body, (bytes, type(None))):
             raise TypeError("A body must be JSON text")
@@ -97,7 +97,7 @@ class Folkmoot:
         uncertain, takes_age = False, True
         for failures in itertools.count():
             node = self._node
-            end = min(deadline, time.monotonic() + self._timeout * _ATTEMPT_SHARE)
+            end = min(waits.deadline, time.monotonic() + self._timeout * _ATTEMPT_SHARE)
             has_age = uncertain and takes_age
             answer = node.attempt(method, target, body, headers, end, began if has_age else None)
             code = answer.json.get("code")
@@ -124,7 +124,10 @@ class Folkmoot:
             uncertain |= writes and answer.status not in (408, 429) and answer.json.get("outcome") != "not_applied"
             node.id, node.avoid_until = None, time.monotonic() + _AVOID_SECONDS
             self._node = self._after(node)
-            if (uncertain and "Idempotency-Key" not in headers) or not self._pause(answer, failures, deadline):
+            if uncertain and "Idempotency-Key" not in headers:
+                break
+            if not self._pause(answer, failures, waits):
+                answer = waits.longest
                 break
         raise FolkmootError(answer, "unknown" if uncertain else "not_applied")
 
@@ -133,7 +136,7 @@ class Folkmoot:
 
         Once it has begun, it reconnects for as long as it takes. After the error `compacted`, scan the keys again.
         """
-        node, failures, deadline = self._node, 0, time.monotonic() + self._timeout
+        node, failures, waits = self._node, 0, _Waits(time.monotonic() + self._timeout)
         while True:
             target, process = _target(f"{self._keyspace}/watch", {"prefix": prefix, "from": after}), os.getpid()
             try:
@@ -144,7 +147,7 @@ class Folkmoot:
                         if response.status == 200 and _is_of_node(response):
                             sock.settimeout(_SILENCE_SECONDS)
                             for event in _events(response):
-                                after, failures, deadline = event.id or after, 0, float("inf")
+                                after, failures, waits.deadline = event.id or after, 0, float("inf")
                                 if event.type == "compacted":
                                     raise FolkmootError(Answer(410, {}, event.json))
                                 if event.type != "end":
@@ -156,8 +159,10 @@ class Folkmoot:
                             answer = node.checked("GET", target, _read(response))
             except _NETWORK_ERRORS as cause:
                 answer = node.no_answer(cause)
-            if not _is_temporary(answer) or not self._pause(answer, failures, deadline):
+            if not _is_temporary(answer):
                 raise FolkmootError(answer)
+            if not self._pause(answer, failures, waits):
+                raise FolkmootError(waits.longest)
             node, failures = self._after(node), failures + 1
 
     def close(self):
@@ -184,13 +189,14 @@ class Folkmoot:
     def _after(self, node):
         return self._nodes[(self._nodes.index(node) + 1) % len(self._nodes)]
 
-    def _pause(self, answer, failures, deadline):
+    def _pause(self, answer, failures, waits):
         """Waits for the next attempt. Returns False at once if there is no time for one."""
         asked = max(0, _retry_after(answer))
         if answer.status >= 500 and len(self._nodes) > 1:  # A maintenance page speaks only for its URL.
             asked = min(asked, 1)
         seconds = asked + 0.02 * 2 ** min(failures, 5) * random.uniform(0.5, 1)
-        if time.monotonic() + seconds + _SHORTEST_ATTEMPT > deadline:
+        waits.add(answer, time.monotonic() + seconds)
+        if time.monotonic() + seconds + _SHORTEST_ATTEMPT > waits.deadline:
             return False
         time.sleep(seconds)
         return True
@@ -200,6 +206,21 @@ class Folkmoot:
         if leader and leader != self._node.id:
             usable = [node for node in self._nodes if node.avoid_until <= time.monotonic()]
             self._node = next((node for wanted in (leader, None) for node in usable if node.id == wanted), self._node)
+
+
+class _Waits:
+    """Knows which failure has taken most of the time of a call. Its last attempt is short, and often meets another."""
+
+    def __init__(self, deadline):
+        self.deadline, self.longest = deadline, None
+        self._counted, self._seconds = time.monotonic(), {}
+
+    def add(self, answer, until):
+        code, until = str(answer.json.get("code")), min(until, self.deadline)
+        self._seconds[code] = self._seconds.get(code, 0) + until - self._counted
+        self._counted = until
+        if self._seconds[code] == max(self._seconds.values()):
+            self.longest = answer
 
 
 class _Node:

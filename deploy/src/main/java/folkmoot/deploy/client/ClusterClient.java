@@ -1,5 +1,6 @@
 package folkmoot.deploy.client;
 
+import folkmoot.client.transport.LongestWait;
 import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
@@ -92,13 +93,14 @@ public final class ClusterClient {
   private Reply first(String method, String path, byte[] body, boolean write, Duration timeout) {
     List<String> tried = new ArrayList<>();
     Reply refused = null;
+    LongestWait<Reply> waited = new LongestWait<>(System.nanoTime(), Duration.ofDays(1));
     for (ClusterNode node : write ? fromFirstLive() : nodes) {
       Optional<HttpConnection> connection = connect(node, tried);
       if (connection.isEmpty()) continue;
       try (HttpConnection open = connection.get()) {
         Reply reply = new Reply(node, open.exchange(method, path, body, timeout));
         if (!Verdict.mayTryElsewhere(reply.answer(), write)) return reply;
-        refused = reply;
+        refused = waited.add(reply.answer().code(), reply, Duration.ZERO);
       } catch (IOException e) {
         if (write) throw lost(node, e);
         tried.add(node.id() + ": " + e.getMessage());

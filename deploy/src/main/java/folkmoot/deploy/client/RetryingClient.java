@@ -1,6 +1,7 @@
 package folkmoot.deploy.client;
 
 import folkmoot.client.transport.AnswerCheck;
+import folkmoot.client.transport.LongestWait;
 import folkmoot.deploy.client.ClusterClient.Reply;
 import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.cluster.NodeProcess;
@@ -44,9 +45,10 @@ public final class RetryingClient implements Closeable {
   /**
    * How a write ended.
    *
-   * @param last the last answer; empty if the last attempt had none
+   * @param last the last answer, or the one that it has waited for longest if patience has ended;
+   *     empty if that attempt had none
    * @param code what all attempts together mean: one that may be applied counts to the end
-   * @param reason why the last attempt was not the last word, where patience has ended; else empty
+   * @param reason why that attempt was not the last word, where patience has ended; else empty
    */
   public record Delivery(Optional<Reply> last, ExitCode code, Optional<String> reason) {
     /** The answer would be the same however often it is sent. */
@@ -128,6 +130,7 @@ public final class RetryingClient implements Closeable {
     boolean isRead = method.equals("GET");
     boolean perhapsApplied = lostNanos.isPresent();
     boolean takesAge = true;
+    LongestWait<Attempt> waited = new LongestWait<>(began, patience);
     for (Duration rest = FIRST_REST; ; rest = longer(rest)) {
       Map<String, String> headers = isRead ? more : headers(key, more);
       boolean hasAge = perhapsApplied && takesAge && headers.containsKey(KEY_HEADER);
@@ -161,8 +164,14 @@ public final class RetryingClient implements Closeable {
         return new Delivery(attempt.answer(), attempt.code(), Optional.empty());
       perhapsApplied |= unknown;
       Duration asked = attempt.retryAfter(nodes.size());
-      if (isRisky || asked.plusNanos(System.nanoTime() - began).compareTo(patience) >= 0)
-        return undelivered(attempt, perhapsApplied);
+      if (isRisky) return undelivered(attempt, true);
+      Attempt longest =
+          waited.add(
+              attempt.answer().map(reply -> reply.answer().code()).orElse(""),
+              attempt,
+              rest.plus(asked));
+      if (asked.plusNanos(System.nanoTime() - began).compareTo(patience) >= 0)
+        return undelivered(longest, perhapsApplied);
       retries.again(unknown);
       NodeProcess.rest(rest.plus(asked));
     }

@@ -62,6 +62,12 @@ record Batch(long number, Map<String, Line> lines, LineReader.Position end, long
     return lines.keySet();
   }
 
+  long bytes() {
+    return lines.values().stream()
+        .mapToLong(line -> (long) line.key().length() + line.value().length)
+        .sum();
+  }
+
   /** A request. */
   record Shipment(String method, String path, byte[] body) {
     /** Returns one request for a single line, and else a batch. */

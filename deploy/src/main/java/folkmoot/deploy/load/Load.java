@@ -17,6 +17,9 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** One run through a file: reads, batches, sends side by side, and knows how far it has come. */
 final class Load {
+  /** A batch that is under way is in the heap about six times. */
+  private static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 16;
+
   private final FileLoad.Settings settings;
   private final Tally tally = new Tally();
   private final Watermark watermark = new Watermark();
@@ -27,7 +30,7 @@ final class Load {
 
   Load(FileLoad.Settings settings) {
     this.settings = settings;
-    this.order = new KeyOrder(settings.connections());
+    this.order = new KeyOrder(settings.connections(), MOST_BYTES);
     for (int i = 0; i < settings.connections(); i++) {
       idle.add(
           new RetryingClient(
@@ -99,7 +102,7 @@ final class Load {
   }
 
   private void send(Batch batch, ExecutorService threads) throws InterruptedException {
-    order.begin(batch.keys());
+    order.begin(batch);
     threads.execute(
         () -> {
           try {
@@ -109,7 +112,7 @@ final class Load {
           } catch (RuntimeException | Error e) {
             stop(Failure.of(ExitCode.INTERNAL, "lines up to " + batch.end().line() + ": " + e));
           } finally {
-            order.end(batch.keys());
+            order.end(batch);
           }
         });
   }

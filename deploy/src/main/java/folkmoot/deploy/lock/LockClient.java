@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import folkmoot.client.transport.LongestWait;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.HttpConnection;
 import folkmoot.deploy.client.KeyPath;
@@ -35,7 +36,7 @@ public final class LockClient {
   private final String path;
   private final Duration ttl;
   private volatile int current;
-  private volatile String lastProblem = "";
+  private volatile String longestProblem = "";
 
   public LockClient(List<ClusterNode> nodes, String name, Duration ttl) {
     this.nodes = List.copyOf(nodes);
@@ -68,7 +69,7 @@ public final class LockClient {
               .orElseThrow(
                   () ->
                       Failure.unavailable(
-                          "no node can give the lock now: " + Terminal.plain(lastProblem)))
+                          "no node can give the lock now: " + Terminal.plain(longestProblem)))
               .answer();
       if (answer.ok()) return confirm(answer.json().path("fencingToken").asLong());
       if (!answer.json().path("code").asText().equals("lock_held"))
@@ -131,8 +132,11 @@ public final class LockClient {
       Duration patience) {
     long begun = System.nanoTime();
     int failures = 0;
+    LongestWait<String> waited = new LongestWait<>(begun, patience);
     for (long sent = begun; sent - begun < patience.toNanos(); sent = System.nanoTime()) {
       Duration asked = Duration.ZERO;
+      String problemCode = "";
+      String problem;
       try (HttpConnection connection =
           HttpConnection.open(nodes.get(current).endpoint(), timeout)) {
         HttpAnswer answer =
@@ -140,14 +144,16 @@ public final class LockClient {
         ExitCode code = Verdict.of(answer, true);
         if (code != ExitCode.UNAVAILABLE && code != ExitCode.UNKNOWN_OUTCOME)
           return Optional.of(new Outcome(answer, sent));
-        lastProblem = answer.error();
+        problemCode = answer.json().path("code").asText();
+        problem = answer.error();
         asked = answer.retryAfter(nodes.size());
       } catch (IOException silent) {
-        lastProblem = nodes.get(current).id() + ": " + silent.getMessage();
+        problem = nodes.get(current).id() + ": " + silent.getMessage();
       }
       current = (current + 1) % nodes.size();
       // A renewal cannot wait for one node while another may serve it.
       Duration pause = ++failures % nodes.size() == 0 ? PAUSE.plus(asked) : PAUSE;
+      longestProblem = waited.add(problemCode, problem, pause);
       if (pause.plusNanos(System.nanoTime() - begun).compareTo(patience) > 0) break;
       NodeProcess.rest(pause);
     }

@@ -12,6 +12,7 @@ import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.node.Poll;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +37,16 @@ final class FiveClients implements AutoCloseable {
   }
 
   private final Map<Language, ClientProcess> processes = new EnumMap<>(Language.class);
+  private final Duration timeout;
   private FolkmootClient typed;
+
+  FiveClients() {
+    this(Poll.PATIENCE);
+  }
+
+  FiveClients(Duration timeout) {
+    this.timeout = timeout;
+  }
 
   ClientProcess process(Language language) {
     return processes.computeIfAbsent(language, ClientProcess::new);
@@ -47,11 +57,11 @@ final class FiveClients implements AutoCloseable {
     if (kind == Kind.MOOT) return (verb, key) -> moot(urls, verb, key);
     if (kind == Kind.TYPED) {
       if (typed != null) typed.close();
-      typed = FolkmootClient.builder(urls.split(",", -1)).timeout(Poll.PATIENCE).build();
+      typed = FolkmootClient.builder(urls.split(",", -1)).timeout(timeout).build();
       return this::library;
     }
     ClientProcess process = process(Language.valueOf(kind.name()));
-    process.connect(urls, "default", (int) Poll.PATIENCE.toMillis(), idempotencyKeys, "", "");
+    process.connect(urls, "default", (int) timeout.toMillis(), idempotencyKeys, "", "");
     return (verb, key) -> singleFile(process, verb, key);
   }
 
@@ -71,8 +81,8 @@ final class FiveClients implements AutoCloseable {
     return failed(refusal.code(), refusal.outcome() == FolkmootException.Outcome.UNKNOWN);
   }
 
-  private static String moot(String urls, String verb, String key) throws IOException {
-    String patience = " --retry-for " + Poll.PATIENCE.toSeconds();
+  private String moot(String urls, String verb, String key) throws IOException {
+    String patience = " --retry-for " + timeout.toSeconds();
     String line =
         switch (verb) {
           case "get" -> "get " + key + " --keyspace default";

@@ -2,6 +2,7 @@ package folkmoot.deploy.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.ref.WeakReference;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -25,5 +26,21 @@ class WatermarkTest {
     assertThat(watermark.last().number()).isEqualTo(2);
     watermark.acknowledged(batch(3));
     assertThat(watermark.last().number()).isEqualTo(4);
+  }
+
+  @Test
+  void itDoesNotKeepTheBatchesBehindOneThatIsStuck() {
+    WeakReference<Batch> second = new WeakReference<>(acknowledge(1));
+    for (int number = 2; number < 100; number++) acknowledge(number);
+    System.gc();
+    assertThat(second.get()).isNull();
+    acknowledge(0);
+    assertThat(watermark.last().number()).isEqualTo(99);
+  }
+
+  private Batch acknowledge(long number) {
+    Batch batch = batch(number);
+    watermark.acknowledged(batch);
+    return batch;
   }
 }

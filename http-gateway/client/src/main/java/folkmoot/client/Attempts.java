@@ -1,6 +1,7 @@
 package folkmoot.client;
 
 import folkmoot.client.transport.AnswerCheck;
+import folkmoot.client.transport.LongestWait;
 import folkmoot.client.transport.Request;
 import folkmoot.client.transport.Response;
 import folkmoot.client.transport.Transport;
@@ -30,6 +31,7 @@ final class Attempts implements Cluster.Open {
   private final CompletableFuture<Response> result = new CompletableFuture<>();
   private final long beganNanos = System.nanoTime();
   private final Backoff backoff = new Backoff();
+  private final LongestWait<FolkmootException> waited;
   private Call.Repeat repeat;
   private String key = "";
   private int node;
@@ -39,6 +41,9 @@ final class Attempts implements Cluster.Open {
 
   private volatile boolean isSending;
   private boolean isClosed;
+
+  /** The size of the last answer that has found no room, or 0. */
+  private int droppedBytes;
 
   Attempts(
       Cluster cluster,
@@ -53,6 +58,12 @@ final class Attempts implements Cluster.Open {
     this.onAnswer = onAnswer;
     this.keyspace = cluster.partitions().of(call.place());
     this.repeat = call.repeat();
+    this.waited = new LongestWait<>(beganNanos, limit);
+  }
+
+  @Override
+  public int bytes() {
+    return call.bytes();
   }
 
   CompletableFuture<Response> start() {
@@ -74,6 +85,7 @@ final class Attempts implements Cluster.Open {
       fail(FolkmootException.refused("cancelled", "The call is cancelled", null));
       return;
     }
+    if (waitsForRoom(droppedBytes)) return;
     synchronized (this) {
       if (isClosed) return;
       isSending = true;
@@ -150,6 +162,8 @@ final class Attempts implements Cluster.Open {
     }
     onAnswer.accept(response);
     keyspace.learn(call.place(), response.header("X-Leader-Id"));
+    // An answer that only repeats the request takes the place of that.
+    if (response.isOk() && waitsForRoom(response.body().length() - call.body().length())) return;
     Refusal refusal = response.isOk() ? null : Refusal.of(response);
     if (refusal == null
         || refusal.error().code().equals("key_not_found")
@@ -176,6 +190,17 @@ final class Attempts implements Cluster.Open {
     }
   }
 
+  /** Treats an answer of this size as lost, if too many others wait for their callbacks. */
+  private boolean waitsForRoom(int answerBytes) {
+    Optional<String> full = cluster.room().limitForAnswer(answerBytes);
+    if (full.isEmpty()) return false;
+    droppedBytes = answerBytes;
+    isUncertain = true;
+    isSending = false;
+    again(FolkmootException.tooManyCalls(full.get()), backoff.next());
+    return true;
+  }
+
   /** Older nodes name the header only in their sentence. */
   private static boolean refusesKeys(Fields refusal) {
     return refusal.text("code").equals("not_offered")
@@ -183,12 +208,15 @@ final class Attempts implements Cluster.Open {
   }
 
   private void again(FolkmootException last, Duration pause) {
-    if ((isUncertain && repeat == Call.Repeat.NEVER) || !hasTime(pause, left())) {
+    FolkmootException longest = waited.add(last.code(), last, pause);
+    if (isUncertain && repeat == Call.Repeat.NEVER) {
       fail(last);
-      return;
+    } else if (hasTime(pause, left())) {
+      node = cluster.nodes().after(node);
+      cluster.threads().after(pause, this::attempt);
+    } else {
+      fail(longest);
     }
-    node = cluster.nodes().after(node);
-    cluster.threads().after(pause, this::attempt);
   }
 
   private void fail(FolkmootException last) {

@@ -34,13 +34,21 @@ final class Batcher {
   private final Transport plain;
   private final int node;
   private final Threads threads;
+  private final long maxWaitNanos;
   private final Flusher flusher;
   private final Deque<MultiRequest.Line> waiting = new ArrayDeque<>();
   private int open;
   private long sentNanos;
   private long multiFromNanos = System.nanoTime();
 
-  Batcher(Transport plain, int node, Threads threads) {
+  /**
+   * Creates the batcher of one node.
+   *
+   * @param maxWait a call that has waited longer is not sent, since its attempt might end before
+   *     the answer, and leave the outcome unknown
+   */
+  Batcher(Transport plain, int node, Threads threads, Duration maxWait) {
+    this.maxWaitNanos = maxWait.toNanos();
     this.plain = plain;
     this.node = node;
     this.threads = threads;
@@ -49,7 +57,7 @@ final class Batcher {
 
   CompletableFuture<Response> send(Request request) {
     MultiRequest.Line line =
-        new MultiRequest.Line(request, new CompletableFuture<>(), System.nanoTime());
+        new MultiRequest.Line(request, new MultiRequest.Answer(), System.nanoTime());
     synchronized (this) {
       waiting.add(line);
     }
@@ -58,10 +66,22 @@ final class Batcher {
   }
 
   private void flush() {
+    for (MultiRequest.Line late : takeLate())
+      late.answer().completeExceptionally(MultiRequest.Answer.waitedTooLong());
     for (List<MultiRequest.Line> batch = next(); !batch.isEmpty(); batch = next()) {
-      if (batch.size() == 1) sendAlone(batch.get(0));
+      batch.removeIf(line -> !line.answer().leave());
+      if (batch.isEmpty()) onEnd();
+      else if (batch.size() == 1) sendAlone(batch.get(0));
       else new MultiRequest(batch, this::onEnd, this::onNoMulti).send(plain, node, threads);
     }
+  }
+
+  private synchronized List<MultiRequest.Line> takeLate() {
+    List<MultiRequest.Line> late = new ArrayList<>();
+    long now = System.nanoTime();
+    while (!waiting.isEmpty() && now - waiting.peek().queuedNanos() > maxWaitNanos)
+      late.add(waiting.remove());
+    return late;
   }
 
   private synchronized List<MultiRequest.Line> next() {
@@ -78,7 +98,7 @@ final class Batcher {
     }
     open++;
     sentNanos = now;
-    return goesAlone ? List.of(waiting.remove()) : takeBatch();
+    return goesAlone ? new ArrayList<>(List.of(waiting.remove())) : takeBatch();
   }
 
   private List<MultiRequest.Line> takeBatch() {

@@ -1,6 +1,7 @@
 package folkmoot.client;
 
 import folkmoot.client.transport.Bundle;
+import folkmoot.client.transport.LongestWait;
 import folkmoot.client.transport.Response;
 import folkmoot.client.transport.Transport;
 import java.nio.charset.StandardCharsets;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +48,7 @@ final class BundleAttempts implements Cluster.Open {
   private final BitSet unanswered = new BitSet();
 
   private final FolkmootException[] lastFailures;
+  private final Map<Integer, LongestWait<FolkmootException>> waited = new HashMap<>();
 
   /** Runs after the lock is released, since it takes other locks. */
   private List<Runnable> due = new ArrayList<>();
@@ -146,7 +149,7 @@ final class BundleAttempts implements Cluster.Open {
       isFirst = false;
       unanswered.clear(at);
       if (result.status() == 200 || (result.status() == 404 && result.body().length == 0)) {
-        finish(at, call -> call.succeed(result));
+        onSuccess(at, result);
       } else if (result.status() == Bundle.Result.SEND_ALONE) {
         // The stored answer of the bundle keeps every attempt from taking this call.
         // A held key, a slow entity or a pause of its host does not end the bundles of the others.
@@ -162,6 +165,17 @@ final class BundleAttempts implements Cluster.Open {
     late.cancel(false);
     if (!unanswered.isEmpty())
       late = cluster.threads().timer(LATE, () -> locked(this::avoidOpenPartitions));
+  }
+
+  /** Treats the answer as lost if too many others wait for their callbacks. */
+  private void onSuccess(int at, Bundle.Result result) {
+    Optional<String> full = cluster.room().limitForAnswer(result.body().length);
+    if (full.isEmpty()) {
+      finish(at, call -> call.succeed(result));
+    } else {
+      mayBeApplied(at);
+      lastFailures[at] = FolkmootException.tooManyCalls(full.get());
+    }
   }
 
   private void onRefusal(int at, Refusal refusal) {
@@ -197,6 +211,7 @@ final class BundleAttempts implements Cluster.Open {
         lastRefusal.isPresent()
             ? backoff.next(lastRefusal.get(), cluster.nodes().count())
             : backoff.next();
+    forEachOpen(at -> lastFailures[at] = longestFailure(at, pause));
     if (Attempts.hasTime(pause, left())) {
       node = cluster.nodes().after(node);
       cluster.threads().after(pause, () -> locked(this::attempt));
@@ -204,6 +219,13 @@ final class BundleAttempts implements Cluster.Open {
       forEachOpen(this::fail);
       end();
     }
+  }
+
+  private FolkmootException longestFailure(int at, Duration pause) {
+    return waited
+        .computeIfAbsent(
+            at, first -> new LongestWait<>(calls.get(0).beganNanos(), cluster.timeout()))
+        .add(lastFailures[at].code(), lastFailures[at], pause);
   }
 
   private void onNoAnswer(Throwable cause) {

@@ -34,8 +34,14 @@ record BundledCall<T>(
     return calls.cluster().timeout().minusNanos(System.nanoTime() - beganNanos);
   }
 
+  /** Returns about how many bytes a call keeps in the heap. */
+  static int bytes(Bundle.Item item) {
+    return item.key().length() + item.value().length;
+  }
+
   void succeed(Bundle.Result answer) {
     end(
+        answer.body().length,
         () -> {
           try {
             result.complete(form.parse().apply(answer));
@@ -46,17 +52,17 @@ record BundledCall<T>(
   }
 
   void fail(FolkmootException failure) {
-    end(() -> result.completeExceptionally(failure));
+    end(0, () -> result.completeExceptionally(failure));
   }
 
   /** Forgets a call that its user has cancelled. */
   void drop() {
-    calls.cluster().bundles().onEnd();
+    calls.cluster().room().leave(bytes(item));
   }
 
-  private void end(Runnable callback) {
+  private void end(int answerBytes, Runnable callback) {
     drop();
-    calls.cluster().threads().callBack(callback);
+    calls.cluster().callBack(bytes(item) + answerBytes, callback);
   }
 
   /** Sends it as a request of its own, in the time that is left. No bundle may have applied it. */
@@ -67,13 +73,15 @@ record BundledCall<T>(
       onEnd.run();
       return;
     }
-    drop();
     Cluster cluster = calls.cluster();
+    // The request counts as the call from now on, but the item stays in the heap until its end.
+    cluster.room().leave(0);
     Calls plain = new Calls(cluster, call -> cluster.run(call, left, answer -> {}), calls.values());
     CompletableFuture<T> sent = form.alone().apply(plain, item);
     Calls.cancelling(sent, result);
     sent.whenComplete(
         (value, failure) -> {
+          cluster.room().release(bytes(item));
           // The user may block in a callback of the result.
           onEnd.run();
           if (failure == null) result.complete(value);

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 
 /** Gives each call that may go in a bundle to the lane of its keyspace, kind and node. */
@@ -24,18 +23,13 @@ final class Bundles {
   private final Cluster cluster;
   private final Transport.Bundling bundling;
   private final Map<BundleLane.Address, BundleLane> lanes = new ConcurrentHashMap<>();
-  private final AtomicInteger calls = new AtomicInteger();
+
   private final AtomicIntegerArray openByNode;
 
   Bundles(Cluster cluster, Transport transport) {
     this.cluster = cluster;
     this.bundling = transport.bundling();
     this.openByNode = new AtomicIntegerArray(transport.nodes());
-  }
-
-  /** Returns how many calls wait for a bundle or are in one. */
-  int calls() {
-    return calls.get();
   }
 
   <T> CompletableFuture<T> run(Calls of, String name, Bundle.Item item, BundledCall.Form<T> form) {
@@ -46,14 +40,15 @@ final class Bundles {
     Partitions.Keyspace keyspace = cluster.partitions().of(place);
     long now = System.nanoTime();
     Optional<String> leader = keyspace.leaderForBundles(item.verb().kind(), place, now);
-    // The usual way refuses a call beyond the limit.
-    if (leader.isEmpty() || cluster.isFull()) return form.alone().apply(of, item);
+    if (leader.isEmpty()) return form.alone().apply(of, item);
+    Optional<FolkmootException> refusal = cluster.refusalOf(BundledCall.bytes(item));
+    if (refusal.isPresent()) return CompletableFuture.failedFuture(refusal.get());
     // A lane that is forgotten still sends what it has.
     if (lanes.size() > MAX_LANES) lanes.clear();
     BundleLane.Address address =
         new BundleLane.Address(name, item.verb().kind(), cluster.nodes().choose(leader.get()));
     BundledCall<T> call = new BundledCall<>(of, place, item, form, now, new CompletableFuture<>());
-    calls.incrementAndGet();
+    cluster.room().enter(BundledCall.bytes(item));
     lanes
         .computeIfAbsent(
             address, first -> new BundleLane(cluster, first, bundling == Transport.Bundling.ALWAYS))
@@ -81,9 +76,5 @@ final class Bundles {
     return to.kind() == Bundle.Kind.READS
         || bundling == Transport.Bundling.ALWAYS
         || cluster.partitions().of(call.place()).bundles(to.kind()).confirm(cluster, to);
-  }
-
-  void onEnd() {
-    calls.decrementAndGet();
   }
 }

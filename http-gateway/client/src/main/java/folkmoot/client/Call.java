@@ -105,6 +105,13 @@ record Call(
     return new Call(method, path, headers, body, how, place, takesTimeout);
   }
 
+  /** Returns about how many bytes it keeps in the heap. */
+  int bytes() {
+    int bytes = path.length() + body.length();
+    for (String value : headers.values()) bytes += value.length();
+    return bytes;
+  }
+
   /** A lock may wait, and a very long path would spoil the other lines. */
   boolean fitsInLine() {
     return place.isPresent() && !path.startsWith("/v1/locks/") && path.length() < 8192;

@@ -78,6 +78,12 @@ record Calls(
   }
 
   <R, T> CompletableFuture<T> toUser(CompletableFuture<R> inner, Function<R, T> parse) {
+    // A loop of refused calls must not fill the queue of the callbacks.
+    if (inner.isCompletedExceptionally()
+        && cause(inner.handle((value, failure) -> failure).join())
+            instanceof FolkmootException refusal
+        && refusal.code().equals(FolkmootException.TOO_MANY_CALLS))
+      return CompletableFuture.failedFuture(refusal);
     // This costs each call less than a further callback would.
     CompletableFuture<T> result =
         new CompletableFuture<>() {
@@ -90,17 +96,16 @@ record Calls(
         };
     inner.whenComplete(
         (value, failure) ->
-            cluster
-                .threads()
-                .callBack(
-                    () -> {
-                      try {
-                        if (failure == null) result.complete(parse.apply(value));
-                        else result.completeExceptionally(cause(failure));
-                      } catch (RuntimeException | Error failed) {
-                        result.completeExceptionally(failed);
-                      }
-                    }));
+            cluster.callBack(
+                value instanceof Response answer ? answer.body().length() : 0,
+                () -> {
+                  try {
+                    if (failure == null) result.complete(parse.apply(value));
+                    else result.completeExceptionally(cause(failure));
+                  } catch (RuntimeException | Error failed) {
+                    result.completeExceptionally(failed);
+                  }
+                }));
     return result;
   }
 
@@ -115,8 +120,7 @@ record Calls(
 
   /** Publishes the items of pages. Each subscriber reads pages of its own. */
   <R, T> Flow.Publisher<T> publish(Supplier<Pages<R>> pages, Function<R, T> parse) {
-    return subscriber ->
-        new PageSubscription<>(pages, parse, subscriber, cluster.threads()).start();
+    return subscriber -> new PageSubscription<>(pages, parse, subscriber, cluster).start();
   }
 
   /**
@@ -128,6 +132,13 @@ record Calls(
     return new Pages<>() {
       private volatile Optional<Supplier<Call>> call = Optional.of(first);
       private volatile CompletableFuture<Response> running = new CompletableFuture<>();
+
+      private volatile int bytes;
+
+      @Override
+      public int pageBytes() {
+        return bytes;
+      }
 
       @Override
       public void close() {
@@ -145,6 +156,7 @@ record Calls(
         running = run(call.get());
         return running.thenApply(
             response -> {
+              bytes = response.body().length();
               Fields page = Fields.of(response.body());
               call = next.apply(page).map(following -> () -> following);
               return Optional.of(page.objects(field));

@@ -7,6 +7,7 @@ import folkmoot.client.transport.Transport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -26,9 +27,14 @@ final class Cluster {
   /** Something that must end when the client is closed. */
   interface Open {
     void onClose();
+
+    /** Returns the size of its request, which never changes. */
+    default int bytes() {
+      return 0;
+    }
   }
 
-  static final int MAX_CALLS = 100_000;
+  private static final int MAX_SHARED_WATCHES = 4096;
 
   private final Transport transport;
   private final Threads threads;
@@ -36,6 +42,7 @@ final class Cluster {
   private final NodeChoice nodes;
   private final Partitions partitions = new Partitions(this);
   private final Bundles bundles;
+  private final Room room;
   private final Set<Open> open = ConcurrentHashMap.newKeySet();
   private final Map<String, SharedWatch> sharedWatches = new ConcurrentHashMap<>();
   private final String keyPrefix = UUID.randomUUID() + "-";
@@ -49,14 +56,10 @@ final class Cluster {
     this.transport = transport;
     this.threads = threads;
     this.timeout = timeout;
+    this.room = new Room(timeout);
     this.bundles = new Bundles(this, transport);
     this.nodes =
         new NodeChoice(transport.nodes(), (node, request) -> send(node, request, attemptTimeout()));
-  }
-
-  static FolkmootException tooManyCalls() {
-    return FolkmootException.refused(
-        "too_many_calls", "The client has " + MAX_CALLS + " open calls: wait for some", null);
   }
 
   Threads threads() {
@@ -75,8 +78,18 @@ final class Cluster {
     return bundles;
   }
 
-  boolean isFull() {
-    return open.size() + bundles.calls() >= MAX_CALLS;
+  Room room() {
+    return room;
+  }
+
+  /** Returns the failure of a new call of this size, if a limit keeps it out. */
+  Optional<FolkmootException> refusalOf(int bytes) {
+    return room.limitFor(bytes).or(threads::limitOfCallbacks).map(FolkmootException::tooManyCalls);
+  }
+
+  /** Gives the user the result of a call, which keeps so many bytes until then. */
+  void callBack(int bytes, Runnable task) {
+    threads.callBack(room.untilItRuns(bytes, task));
   }
 
   Duration timeout() {
@@ -90,6 +103,8 @@ final class Cluster {
 
   /** Returns the one watch with this path that all waits for states use. */
   SharedWatch sharedWatch(String path) {
+    // A watch that is forgotten still serves its waits, and then closes.
+    if (sharedWatches.size() > MAX_SHARED_WATCHES) sharedWatches.clear();
     return sharedWatches.computeIfAbsent(path, first -> new SharedWatch(this, path));
   }
 
@@ -109,7 +124,8 @@ final class Cluster {
    */
   CompletableFuture<Response> run(
       Call call, Consumer<Response> onAnswer, BooleanSupplier isCancelled) {
-    if (isFull()) return CompletableFuture.failedFuture(tooManyCalls());
+    Optional<FolkmootException> refusal = refusalOf(call.bytes());
+    if (refusal.isPresent()) return CompletableFuture.failedFuture(refusal.get());
     return new Attempts(this, call, timeout, onAnswer, isCancelled).start();
   }
 
@@ -146,6 +162,7 @@ final class Cluster {
    * Registers something. If the client is closed, it is told so at once, and this returns false.
    */
   boolean begin(Open what) {
+    room.enter(what.bytes());
     open.add(what);
     if (!isClosed) return true;
     if (open.remove(what)) what.onClose();
@@ -153,12 +170,13 @@ final class Cluster {
   }
 
   void end(Open what) {
-    open.remove(what);
+    if (open.remove(what)) room.leave(what.bytes());
   }
 
   void close() {
     isClosed = true;
     for (Open each : List.copyOf(open)) if (open.remove(each)) each.onClose();
+    room.close();
     transport.close();
     threads.close();
   }

@@ -1,6 +1,7 @@
 package folkmoot.client;
 
 import folkmoot.client.transport.AnswerCheck;
+import folkmoot.client.transport.LongestWait;
 import folkmoot.client.transport.Request;
 import folkmoot.client.transport.Response;
 import folkmoot.client.transport.Transport;
@@ -32,6 +33,7 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
   private volatile CompletableFuture<Optional<List<Event>>> page = new CompletableFuture<>();
   private volatile Transport.Feed feed;
   private volatile FolkmootException failure;
+  private final LongestWait<FolkmootException> waited;
   private Backoff backoff = new Backoff();
   private Runnable onInterruption = () -> {};
   private LineBuffer lines;
@@ -54,6 +56,7 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
     this.path = path;
     this.from = from.map(Text::escaped);
     this.wanted = wanted;
+    this.waited = new LongestWait<>(beganNanos, cluster.timeout());
     this.node = cluster.nodes().choose("");
     cluster.begin(this);
   }
@@ -208,9 +211,10 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
 
   private void resume(FolkmootException last, Duration pause) {
     disconnect();
+    FolkmootException longest = hasBegun ? last : waited.add(last.code(), last, pause);
     if (!hasBegun
         && pause.plusNanos(System.nanoTime() - beganNanos).compareTo(cluster.timeout()) > 0) {
-      fail(last);
+      fail(longest);
       return;
     }
     onInterruption.run();

@@ -21,7 +21,8 @@ import javax.net.ssl.SSLContext;
  *
  * <p>No call blocks, and a callback may. A call is repeated until its timeout, and a write is
  * applied once. A future fails with a {@link FolkmootException}, which says whether a write may
- * have been applied. Calls that are open at the same time have no order.
+ * have been applied. Calls that are open at the same time have no order. If too many calls or bytes
+ * are open, a call returns a future that has already failed with {@code too_many_calls}.
  */
 public interface FolkmootClient extends AutoCloseable {
   /**
@@ -154,7 +155,7 @@ public interface FolkmootClient extends AutoCloseable {
       Transport joined =
           SocketNodes.reaches(urls) ? new SocketNodes(urls, token, tls, toConnect, threads) : plain;
       return DefaultClient.of(
-          new HttpTransport(plain, joined, threads),
+          new HttpTransport(plain, joined, threads, timeout),
           threads,
           timeout,
           mapper.orElseGet(() -> ValueJson.MAPPER));

@@ -7,6 +7,8 @@ import folkmoot.client.transport.Response;
 public final class FolkmootException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
+  static final String TOO_MANY_CALLS = "too_many_calls";
+
   /** Tells what became of a write that has failed. */
   public enum Outcome {
     /** Nothing was written. */
@@ -51,6 +53,10 @@ public final class FolkmootException extends RuntimeException {
 
   static FolkmootException closed() {
     return refused("closed", "The client is closed", null);
+  }
+
+  static FolkmootException tooManyCalls(String limit) {
+    return refused(TOO_MANY_CALLS, limit + ": wait for some to end", null);
   }
 
   static FolkmootException notSentInTime() {
@@ -106,22 +112,23 @@ public final class FolkmootException extends RuntimeException {
     return changeId;
   }
 
-  /** Returns the HTTP status of the last answer; 0 if there was none. */
+  /** Returns the HTTP status of the answer that has the {@link #code}; 0 if there was none. */
   public int status() {
     return status;
   }
 
   /**
-   * Returns the {@code code} of the last answer. The client's own are {@code no_answer}, {@code
-   * closed}, {@code too_many_calls}, {@code invalid_value}, {@code invalid_call}, {@code
-   * invalid_answer}, {@code conflict} and {@code timeout}.
+   * Returns the {@code code} of the last answer, or of the failure that has taken most of the time
+   * if the call has run out of it. The client's own are {@code no_answer}, {@code closed}, {@code
+   * too_many_calls}, {@code invalid_value}, {@code invalid_call}, {@code invalid_answer}, {@code
+   * conflict} and {@code timeout}.
    */
   public String code() {
     return code;
   }
 
   /**
-   * Returns the {@code reason} of the last answer, such as that for which an entity has rejected a
+   * Returns the {@code reason} of that answer, such as that for which an entity has rejected a
    * command; else an empty text.
    */
   public String reason() {

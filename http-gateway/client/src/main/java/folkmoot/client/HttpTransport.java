@@ -4,6 +4,7 @@ import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.Request;
 import folkmoot.client.transport.Response;
 import folkmoot.client.transport.Transport;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -15,12 +16,14 @@ final class HttpTransport implements Transport {
   private final Transport joined;
   private final List<Batcher> batchers;
 
-  HttpTransport(Transport plain, Transport joined, Threads threads) {
+  HttpTransport(Transport plain, Transport joined, Threads threads, Duration timeout) {
+    // That is half the time of an attempt.
+    Duration maxWait = timeout.dividedBy(5);
     this.plain = plain;
     this.joined = joined;
     this.batchers =
         IntStream.range(0, plain.nodes())
-            .mapToObj(node -> new Batcher(joined, node, threads))
+            .mapToObj(node -> new Batcher(joined, node, threads, maxWait))
             .toList();
   }
 

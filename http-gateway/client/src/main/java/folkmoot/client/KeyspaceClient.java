@@ -173,8 +173,12 @@ public final class KeyspaceClient {
 
   /** Runs a transaction. In a Raft keyspace its keys may be in any partitions. */
   public CompletableFuture<TxnResult> transact(Txn txn) {
+    // An idempotency key would make the nodes store all that it reads.
+    Call.Repeat repeat = txn.mayWrite() ? Call.Repeat.WITH_KEY : Call.Repeat.READ;
     return calls.ask(
-        () -> Call.of("POST", path() + "/txn", txn.body(calls.values()), place(txn.anyKey())),
+        () ->
+            Call.of("POST", path() + "/txn", txn.body(calls.values()), place(txn.anyKey()))
+                .repeated(repeat),
         response -> new TxnResult(Fields.of(response.body()), calls.values()));
   }
 

@@ -12,11 +12,14 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Sends requests as the lines of {@code POST /v1/multi}, and gives each its answer when that
@@ -24,7 +27,33 @@ import java.util.function.Consumer;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A callback completes another future.
 final class MultiRequest {
-  record Line(Request request, CompletableFuture<Response> answer, long queuedNanos) {
+  /** The answer to a line. If it is given up before the line has left, it fails as not sent. */
+  static final class Answer extends CompletableFuture<Response> {
+    private boolean hasLeft;
+    private boolean isGivenUp;
+
+    /** Returns false if it is too late to send the line. */
+    synchronized boolean leave() {
+      hasLeft |= !isGivenUp;
+      return !isGivenUp;
+    }
+
+    private synchronized boolean giveUp() {
+      isGivenUp = true;
+      return !hasLeft;
+    }
+
+    @Override
+    public boolean completeExceptionally(Throwable failure) {
+      return super.completeExceptionally(giveUp() ? waitedTooLong() : failure);
+    }
+
+    static Transport.NotSent waitedTooLong() {
+      return new Transport.NotSent("the call has waited behind others", null);
+    }
+  }
+
+  record Line(Request request, Answer answer, long queuedNanos) {
     /** A repetition has grown older in the queue. */
     Request requestNow() {
       String age = request.headers().get(Call.AGE_HEADER);
@@ -50,7 +79,12 @@ final class MultiRequest {
   private static final Response NO_LINE = new Response(200, Map.of(), "");
 
   private final CompletableFuture<Void> isRead = new CompletableFuture<>();
-  private final List<Line> lines;
+
+  /**
+   * A line that has ended is null, so that its answer does not stay in the heap with the others.
+   */
+  private final AtomicReferenceArray<Line> lines;
+
   private final Runnable onEnd;
   private final Consumer<List<Line>> onNoMulti;
   private final AtomicInteger unanswered;
@@ -58,7 +92,7 @@ final class MultiRequest {
   private volatile boolean isGivenUp;
 
   MultiRequest(List<Line> lines, Runnable onEnd, Consumer<List<Line>> onNoMulti) {
-    this.lines = lines;
+    this.lines = new AtomicReferenceArray<>(lines.toArray(Line[]::new));
     this.onEnd = onEnd;
     this.onNoMulti = onNoMulti;
     this.unanswered = new AtomicInteger(lines.size());
@@ -73,34 +107,47 @@ final class MultiRequest {
           else if (feed.status() == 200) read(feed, new LineBuffer());
           else LineBuffer.whole(feed).whenComplete(this::onRefusal);
         });
-    for (Line line : lines)
-      line.answer()
-          .whenComplete(
-              (response, failure) -> {
-                if (failure != null) isGivenUp = true;
-                if (unanswered.decrementAndGet() > 0) return;
-                end();
-                Runnable close =
-                    () -> {
-                      if (!opened.cancel(false)) opened.thenAccept(Transport.Feed::close);
-                    };
-                // The connection can serve again when the end of the answer has come.
-                if (isGivenUp) close.run();
-                else if (!isRead.isDone()) {
-                  Future<?> timer = threads.timer(LAST_BYTES, close);
-                  isRead.thenRun(() -> timer.cancel(false));
-                }
-              });
+    for (int id = 0; id < lines.length(); id++) watch(id, opened, threads);
+  }
+
+  private void watch(int id, CompletableFuture<Transport.Feed> opened, Threads threads) {
+    lines
+        .get(id)
+        .answer()
+        .whenComplete(
+            (response, failure) -> {
+              lines.set(id, null);
+              if (failure != null) isGivenUp = true;
+              if (unanswered.decrementAndGet() > 0) return;
+              end();
+              Runnable close =
+                  () -> {
+                    if (!opened.cancel(false)) opened.thenAccept(Transport.Feed::close);
+                  };
+              // The connection can serve again when the end of the answer has come.
+              if (isGivenUp) close.run();
+              else if (!isRead.isDone()) {
+                Future<?> timer = threads.timer(LAST_BYTES, close);
+                isRead.thenRun(() -> timer.cancel(false));
+              }
+            });
+  }
+
+  private List<Line> openLines() {
+    return IntStream.range(0, lines.length())
+        .mapToObj(lines::get)
+        .filter(Objects::nonNull)
+        .toList();
   }
 
   private void onRefusal(Response refusal, Throwable failure) {
     if (failure == null && (refusal.status() == 404 || refusal.status() == 413)) {
       isRead.complete(null);
-      onNoMulti.accept(lines);
+      onNoMulti.accept(openLines());
       end();
       return;
     }
-    if (failure == null) lines.forEach(line -> line.answer().complete(refusal));
+    if (failure == null) openLines().forEach(line -> line.answer().complete(refusal));
     end(failure);
   }
 
@@ -111,15 +158,15 @@ final class MultiRequest {
             (answers, failure) -> {
               try {
                 if (failure != null || answers.isEmpty()) {
-                  if (failure == null && unanswered.get() == lines.size())
-                    lines.forEach(line -> line.answer().complete(NO_LINE));
+                  if (failure == null && unanswered.get() == lines.length())
+                    openLines().forEach(line -> line.answer().complete(NO_LINE));
                   end(failure);
                   return;
                 }
                 for (String answer : answers) onAnswer(answer);
                 read(feed, buffer);
               } catch (IOException | RuntimeException malformed) {
-                lines.forEach(line -> line.answer().complete(NO_LINE));
+                openLines().forEach(line -> line.answer().complete(NO_LINE));
                 feed.close();
                 end(malformed);
               }
@@ -130,7 +177,7 @@ final class MultiRequest {
     isRead.complete(null);
     if (unanswered.get() > 0) {
       Throwable cause = failure == null ? new IOException("the answer lacks a line") : failure;
-      lines.forEach(line -> line.answer().completeExceptionally(cause));
+      openLines().forEach(line -> line.answer().completeExceptionally(cause));
     }
     end();
   }
@@ -141,9 +188,9 @@ final class MultiRequest {
 
   private String body() {
     StringWriter text =
-        new StringWriter(lines.stream().mapToInt(Line::chars).sum() + 64 * lines.size());
+        new StringWriter(openLines().stream().mapToInt(Line::chars).sum() + 64 * lines.length());
     try (JsonGenerator json = Fields.JSON.createGenerator(text).setRootValueSeparator(null)) {
-      for (int id = 0; id < lines.size(); id++) {
+      for (int id = 0; id < lines.length(); id++) {
         Request request = lines.get(id).requestNow();
         json.writeStartObject();
         json.writeNumberField("id", id);
@@ -187,6 +234,7 @@ final class MultiRequest {
         }
       }
     }
-    lines.get(id).answer().complete(new Response(status, headers, body));
+    Line open = lines.get(id);
+    if (open != null) open.answer().complete(new Response(status, headers, body));
   }
 }

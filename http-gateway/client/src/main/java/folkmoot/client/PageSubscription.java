@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 final class PageSubscription<R, T> implements Flow.Subscription {
   private final Supplier<Pages<R>> source;
   private final Function<R, T> parse;
-  private final Threads threads;
+  private final Cluster cluster;
   private final AtomicLong demand = new AtomicLong();
 
   /** Only the thread that raises it from 0 signals, and uses the fields below. */
@@ -37,17 +37,17 @@ final class PageSubscription<R, T> implements Flow.Subscription {
       Supplier<Pages<R>> source,
       Function<R, T> parse,
       Flow.Subscriber<? super T> subscriber,
-      Threads threads) {
+      Cluster cluster) {
     this.source = source;
     this.parse = parse;
     this.subscriber = Objects.requireNonNull(subscriber);
-    this.threads = threads;
+    this.cluster = cluster;
   }
 
   void start() {
     wakeUps.set(1);
     subscriber.onSubscribe(this);
-    threads.callBack(this::run);
+    cluster.threads().callBack(this::run);
   }
 
   @Override
@@ -67,7 +67,7 @@ final class PageSubscription<R, T> implements Flow.Subscription {
   }
 
   private void wake() {
-    if (wakeUps.getAndIncrement() == 0) threads.callBack(this::run);
+    if (wakeUps.getAndIncrement() == 0) cluster.threads().callBack(this::run);
   }
 
   private void run() {
@@ -116,7 +116,7 @@ final class PageSubscription<R, T> implements Flow.Subscription {
               arrived = page;
               if (failed == null) hasArrived = true;
               else failure = Calls.cause(failed);
-              wake();
+              if (wakeUps.getAndIncrement() == 0) cluster.callBack(pages.pageBytes(), this::run);
             });
   }
 

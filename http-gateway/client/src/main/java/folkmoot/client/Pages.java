@@ -14,5 +14,10 @@ interface Pages<R> {
     return false;
   }
 
+  /** Returns the size of the last page, if a page can be much larger than one item. */
+  default int pageBytes() {
+    return 0;
+  }
+
   default void close() {}
 }

@@ -3,6 +3,7 @@ package folkmoot.client;
 import folkmoot.client.transport.Response;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -22,9 +23,11 @@ final class Session {
   }
 
   CompletableFuture<Response> run(Call call) {
+    Optional<FolkmootException> refusal = cluster.refusalOf(call.bytes());
+    if (refusal.isPresent()) return CompletableFuture.failedFuture(refusal.get());
+    cluster.room().enter(call.bytes());
     Waiting waiting = new Waiting(call, new CompletableFuture<>());
     synchronized (this) {
-      if (calls.size() >= Cluster.MAX_CALLS) throw Cluster.tooManyCalls();
       calls.add(waiting);
       if (calls.size() > 1) return waiting.result();
     }
@@ -38,9 +41,11 @@ final class Session {
     for (Waiting next = first; next != null; next = end()) {
       Waiting waiting = next;
       Call call = token.isEmpty() ? waiting.call() : waiting.call().withHeader(HEADER, token);
+      cluster.room().leave(waiting.call().bytes());
       CompletableFuture<?> ended =
-          cluster
-              .run(call, this::onAnswer, waiting.result()::isCancelled)
+          new Attempts(
+                  cluster, call, cluster.timeout(), this::onAnswer, waiting.result()::isCancelled)
+              .start()
               .handle(
                   (response, failure) ->
                       failure == null

@@ -161,10 +161,10 @@ final class SocketNodes implements Transport {
             if (givenUp != null) fail(givenUp);
           });
       try {
-        if (isClosed) throw new RejectedExecutionException();
-        threads.pool().execute(() -> run(body));
-      } catch (RejectedExecutionException closed) {
-        fail(new NotSent("the client is closed", null));
+        if (isClosed) throw new RejectedExecutionException("the client is closed");
+        threads.runRequest(() -> run(body));
+      } catch (RejectedExecutionException refused) {
+        fail(new NotSent(refused.getMessage(), null));
       }
     }
 

@@ -104,7 +104,7 @@ final class StateWait<S> implements Cluster.Open {
   private static boolean mayPass(FolkmootException refusal) {
     return Backoff.mayPass(refusal.status())
         || refusal.code().equals("no_answer")
-        || refusal.code().equals("too_many_calls");
+        || refusal.code().equals(FolkmootException.TOO_MANY_CALLS);
   }
 
   private Void onRead(Response response) {

@@ -10,6 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -17,11 +18,22 @@ import java.util.concurrent.TimeUnit;
  * Holds the threads of a client.
  *
  * <p>One thread runs the callbacks in their order, so the calls that they make leave together. If
- * it does not come back from one for a few milliseconds, another thread takes over the queue.
+ * it does not come back from one for a few milliseconds, another thread takes over the queue, up to
+ * a limit for the process.
  */
 class Threads {
   private static final Duration STALL = Duration.ofMillis(2);
 
+  private static final int MAX_BLOCKED = 1024;
+  private static final int MAX_REQUESTS = 4096;
+
+  /** Has a permit for each thread that may still block in a callback, or wait for a node. */
+  record Permits(Semaphore blocked, Semaphore requests) {
+    static final Permits OF_PROCESS =
+        new Permits(new Semaphore(MAX_BLOCKED), new Semaphore(MAX_REQUESTS));
+  }
+
+  private final Permits permits;
   private final ExecutorService pool =
       Executors.newCachedThreadPool(task -> daemon(task, "folkmoot-client"));
   private final ScheduledThreadPoolExecutor timer =
@@ -36,15 +48,26 @@ class Threads {
 
   private final class Worker implements Runnable {
     volatile Thread thread;
+    boolean hasPermit;
+    boolean hasEnded;
 
     @Override
     public void run() {
       thread = Thread.currentThread();
-      for (Runnable task = take(this); task != null; task = take(this)) task.run();
+      try {
+        for (Runnable task = take(this); task != null; task = take(this)) task.run();
+      } finally {
+        onEnd(this);
+      }
     }
   }
 
   Threads(Optional<Executor> ofUser) {
+    this(ofUser, Permits.OF_PROCESS);
+  }
+
+  Threads(Optional<Executor> ofUser, Permits permits) {
+    this.permits = permits;
     this.ofUser = ofUser;
     timer.setRemoveOnCancelPolicy(true);
     timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
@@ -58,6 +81,39 @@ class Threads {
 
   Executor pool() {
     return pool;
+  }
+
+  /**
+   * Runs a request on a thread of its own.
+   *
+   * @throws RejectedExecutionException if the process has too many, or after the close
+   */
+  void runRequest(Runnable request) {
+    if (!permits.requests().tryAcquire())
+      throw new RejectedExecutionException("this process has " + MAX_REQUESTS + " open requests");
+    try {
+      pool.execute(
+          () -> {
+            try {
+              request.run();
+            } finally {
+              permits.requests().release();
+            }
+          });
+    } catch (RejectedExecutionException closed) {
+      permits.requests().release();
+      throw new RejectedExecutionException("the client is closed", closed);
+    }
+  }
+
+  /**
+   * Names the limit that keeps this thread from making a call. A callback that no other thread can
+   * replace would wait for the result for ever.
+   */
+  Optional<String> limitOfCallbacks() {
+    return permits.blocked().availablePermits() == 0 && isInCallback()
+        ? Optional.of(MAX_BLOCKED + " callbacks block in this process")
+        : Optional.empty();
   }
 
   /** Returns the time by which locks are renewed. A test may let it run ahead. */
@@ -130,8 +186,19 @@ class Threads {
   private synchronized void look(long before) {
     isWatched = false;
     if (queue.isEmpty()) return;
-    if (taken == before && worker.thread != null) startWorker();
+    if (taken == before
+        && worker.thread != null
+        && (worker.hasEnded || permits.blocked().tryAcquire())) {
+      worker.hasPermit = !worker.hasEnded;
+      startWorker();
+    }
     watch();
+  }
+
+  /** A worker also ends if a task throws. */
+  private synchronized void onEnd(Worker ended) {
+    ended.hasEnded = true;
+    if (ended.hasPermit) permits.blocked().release();
   }
 
   /** Waits a moment for the threads to end. A callback that blocks keeps its thread. */

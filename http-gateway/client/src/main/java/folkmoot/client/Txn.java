@@ -143,6 +143,11 @@ public final class Txn {
     return new Step("extend", new Part(key, values -> Map.of("ttl", ttl.toMillis())));
   }
 
+  boolean mayWrite() {
+    return Stream.concat(then.stream(), otherwise.stream())
+        .anyMatch(step -> !step.verb.equals("get"));
+  }
+
   Optional<String> anyKey() {
     return Stream.concat(then.stream(), otherwise.stream())
         .map(step -> step.part.key())

@@ -146,6 +146,28 @@ class AttemptsTest {
         .hasSize(1);
   }
 
+  @ParameterizedTest
+  @CsvSource({"false, false", "true, false", "false, true"})
+  void onlyATransactionThatMayWriteHasAKey(boolean writesThen, boolean writesOtherwise) {
+    Deque<String> steps = new ArrayDeque<>(List.of("reset", "401:unauthorized:not_applied"));
+    Txn txn =
+        Txn.when(Txn.exists("a"))
+            .then(Txn.get("a"), writesThen ? Txn.extend("a", Duration.ofDays(1)) : Txn.get("b"))
+            .otherwise(writesOtherwise ? Txn.delete("b") : Txn.get("b"));
+    boolean writes = writesThen || writesOtherwise;
+    try (FolkmootClient client =
+        Clients.over(
+            transport(request -> answer(steps.remove())),
+            Duration.ofMinutes(1),
+            new ObjectMapper())) {
+      assertThat(client.keyspace("default").transact(txn).handle((done, failure) -> failure).join())
+          .hasMessageEndingWith(writes ? "(unauthorized, outcome unknown)" : "(unauthorized)");
+    }
+    assertThat(sent)
+        .extracting(request -> request.headers().containsKey(Call.KEY_HEADER))
+        .containsExactly(writes, writes);
+  }
+
   @Test
   void aSilentNodeEndsACallAtItsTimeout() {
     try (FolkmootClient client =
@@ -171,7 +193,7 @@ class AttemptsTest {
     Threads threads = new Threads(Optional.empty());
     CompletableFuture<Response> later = new CompletableFuture<>();
     Transport nodes = transport(request -> later.copy());
-    Transport joining = new HttpTransport(nodes, nodes, threads);
+    Transport joining = new HttpTransport(nodes, nodes, threads, Duration.ofMinutes(1));
     try (FolkmootClient client =
         DefaultClient.of(joining, threads, Duration.ofMinutes(1), new ObjectMapper())) {
       CompletableFuture<List<CompletableFuture<Long>>> calls = new CompletableFuture<>();

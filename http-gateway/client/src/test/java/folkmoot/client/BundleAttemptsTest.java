@@ -99,6 +99,8 @@ class BundleAttemptsTest {
       case "refused" -> CompletableFuture.failedFuture(new Transport.NotSent("refused", null));
       case "reset" -> CompletableFuture.failedFuture(new IOException("reset"));
       case "proxy" -> CompletableFuture.completedFuture(new Response(502, Map.of(), "<html>"));
+      case "busy" ->
+          CompletableFuture.completedFuture(new Response(429, Map.of("Retry-After", "3600"), "{}"));
       case "silent" -> {
         isSilent.complete(null);
         yield new CompletableFuture<>();
@@ -123,6 +125,10 @@ class BundleAttemptsTest {
   }
 
   private List<BundledCall<Long>> calls() {
+    return calls(System.nanoTime());
+  }
+
+  private List<BundledCall<Long>> calls(long beganNanos) {
     Calls calls = new Calls(cluster, cluster::run, new Values(new ObjectMapper()));
     Optional<Call.Place> place = Optional.of(new Call.Place("default", Optional.of("k")));
     BundledCall.Form<Long> form =
@@ -132,8 +138,7 @@ class BundleAttemptsTest {
     Bundle.Item item = new Bundle.Item(Bundle.Verb.INCREMENT, "k", Bundle.Item.NO_VALUE, 0, 1);
     return Stream.generate(
             () ->
-                new BundledCall<>(
-                    calls, place, item, form, System.nanoTime(), new CompletableFuture<>()))
+                new BundledCall<>(calls, place, item, form, beganNanos, new CompletableFuture<>()))
         .limit(2)
         .toList();
   }
@@ -246,6 +251,13 @@ class BundleAttemptsTest {
         .filteredOn(
             kind -> cluster.partitions().of(place).leaderForBundles(kind, place, began).isEmpty())
         .containsExactly(Bundle.Kind.APPENDS);
+  }
+
+  @Test
+  void aCallThatRunsOutOfTimeTellsWhatItHasWaitedFor() {
+    List<BundledCall<Long>> calls = calls(System.nanoTime() - Duration.ofSeconds(61).toNanos());
+    start(calls, "503:key_held,503:no_leader reset busy");
+    assertThat(told(calls)).isEqualTo("key_held:UNKNOWN no_leader:UNKNOWN");
   }
 
   @Test

@@ -53,7 +53,10 @@ class ScriptedAnswersTest {
     Transport joined = new SocketNodes(urls, () -> "", Optional.empty(), patience, threads);
     client =
         DefaultClient.of(
-            new HttpTransport(plain, joined, threads), threads, patience, new ObjectMapper());
+            new HttpTransport(plain, joined, threads, patience),
+            threads,
+            patience,
+            new ObjectMapper());
     keys = client.keyspace("default");
   }
 

@@ -110,14 +110,12 @@ public final class Journal extends AsyncWriteJournal {
 
   private CompletableFuture<Long> highest(String id, EventStream stream, long ofSnapshot) {
     gaps.remove(id);
-    return stream
-        .version()
+    return Admission.awaiting(stream::version)
         .thenCompose(
             version ->
                 version >= ofSnapshot
                     ? CompletableFuture.completedFuture(version)
-                    : stream
-                        .isErased()
+                    : Admission.awaiting(stream::isErased)
                         .thenApply(
                             isErased -> {
                               if (isErased)
@@ -155,8 +153,10 @@ public final class Journal extends AsyncWriteJournal {
             .thenCompose(
                 stream ->
                     turns
-                        .take(id, stream::version)
+                        .take(id, () -> Admission.awaiting(stream::version))
                         .thenCompose(
-                            version -> stream.trim(Math.max(0, Math.min(to, version)) + 1))));
+                            version ->
+                                Admission.awaiting(
+                                    () -> stream.trim(Math.max(0, Math.min(to, version)) + 1)))));
   }
 }

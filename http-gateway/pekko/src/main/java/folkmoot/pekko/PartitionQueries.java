@@ -3,8 +3,6 @@ package folkmoot.pekko;
 import folkmoot.client.EventFilter;
 import folkmoot.client.FolkmootException;
 import folkmoot.client.StoredEvent;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
@@ -99,13 +97,13 @@ record PartitionQueries(Connection connection, int partition) {
                                       EventFilter.ALL.partition(number),
                                       position))));
     }
-    Set<String> emitted = new HashSet<>();
+
     return later.thenApply(
         events ->
-            connection
-                .names(client -> client.streams(""))
-                .concat(events.map(StoredEvent::stream))
-                .filter(emitted::add));
+            EmittedNames.OF_PROCESS.distinct(
+                connection
+                    .names(client -> client.streams(""))
+                    .concat(events.map(StoredEvent::stream))));
   }
 
   static long position(Offset offset) {

@@ -42,14 +42,15 @@ record SnapshotIndex(EventStream stream) {
   }
 
   CompletableFuture<List<Entry>> read() {
-    return stream.get(KEY, JsonNode.class).thenApply(SnapshotIndex::entries);
+    return Admission.awaiting(() -> stream.get(KEY, JsonNode.class))
+        .thenApply(SnapshotIndex::entries);
   }
 
   /**
    * Changes the index, again if another writer has changed it meanwhile, and returns its entries.
    */
   CompletableFuture<List<Entry>> update(UnaryOperator<List<Entry>> change) {
-    return update(change, MAX_CONFLICTS);
+    return Admission.awaiting(() -> update(change, MAX_CONFLICTS));
   }
 
   private CompletableFuture<List<Entry>> update(UnaryOperator<List<Entry>> change, int tries) {

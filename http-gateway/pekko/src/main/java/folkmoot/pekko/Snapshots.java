@@ -183,7 +183,9 @@ record Snapshots(SnapshotIndex index) {
     CompletableFuture<?> all = CompletableFuture.completedFuture(null);
     for (int chunk = 0; chunk < entry.chunks(); chunk++) {
       int number = chunk;
-      all = all.thenCompose(before -> step.apply(number));
+      all =
+          all.thenCompose(
+              before -> Admission.awaiting(() -> step.apply(number).thenApply(done -> null)));
     }
     return all;
   }

@@ -19,8 +19,7 @@ record StoredState(long revision, Optional<Payload> value, String tag, long vers
   static final String KEY = "state";
 
   static CompletableFuture<StoredState> read(EventStream stream) {
-    return stream
-        .get(KEY, JsonNode.class)
+    return Admission.awaiting(() -> stream.get(KEY, JsonNode.class))
         .thenApply(
             found ->
                 found.map(StoredState::of).orElse(new StoredState(0, Optional.empty(), "", 0)));
@@ -46,10 +45,9 @@ record StoredState(long revision, Optional<Payload> value, String tag, long vers
         version == 0 ? WriteOptions.ifAbsent() : WriteOptions.ifVersion(version);
     ObjectNode change = JsonNodeFactory.instance.objectNode();
     if (!tag.isEmpty()) change.putArray("tags").add(tag);
-    return stream.put(
-        KEY,
-        toJson(),
-        withChange ? unchanged.and(WriteOptions.change(change.toString())) : unchanged);
+    WriteOptions options =
+        withChange ? unchanged.and(WriteOptions.change(change.toString())) : unchanged;
+    return Admission.awaiting(() -> stream.put(KEY, toJson(), options));
   }
 
   private ObjectNode toJson() {

@@ -101,8 +101,7 @@ final class WriteBatch {
   CompletableFuture<Long> appendTo(EventStream stream) {
     CompletableFuture<Long> all = CompletableFuture.completedFuture(0L);
     for (Append append : appends)
-      all =
-          all.thenCompose(before -> stream.appendUnique(append.expectedVersion(), append.events()));
+      all = all.thenCompose(before -> append(stream, append.expectedVersion(), append.events()));
     return all;
   }
 
@@ -116,13 +115,18 @@ final class WriteBatch {
     return all;
   }
 
+  private static CompletableFuture<Long> append(
+      EventStream stream, long after, List<NewEvent> events) {
+    return Admission.awaiting(() -> stream.appendUnique(after, events));
+  }
+
   /** Appends events after a number, to a stream whose version may be lower. */
   static CompletableFuture<Long> appendOverGap(
       EventStream stream, long version, long after, List<NewEvent> events) {
-    if (version >= after) return stream.appendUnique(after, events);
-    if (version == 0) return stream.beginAt(after + 1, events);
-    return stream
-        .appendUnique(
+    if (version >= after) return append(stream, after, events);
+    if (version == 0) return Admission.awaiting(() -> stream.beginAt(after + 1, events));
+    return append(
+            stream,
             version,
             Collections.nCopies((int) Math.min(MAX_EVENTS, after - version), EventCodec.FILLER))
         .thenCompose(filled -> appendOverGap(stream, filled, after, events));
