@@ -56,7 +56,7 @@ final class Cluster {
     this.transport = transport;
     this.threads = threads;
     this.timeout = timeout;
-    this.room = new Room(timeout);
+    this.room = new Room();
     this.bundles = new Bundles(this, transport);
     this.nodes =
         new NodeChoice(transport.nodes(), (node, request) -> send(node, request, attemptTimeout()));

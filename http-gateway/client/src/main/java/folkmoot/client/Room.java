@@ -1,6 +1,5 @@
 package folkmoot.client;
 
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -20,11 +19,6 @@ final class Room {
 
   /** The bytes of a call or an answer are in the heap two or three times. */
   private static final long SHARE_BYTES = HEAP_BYTES / 16;
-
-  /** A client admits what even a slow cluster writes within the timeout. */
-  private static final long BYTES_PER_SECOND = 4 << 20;
-
-  private static final long FEWEST_SECONDS = 5;
 
   private static final AtomicLong ALL_CALLS = new AtomicLong();
   private static final AtomicLong ALL_CALL_BYTES = new AtomicLong();
@@ -56,11 +50,6 @@ final class Room {
   private final Part calls = new Part(ALL_CALLS);
   private final Part callBytes = new Part(ALL_CALL_BYTES);
   private final Part answerBytes = new Part(ALL_ANSWER_BYTES);
-  private final long maxCallBytes;
-
-  Room(Duration timeout) {
-    this.maxCallBytes = BYTES_PER_SECOND * Math.max(FEWEST_SECONDS, timeout.toSeconds());
-  }
 
   /** Names the limit that keeps out a new call of this size, if one does. */
   Optional<String> limitFor(int bytes) {
@@ -74,11 +63,6 @@ final class Room {
     if (bytes <= SMALL_BYTES) return Optional.empty();
     if (ALL_CALL_BYTES.get() >= SHARE_BYTES)
       return Optional.of("The open calls of this process have " + share());
-    if (callBytes.own().get() >= maxCallBytes)
-      return Optional.of(
-          "The open calls of the client have "
-              + maxCallBytes
-              + " bytes, the limit for its timeout");
     return limitForAnswer(bytes);
   }
 

@@ -39,22 +39,6 @@ class LimitsTest {
   }
 
   @Test
-  void aClientAdmitsNoMoreThanItsTimeoutAllows() {
-    Room usual = new Room(Duration.ofSeconds(5));
-    Room patient = new Room(Duration.ofSeconds(6));
-    try {
-      usual.enter(20 << 20);
-      patient.enter(20 << 20);
-      assertThat(usual.limitFor(2000).orElseThrow()).contains("20971520 bytes");
-      assertThat(usual.limitFor(100)).isEmpty();
-      assertThat(patient.limitFor(2000)).isEmpty();
-    } finally {
-      usual.close();
-      patient.close();
-    }
-  }
-
-  @Test
   void aCallThatHasNeverLeftItsQueueIsNotSent() {
     Batcher batcher = new Batcher(node, 0, threads, Duration.ofHours(1));
     List<CompletableFuture<Response>> calls =
