@@ -237,6 +237,11 @@ final class CatchUp {
     return transfer.filter(under -> under.member.equals(member) && under.number == number);
   }
 
+  /** An answer has found no room in the heap. The transfer keeps its position, and asks again. */
+  void dropped() {
+    transfer.ifPresent(under -> under.repeats = 0);
+  }
+
   void told(Writer member, Writes writes) {
     Optional<Transfer> under = transfer(member.nodeId(), writes.number());
     if (under.isEmpty()) return;

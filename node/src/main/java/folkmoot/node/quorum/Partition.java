@@ -69,6 +69,7 @@ final class Partition {
     private final SortedMap<String, List<Dot>> own = new TreeMap<>();
     private final List<Row> old = new ArrayList<>();
     private final List<Row> expiries = new ArrayList<>();
+    private long stateBytes;
   }
 
   private final Rows rows;
@@ -273,7 +274,8 @@ final class Partition {
   }
 
   private void set(String key, Optional<KeyState> before, Optional<KeyState> after) {
-    next.states.put(key, after);
+    Optional<KeyState> replaced = next.states.put(key, after);
+    next.stateBytes += bytes(key, after) - (replaced == null ? 0 : bytes(key, replaced));
     long expired = before.map(KeyState::expiresMicros).orElse(Version.NEVER);
     long expires = after.map(KeyState::expiresMicros).orElse(Version.NEVER);
     if (expired != expires) {
@@ -287,6 +289,10 @@ final class Partition {
     int shown = (isShown(after) ? 1 : 0) - (isShown(before) ? 1 : 0);
     int deleted = (isDeleted ? 1 : 0) - (wasDeleted ? 1 : 0);
     if (shown != 0 || deleted != 0) now = now.withKeys(now.keys() + shown, now.deleted() + deleted);
+  }
+
+  private static int bytes(String key, Optional<KeyState> state) {
+    return key.length() + (state.isPresent() ? StateValues.bytes(state.get()) : 0);
   }
 
   private static boolean isShown(Optional<KeyState> state) {
@@ -314,6 +320,13 @@ final class Partition {
   }
 
   // ---- the disk
+
+  /**
+   * Returns the size of the changes that are not durable. A batch has a second copy in its rows.
+   */
+  long unsyncedBytes() {
+    return next.stateBytes + 2 * underWay.stateBytes;
+  }
 
   boolean hasChanges() {
     return now != taken || !next.states.isEmpty() || !next.old.isEmpty();

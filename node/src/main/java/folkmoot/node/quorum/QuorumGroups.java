@@ -4,6 +4,7 @@ import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineContext;
 import folkmoot.node.engine.GroupRedirector;
 import folkmoot.node.engine.UnavailableEngine;
+import folkmoot.node.store.GroupAccount;
 import folkmoot.node.store.StoreFailedException;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.backup.DamagedCopy;
@@ -15,6 +16,7 @@ import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.engine.quorum.QuorumStrategy;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.quorum.ReplicaMessage;
 import folkmoot.protocol.quorum.Roster;
@@ -242,6 +244,7 @@ final class QuorumGroups {
             request -> context.getSelf().tell(new Redirect(request)),
             dependencies.partBytes(),
             budget,
+            new GroupAccount(dependencies.heap().account(Share.UNSYNCED_WRITES)),
             new ConflictCounter(Keyspace.nameOf(group.id()), engine.meters(), monitor),
             dependencies.observer()));
   }

@@ -1,6 +1,7 @@
 package folkmoot.node.quorum;
 
 import folkmoot.node.engine.LostDataException;
+import folkmoot.node.store.GroupAccount;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.monitor.EngineReport;
@@ -38,6 +39,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
@@ -235,6 +237,7 @@ final class QuorumReplica {
         .onMessageEquals(Timer.MOVE, this::onMove)
         .onMessageEquals(Timer.TICK, this::onTick)
         .onMessageEquals(Timer.LOOK, this::onLook)
+        .onSignal(PostStop.class, stopped -> onPostStop())
         .build();
   }
 
@@ -257,10 +260,19 @@ final class QuorumReplica {
     return Behaviors.stopped();
   }
 
+  private Behavior<Command> onPostStop() {
+    dependencies.unsynced().set(0);
+    return Behaviors.same();
+  }
+
   // ---- the disk
 
   private void flush() {
-    if (isWriting) return;
+    if (!isWriting) writeNext();
+    dependencies.unsynced().set(partition.unsyncedBytes());
+  }
+
+  private void writeNext() {
     if (!partition.hasChanges()) {
       List<Runnable> done = next;
       next = new ArrayList<>();
@@ -286,6 +298,7 @@ final class QuorumReplica {
     if (event instanceof QuorumDisk.Refused refused) {
       admission.diskRefused(dependencies.clock().nanos());
       partition.refused();
+      dependencies.unsynced().set(0);
       writes.refused("The disk of this node took no writes: " + refused.reason());
       underWay = List.of();
       next = new ArrayList<>();
@@ -312,6 +325,12 @@ final class QuorumReplica {
     if (message instanceof Have have) partition.learn(have.roster());
     if (!rules.epoch().isHeard(wire.sender(), partition.now().roster())) return Behaviors.same();
     if (message instanceof Store && isForFormerStore(wire)) return Behaviors.same();
+    // Catch-up fetches these writes later, as it does those of a lost message.
+    if (message instanceof Store && !dependencies.unsynced().hasRoom()) return Behaviors.same();
+    if ((message instanceof Writes || message instanceof Keys) && !hasRoomForPart(wire)) {
+      catchUp.dropped();
+      return Behaviors.same();
+    }
     Writer sender = wire.sender();
     if (message instanceof Store store) onStore(sender, store);
     else if (message instanceof Stored stored) onStored(sender, stored);
@@ -333,6 +352,16 @@ final class QuorumReplica {
    */
   private boolean isForFormerStore(ReplicaMessage wire) {
     return !partition.now().isComplete() && wire.epoch() < dependencies.begin().roster().epoch();
+  }
+
+  /** All partitions may have asked at once, and one large part for each would not fit. */
+  private boolean hasRoomForPart(ReplicaMessage wire) {
+    return wire.message().length < GroupAccount.SMALL_BYTES
+        || dependencies.unsynced().nodeHasRoom();
+  }
+
+  private void catchUpIfThereIsRoom() {
+    if (dependencies.unsynced().nodeHasRoom()) catchUp.look();
   }
 
   private void onStore(Writer sender, Store store) {
@@ -409,7 +438,7 @@ final class QuorumReplica {
   private Behavior<Command> onMove() {
     if (!isMoving()) return Behaviors.same();
     timers.startSingleTimer(Timer.MOVE, MOVE);
-    catchUp.look();
+    catchUpIfThereIsRoom();
     next.add(this::report);
     flush();
     return Behaviors.same();
@@ -438,7 +467,7 @@ final class QuorumReplica {
 
   private Behavior<Command> onLook() {
     members.locate();
-    catchUp.look();
+    catchUpIfThereIsRoom();
     partition.learn(announced);
     // A later roster may have a member that still needs a deletion.
     if (!members.areOutdated()) partition.forgetOld(reports);

@@ -1,6 +1,7 @@
 package folkmoot.node.quorum;
 
 import folkmoot.node.engine.Engine;
+import folkmoot.node.store.GroupAccount;
 import folkmoot.node.store.RowStore;
 import folkmoot.node.time.Clock;
 import folkmoot.node.transport.Transport;
@@ -26,6 +27,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  * @param heard the nodes that were heard lately
  * @param redirect answers a request that another member must serve
  * @param partBytes most bytes of states that a member that catches up gets at once
+ * @param unsynced counts the values of this replica that wait for the disk
  */
 record ReplicaDependencies(
     String group,
@@ -46,5 +48,6 @@ record ReplicaDependencies(
     Consumer<ClientRequest> redirect,
     int partBytes,
     ValueBudget budget,
+    GroupAccount unsynced,
     ConflictCounter conflicts,
     QuorumObserver observer) {}

@@ -1,6 +1,7 @@
 package folkmoot.node.raft;
 
 import folkmoot.node.statemachine.StateMachineRef;
+import folkmoot.node.store.GroupAccount;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogTerms;
 import folkmoot.protocol.raft.RaftRules;
@@ -12,7 +13,8 @@ import java.util.List;
 /**
  * Hands committed entries to the state machine, in order, one batch at a time: what is committed
  * while a batch is applied forms the next one. Only behind a full batch the next one follows at
- * once, within the limit on unapplied bytes, so that a replica that catches up never pauses.
+ * once, within the limits on unapplied bytes of the group and of the node, so that a replica that
+ * catches up never pauses.
  */
 final class Applier {
   private record Handed(long lastIndex, long bytes) {}
@@ -23,6 +25,7 @@ final class Applier {
   private final DurableLog log;
   private final StateMachineRef stateMachine;
   private final LocalReads reads;
+  private final GroupAccount unapplied;
   private final long windowBytes;
   private final int batchBytes;
   private final Deque<Handed> handed = new ArrayDeque<>();
@@ -43,12 +46,14 @@ final class Applier {
       DurableLog log,
       StateMachineRef stateMachine,
       LocalReads reads,
+      GroupAccount unapplied,
       long windowBytes,
       long appliedIndex) {
     this.rules = rules;
     this.log = log;
     this.stateMachine = stateMachine;
     this.reads = reads;
+    this.unapplied = unapplied;
     this.windowBytes = windowBytes;
     this.batchBytes = (int) Math.min(BATCH_BYTES, windowBytes);
     this.appliedIndex = appliedIndex;
@@ -88,7 +93,7 @@ final class Applier {
   /** A batch counts as full from half of its limit on: the entry after it may have been large. */
   private boolean mayHand() {
     if (handed.isEmpty()) return true;
-    return wasFull && handedBytes < windowBytes;
+    return wasFull && handedBytes < windowBytes && unapplied.hasRoom();
   }
 
   /** Hands over nothing until the state is that of the snapshot. */
@@ -104,6 +109,7 @@ final class Applier {
     suspended = false;
     handed.clear();
     handedBytes = 0;
+    unapplied.set(0);
     handedIndex = index;
     appliedIndex = index;
     reads.become(applied);
@@ -126,6 +132,7 @@ final class Applier {
     handedIndex = entries.get(entries.size() - 1).index();
     handed.add(new Handed(handedIndex, bytes));
     handedBytes += bytes;
+    unapplied.set(handedBytes);
     wasFull = bytes >= batchBytes / 2;
     stateMachine.apply(entries);
     reads.handed(entries);
@@ -137,5 +144,11 @@ final class Applier {
     while (!handed.isEmpty() && handed.peek().lastIndex() <= throughIndex) {
       handedBytes -= handed.poll().bytes();
     }
+    unapplied.set(handedBytes);
+  }
+
+  /** Gives its bytes back to the node, because the replica stops. */
+  void close() {
+    unapplied.set(0);
   }
 }

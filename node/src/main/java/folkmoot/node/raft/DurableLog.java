@@ -2,8 +2,10 @@ package folkmoot.node.raft;
 
 import folkmoot.node.journal.Journal;
 import folkmoot.node.store.CacheBudget;
+import folkmoot.node.store.GroupAccount;
 import folkmoot.node.time.Clock;
 import folkmoot.protocol.Invariants;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.raft.HardState;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogPosition;
@@ -31,10 +33,12 @@ final class DurableLog {
    * A write that the disk has not reported as done.
    *
    * @param keptIndex up to where the log was not forgotten since
+   * @param bytes of its entries, which the journal holds even if they were truncated since
    */
-  private record Outstanding(long sequence, long lastIndex, long keptIndex, long sinceNanos) {
+  private record Outstanding(
+      long sequence, long lastIndex, long keptIndex, long sinceNanos, long bytes) {
     Outstanding kept(long index) {
-      return new Outstanding(sequence, lastIndex, index, sinceNanos);
+      return new Outstanding(sequence, lastIndex, index, sinceNanos, bytes);
     }
   }
 
@@ -50,6 +54,7 @@ final class DurableLog {
   private final ActorRef<Journal.Event> replyTo;
   private final EntryCache cache;
   private final LogSizes sizes;
+  private final GroupAccount unsynced;
 
   private HardState hardState;
   private LogTerms terms;
@@ -58,6 +63,7 @@ final class DurableLog {
   private long sequence;
   private long persistedSequence;
   private long hardStateSequence;
+  private long unsyncedBytes;
   private final Deque<Outstanding> outstanding = new ArrayDeque<>();
   private final SortedMap<Long, List<Held>> held = new TreeMap<>();
 
@@ -84,6 +90,7 @@ final class DurableLog {
                 .cacheRoom()
                 .orElseGet(() -> new CacheBudget(settings.limits().cacheBytes())));
     this.sizes = new LogSizes(settings.snapshots().spareBytes());
+    this.unsynced = new GroupAccount(dependencies.heap().account(Share.UNSYNCED_WRITES));
     this.hardState = opened.hardState();
     this.terms = opened.log();
     this.durableIndex = terms.lastIndex();
@@ -114,14 +121,22 @@ final class DurableLog {
     return durableIndex;
   }
 
-  /** The entries up to here need not stay in memory. */
-  void release(long through) {
-    cache.release(through);
+  /** Drops entries from memory, see {@link EntryCache#release}. */
+  void release(long applied, long replicated) {
+    cache.release(applied, replicated);
   }
 
   /** Nothing is kept of it in memory any more. */
   void close() {
     cache.close();
+    unsynced.set(0);
+  }
+
+  /**
+   * Returns false while this log and those of the other groups have too much waiting for the disk.
+   */
+  boolean hasRoom() {
+    return unsynced.hasRoom();
   }
 
   /** What was lost of this log is here again: the disk need not remember that it was. */
@@ -217,7 +232,12 @@ final class DurableLog {
       long truncateFrom,
       List<LogEntry> entries) {
     sequence++;
-    outstanding.add(new Outstanding(sequence, terms.lastIndex(), Long.MAX_VALUE, clock.nanos()));
+    long bytes = 0;
+    for (LogEntry entry : entries) bytes += entry.encodedBytes();
+    outstanding.add(
+        new Outstanding(sequence, terms.lastIndex(), Long.MAX_VALUE, clock.nanos(), bytes));
+    unsyncedBytes += bytes;
+    unsynced.set(unsyncedBytes);
     Journal.Write write =
         new Journal.Write(group, sequence, state, base, truncateFrom, entries, replyTo);
     observer.written(self, write);
@@ -231,7 +251,9 @@ final class DurableLog {
     while (!outstanding.isEmpty() && outstanding.peek().sequence() <= through) {
       Outstanding done = outstanding.poll();
       durableIndex = rules.persisted().durable(done.lastIndex(), done.keptIndex(), durableIndex);
+      unsyncedBytes -= done.bytes();
     }
+    unsynced.set(unsyncedBytes);
     while (!held.isEmpty() && mayLeave(held.firstKey(), held.get(held.firstKey()))) {
       held.remove(held.firstKey()).forEach(each -> each.reveal().run());
     }

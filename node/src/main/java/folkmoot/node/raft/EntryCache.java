@@ -39,10 +39,15 @@ final class EntryCache {
   }
 
   /**
-   * Nobody needs the entries up to here. If they stayed, every garbage collection would copy them.
+   * Drops the entries that nobody needs, which every garbage collection would copy. While the node
+   * has no room, it also drops those that only a slow follower needs, even the last one.
    */
-  void release(long through) {
-    while (bytes > TAIL_BYTES && entries.get(dropped).index() <= through) dropFirst();
+  void release(long applied, long replicated) {
+    while (bytes > TAIL_BYTES) {
+      long first = entries.get(dropped).index();
+      if (first > applied || (first > replicated && !room.isTooMuch(bytes))) return;
+      dropFirst();
+    }
   }
 
   /** Forgets all: what comes next does not continue it. */

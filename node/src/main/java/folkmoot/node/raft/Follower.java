@@ -214,7 +214,7 @@ final class Follower extends NonLeaderRole {
     replica.startCatchUp().heard(message.commitIndex());
     AppendRule.Decision decision = replica.rules().append().decide(replica.log().terms(), message);
     if (decision instanceof AppendRule.Accept accept) accept(message, accept);
-    else refuse(message, (AppendRule.Refuse) decision);
+    else refuse(withFirstEntries(message, 0), (AppendRule.Refuse) decision);
   }
 
   @Override
@@ -251,8 +251,8 @@ final class Follower extends NonLeaderRole {
 
   private void accept(RaftMessage.AppendEntries message, AppendRule.Accept accept) {
     List<LogEntry> fresh = message.entries().subList(accept.skip(), message.entries().size());
-    if (!DiskAdmission.of(replica).stores(fresh)) {
-      onAppendEntries(withoutFresh(message, accept.skip()));
+    if (!hasRoomFor(fresh)) {
+      onAppendEntries(withFirstEntries(message, accept.skip()));
       return;
     }
     if (!fresh.isEmpty() || accept.truncateFrom() > 0)
@@ -264,21 +264,27 @@ final class Follower extends NonLeaderRole {
             .committed(replica.commitIndex(), message.commitIndex(), accept.matchedIndex());
     replica.replicatedLog().commit(committed);
     replica.initialCatchUp().heard(message);
-    Runnable acknowledge = () -> acknowledge(message, accept.matchedIndex());
     boolean isHeartbeat = message.entries().isEmpty();
+    // The answer may wait long for the disk, and must not keep repeated entries in the heap.
+    RaftMessage.AppendEntries head = withFirstEntries(message, 0);
+    Runnable acknowledge = () -> acknowledge(head, isHeartbeat, accept.matchedIndex());
     replica.log().whenDurable(isHeartbeat ? Revealed.TERM : Revealed.LOG, acknowledge);
   }
 
-  /** There is no room for them: the leader is heard, and learns how much of it is here. */
-  private static RaftMessage.AppendEntries withoutFresh(
-      RaftMessage.AppendEntries message, int known) {
+  /** Without room, the leader is still heard, and learns how much of its log is here. */
+  private boolean hasRoomFor(List<LogEntry> fresh) {
+    return fresh.isEmpty() || (replica.log().hasRoom() && DiskAdmission.of(replica).stores(fresh));
+  }
+
+  private static RaftMessage.AppendEntries withFirstEntries(
+      RaftMessage.AppendEntries message, int count) {
     return new RaftMessage.AppendEntries(
         message.group(),
         message.term(),
         message.from(),
         message.previousIndex(),
         message.previousTerm(),
-        message.entries().subList(0, known),
+        List.copyOf(message.entries().subList(0, count)),
         message.commitIndex(),
         message.round());
   }
@@ -287,21 +293,21 @@ final class Follower extends NonLeaderRole {
    * Sent once the disk is ready; what was overwritten since is no longer vouched for (Raft Figure
    * 2).
    */
-  private void acknowledge(RaftMessage.AppendEntries message, long matchedIndex) {
+  private void acknowledge(
+      RaftMessage.AppendEntries message, boolean isHeartbeat, long matchedIndex) {
     if (replica.term() != message.term()) return;
     long durable =
         replica.rules().acknowledge().acknowledged(matchedIndex, replica.log().durableIndex());
     reply(message, true, durable, 0, 0);
     replica.recovery().matched(message.term(), durable);
-    if (replica.recovery().isUnderWay() && durable == replica.log().lastIndex())
+    if (isHeartbeat && replica.recovery().isUnderWay() && durable == replica.log().lastIndex())
       askForTerm(message);
   }
 
   /** It has all of this leader's log, and what it may have acknowledged is still not known. */
   private void askForTerm(RaftMessage.AppendEntries message) {
     long now = replica.clock().nanos();
-    boolean hasAll =
-        message.entries().isEmpty() && message.previousIndex() == replica.log().lastIndex();
+    boolean hasAll = message.previousIndex() == replica.log().lastIndex();
     if (!hasAll || now - askedNanos < ASK_AGAIN.toNanos()) return;
     askedNanos = now;
     tellRecovering(message.from(), true);

@@ -217,7 +217,8 @@ public final class RaftEngine implements Engine, KeepsStates {
             new StartSupport(
                 Optional.ofNullable(shared.leaders().plan().leaders().get(group.id())),
                 () -> notices.tell(new RaftReplica.UpToDate(group.id()))),
-            dependencies.rules().holds()));
+            dependencies.rules().holds(),
+            dependencies.host().heap()));
   }
 
   private RaftSettings.Memory memoryOf(Keyspace.Group group, EngineContext context) {

@@ -10,6 +10,7 @@ import folkmoot.node.transport.Transport;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientRequest;
+import folkmoot.protocol.heap.Heap;
 import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.hold.HoldState;
 import folkmoot.protocol.metrics.Meters;
@@ -150,7 +151,8 @@ public final class RaftReplica {
       WriteLoad load,
       Optional<Timeouts> timeouts,
       StartSupport start,
-      HoldRules holds) {
+      HoldRules holds,
+      Heap heap) {
 
     /** Of a replica that backs off by itself, and that nothing waits for. */
     public Dependencies(
@@ -167,7 +169,8 @@ public final class RaftReplica {
         Optional<CacheBudget> cacheRoom,
         FailoverRule failover,
         MembershipSupport membership,
-        WriteLoad load) {
+        WriteLoad load,
+        Heap heap) {
       this(
           transport,
           journal,
@@ -185,7 +188,8 @@ public final class RaftReplica {
           load,
           Optional.empty(),
           StartSupport.NONE,
-          HoldRules.STANDARD);
+          HoldRules.STANDARD,
+          heap);
     }
   }
 

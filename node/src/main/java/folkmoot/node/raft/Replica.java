@@ -4,8 +4,10 @@ import folkmoot.node.journal.Journal;
 import folkmoot.node.raft.RaftReplica.Command;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.statemachine.StateMachineRef;
+import folkmoot.node.store.GroupAccount;
 import folkmoot.node.time.Clock;
 import folkmoot.node.transport.Transport;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.raft.BackOffRule;
@@ -127,7 +129,13 @@ final class Replica {
     pending.versionBaseIs(state.versionBase());
     this.applier =
         new Applier(
-            rules, log, stateMachine, reads, settings.limits().applyBytes(), state.appliedIndex());
+            rules,
+            log,
+            stateMachine,
+            reads,
+            new GroupAccount(dependencies.heap().account(Share.UNAPPLIED_ENTRIES)),
+            settings.limits().applyBytes(),
+            state.appliedIndex());
     this.meters = new RaftMeters(dependencies.meters(), settings.group());
     this.board = new ReplicaStats(this, stateMachine, dependencies.facts());
     this.votes = new VoteHandler(this);
@@ -179,7 +187,7 @@ final class Replica {
     timers.cancelAll();
     // One after the other: a parent that ends lets go of its children in an order of its own.
     intake.close();
-    log.close();
+    releaseMemory();
     context.stop(snapshots);
     stateMachine.close();
     return Behaviors.receive(Command.class)
@@ -189,6 +197,17 @@ final class Replica {
         // The children of the role that was left; unhandled, it would be this replica's end.
         .onSignal(Terminated.class, stopped -> Behaviors.same())
         .build();
+  }
+
+  /** The node may go on without a replica that has failed, and needs its bytes back. */
+  Behavior<Command> onStoppedWithoutClose() {
+    releaseMemory();
+    return Behaviors.same();
+  }
+
+  private void releaseMemory() {
+    log.close();
+    applier.close();
   }
 
   private Behavior<Command> onClosing(StateMachine.Event event) {

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
+import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.japi.function.Function;
@@ -77,6 +78,7 @@ abstract class ReplicaRole {
         .onMessage(RaftReplica.Close.class, close -> replica.close())
         .onSignal(ChildFailed.class, replica.children()::onFailed)
         .onSignal(Terminated.class, replica.children()::onStopped)
+        .onSignal(PostStop.class, stopped -> replica.onStoppedWithoutClose())
         .build();
   }
 

@@ -1,5 +1,6 @@
 package folkmoot.node.raft;
 
+import folkmoot.node.store.GroupAccount;
 import folkmoot.node.transport.Delivery;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.raft.LogEntry;
@@ -182,6 +183,10 @@ final class Replicator {
     if (progress.match() > before.match() || progress.next() < before.next()) {
       beatsToWait = 0;
       nextPauseBeats = 1;
+    } else if (progress.mode() == Progress.Mode.PROBE
+        && progress.inFlightBytes() >= GroupAccount.SMALL_BYTES) {
+      // The follower answers without having stored the probe, so its disk may be slow or full.
+      pause(LONGEST_PAUSE_OF_A_PROBE);
     }
     want();
     tellCommitIfIdle();
@@ -197,12 +202,15 @@ final class Replicator {
 
   private Behavior<Command> onRefused(Refused refused) {
     progress = progress.unsent(refused.firstIndex());
-    if (beatsToWait == 0) {
-      boolean isFull = refused.refusal() == Delivery.Refusal.NO_ROOM;
-      beatsToWait = isFull ? nextPauseBeats : Math.min(nextPauseBeats, LONGEST_PAUSE_OF_A_PROBE);
-      nextPauseBeats = Math.min(2 * nextPauseBeats, LONGEST_PAUSE_BEATS);
-    }
+    boolean isFull = refused.refusal() == Delivery.Refusal.NO_ROOM;
+    pause(isFull ? LONGEST_PAUSE_BEATS : LONGEST_PAUSE_OF_A_PROBE);
     return Behaviors.same();
+  }
+
+  private void pause(int mostBeats) {
+    if (beatsToWait > 0) return;
+    beatsToWait = Math.min(nextPauseBeats, mostBeats);
+    nextPauseBeats = Math.min(2 * nextPauseBeats, LONGEST_PAUSE_BEATS);
   }
 
   private void tellCommitIfIdle() {

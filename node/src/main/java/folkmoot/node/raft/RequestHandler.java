@@ -6,6 +6,7 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.hold.Renewal;
 import folkmoot.protocol.raft.StalenessRule;
 import folkmoot.protocol.token.Point;
@@ -34,7 +35,7 @@ final class RequestHandler {
       takeRead(request, query);
     } else if (request.operation() instanceof Operation.Write write) {
       replica.candidacy().demand(true);
-      replica.role().onWrite(request, write);
+      takeWrite(request, write);
     } else if (request.operation() instanceof Operation.Describe describe) {
       replica.stats().describe(request, describe.keys());
     } else if (request.operation() instanceof Operation.EngineCall call
@@ -52,6 +53,23 @@ final class RequestHandler {
   private static ClientReply notOffered(ClientRequest request) {
     return new ClientReply.Refused(
         request.requestId(), "not_offered", "A keyspace of Raft groups has no CRDT values");
+  }
+
+  /**
+   * The gateways limit only the writes whose clients still wait, and a disk can hang for longer.
+   */
+  private void takeWrite(ClientRequest request, Operation.Write write) {
+    boolean isRefused =
+        !replica.log().hasRoom()
+            && replica.role() instanceof Leader
+            && replica.health().diskHangs()
+            && !write.releasesKeys();
+    if (!isRefused) {
+      replica.role().onWrite(request, write);
+      return;
+    }
+    replica.meters().refused(Reason.WRITES_WAITING);
+    request.replyTo().tell(ClientReply.Overloaded.of(request.requestId(), Share.UNSYNCED_WRITES));
   }
 
   private void takeRead(ClientRequest request, Operation.Query query) {

@@ -97,7 +97,7 @@ final class StorageEventHandler {
     replica.pending().versionBaseIs(applied.versionBase());
     applied.results().forEach(replica.pending()::applied);
     replica.role().onApplied(applied);
-    replica.log().release(Math.min(applied.throughIndex(), replica.role().replicatedIndex()));
+    replica.log().release(applied.throughIndex(), replica.role().replicatedIndex());
     replica.replicatedLog().apply();
     replica.rebuild().look();
     replica.catalogCatchUp().look();

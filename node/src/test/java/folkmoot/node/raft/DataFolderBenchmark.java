@@ -1,6 +1,7 @@
 package folkmoot.node.raft;
 
 import com.typesafe.config.ConfigFactory;
+import folkmoot.gateway.CountedHeap;
 import folkmoot.node.journal.FileDisk;
 import folkmoot.node.journal.Journal;
 import folkmoot.node.journal.JournalSettings;
@@ -109,7 +110,8 @@ final class DataFolderBenchmark {
             Optional.empty(),
             FailoverRule.inTurn(),
             MembershipSupport.standalone(),
-            WriteLoad.standard());
+            WriteLoad.standard(),
+            CountedHeap.smallest());
     RaftSettings.Timing timing =
         new RaftSettings.Timing(
             Duration.ofMillis(50),

@@ -2,6 +2,7 @@ package folkmoot.node.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.gateway.CountedHeap;
 import folkmoot.node.journal.Journal;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.time.Clock;
@@ -76,7 +77,8 @@ class DurableLogTest {
             Optional.empty(),
             FailoverRule.inTurn(),
             MembershipSupport.standalone(),
-            WriteLoad.standard()),
+            WriteLoad.standard(),
+            CountedHeap.smallest()),
         replies.getRef(),
         new Journal.Opened(
             "default",

@@ -78,12 +78,27 @@ class EntryCacheTest {
   }
 
   @Test
+  void large_entries_stay_for_a_slow_follower_only_while_the_node_has_room() {
+    LogEntry large = LogEntry.of(1, 1, 0, LogEntry.Kind.COMMAND, "client", 1, new byte[1 << 20]);
+    CacheBudget room = new CacheBudget(4L * large.encodedBytes());
+    List<EntryCache> all = new ArrayList<>();
+    for (int log = 0; log < 85; log++) all.add(new EntryCache(room));
+    for (EntryCache cache : all) {
+      cache.append(large);
+      cache.release(0, 0);
+      assertThat(kept(cache, 1)).as("before it is applied").isEqualTo(1);
+      cache.release(1, 0);
+    }
+    assertThat(all.stream().mapToInt(cache -> kept(cache, 1)).sum()).isEqualTo(4);
+  }
+
+  @Test
   void released_entries_go_but_for_a_short_tail() {
     EntryCache cache = new EntryCache(new CacheBudget(1000L * SIZE));
     for (long index = 1; index <= 1000; index++) cache.append(entry(index));
-    cache.release(400);
+    cache.release(1000, 400);
     assertThat(kept(cache, 1000)).isEqualTo(600);
-    cache.release(1000);
+    cache.release(1000, 1000);
     assertThat(kept(cache, 1000)).isEqualTo((16 << 10) / SIZE);
   }
 }

@@ -3,6 +3,7 @@ package folkmoot.node.raft;
 import static folkmoot.node.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.gateway.CountedHeap;
 import folkmoot.node.Poll;
 import folkmoot.node.journal.DiskFile;
 import folkmoot.node.journal.FileDisk;
@@ -182,7 +183,8 @@ class HangingDiskTest {
             Optional.empty(),
             FailoverRule.inTurn(),
             MembershipSupport.standalone(),
-            WriteLoad.standard());
+            WriteLoad.standard(),
+            CountedHeap.smallest());
     node.replica =
         kit.spawn(
             RaftReplica.create(

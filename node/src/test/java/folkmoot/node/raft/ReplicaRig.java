@@ -2,6 +2,7 @@ package folkmoot.node.raft;
 
 import static folkmoot.node.Poll.PATIENCE;
 
+import folkmoot.gateway.CountedHeap;
 import folkmoot.node.journal.Journal;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.statemachine.StateMachineSettings;
@@ -13,6 +14,7 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Mark;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.heap.Heap;
 import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.raft.Configuration;
@@ -36,8 +38,11 @@ import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.BehaviorInterceptor;
 import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.TypedActorContext;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * Runs one replica of three with a real state machine, in manual time. The test is its disk and its
@@ -61,7 +66,11 @@ final class ReplicaRig implements AutoCloseable {
   final TestProbe<RaftReplica.Notice> notices = kit.createTestProbe();
   final TestProbe<ClientReply> client = kit.createTestProbe();
   private final TestProbe<ClientReply> steps = kit.createTestProbe();
+  final Heap heap = CountedHeap.smallest();
   final ActorRef<RaftReplica.Command> replica;
+
+  /** While this is set, the state machine ignores the entries that it gets. */
+  volatile boolean stateMachineHangs;
 
   /** The replica's clock; its timers go by {@link #time}. {@link #pass} moves both. */
   private final AtomicLong nanos = new AtomicLong();
@@ -121,9 +130,28 @@ final class ReplicaRig implements AutoCloseable {
   private ActorRef<StateMachine.Command> spawnStateMachine(
       ActorContext<RaftReplica.Command> parent, ActorRef<StateMachine.Event> reportTo) {
     return parent.spawn(
-        StateMachine.create(
-            () -> SortedMapStateStore.open(medium), StateMachineSettings.DEFAULT, reportTo),
+        Behaviors.intercept(
+            Hanging::new,
+            StateMachine.create(
+                () -> SortedMapStateStore.open(medium), StateMachineSettings.DEFAULT, reportTo)),
         "state-machine");
+  }
+
+  private final class Hanging
+      extends BehaviorInterceptor<StateMachine.Command, StateMachine.Command> {
+    Hanging() {
+      super(StateMachine.Command.class);
+    }
+
+    @Override
+    public Behavior<StateMachine.Command> aroundReceive(
+        TypedActorContext<StateMachine.Command> context,
+        StateMachine.Command command,
+        ReceiveTarget<StateMachine.Command> target) {
+      return stateMachineHangs && command instanceof StateMachine.Apply
+          ? Behaviors.same()
+          : target.apply(context, command);
+    }
   }
 
   private RaftReplica.Dependencies surroundings(
@@ -148,7 +176,8 @@ final class ReplicaRig implements AutoCloseable {
         load,
         timeouts,
         start,
-        HoldRules.STANDARD);
+        HoldRules.STANDARD,
+        heap);
   }
 
   /** The disk is empty; the replica follows nobody. */

@@ -32,6 +32,7 @@ class ReplicatorTest {
               transport.getRef(),
               replica.getRef()));
   private long round;
+  private int commandBytes = 9;
 
   /** It has five of ten, and says of every message only that: there is no room on its disk. */
   @Test
@@ -44,6 +45,19 @@ class ReplicatorTest {
       for (int turn = 0; turn < 5; turn++) sent += answerAll(true);
       assertThat(sent).isLessThanOrEqualTo(1);
     }
+  }
+
+  @Test
+  void large_entries_are_sent_less_often_to_a_follower_that_drops_them() {
+    commandBytes = 500_000;
+    beat(true);
+    answerAll(false);
+    int sent = 0;
+    for (int heartbeat = 0; heartbeat < 80; heartbeat++) {
+      beat(true);
+      sent += answerAll(true);
+    }
+    assertThat(sent).isBetween(10, 15);
   }
 
   @Test
@@ -104,7 +118,8 @@ class ReplicatorTest {
     Optional<RaftReplica.EntriesWanted> wanted = wanted();
     while (wanted.isPresent()) {
       long from = wanted.get().from();
-      LogEntry next = LogEntry.of(1, from, 0, LogEntry.Kind.COMMAND, "client", from, new byte[9]);
+      LogEntry next =
+          LogEntry.of(1, from, 0, LogEntry.Kind.COMMAND, "client", from, new byte[commandBytes]);
       replicator.run(new Replicator.Found(List.of(next), TEN));
       wanted = wanted();
     }

@@ -24,6 +24,8 @@ public record HeapShares(long heapBytes) {
       case WORK -> work(limit(Share.COPIES) + limit(Share.CRDT_VALUES));
       case REQUEST_BODIES, FORWARDED_REQUESTS -> heapBytes / 3;
       case CRDT_VALUES, UNSENT_RESPONSES, LINKS -> heapBytes / 8;
+      case UNSYNCED_WRITES -> heapBytes / 4;
+      case UNAPPLIED_ENTRIES -> heapBytes / 16;
       case BATCH_KEYS, READS -> heapBytes / 10;
       case PARTIAL_RESULTS -> heapBytes / 12;
       case TRANSACTION_RESULTS, UNSENT_EVENTS -> heapBytes / 16;

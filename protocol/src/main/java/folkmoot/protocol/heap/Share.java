@@ -35,6 +35,10 @@ public enum Share {
   UNSENT_CHANGES,
   /** The latest changes of the partitions that are watched. */
   RECENT_CHANGES,
+  /** The log entries and the values of quorum keyspaces that wait for the disk. */
+  UNSYNCED_WRITES,
+  /** The committed entries that wait for their state machines. */
+  UNAPPLIED_ENTRIES,
   /** The messages that wait for other nodes. */
   LINKS;
 

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RequestOptions;
+import folkmoot.node.Engines;
 import folkmoot.node.NodeActors;
 import folkmoot.node.NodeRules;
 import folkmoot.node.catalog.Keyspaces;
+import folkmoot.node.engine.Engine;
 import folkmoot.node.journal.JournalSettings;
 import folkmoot.node.raft.RaftEngine;
 import folkmoot.node.raft.RaftReplica;
@@ -24,16 +26,19 @@ import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.watch.HistoryBounds;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.Props;
 
 /**
  * Runs one keyspace on nodes with the limits of production. The last node has a copy of all data,
@@ -57,17 +62,31 @@ final class SlowLinkCluster extends SimulatedCluster {
 
   private final String strategy;
   private final RaftSettings.Snapshots snapshots;
+  private final boolean quorumReadsWait;
   private final List<NarrowLink> toSlowNode = new ArrayList<>();
   private final Set<String> ledBySlowNode = new TreeSet<>();
   private boolean slowNodeAvoidsLeading = true;
   private long mostBudgetUsed;
 
   SlowLinkCluster(long seed, String strategy, int partitions, RaftSettings.Snapshots snapshots) {
+    this(seed, strategy, partitions, snapshots, true);
+  }
+
+  /**
+   * @param quorumReadsWait false if a slow disk delays only the writes of quorum keyspaces
+   */
+  SlowLinkCluster(
+      long seed,
+      String strategy,
+      int partitions,
+      RaftSettings.Snapshots snapshots,
+      boolean quorumReadsWait) {
     super(
         Machines.World.of(seed, Optional.empty()),
         new Machines.Settings(nodesFor(strategy), 0, 0, SimulatedConnections.Kind.PROMPT));
     this.strategy = strategy;
     this.snapshots = snapshots;
+    this.quorumReadsWait = quorumReadsWait;
     startAll();
     runUntil("a catalog", () -> first().keyspaces.find(Keyspace.DEFAULT).isPresent());
     KeyspaceSettings settings =
@@ -89,6 +108,22 @@ final class SlowLinkCluster extends SimulatedCluster {
   @Override
   SimulatedEnvironment environment(SimulatedMachine machine) {
     return new SimulatedEnvironment(machine, world, NodeRules.STANDARD, true) {
+      private final Queue<Props> nextThreads = new ArrayDeque<>();
+
+      @Override
+      List<Engine> engines(Engines factory) {
+        Engine raft = factory.raft();
+        Engine pbft = factory.pbft();
+        // The quorum engine gets the threads of its disk first, and then those of its replicas.
+        if (!quorumReadsWait) nextThreads.addAll(List.of(SeededExecutor.USES_DISK, Props.empty()));
+        return List.of(raft, pbft, factory.quorum());
+      }
+
+      @Override
+      public Props threads(Pool pool) {
+        return nextThreads.isEmpty() ? super.threads(pool) : nextThreads.remove();
+      }
+
       @Override
       public Settings settings() {
         RaftSettings.Limits limits =
