@@ -1,5 +1,6 @@
 package folkmoot.pow;
 
+import folkmoot.node.transport.Delivery;
 import folkmoot.node.transport.Transport;
 import folkmoot.pow.chain.Chain;
 import folkmoot.pow.rules.Header;
@@ -40,18 +41,38 @@ final class Peers {
     return others.contains(node);
   }
 
-  void send(String node, Gossip gossip) {
-    send(List.of(node), gossip);
+  void send(String node, Gossip gossip, Delivery delivery) {
+    send(List.of(node), gossip, delivery);
   }
 
   void broadcast(Gossip gossip) {
-    send(others, gossip);
+    send(others, gossip, Delivery.PLAIN);
   }
 
-  private void send(Collection<String> nodes, Gossip gossip) {
+  /**
+   * Sends writes or a block to the members that can use them. One that is far behind needs its link
+   * for its catch-up. Writes are repeated, but the link drops those that are still on their way.
+   */
+  void offer(Gossip gossip) {
+    List<String> near = others.stream().filter(node -> !isFarBehind(node)).toList();
+    send(
+        near,
+        gossip,
+        gossip instanceof Gossip.Writes some
+            ? Delivery.once(some.writes().get(0).id())
+            : Delivery.PLAIN);
+  }
+
+  private boolean isFarBehind(String node) {
+    return heard.containsKey(node)
+        && chain.tip().height() - status(node).tip().height() > MAX_MISSING_BLOCKS;
+  }
+
+  private void send(Collection<String> nodes, Gossip gossip, Delivery delivery) {
     EngineMessage message =
         new EngineMessage(ProofOfWork.NAME, member.group().id(), gossip.encode());
-    for (String node : nodes) member.node().transport().tell(new Transport.Send(node, message));
+    for (String node : nodes)
+      member.node().transport().tell(new Transport.Send(node, message, delivery));
   }
 
   void heard(String node, Gossip.Status status) {

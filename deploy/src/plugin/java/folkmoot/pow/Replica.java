@@ -107,7 +107,7 @@ final class Replica {
 
   private Behavior<Command> onFound(Block block) {
     meters.mined().add(1);
-    store(List.of(block), last -> peers.broadcast(new Gossip.Mined(block)));
+    store(List.of(block), last -> peers.offer(new Gossip.Mined(block)));
     return Behaviors.same();
   }
 
@@ -132,7 +132,7 @@ final class Replica {
     } else if (gossip instanceof Gossip.Fetch fetch) {
       catchUp.answer(from, fetch);
     } else if (gossip instanceof Gossip.Fetched part) {
-      store(part.blocks(), last -> catchUp.stored(part, last));
+      store(part.blocks(), last -> catchUp.stored(from, part, last));
     }
   }
 
@@ -168,7 +168,7 @@ final class Replica {
     // A member that mines gets its pool into a block by itself.
     if (!member.engine().budget().mines() && peers.anyoneMines()) {
       List<Write> writes = pool.next();
-      if (!writes.isEmpty()) peers.broadcast(new Gossip.Writes(writes));
+      if (!writes.isEmpty()) peers.offer(new Gossip.Writes(writes));
     }
     return mine();
   }

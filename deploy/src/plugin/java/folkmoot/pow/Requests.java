@@ -107,7 +107,7 @@ final class Requests {
     boolean deletes = call.verb().equals(Feature.DELETE.label());
     Write write = new Write(id, call.key(), deletes ? new byte[0] : call.body());
     pool.offer(write);
-    peers.broadcast(new Gossip.Writes(List.of(write)));
+    peers.offer(new Gossip.Writes(List.of(write)));
     int wanted = confirmations(call, Option.CONFIRMATIONS.of(member.settings()));
     long deadline = member.nanos() + request.timeLeft().toNanos();
     waiting.add(
