@@ -41,8 +41,12 @@ final class EngineBoundary {
   /** The CRDT engine follows the membership of the Pekko Cluster. */
   private static final List<String> OF_PEERS = List.of("replica", "notJoined");
 
-  /** The guardian takes the notices of Raft, which serve the catalog. */
-  private static final List<String> INPUTS = List.of("environment", "peers", "guardian", "reads");
+  /**
+   * The guardian takes the notices of Raft, which serve the catalog. The CRDT engine counts the
+   * messages of Distributed Data in the budget of the links.
+   */
+  private static final List<String> INPUTS =
+      List.of("environment", "peers", "guardian", "reads", "sendBudget");
 
   private EngineBoundary() {}
 

@@ -11,6 +11,7 @@ import folkmoot.node.quorum.QuorumEngine;
 import folkmoot.node.raft.RaftEngine;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.store.ReadBudget;
+import folkmoot.node.transport.SendBudget;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.membership.DiskAssignments;
 import java.util.List;
@@ -23,12 +24,15 @@ public final class Engines {
   private final PeerDirectory peers;
   private final NodeActors.Guardian guardian;
   private final ReadBudget reads;
+  private final SendBudget sendBudget;
 
   Engines(
       NodeEnvironment environment,
       PeerDirectory peers,
       NodeActors.Guardian guardian,
-      ReadBudget reads) {
+      ReadBudget reads,
+      SendBudget sendBudget) {
+    this.sendBudget = sendBudget;
     this.reads = reads;
     this.environment = environment;
     this.peers = peers;
@@ -77,7 +81,9 @@ public final class Engines {
             server.node().crdt(),
             assigned,
             nodeId -> nodeId.equals(self) ? Optional.of(disk.replica()) : peers.replica(nodeId),
-            peers::notJoined));
+            peers::notJoined,
+            sendBudget,
+            reads));
   }
 
   public Engine pbft() {
@@ -101,7 +107,8 @@ public final class Engines {
             environment.threads(NodeEnvironment.Pool.PBFT),
             host.diskThreads(),
             environment.pbftKeptBytes(),
-            (engine, group) -> environment.pbftObserver(group)));
+            (engine, group) -> environment.pbftObserver(group),
+            host.reads()));
   }
 
   public Engine quorum() {

@@ -151,7 +151,7 @@ public final class NodeActors {
                 heartbeatTable, heartbeatTargets, settings.raft().timing().heartbeat(), transport),
             "heart");
     ReadBudget reads = new ReadBudget(Runtime.getRuntime().maxMemory() / 10);
-    List<Engine> all = chosen.apply(new Engines(environment, peers, guardian, reads));
+    List<Engine> all = chosen.apply(new Engines(environment, peers, guardian, reads, sendBudget));
     keyspaces = new KeyspaceCache(peers, Engines.typesOf(all));
     peers.readFormatLevelFrom(keyspaces::level);
     engines = startEngines(all);

@@ -72,7 +72,9 @@ public enum Format {
   /** Transactions and cuts across partitions. */
   ACROSS_PARTITIONS(17),
   /** A node confirms the frames that it has read. No stored data depends on it. */
-  FLOW_CONTROL(18);
+  FLOW_CONTROL(18),
+  /** A PBFT request ends the watch history of its group. Older members refuse such a request. */
+  PBFT_WITHOUT_HISTORY(18);
 
   private final int level;
 

@@ -269,6 +269,16 @@ public final class CrdtDisk implements AutoCloseable {
     return some;
   }
 
+  /** Returns at most so many of the chosen names in use that come after this one. */
+  synchronized List<String> namesAfter(String after, Predicate<String> chosen, int most) {
+    List<String> some = new ArrayList<>();
+    for (String name : names.tailSet(after + '\0')) {
+      if (some.size() == most) break;
+      if (chosen.test(name)) some.add(name);
+    }
+    return some;
+  }
+
   @Override
   public synchronized void close() {
     database.close();

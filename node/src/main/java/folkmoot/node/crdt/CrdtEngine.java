@@ -4,7 +4,9 @@ import folkmoot.crdt.bucket.BucketRules;
 import folkmoot.crdt.update.UpdateContext;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineContext;
+import folkmoot.node.store.ReadBudget;
 import folkmoot.node.transport.Delivery;
+import folkmoot.node.transport.SendBudget;
 import folkmoot.node.transport.Transport;
 import folkmoot.node.watch.Watches;
 import folkmoot.protocol.crdt.CrdtMessage;
@@ -32,7 +34,9 @@ public final class CrdtEngine implements Engine {
       CrdtSettings settings,
       Consumer<DiskAssignments> assigned,
       UpdateContext.Replicas replicas,
-      Supplier<String> notJoined) {}
+      Supplier<String> notJoined,
+      SendBudget sendBudget,
+      ReadBudget answers) {}
 
   private final Dependencies dependencies;
 
@@ -79,10 +83,12 @@ public final class CrdtEngine implements Engine {
         context.directory()::catalog,
         context.random(),
         context.clock(),
-        context.meters());
+        context.meters(),
+        dependencies.sendBudget(),
+        dependencies.answers());
   }
 
-  /** Questions are repeated with each tick. Entries that are on their way are not sent again. */
+  /** Questions are repeated. Entries that are on their way are not sent again. */
   private static Delivery deliveryOf(WireMessage wire) {
     if (!(wire instanceof CrdtMessage message)) return Delivery.PLAIN;
     Object content;

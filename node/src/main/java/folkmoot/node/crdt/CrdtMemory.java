@@ -42,10 +42,15 @@ final class CrdtMemory {
     used += before == null ? bytes : bytes - before;
   }
 
-  private static long heapBytes(ReplicatedData value) {
+  static long heapBytes(ReplicatedData value) {
     if (value instanceof Bucket bucket)
       return ENTRY_BYTES + bucket.heapBytes() + (bucket.isSplit() ? CHILDREN_BYTES : 0);
     return value instanceof TextDocument chunk ? ENTRY_BYTES + chunk.heapBytes() : MARKER_BYTES;
+  }
+
+  /** Returns the estimate for one entry, or 0 if there is none of this name. */
+  synchronized long bytesOf(String entry) {
+    return entries.getOrDefault(entry, 0L);
   }
 
   /** Counts the growth of updates that are on their way to the disk. */

@@ -6,7 +6,9 @@ import folkmoot.crdt.bucket.BucketRules;
 import folkmoot.crdt.text.TextDocument;
 import folkmoot.crdt.update.UpdateContext;
 import folkmoot.node.engine.Engine;
+import folkmoot.node.store.ReadBudget;
 import folkmoot.node.time.Clock;
+import folkmoot.node.transport.SendBudget;
 import folkmoot.node.watch.CrdtFeed;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Catalog;
@@ -37,6 +39,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
@@ -82,6 +85,8 @@ public final class CrdtStore {
 
   private record Counted(ReplicaCount count) implements Engine.Command {}
 
+  private record Probed(ActorIdentity answer) implements Engine.Command {}
+
   private record ServeWatches() implements Engine.Command {}
 
   private record Opened(ActorRef disk) implements Engine.Command {}
@@ -100,6 +105,8 @@ public final class CrdtStore {
    * @param node is told which groups are closed or have moved
    * @param network sends to a node
    * @param catalog as this node knows it
+   * @param sendBudget counts what the replicator has sent and other nodes have not confirmed
+   * @param answers counts large answers until the gateway has taken them
    */
   public record Dependencies(
       Voter self,
@@ -112,7 +119,9 @@ public final class CrdtStore {
       Supplier<Optional<Catalog>> catalog,
       RandomGenerator random,
       Clock clock,
-      Meters meters) {}
+      Meters meters,
+      SendBudget sendBudget,
+      ReadBudget answers) {}
 
   private static final String CRDT_REPLICATOR = "replicator";
   private static final String DISK_THREAD = "folkmoot.crdt-dispatcher";
@@ -130,6 +139,7 @@ public final class CrdtStore {
   private final CrdtMemory memory;
   private final Served served;
   private final ReplicatorClient distributed;
+  private final ActorRef pacer;
   private final WriteAhead writeAhead;
   private final Buckets buckets;
   private final Documents documents;
@@ -145,6 +155,7 @@ public final class CrdtStore {
   private final Set<String> closed = new LinkedHashSet<>();
 
   private final CrdtGroups groups;
+  private final ReplicatorWindows windows;
   private final QuorumRequests quorums;
   private final GroupMoves moves;
 
@@ -163,9 +174,11 @@ public final class CrdtStore {
     meters.show(memory);
     this.served = new Served(dependencies.self().nodeId(), Role.PEER, Optional.empty());
     ActorRef answers = answers();
+    ActorRef replicator = startReplicator();
+    this.pacer = startPacer(replicator);
     this.distributed =
         new ReplicatorClient(
-            startReplicator(), answers, Adapter.toClassic(context.getSystem().ignoreRef()));
+            replicator, answers, Adapter.toClassic(context.getSystem().ignoreRef()));
     this.writeAhead = new WriteAhead(answers);
     this.groups =
         new CrdtGroups(
@@ -174,8 +187,15 @@ public final class CrdtStore {
             dependencies.network(),
             dependencies.catalog());
     LocalEntries entries = new LocalEntries(distributed, writeAhead, dependencies.disk());
+    this.windows =
+        new ReplicatorWindows(
+            distributed,
+            Adapter.toClassic(context.getSystem()),
+            dependencies.sendBudget(),
+            dependencies.clock());
     this.quorums =
-        new QuorumRequests(distributed, entries, groups, timers, dependencies.random().nextLong());
+        new QuorumRequests(
+            distributed, windows, entries, groups, timers, dependencies.random().nextLong());
 
     var fences = spawnWriter(FenceWriter.create(dependencies.disk()), "fences");
     this.moves = new GroupMoves(groups, entries, fences, dependencies.node());
@@ -259,13 +279,16 @@ public final class CrdtStore {
                     .withDispatcher(DISK_THREAD)),
             CRDT_REPLICATOR);
     context.watch(Adapter.toTyped(replicator));
+    return replicator;
+  }
+
+  private ActorRef startPacer(ActorRef replicator) {
     RandomGenerator random = new SplittableRandom(dependencies.random().nextLong());
-    Adapter.actorOf(
+    return Adapter.actorOf(
         context,
         Replication.pacerProps(
             context.getSystem(), settings, replicator, dependencies.clock(), random),
         GossipPacer.NAME);
-    return replicator;
   }
 
   private static RocksDurableStore.Told told(
@@ -292,6 +315,7 @@ public final class CrdtStore {
     context.messageAdapter(GetResponse.class, Got::new);
     context.messageAdapter(RocksDurableStore.Appended.class, Appended::new);
     context.messageAdapter(ReplicaCount.class, Counted::new);
+    context.messageAdapter(ActorIdentity.class, Probed::new);
     return Adapter.toClassic(context.messageAdapter(SubscribeResponse.class, Heard::new));
   }
 
@@ -317,6 +341,9 @@ public final class CrdtStore {
         .onMessage(Got.class, same(got -> distributed.onGot(got.response())))
         .onMessage(Heard.class, heard -> onHeard(heard.response()))
         .onMessage(Counted.class, same(counted -> distributed.onCounted(counted.count())))
+        .onMessage(
+            Probed.class, same(probed -> windows.onAnswer((Long) probed.answer().correlationId())))
+        .onMessage(ReplicatorMailbox.HeldRead.class, same(this::onHeldRead))
         .onMessage(Watch.class, watch -> onWatch(watch.request()))
         .onMessage(ServeWatches.class, same(serve -> watches.serve()))
         .onMessage(Received.class, same(this::onReceived))
@@ -399,6 +426,7 @@ public final class CrdtStore {
     for (String group : groups.ids()) if (!before.contains(group)) buckets.open(group);
     quorums.onGroupsChanged();
     moves.onGroupsChanged(pending);
+    paceGossip();
     tellBudget();
     assignments.tell(wanted.disks());
     return Behaviors.same();
@@ -413,9 +441,20 @@ public final class CrdtStore {
     moves.onMessage(message);
   }
 
+  private void onHeldRead(ReplicatorMailbox.HeldRead held) {
+    long bytes = memory.bytesOf(held.read().key());
+    windows.onRead(held.read().fromNode().get(), bytes, () -> distributed.admit(held));
+  }
+
+  private void paceGossip() {
+    pacer.tell(new GossipPacer.Pause(moves.isFillingThisDisk()), ActorRef.noSender());
+  }
+
   private void onTick() {
+    windows.onTick();
     quorums.onTick();
     moves.onTick();
+    paceGossip();
     freeDropped();
     deletedTexts.onTick();
     meters.show(memory);
@@ -560,7 +599,14 @@ public final class CrdtStore {
     Copies copies = rule.copies(breadth);
     if (copies.nodes() <= members)
       return Optional.of(
-          new Pending(request, copies, dependencies.clock(), served, pending, meters));
+          new Pending(
+              request,
+              copies,
+              dependencies.clock(),
+              served,
+              pending,
+              meters,
+              dependencies.answers()));
     request
         .replyTo()
         .tell(

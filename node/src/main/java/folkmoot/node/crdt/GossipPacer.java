@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.AbstractActor;
 import org.apache.pekko.actor.ActorIdentity;
@@ -14,6 +16,7 @@ import org.apache.pekko.actor.Identify;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.cluster.ddata.Replicator$Internal$Gossip;
 import org.apache.pekko.cluster.ddata.Replicator$Internal$Status;
+import org.apache.pekko.cluster.ddata.Replicator$Internal$TestFullStateGossip;
 import scala.Option;
 
 /**
@@ -32,11 +35,14 @@ final class GossipPacer extends AbstractActor {
   /** So many gossip messages to one node may be unanswered. */
   static final int WINDOW = 2;
 
-  /** A later answer counts as lost. So a very slow peer still gets one window in this time. */
+  /** An answer may be lost. After this time the pacer asks again, but sends no more gossip. */
   static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
 
   /** A peer that is silent for so long is forgotten, until its next message. */
   private static final Duration FORGET_AFTER = Duration.ofMinutes(1);
+
+  /** While it is paused, this node compares nothing with other nodes, so they send it no gossip. */
+  record Pause(boolean isPaused) {}
 
   private record Waiting(Replicator$Internal$Gossip gossip, long sinceNanos) {}
 
@@ -44,7 +50,10 @@ final class GossipPacer extends AbstractActor {
   private static final class Peer {
     final ActorRef replicator;
     final List<Waiting> waiting = new ArrayList<>();
-    int unanswered;
+
+    /** The numbers of the gossip messages that are not answered. */
+    final NavigableSet<Long> unanswered = new TreeSet<>();
+
     long sentNanos;
     long heardNanos;
 
@@ -60,6 +69,9 @@ final class GossipPacer extends AbstractActor {
 
   /** The key is the id of the peer's actor system. */
   private final Map<Object, Peer> peers = new HashMap<>();
+
+  private long lastNumber;
+  private boolean isPaused;
 
   private GossipPacer(ActorRef replicator, Duration round, Clock clock, RandomGenerator random) {
     this.replicator = replicator;
@@ -84,12 +96,20 @@ final class GossipPacer extends AbstractActor {
         .match(Replicator$Internal$Status.class, this::onStatus)
         .match(Replicator$Internal$Gossip.class, this::onGossip)
         .match(ActorIdentity.class, this::onAnswer)
+        .match(Pause.class, this::onPause)
         .build();
+  }
+
+  /** Despite its name, the message does nothing but turn the replicator's own rounds on or off. */
+  private void onPause(Pause pause) {
+    if (pause.isPaused() == isPaused) return;
+    isPaused = pause.isPaused();
+    replicator.tell(new Replicator$Internal$TestFullStateGossip(!isPaused), getSelf());
   }
 
   private void onStatus(Replicator$Internal$Status status) {
     if (!getSender().equals(replicator)) {
-      receive(status, status.fromSystemUid());
+      if (!isPaused) receive(status, status.fromSystemUid());
       return;
     }
     Peer peer = peer(status.toSystemUid());
@@ -104,7 +124,7 @@ final class GossipPacer extends AbstractActor {
     Peer peer = peer(gossip.toSystemUid());
     if (peer == null) return;
     peer.waiting.add(new Waiting(gossip, clock.nanos()));
-    send(gossip.toSystemUid().get(), peer);
+    send(peer);
   }
 
   private Peer peer(Option<Object> system) {
@@ -120,23 +140,29 @@ final class GossipPacer extends AbstractActor {
   }
 
   private void onAnswer(ActorIdentity answer) {
-    Peer peer = peers.get(answer.correlationId());
-    if (peer == null) return;
-    peer.unanswered = Math.max(0, peer.unanswered - 1);
-    send(answer.correlationId(), peer);
+    Long number = (Long) answer.correlationId();
+    for (Peer peer : peers.values()) {
+      if (!peer.unanswered.contains(number)) continue;
+      peer.unanswered.headSet(number, true).clear();
+      send(peer);
+    }
   }
 
   /** It draws what it sends, because entries that differ in every round must not starve others. */
-  private void send(Object system, Peer peer) {
+  private void send(Peer peer) {
     long now = clock.nanos();
     peer.waiting.removeIf(each -> now - each.sinceNanos() > round.toNanos());
-    if (now - peer.sentNanos > ANSWER_TIMEOUT.toNanos()) peer.unanswered = 0;
-    while (peer.unanswered < WINDOW && !peer.waiting.isEmpty()) {
+    if (!peer.unanswered.isEmpty() && now - peer.sentNanos > ANSWER_TIMEOUT.toNanos()) ask(peer);
+    while (peer.unanswered.size() < WINDOW && !peer.waiting.isEmpty()) {
       Waiting next = peer.waiting.remove(random.nextInt(peer.waiting.size()));
       peer.replicator.tell(next.gossip(), replicator);
-      peer.replicator.tell(new Identify(system), getSelf());
-      peer.unanswered++;
-      peer.sentNanos = now;
+      peer.unanswered.add(++lastNumber);
+      ask(peer);
     }
+  }
+
+  private void ask(Peer peer) {
+    peer.replicator.tell(new Identify(peer.unanswered.last()), getSelf());
+    peer.sentNanos = clock.nanos();
   }
 }

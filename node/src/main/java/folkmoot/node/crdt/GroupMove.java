@@ -20,21 +20,27 @@ import java.util.TreeSet;
  * <ol>
  *   <li>It writes a {@link Fence}, and finishes the requests that it took in earlier revisions.
  *   <li>It lists its entries, and lets others fetch them.
- *   <li>If it stays, it fetches the entries that differ at other nodes, until it is filled.
+ *   <li>If it stays, it fetches the entries that differ at other nodes, until it is filled. It asks
+ *       one source at a time, so the later ones send only what the earlier ones lacked.
  * </ol>
  *
  * After a crash it begins again; entries that are equal by then cost only their digests.
  */
 final class GroupMove {
-  /** So many full buckets are one MiB. */
+  /** A page compares at most so many entries. */
   private static final int PAGE = 16;
+
+  /** A page ends with the entry that reaches this size. */
+  private static final int PAGE_BYTES = 512 << 10;
+
+  private static final int LEAST_PATIENCE_TICKS = 3;
+  private static final int MOST_PATIENCE_TICKS = 24;
 
   /** Tells how far the entries of another node have been fetched. */
   private static final class Cursor {
     Optional<Voter> disk = Optional.empty();
     String after = "";
     int remaining;
-    boolean isOverdue = true;
   }
 
   private final String group;
@@ -46,6 +52,11 @@ final class GroupMove {
   private final SortedSet<Voter> fetched = new TreeSet<>();
   private final SortedSet<Voter> filled = new TreeSet<>();
   private Optional<List<String>> names = Optional.empty();
+  private String source = "";
+  private int patienceTicks = LEAST_PATIENCE_TICKS;
+  private int ticksUntilRepeat;
+  private int ticksWithoutPage;
+  private int repeats;
 
   /**
    * @param pending the requests that are not answered yet
@@ -76,7 +87,15 @@ final class GroupMove {
         cursors.values().stream().mapToInt(cursor -> cursor.remaining).max().orElse(0));
   }
 
+  /** Tells whether this disk is new and gets pages, or may expect them soon. */
+  boolean isFillingThisDisk() {
+    return isFetching()
+        && !groups.rule(group).group().settled().contains(groups.self())
+        && ticksWithoutPage <= MOST_PATIENCE_TICKS;
+  }
+
   void onTick() {
+    ticksWithoutPage++;
     earlier.removeIf(Pending::isAnswered);
     if (names.isPresent()) proceed();
     else if (earlier.isEmpty() && groups.isFenced(group)) entries.names(group, this::onListed);
@@ -86,6 +105,7 @@ final class GroupMove {
     if (!isCurrent() || names.isPresent()) return;
     names = Optional.of(listed);
     fetched.add(groups.self());
+    ticksWithoutPage = 0;
     proceed();
   }
 
@@ -99,13 +119,8 @@ final class GroupMove {
 
   private void proceed() {
     if (isFetching()) {
-      SortedSet<String> sources = groups.rule(group).sources();
-      fetched.forEach(disk -> sources.remove(disk.nodeId()));
-      for (String source : sources) {
-        Cursor cursor = cursors.computeIfAbsent(source, node -> new Cursor());
-        if (cursor.isOverdue) fetch(source, cursor.after);
-        cursor.isOverdue = true;
-      }
+      if (!openSources().contains(source)) turnToNextSource();
+      else if (--ticksUntilRepeat <= 0) repeat();
     } else if (stays()) {
       entries.whenDurable(
           () -> {
@@ -120,13 +135,40 @@ final class GroupMove {
     }
   }
 
-  private void fetch(String source, String after) {
+  private SortedSet<String> openSources() {
+    SortedSet<String> sources = groups.rule(group).sources();
+    fetched.forEach(disk -> sources.remove(disk.nodeId()));
+    return sources;
+  }
+
+  /**
+   * The answer may only be late, so the pauses grow. A source may be dead, so it is asked twice.
+   */
+  private void repeat() {
+    patienceTicks = Math.min(2 * patienceTicks, MOST_PATIENCE_TICKS);
+    if (++repeats % 2 == 0) turnToNextSource();
+    else fetch();
+  }
+
+  private void turnToNextSource() {
+    SortedSet<String> sources = openSources();
+    if (sources.isEmpty()) return;
+    SortedSet<String> later = sources.tailSet(source + '\0');
+    source = later.isEmpty() ? sources.first() : later.first();
+    fetch();
+  }
+
+  /** Sends the digests of two pages, because this node may have names that the source lacks. */
+  private void fetch() {
+    ticksUntilRepeat = patienceTicks;
+    String asked = source;
+    String after = cursors.computeIfAbsent(asked, node -> new Cursor()).after;
     entries.read(
-        firstPage(namesAfter(after)),
+        entries.namesAfter(group, after, 2 * PAGE),
         own -> {
           SortedMap<String, Digest> known = new TreeMap<>();
           own.forEach(entry -> known.put(entry.name(), entry.digest()));
-          send(source, new CrdtMessage.Fetch(after, known));
+          send(asked, new CrdtMessage.Fetch(after, known));
         });
   }
 
@@ -139,44 +181,52 @@ final class GroupMove {
 
   private void onFetch(Voter member, CrdtMessage.Fetch fetch) {
     List<String> rest = namesAfter(fetch.after());
-    List<String> page = firstPage(rest);
-    String last = page.isEmpty() ? fetch.after() : page.get(page.size() - 1);
+    List<String> page = rest.subList(0, Math.min(PAGE, rest.size()));
     entries.read(
         page,
         own -> {
-          List<CrdtMessage.Entry> different =
-              own.stream()
-                  .filter(entry -> !entry.digest().equals(fetch.known().get(entry.name())))
-                  .toList();
+          List<CrdtMessage.Entry> different = new ArrayList<>();
+          int compared = page.size();
+          long bytes = 0;
+          for (CrdtMessage.Entry entry : own) {
+            if (entry.digest().equals(fetch.known().get(entry.name()))) continue;
+            different.add(entry);
+            bytes += entry.value().length;
+            if (bytes < PAGE_BYTES) continue;
+            compared = page.indexOf(entry.name()) + 1;
+            break;
+          }
+          String last = compared == 0 ? fetch.after() : page.get(compared - 1);
           send(
               member.nodeId(),
-              new CrdtMessage.Fetched(fetch.after(), different, last, rest.size() - page.size()));
+              new CrdtMessage.Fetched(fetch.after(), different, last, rest.size() - compared));
         });
   }
 
-  private void onFetched(Voter source, CrdtMessage.Fetched page) {
-    Cursor cursor = cursors.get(source.nodeId());
+  private void onFetched(Voter sender, CrdtMessage.Fetched page) {
+    Cursor cursor = cursors.get(sender.nodeId());
     if (cursor == null || !isFetching()) return;
     // Pages of two disks of one node do not add up to all entries of either.
-    if (!cursor.disk.equals(Optional.of(source))) cursor.after = "";
-    cursor.disk = Optional.of(source);
+    if (!cursor.disk.equals(Optional.of(sender))) cursor.after = "";
+    cursor.disk = Optional.of(sender);
     if (!page.after().equals(cursor.after) || !page.entries().stream().allMatch(entries::merge))
       return;
     cursor.after = page.last();
     cursor.remaining = page.remaining();
-    cursor.isOverdue = false;
-    if (page.remaining() > 0) fetch(source.nodeId(), cursor.after);
-    else fetched.add(source);
+    if (page.remaining() == 0) fetched.add(sender);
+    // A late page shows that its sender lives. It takes over from a source that has sent nothing.
+    if (repeats > 0) source = sender.nodeId();
+    if (!source.equals(sender.nodeId())) return;
+    patienceTicks = Math.min(LEAST_PATIENCE_TICKS + 2 * ticksWithoutPage, MOST_PATIENCE_TICKS);
+    ticksWithoutPage = 0;
+    repeats = 0;
+    if (page.remaining() > 0) fetch();
   }
 
   private List<String> namesAfter(String name) {
     List<String> all = names.orElseThrow();
     int found = Collections.binarySearch(all, name);
     return all.subList(found < 0 ? -found - 1 : found + 1, all.size());
-  }
-
-  private static List<String> firstPage(List<String> names) {
-    return names.subList(0, Math.min(PAGE, names.size()));
   }
 
   private void send(String node, CrdtMessage.Body body) {

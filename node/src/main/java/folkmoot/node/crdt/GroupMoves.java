@@ -45,6 +45,11 @@ final class GroupMoves {
         });
   }
 
+  /** Tells whether a move is bringing this disk what gossip would send it once more. */
+  boolean isFillingThisDisk() {
+    return moves.values().stream().anyMatch(GroupMove::isFillingThisDisk);
+  }
+
   private void fence(String group) {
     if (!groups.isFenced(group))
       fences.tell(

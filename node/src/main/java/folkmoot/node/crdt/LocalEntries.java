@@ -40,6 +40,11 @@ final class LocalEntries {
         () -> then.accept(List.copyOf(disk.names(name -> Entries.groupOf(name).equals(group)))));
   }
 
+  /** Returns at most so many names of the durable entries of a group that come after this one. */
+  List<String> namesAfter(String group, String after, int most) {
+    return disk.namesAfter(after, name -> Entries.groupOf(name).equals(group), most);
+  }
+
   /** Gives those of these entries that exist. */
   void read(List<String> names, Consumer<List<CrdtMessage.Entry>> then) {
     List<CrdtMessage.Entry> entries = new ArrayList<>();

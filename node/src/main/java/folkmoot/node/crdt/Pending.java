@@ -1,10 +1,12 @@
 package folkmoot.node.crdt;
 
 import folkmoot.crdt.update.Refusal;
+import folkmoot.node.store.ReadBudget;
 import folkmoot.node.time.Clock;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientReply.Served;
 import folkmoot.protocol.client.ClientRequest;
+import folkmoot.protocol.client.MergedKey;
 import folkmoot.protocol.crdt.Copies;
 import java.time.Duration;
 import java.util.Collection;
@@ -16,6 +18,8 @@ final class Pending {
   /** The asker hears of what took too long before it gives up. */
   private static final double SHARE = 0.9;
 
+  private static final int SMALL_BYTES = 16 << 10;
+
   private final ClientRequest request;
   private final Copies copies;
   private final Clock clock;
@@ -23,6 +27,7 @@ final class Pending {
   private final Served served;
   private final Collection<Pending> all;
   private final CrdtMeters meters;
+  private final ReadBudget answers;
 
   /**
    * @param copies nodes that are to answer, this one among them
@@ -34,7 +39,8 @@ final class Pending {
       Clock clock,
       Served served,
       Collection<Pending> all,
-      CrdtMeters meters) {
+      CrdtMeters meters,
+      ReadBudget answers) {
     this.request = request;
     this.copies = copies;
     this.clock = clock;
@@ -42,6 +48,7 @@ final class Pending {
     this.served = served;
     this.all = all;
     this.meters = meters;
+    this.answers = answers;
     all.add(this);
   }
 
@@ -80,8 +87,32 @@ final class Pending {
   /** Once; whoever comes after that is not heard. */
   void answer(ClientReply reply) {
     if (!all.remove(this)) return;
+    long bytes = sizeOf(reply);
+    if (bytes <= SMALL_BYTES) {
+      send(reply);
+    } else if (request.operation().changes()) {
+      // The update is made, so its answer cannot be refused.
+      answers.take(bytes);
+      send(reply);
+      answers.giveBack(bytes);
+    } else if (!answers.trySend(bytes, () -> send(reply))) {
+      send(new ClientReply.Overloaded(id(), "held_bytes", 100));
+    }
+  }
+
+  private void send(ClientReply reply) {
     meters.answered(reply, clock.nanos() - begun);
     request.replyTo().tell(reply);
+  }
+
+  private static long sizeOf(ClientReply reply) {
+    if (reply instanceof ClientReply.Merged merged)
+      return new MergedKey("", merged.type(), merged.value(), merged.others()).size();
+    if (reply instanceof ClientReply.MergedPage page)
+      return page.items().stream().mapToLong(MergedKey::size).sum();
+    return reply instanceof ClientReply.Inspected inspected
+        ? inspected.key().map(MergedKey::size).orElse(0)
+        : 0;
   }
 
   void refuse(Refusal why) {

@@ -29,8 +29,13 @@ import org.apache.pekko.cluster.ddata.Replicator.UpdateResponse;
  * membership changes: then some of them are empty, and others are about to go. From then on this
  * class asks the copies itself and counts their disks by the {@link CopyRule}. An answer from a
  * later revision does not count, so a node with an old catalog cannot complete an old quorum.
+ *
+ * <p>It also asks the copies itself while a node is too slow for the replicator's messages, since
+ * its own messages pass the flow control of the links.
  */
 final class QuorumRequests {
+  private static final int LONGEST_PAUSE_TICKS = 8;
+
   /** The time of a request is over. */
   record Expired(long id) implements Engine.Command {}
 
@@ -41,7 +46,7 @@ final class QuorumRequests {
     final Consumer<Boolean> then;
     final SortedSet<Voter> answered = new TreeSet<>();
     long revision;
-    boolean isOverdue;
+    int ticks;
 
     Request(
         String group, Copies copies, LongFunction<CrdtMessage.Body> body, Consumer<Boolean> then) {
@@ -53,6 +58,7 @@ final class QuorumRequests {
   }
 
   private final ReplicatorClient replicator;
+  private final ReplicatorWindows windows;
   private final LocalEntries entries;
   private final CrdtGroups groups;
   private final TimerScheduler<Engine.Command> timers;
@@ -64,11 +70,13 @@ final class QuorumRequests {
    */
   QuorumRequests(
       ReplicatorClient replicator,
+      ReplicatorWindows windows,
       LocalEntries entries,
       CrdtGroups groups,
       TimerScheduler<Engine.Command> timers,
       long firstId) {
     this.replicator = replicator;
+    this.windows = windows;
     this.entries = entries;
     this.groups = groups;
     this.timers = timers;
@@ -109,7 +117,11 @@ final class QuorumRequests {
       Duration patience,
       Function<V, V> modify,
       Consumer<UpdateResponse<?>> then) {
-    if (!countsDisks(key, copies)) {
+    boolean countsDisks = countsDisks(key, copies);
+    // A direct write is sent besides the delta. Without a change, it has the whole entry.
+    boolean isDirect = !countsDisks && !copies.isLocal();
+    windows.beforeUpdate(change + (isDirect ? CrdtMemory.heapBytes(Entries.change(after)) : 0));
+    if (!countsDisks) {
       replicator.update(key, initial, change, copies.nodes(), patience, modify, then);
       return;
     }
@@ -143,7 +155,8 @@ final class QuorumRequests {
     return !groups.has(group)
         || groups.revision(group) > 0
         || groups.isBehind(group)
-        || groups.hasTopology();
+        || groups.hasTopology()
+        || windows.isAnyFull();
   }
 
   private void begin(
@@ -194,13 +207,14 @@ final class QuorumRequests {
     new TreeMap<>(open).forEach(this::ask);
   }
 
-  /** Repeats the requests that were open at the last tick, too. */
+  /** Repeats a request at its second tick, and then after ever longer pauses. */
   void onTick() {
     new TreeMap<>(open)
         .forEach(
             (id, request) -> {
-              if (request.isOverdue) ask(id, request);
-              request.isOverdue = true;
+              int ticks = ++request.ticks;
+              boolean isDue = Integer.bitCount(ticks) == 1 || ticks % LONGEST_PAUSE_TICKS == 0;
+              if (ticks > 1 && isDue) ask(id, request);
             });
   }
 

@@ -12,6 +12,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.Identify;
+import org.apache.pekko.cluster.ClusterEvent;
+import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.ddata.DurableStore.DurableDataEnvelope;
 import org.apache.pekko.cluster.ddata.Key;
 import org.apache.pekko.cluster.ddata.ReplicatedData;
@@ -146,6 +150,33 @@ final class ReplicatorClient {
   /** For good: the name is never used again. */
   void delete(Key<?> key) {
     replicator.tell(new Replicator.Delete<>(key, Replicator.writeLocal()), ActorRef.noSender());
+  }
+
+  /**
+   * Has the replicator send no deltas to this member, and ask it only if the others do not answer.
+   * It treats the members that it takes for unreachable in this way.
+   */
+  void leaveOut(Member member) {
+    tell(new ClusterEvent.UnreachableMember(member));
+  }
+
+  /** Undoes {@link #leaveOut}. */
+  void include(Member member) {
+    tell(new ClusterEvent.ReachableMember(member));
+  }
+
+  /**
+   * Asks the replicator of a member for an {@code ActorIdentity} with this number, behind all that
+   * this replicator has sent to it. Every release answers that.
+   */
+  void probe(ActorSystem system, Member member, long number) {
+    String path = replicator.path().toStringWithAddress(member.address());
+    afterwards(() -> system.actorSelection(path).tell(new Identify(number), self));
+  }
+
+  /** Hands the replicator a read that its mailbox has held back. */
+  void admit(ReplicatorMailbox.HeldRead held) {
+    replicator.tell(held, held.sender());
   }
 
   private void tell(Object message) {

@@ -74,6 +74,10 @@
  * <tr><td>FenceWriter.Write</td><td>CrdtStore</td><td>FenceWriter</td>
  *     <td>write down that a move has begun</td></tr>
  * <tr><td>Engine.StepDone</td><td>CrdtStore</td><td>the node</td><td>a move can end</td></tr>
+ * <tr><td>Identify → ActorIdentity</td><td>CrdtStore, GossipPacer</td>
+ *     <td>Replicator of another node</td><td>confirm all that was sent before</td></tr>
+ * <tr><td>HeldRead</td><td>ReplicatorMailbox</td><td>CrdtStore, and back</td>
+ *     <td>a read of another node waits until its answer has room</td></tr>
  * <tr><td>(messages of Pekko)</td><td>Replicator</td><td>Replicator of another node</td>
  *     <td>deltas, writes, reads and comparison of digests, by remoting</td></tr>
  * </table>

@@ -6,6 +6,7 @@ import folkmoot.node.pbft.PbftReplica.Received;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.protocol.pbft.Certificate;
 import folkmoot.protocol.pbft.DurabilityRule.Revealed;
+import folkmoot.protocol.pbft.EndOfHistory;
 import folkmoot.protocol.pbft.Epoch;
 import folkmoot.protocol.pbft.Hash;
 import folkmoot.protocol.pbft.LogRecord;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
@@ -49,9 +51,6 @@ final class ActiveReplica
 
   /** So long requests gather while a batch is on its way. */
   private static final Duration GATHERING = Duration.ofMillis(2);
-
-  /** Most messages of a later view that are kept. */
-  private static final int EARLY = 4096;
 
   /**
    * The state of the replica on its disk.
@@ -135,7 +134,7 @@ final class ActiveReplica
             dependencies.disk());
     this.agreement = new Agreement(context, parts, this);
     this.proposer = new Proposer(parts, executor::sent, this::wanted, agreement::begin);
-    this.queries = new ReplicaQueries(parts, stateMachine, stateReplies);
+    this.queries = new ReplicaQueries(parts, stateMachine, stateReplies, dependencies.answers());
     this.reporter = new PhaseReporter(parts, executor, peers, lostLog, handover);
     this.startLag =
         new StartLag(epoch.members().oneCorrect(), parts.clock().nanos(), dependencies.upToDate());
@@ -183,6 +182,7 @@ final class ActiveReplica
         .onMessage(PbftReplica.Resign.class, then(resign -> resign()))
         .onMessage(
             PbftReplica.Close.class, then(close -> stateMachine.tell(new StateMachine.Close())))
+        .onSignal(PostStop.class, then(stopped -> dependencies.memory().close()))
         .build();
   }
 
@@ -290,13 +290,22 @@ final class ActiveReplica
         !parts.hasBegun()
             || view > promises.view()
             || view == promises.view() && !promises.entered();
-    if (isLater && early.size() < EARLY) early.add(received);
+    if (isLater
+        && dependencies.memory().early().tryAdd(received.signed().signer(), sizeOf(received)))
+      early.add(received);
     return isLater;
+  }
+
+  /** A vote has a signature, a digest and a few objects around them. */
+  private static long sizeOf(Received vote) {
+    return 3L * ReplicaMemory.HEAD_BYTES + vote.attachment().length;
   }
 
   private void receiveEarly() {
     List<Received> kept = List.copyOf(early);
     early.clear();
+    for (Received each : kept)
+      dependencies.memory().early().remove(each.signed().signer(), sizeOf(each));
     kept.forEach(this::onReceived);
   }
 
@@ -308,6 +317,9 @@ final class ActiveReplica
       parts.signer().reply(request.signer(), known.get());
       return;
     }
+    // Older members refuse a batch with it, so a faulty client could have the primary deposed.
+    if (EndOfHistory.is(request.message())
+        && !EndOfHistory.isAllowedAt(dependencies.formatLevel().getAsInt())) return;
     if (!parts.requests().add(request, parts.clock().nanos())) return;
     if (parts.isPrimary()) {
       proposer.propose(false);
@@ -421,7 +433,7 @@ final class ActiveReplica
 
   private void truncate(boolean now) {
     long needed = Math.min(executor.flushed(), promises.stable());
-    promises.forget(needed - PbftLimits.WINDOW, needed, dependencies.keptBytes());
+    promises.forget(needed - PbftLimits.WINDOW, needed, dependencies.keptBytes().getAsLong());
     parts.journal().compact(now);
   }
 

@@ -8,7 +8,8 @@ import folkmoot.protocol.pbft.SignedMessage;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
@@ -52,52 +53,68 @@ final class MessageVerifier {
       ReplicaParts parts) {
     PublicKeys keys = dependencies.keys();
     MessageChecks checks = new MessageChecks(parts.members(), parts.roster(), parts.rules(), keys);
-    Supplier<Behavior<SignedMessage>> verifier =
-        () ->
+    Function<Consumer<SignedMessage>, Behavior<SignedMessage>> verifier =
+        taken ->
             create(
+                taken,
                 parts.epoch().name(),
                 keys,
                 checks,
                 parts.settledVotes(),
                 replica.getSelf(),
                 parts.observer());
+    HeldBytes.Account unverified = dependencies.memory().unverified();
     ActorRef<Transport.Received> verifiers =
-        replica.spawn(pool(verifier, dependencies.crypto()), "verifiers");
+        replica.spawn(pool(verifier, unverified, dependencies.crypto()), "verifiers");
     dependencies
         .transport()
         .tell(new Transport.Register(SignedMessage.channelOfReplica(parts.group()), verifiers));
   }
 
   /**
-   * Gives the messages from each node to a verifier of that node.
+   * Gives the messages from each node to a verifier of that node, unless too many of them wait.
    *
    * @param crypto where the verifiers run
    */
   private static Behavior<Transport.Received> pool(
-      Supplier<Behavior<SignedMessage>> verifier, Props crypto) {
+      Function<Consumer<SignedMessage>, Behavior<SignedMessage>> verifier,
+      HeldBytes.Account unverified,
+      Props crypto) {
     return Behaviors.setup(
         context -> {
           SortedMap<String, ActorRef<SignedMessage>> verifiers = new TreeMap<>();
           return Behaviors.receiveMessage(
               received -> {
-                if (received.message() instanceof SignedMessage message)
+                if (received.message() instanceof SignedMessage message
+                    && unverified.tryAdd(received.fromNode(), sizeOf(message)))
                   verifiers
                       .computeIfAbsent(
                           received.fromNode(),
                           node ->
                               context.spawn(
-                                  verifier.get(), "verifier-" + (verifiers.size() + 1), crypto))
+                                  verifier.apply(taken -> unverified.remove(node, sizeOf(taken))),
+                                  "verifier-" + (verifiers.size() + 1),
+                                  crypto))
                       .tell(message);
                 return Behaviors.same();
               });
         });
   }
 
+  private static long sizeOf(SignedMessage wire) {
+    return (long) ReplicaMemory.HEAD_BYTES
+        + wire.message().length
+        + wire.signature().length
+        + wire.attachment().length;
+  }
+
   /**
+   * @param taken is told each message that has left the mailbox
    * @param replica gets the messages that prove what they say
    * @param observer is told who has signed another one
    */
   private static Behavior<SignedMessage> create(
+      Consumer<SignedMessage> taken,
       String group,
       PublicKeys keys,
       MessageChecks checks,
@@ -110,6 +127,7 @@ final class MessageVerifier {
               new MessageVerifier(group, keys, checks, settledVotes, observer, context.getLog());
           return Behaviors.receiveMessage(
               message -> {
+                taken.accept(message);
                 verifier
                     .verify(message)
                     .ifPresent(

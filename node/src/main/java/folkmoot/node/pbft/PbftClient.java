@@ -15,6 +15,7 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.pbft.ClientOperation;
+import folkmoot.protocol.pbft.EndOfHistory;
 import folkmoot.protocol.pbft.Epoch;
 import folkmoot.protocol.pbft.MessageCodec;
 import folkmoot.protocol.pbft.OperationResult;
@@ -91,7 +92,8 @@ final class PbftClient {
       PublicKeys keys,
       Function<Epoch, MessageSigner> signers,
       Clock clock,
-      Supplier<SortedSet<String>> heard) {}
+      Supplier<SortedSet<String>> heard,
+      LargeAnswers answers) {}
 
   /** A request that is not answered. */
   private static final class Outstanding {
@@ -105,6 +107,10 @@ final class PbftClient {
       this.signed = signed;
       this.operations = operations;
       this.sentNanos = nowNanos;
+    }
+
+    boolean endsHistory() {
+      return EndOfHistory.is(signed.message());
     }
 
     boolean isWanted(long nowNanos) {
@@ -128,6 +134,7 @@ final class PbftClient {
   private MessageSigner signer;
   private long numbers;
   private long view;
+  private boolean hasAskedToEndHistory;
 
   /** Sessions that the gateway believes to have: the client numbers writes itself. */
   private long gatewaySessions;
@@ -183,6 +190,7 @@ final class PbftClient {
     } else {
       long deadline = dependencies.clock().nanos() + request.timeLeft().toNanos();
       waiting.add(new PendingOperation(request, deadline));
+      if (request.operation().changes()) endHistory();
       send();
     }
     return Behaviors.same();
@@ -271,8 +279,20 @@ final class PbftClient {
     }
   }
 
+  /** Asks once in each life of the node, since only the state knows whether it was done before. */
+  private void endHistory() {
+    if (hasAskedToEndHistory || !EndOfHistory.isAllowedAt(dependencies.directory().level())) return;
+    hasAskedToEndHistory = true;
+    order(List.of(), EndOfHistory.operations());
+  }
+
+  /** Users do not wait for the end of the history, which members with an old catalog put off. */
+  private boolean hasRoomForRequest() {
+    return outstanding.values().stream().filter(each -> !each.endsHistory()).count() < REQUESTS;
+  }
+
   private void send() {
-    while (!waiting.isEmpty() && outstanding.size() < REQUESTS) {
+    while (!waiting.isEmpty() && hasRoomForRequest()) {
       if (session.isNeeded(waiting)) {
         if (session.isOpening()) return;
         order(List.of(), session.open());
@@ -363,7 +383,8 @@ final class PbftClient {
     if (!fits || !dependencies.rules().reply().isTrue(epoch.members(), same.size())) return;
     outstanding.remove(reply.number());
     view = same.stream().mapToLong(Reply::view).min().orElse(view);
-    if (request.operations.isEmpty()) session.opened(reply.results().get(0));
+    if (request.operations.isEmpty() && !request.endsHistory())
+      session.opened(reply.results().get(0));
     // A batch keeps its number in all views, so the term of its position is always the same.
     Point at = reply.sequence() > 0 ? new Point(1, reply.sequence()) : Point.NONE;
     for (int i = 0; i < request.operations.size(); i++)
@@ -392,7 +413,7 @@ final class PbftClient {
     }
   }
 
-  private static void reply(ClientRequest request, ClientReply reply) {
-    request.replyTo().tell(reply);
+  private void reply(ClientRequest request, ClientReply reply) {
+    dependencies.answers().sendOrRefuse(request, reply);
   }
 }

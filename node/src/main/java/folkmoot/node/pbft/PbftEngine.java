@@ -4,6 +4,7 @@ import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineContext;
 import folkmoot.node.engine.UnavailableEngine;
 import folkmoot.node.statemachine.StateMachine;
+import folkmoot.node.store.ReadBudget;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.engine.pbft.PbftStrategy;
 import folkmoot.protocol.pbft.PbftRules;
@@ -44,9 +45,10 @@ public final class PbftEngine implements Engine {
    * @param adversary decides what the node really sends; {@link Adversary#NONE} at a correct one
    * @param crypto where signatures are verified: it takes a thread for long
    * @param disk where snapshots are read
-   * @param keptBytes most bytes of batches before the stable checkpoint that a replica keeps for
-   *     others, which else need its whole state
+   * @param keptBytes most bytes of batches before the stable checkpoint that the replicas of the
+   *     node keep for others, which else need a whole state
    * @param observers choose who is told the steps of the replicas
+   * @param reads counts large answers until the gateway has taken them
    */
   public record Dependencies(
       PbftRules rules,
@@ -57,7 +59,8 @@ public final class PbftEngine implements Engine {
       Props crypto,
       Props disk,
       long keptBytes,
-      Observers observers) {}
+      Observers observers,
+      ReadBudget reads) {}
 
   /** The usual {@code keptBytes}. */
   public static final long KEPT_BYTES = 4 << 20;

@@ -27,6 +27,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
@@ -50,6 +51,10 @@ final class PbftGroups {
   private final String publicKey;
   private final SortedMap<String, ActorRef<PbftClient.Command>> clients = new TreeMap<>();
   private final SortedSet<String> ofEntities = new TreeSet<>();
+  private final ReplicaMemory.Limits limits = new ReplicaMemory.Limits();
+
+  /** The replicas read it on their own threads. */
+  private final AtomicInteger groupCount = new AtomicInteger();
 
   /** The members that keep the node from being ready; other threads use it, too. */
   private final Set<String> catchingUp;
@@ -164,7 +169,8 @@ final class PbftGroups {
               TreeSet<String> heard = new TreeSet<>();
               dependencies.heard().get().forEach(voter -> heard.add(voter.nodeId()));
               return heard;
-            }));
+            },
+            new LargeAnswers(dependencies.reads())));
   }
 
   /**
@@ -218,6 +224,7 @@ final class PbftGroups {
             (id, settings) -> {
               if (KeyspaceContent.of(settings) == KeyspaceContent.ENTITIES) ofEntities.add(id);
             });
+    groupCount.set(wanted.groups().size());
     replicas.set(wanted.groups());
     return Behaviors.same();
   }
@@ -251,7 +258,10 @@ final class PbftGroups {
             engine.clock(),
             dependencies.crypto(),
             dependencies.disk(),
-            dependencies.keptBytes(),
+            () -> dependencies.keptBytes() / Math.max(1, groupCount.get()),
+            limits.newReplica(),
+            new LargeAnswers(dependencies.reads()),
+            engine.directory()::level,
             dependencies.observers().of(engine, settled(group)),
             () -> catchingUp.remove(group.id())));
   }

@@ -15,6 +15,8 @@ import folkmoot.protocol.pbft.PbftMessage.Checkpoint;
 import folkmoot.protocol.pbft.PbftRules;
 import folkmoot.protocol.pbft.Signed;
 import java.util.Optional;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
@@ -97,6 +99,7 @@ final class PbftReplica {
    * @param crypto where signatures are verified: it takes a thread for long
    * @param disk where snapshots are read
    * @param keptBytes most bytes of batches before the stable checkpoint that are kept for others
+   * @param formatLevel of the catalog, as this node knows it
    * @param observer is told each step
    * @param upToDate is run once, see {@link StartLag}
    */
@@ -117,7 +120,10 @@ final class PbftReplica {
       Clock clock,
       Props crypto,
       Props disk,
-      long keptBytes,
+      LongSupplier keptBytes,
+      ReplicaMemory memory,
+      LargeAnswers answers,
+      IntSupplier formatLevel,
       PbftObserver observer,
       Runnable upToDate) {}
 

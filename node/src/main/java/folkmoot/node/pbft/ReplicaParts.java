@@ -46,7 +46,7 @@ record ReplicaParts(
             dependencies.loopback(),
             dependencies.adversary(),
             dependencies.observer()),
-        new RequestTable(),
+        new RequestTable(dependencies.memory()),
         new SettledVotes(),
         dependencies.clock(),
         log,

@@ -23,6 +23,7 @@ final class ReplicaQueries {
   private final ReplicaParts parts;
   private final ActorRef<StateMachine.Command> stateMachine;
   private final ActorRef<StateMachine.Event> replyTo;
+  private final LargeAnswers answers;
   private final SortedMap<Long, ClientRequest> asked = new TreeMap<>();
 
   /** Negative: the others are those of the executor. */
@@ -31,7 +32,9 @@ final class ReplicaQueries {
   ReplicaQueries(
       ReplicaParts parts,
       ActorRef<StateMachine.Command> stateMachine,
-      ActorRef<StateMachine.Event> replyTo) {
+      ActorRef<StateMachine.Event> replyTo,
+      LargeAnswers answers) {
+    this.answers = answers;
     this.parts = parts;
     this.stateMachine = stateMachine;
     this.replyTo = replyTo;
@@ -60,29 +63,26 @@ final class ReplicaQueries {
       ClientRequest request = asked.remove(read.token());
       long id = request.requestId();
       Given given = new Given(ReadLevel.EVENTUAL);
-      request
-          .replyTo()
-          .tell(
-              read.value()
-                  .<ClientReply>map(
-                      found ->
-                          new ClientReply.Found(
-                              id, found.value(), found.version(), given, served()))
-                  .orElseGet(() -> new ClientReply.Absent(id, given, served(), false)));
+      answers.send(
+          request,
+          read.value()
+              .<ClientReply>map(
+                  found ->
+                      new ClientReply.Found(id, found.value(), found.version(), given, served()))
+              .orElseGet(() -> new ClientReply.Absent(id, given, served(), false)));
       return true;
     }
     if (event instanceof StateMachine.RangeScanned scanned && scanned.token() < 0) {
       ClientRequest request = asked.remove(scanned.token());
-      request
-          .replyTo()
-          .tell(
-              new ClientReply.Page(
-                  request.requestId(),
-                  scanned.page().items(),
-                  scanned.page().more(),
-                  scanned.shownIndex(),
-                  new Given(ReadLevel.EVENTUAL),
-                  served()));
+      answers.send(
+          request,
+          new ClientReply.Page(
+              request.requestId(),
+              scanned.page().items(),
+              scanned.page().more(),
+              scanned.shownIndex(),
+              new Given(ReadLevel.EVENTUAL),
+              served()));
       return true;
     }
     if (event instanceof StateMachine.Summary summary) {

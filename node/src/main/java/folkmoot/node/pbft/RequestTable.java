@@ -1,12 +1,14 @@
 package folkmoot.node.pbft;
 
-import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.once.OutcomeCodec;
+import folkmoot.protocol.pbft.MessageCodec;
 import folkmoot.protocol.pbft.OperationResult;
 import folkmoot.protocol.pbft.PbftMessage.Reply;
 import folkmoot.protocol.pbft.PbftMessage.Request;
 import folkmoot.protocol.pbft.Signed;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -28,10 +30,12 @@ final class RequestTable {
   /** A request that is not executed. */
   static final class Open {
     private final Signed<Request> request;
+    private final long bytes;
     private long sinceNanos;
     private boolean isProposed;
 
-    private Open(Signed<Request> request, long sinceNanos) {
+    private Open(Signed<Request> request, long bytes, long sinceNanos) {
+      this.bytes = bytes;
       this.request = request;
       this.sinceNanos = sinceNanos;
     }
@@ -53,6 +57,12 @@ final class RequestTable {
   /** The oldest one first. */
   private final Map<Key, Open> open = new LinkedHashMap<>();
 
+  private final ReplicaMemory memory;
+
+  RequestTable(ReplicaMemory memory) {
+    this.memory = memory;
+  }
+
   /** What was answered to this request. */
   Optional<Reply> reply(Signed<Request> request) {
     Client client = client(request);
@@ -71,8 +81,12 @@ final class RequestTable {
     boolean isOld = request.message().incarnation() < client.incarnation;
     Key key = new Key(request.signer(), request.message().number());
     if (isOld || open.containsKey(key) || client.open >= REMEMBERED) return false;
+    long bytes =
+        MessageCodec.encode("", request.message()).length
+            + (long) ReplicaMemory.HEAD_BYTES * request.message().operations().size();
+    if (!memory.requests().tryAdd(request.signer(), bytes)) return false;
     client.open++;
-    open.put(key, new Open(request, nowNanos));
+    open.put(key, new Open(request, bytes, nowNanos));
     return true;
   }
 
@@ -81,33 +95,52 @@ final class RequestTable {
     Client client = clients.computeIfAbsent(request.signer(), first -> new Client());
     if (request.message().incarnation() > client.incarnation) {
       client.incarnation = request.message().incarnation();
-      client.replies.clear();
-      client.open = 0;
-      open.keySet().removeIf(key -> key.client().equals(request.signer()));
+      while (!client.replies.isEmpty()) forgetOldestReply(request.signer());
+      for (Key key : List.copyOf(open.keySet()))
+        if (key.client().equals(request.signer())) forget(key);
     }
     return client;
   }
 
   /** A batch has this request: nobody waits for the primary because of it. */
   void ordered(Signed<Request> request) {
-    if (open.remove(new Key(request.signer(), request.message().number())) != null)
-      client(request).open--;
+    forget(new Key(request.signer(), request.message().number()));
+  }
+
+  private void forget(Key key) {
+    Open gone = open.remove(key);
+    if (gone == null) return;
+    clients.get(key.client()).open--;
+    memory.requests().remove(key.client(), gone.bytes);
+  }
+
+  private void forgetOldestReply(String client) {
+    memory.replies().remove(client, bytes(clients.get(client).replies.pollFirstEntry().getValue()));
   }
 
   void answered(Signed<Request> request, Reply reply) {
     Client client = client(request);
     if (client.incarnation != request.message().incarnation()) return;
     // A client that asks for a large result again has its request executed again.
-    if (bytes(reply) <= MOST_BYTES) client.replies.put(reply.number(), reply);
-    while (client.replies.size() > REMEMBERED) client.replies.pollFirstEntry();
+    long bytes = bytes(reply);
+    if (bytes > MOST_BYTES) return;
+    Reply earlier = client.replies.remove(reply.number());
+    if (earlier != null) memory.replies().remove(request.signer(), bytes(earlier));
+    while (!memory.replies().tryAdd(request.signer(), bytes)) {
+      if (client.replies.isEmpty()) return;
+      forgetOldestReply(request.signer());
+    }
+    client.replies.put(reply.number(), reply);
+    if (client.replies.size() > REMEMBERED) forgetOldestReply(request.signer());
   }
 
   private static long bytes(Reply reply) {
-    long bytes = 0;
+    long bytes = ReplicaMemory.HEAD_BYTES;
     for (OperationResult result : reply.results()) {
+      if (result instanceof OperationResult.Written written)
+        bytes += OutcomeCodec.mostBytes(written.outcome());
       if (result instanceof OperationResult.Found found) bytes += found.value().length;
-      if (result instanceof OperationResult.Page page)
-        for (ScanRange.Item item : page.items()) bytes += item.value().length;
+      if (result instanceof OperationResult.Page page) bytes += LargeAnswers.sizeOf(page.items());
     }
     return bytes;
   }

@@ -41,11 +41,11 @@ public final class SendBudget {
   }
 
   /** The result is negative if the last messages were larger than the room that was left. */
-  long free() {
+  public long free() {
     return limit - used.get();
   }
 
-  void add(long bytes) {
+  public void add(long bytes) {
     used.addAndGet(bytes);
   }
 }

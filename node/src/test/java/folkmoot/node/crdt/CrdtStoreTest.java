@@ -39,6 +39,22 @@ class CrdtStoreTest {
   @TempDir Path folder;
 
   @Test
+  void aLargeReadIsRefusedWhileTheGatewayIsFarBehindButAnUpdateIsAnswered() throws IOException {
+    try (Peers peers = new Peers(folder, 1)) {
+      Peer one = peers.start("a");
+      one.answers.take(Integer.MAX_VALUE);
+
+      assertThat(one.update("large", "lww_register", new Update.Set("1".repeat(20_000))))
+          .isInstanceOf(ClientReply.Merged.class);
+      assertThat(one.read("large", new Breadth.Local()))
+          .isEqualTo(new ClientReply.Overloaded(1, "held_bytes", 100));
+      assertThat(one.shown("small")).isNull();
+      one.answers.giveBack(Integer.MAX_VALUE);
+      assertThat(one.shown("large")).isNotNull();
+    }
+  }
+
+  @Test
   void a_node_that_is_in_no_cluster_serves_by_itself_and_promises_no_more() throws IOException {
     try (Peers peers = new Peers(folder, 3)) {
       Peer one = peers.start("a");

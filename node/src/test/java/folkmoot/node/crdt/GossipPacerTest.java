@@ -9,8 +9,12 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.actor.AbstractActor;
+import org.apache.pekko.actor.ActorCell;
+import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.ActorRefWithCell;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.Identify;
 import org.apache.pekko.actor.InternalActorRef;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.cluster.ddata.Replicator$Internal$Gossip;
@@ -21,6 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import scala.Option;
 import scala.collection.immutable.Map$;
+import scala.runtime.BoxedUnit;
 
 /** The test plays the replicator of this node. The peer answers only when it is resumed. */
 class GossipPacerTest {
@@ -63,14 +68,35 @@ class GossipPacerTest {
   }
 
   @Test
-  void aLostAnswerStopsTheGossipOnlyForAWhile() {
+  void aLateAnswerBringsNoFurtherGossip() {
     suspendPeer();
     round(10);
     nanos.addAndGet(GossipPacer.ANSWER_TIMEOUT.toNanos() + 1);
     round(10);
     nanos.addAndGet(ROUND.toNanos() + 1);
     resumePeer();
-    assertThat(gossipAtPeer()).isEqualTo(2 * GossipPacer.WINDOW);
+    assertThat(gossipAtPeer()).isEqualTo(GossipPacer.WINDOW);
+  }
+
+  @Test
+  void aLostAnswerStopsTheGossipOnlyForAWhile() {
+    // Unlike an actor, a function does not answer Identify by itself.
+    ActorRef deaf =
+        ((ActorCell) ((ActorRefWithCell) peer).underlying())
+            .addFunctionRef(
+                (sender, message) -> {
+                  atPeer.add(message);
+                  return BoxedUnit.UNIT;
+                },
+                "deaf");
+    round(10, deaf);
+    atPeer.clear();
+    nanos.addAndGet(GossipPacer.ANSWER_TIMEOUT.toNanos() + 1);
+    round(10, deaf);
+
+    assertThat(atPeer).hasSize(1);
+    pacer.tell(new ActorIdentity(((Identify) atPeer.get(0)).messageId(), Option.empty()), deaf);
+    assertThat(gossipAtPeer()).isEqualTo(GossipPacer.WINDOW);
   }
 
   @Test
@@ -83,8 +109,12 @@ class GossipPacerTest {
 
   /** The peer sends its digests, and the replicator answers with so many messages. */
   private void round(int messages) {
+    round(messages, peer);
+  }
+
+  private void round(int messages, ActorRef from) {
     Object digests = new Replicator$Internal$Status(Map$.MODULE$.empty(), 0, 1, HERE, THERE);
-    pacer.tell(digests, peer);
+    pacer.tell(digests, from);
     replicator.expectMsg(digests);
     for (int i = 0; i < messages; i++)
       replicator.reply(new Replicator$Internal$Gossip(Map$.MODULE$.empty(), false, THERE, HERE));

@@ -11,7 +11,9 @@ import folkmoot.node.FreePorts;
 import folkmoot.node.Poll;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.faults.BlockedPeers;
+import folkmoot.node.store.ReadBudget;
 import folkmoot.node.time.Clock;
+import folkmoot.node.transport.SendBudget;
 import folkmoot.node.transport.WireCodec;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
@@ -40,6 +42,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -78,6 +81,7 @@ final class Peers implements AutoCloseable {
   private final TreeMap<String, Integer> ports = new TreeMap<>();
   private final TreeMap<String, Integer> replaced = new TreeMap<>();
   private final List<Peer> running = new CopyOnWriteArrayList<>();
+  private final Map<String, NarrowPort> narrowPorts = new ConcurrentHashMap<>();
   private final WireCodec codec = new WireCodec();
 
   /** Says which messages of the stores do not reach a node. */
@@ -113,6 +117,13 @@ final class Peers implements AutoCloseable {
     return start(name, false);
   }
 
+  /** Starts a node that all others reach over this link. */
+  Peer startBehind(String name, NarrowPort link) throws IOException {
+    ports.put(name, link.port());
+    narrowPorts.put(name, link);
+    return start(name);
+  }
+
   /** Starts a node that the cluster removes before its store begins. */
   Peer startRemoved(String name) throws IOException {
     return start(name, true);
@@ -140,9 +151,15 @@ final class Peers implements AutoCloseable {
 
   private void send(String node, WireMessage message) {
     if (message instanceof CrdtMessage ofGroup && isLost.test(node, ofGroup)) return;
+    byte[] bytes = codec.encode(message);
+    NarrowPort link = narrowPorts.get(node);
+    if (link == null) deliver(node, bytes);
+    else link.carry(bytes.length, () -> deliver(node, bytes));
+  }
+
+  private void deliver(String node, byte[] bytes) {
     for (Peer peer : running)
-      if (peer.name.equals(node))
-        peer.system.tell(new CrdtStore.Received(codec.decode(codec.encode(message))));
+      if (peer.name.equals(node)) peer.system.tell(new CrdtStore.Received(codec.decode(bytes)));
   }
 
   static Shown number(long number) {
@@ -163,6 +180,8 @@ final class Peers implements AutoCloseable {
     final ActorSystem<Engine.Command> system;
     private SortedMap<String, Keyspace.Group> kept = new TreeMap<>();
     final CompletableFuture<Throwable> failure = new CompletableFuture<>();
+    final SendBudget sendBudget = new SendBudget(19 << 20);
+    final ReadBudget answers = new ReadBudget(15 << 20);
     final Voter self;
     private volatile DiskAssignments said = DiskAssignments.NONE;
     private final CrdtDisk disk;
@@ -172,7 +191,8 @@ final class Peers implements AutoCloseable {
       String number = replaced.containsKey(name) ? "-" + replaced.get(name) : "";
       this.self = new Voter(name, "disk-" + name + number);
       this.disk = CrdtDisk.open(folder.resolve(name + number), self, incarnation);
-      this.system = ActorSystem.create(guardian(removed), "folkmoot", config(port));
+      int bound = narrowPorts.containsKey(name) ? narrowPorts.get(name).target() : port;
+      this.system = ActorSystem.create(guardian(removed), "folkmoot", config(port, bound));
       keep(GROUP);
     }
 
@@ -200,7 +220,9 @@ final class Peers implements AutoCloseable {
                     () -> catalog,
                     new Random(),
                     Clock.system(),
-                    Meters.NONE);
+                    Meters.NONE,
+                    sendBudget,
+                    answers);
             ActorRef<Engine.Command> store =
                 context.spawn(CrdtStore.create(dependencies, settings), "crdt");
             context.watch(store);
@@ -360,10 +382,11 @@ final class Peers implements AutoCloseable {
   }
 
   /** With coordinated shutdown, terminating would be leaving. */
-  private static Config config(int port) {
+  private static Config config(int port, int boundPort) {
     return ConfigFactory.parseString(
             """
             pekko.remote.artery.canonical { hostname = "127.0.0.1", port = %d }
+            pekko.remote.artery.bind.port = %d
             pekko.cluster.failure-detector.acceptable-heartbeat-pause = 1500 ms
             pekko.cluster.failure-detector.heartbeat-interval = 200 ms
             pekko.cluster.failure-detector.expected-response-after = 200 ms
@@ -371,7 +394,7 @@ final class Peers implements AutoCloseable {
             pekko.coordinated-shutdown.run-by-actor-system-terminate = off
             pekko.coordinated-shutdown.terminate-actor-system = off
             """
-                .formatted(port))
+                .formatted(port, boundPort))
         .withFallback(ConfigFactory.parseResources("folkmoot/node/faults.conf"))
         .withFallback(ConfigFactory.parseResources("folkmoot/node/node.conf"))
         .withFallback(ConfigFactory.load())

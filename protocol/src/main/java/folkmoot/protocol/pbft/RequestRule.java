@@ -21,8 +21,8 @@ public interface RequestRule {
   Optional<String> objection(String client, Request request);
 
   /**
-   * Reads, sessions of the client itself, and writes with a place in a session: a request that is
-   * executed twice changes nothing the second time.
+   * Reads, sessions of the client itself, the {@link EndOfHistory}, and writes with a place in a
+   * session: a request that is executed twice changes nothing the second time.
    */
   static RequestRule strict() {
     return withAppends(0);
@@ -35,6 +35,7 @@ public interface RequestRule {
 
   private static RequestRule withAppends(int mostEvents) {
     return (client, request) -> {
+      if (EndOfHistory.is(request)) return Optional.empty();
       if (request.operations().isEmpty()) return Optional.of("it has no operation");
       if (request.operations().size() > PbftLimits.OPERATIONS)
         return Optional.of("it has too many operations");

@@ -20,6 +20,7 @@ import folkmoot.protocol.store.StoreCommandCodec;
 import folkmoot.protocol.stream.StreamRule;
 import folkmoot.protocol.token.Point;
 import folkmoot.protocol.token.SessionToken;
+import folkmoot.protocol.watch.HistoryBounds;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -51,6 +52,17 @@ class RequestRuleTest {
     assertThat(objection(List.of(READ))).isEmpty();
     assertThat(objection(writes(256, DELETE))).isEmpty();
     assertThat(objection(writes(257, DELETE))).contains("it has too many operations");
+  }
+
+  @Test
+  void aClientMayEndTheHistoryButNotChooseItsSize() {
+    assertThat(objection(EndOfHistory.operations())).isEmpty();
+    for (HistoryBounds bounds :
+        List.of(HistoryBounds.DEFAULT, new HistoryBounds(1, 1).withReferences())) {
+      byte[] command = StoreCommandCodec.encode(new StoreCommand.KeepHistory(bounds));
+      assertThat(objection(List.of(new ClientOperation.Write(command)))).isPresent();
+    }
+    assertThat(objection(Collections.nCopies(2, EndOfHistory.operations().get(0)))).isPresent();
   }
 
   @Test

@@ -12,6 +12,7 @@ import folkmoot.node.journal.JournalSettings;
 import folkmoot.node.raft.RaftEngine;
 import folkmoot.node.raft.RaftReplica;
 import folkmoot.node.raft.RaftSettings;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.catalog.PlacementSettings;
@@ -77,6 +78,13 @@ final class SlowLinkCluster extends SimulatedCluster {
         .tellCatalog(
             new Keyspaces.Asked(
                 new CatalogRequest.Create(KEYSPACE, settings, TIMEOUT, system().nobody())));
+    // The gateway raises the format at a large write.
+    if (strategy.equals("pbft"))
+      first()
+          .tellCatalog(
+              new Keyspaces.Asked(
+                  new CatalogRequest.RaiseLevel(
+                      Format.PBFT_WITHOUT_HISTORY.level(), TIMEOUT, system().nobody())));
     run(TIMEOUT);
     cutOffTheSlowNode();
     run(TIMEOUT);

@@ -50,6 +50,7 @@ class SlowLinkTest {
     "quorum, 16, false, 120, 10, true",
     "quorum, 16, false, 120,  2, false",
     "pbft,    1, false,  15, 10, false",
+    "pbft,    1, false,  40, 10, false",
     "pbft,    1, false, 150, 10, true"
   })
   void aCatchUpCostsAtMostTwiceItsSizeAndUsesHalfOfTheLink(

@@ -1,0 +1,179 @@
+package folkmoot.node.crdt;
+
+import folkmoot.node.time.Clock;
+import folkmoot.node.transport.SendBudget;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.cluster.Cluster;
+import org.apache.pekko.cluster.Member;
+import org.apache.pekko.cluster.UniqueAddress;
+
+/**
+ * Limits the bytes that the replicator leaves in remoting for other nodes: deltas, direct writes
+ * and the answers to reads. They count in the {@link SendBudget} until the other replicator has
+ * answered a probe that was sent behind them.
+ *
+ * <p>While the window of a node is full, it gets no deltas, and its reads wait. Gossip later brings
+ * it what it has missed. Only the actor of the store may use this class.
+ */
+final class ReplicatorWindows {
+  /** A probe follows after so many bytes. So many may wait even if the budget is used up. */
+  private static final long PROBE_BYTES = 256 << 10;
+
+  /** A node that answers late may have so many bytes waiting. */
+  private static final long SLOW_BYTES = 1 << 20;
+
+  private static final Duration LATE = Duration.ofSeconds(1);
+
+  /** A node that answers promptly may have this part of the free budget waiting. */
+  private static final int SHARE_OF_FREE = 3;
+
+  /** So many reads of all other nodes may wait. A read takes about 200 bytes. */
+  private static final int WAITING_READS = 16_384;
+
+  /** The most that an entry takes in a message besides its value. */
+  private static final int HEAD_BYTES = 256;
+
+  /** The answer to a probe confirms the bytes up to its position. */
+  private record Probe(long position, long nanos) {}
+
+  private record WaitingRead(long bytes, Runnable answer) {}
+
+  private static final class Peer {
+    final Member member;
+    final TreeMap<Long, Probe> probes = new TreeMap<>();
+    final Deque<WaitingRead> reads = new ArrayDeque<>();
+    long sent;
+    long probed;
+    long confirmed;
+    boolean isLeftOut;
+
+    Peer(Member member) {
+      this.member = member;
+    }
+  }
+
+  private final ReplicatorClient replicator;
+  private final ActorSystem system;
+  private final SendBudget budget;
+  private final Clock clock;
+  private final Map<UniqueAddress, Peer> peers = new HashMap<>();
+  private long lastProbe;
+
+  ReplicatorWindows(
+      ReplicatorClient replicator, ActorSystem system, SendBudget budget, Clock clock) {
+    this.replicator = replicator;
+    this.system = system;
+    this.budget = budget;
+    this.clock = clock;
+  }
+
+  /** Tells whether a direct write of the replicator could go to a node that has no room for it. */
+  boolean isAnyFull() {
+    for (Peer peer : peers.values()) if (isFull(peer)) return true;
+    return false;
+  }
+
+  private boolean isFull(Peer peer) {
+    long waiting = peer.sent - peer.confirmed;
+    if (waiting < PROBE_BYTES || peer.probes.isEmpty()) return false;
+    boolean isLate = clock.nanos() - peer.probes.firstEntry().getValue().nanos() > LATE.toNanos();
+    return waiting >= budget.free() / SHARE_OF_FREE || (isLate && waiting >= SLOW_BYTES);
+  }
+
+  /** To be called before the replicator is told of an update that sends each node so many bytes. */
+  void beforeUpdate(long bytes) {
+    for (Peer peer : peers.values()) {
+      if (isFull(peer)) {
+        // It is repeated, since an event of the cluster may have undone it.
+        replicator.leaveOut(peer.member);
+        peer.isLeftOut = true;
+      } else {
+        include(peer);
+        count(peer, bytes);
+      }
+    }
+  }
+
+  /** Lets the replicator answer a read of another node, now or when that node has room. */
+  void onRead(UniqueAddress from, long bytes, Runnable answer) {
+    Peer peer = peers.get(from);
+    if (peer == null) {
+      answer.run();
+      return;
+    }
+    peer.reads.add(new WaitingRead(bytes, answer));
+    while (peer.reads.size() > WAITING_READS / peers.size()) peer.reads.remove();
+    answerReads(peer);
+  }
+
+  private void answerReads(Peer peer) {
+    while (!peer.reads.isEmpty() && !isFull(peer)) {
+      WaitingRead read = peer.reads.remove();
+      read.answer().run();
+      count(peer, read.bytes());
+    }
+  }
+
+  private void count(Peer peer, long bytes) {
+    peer.sent += HEAD_BYTES + bytes;
+    budget.add(HEAD_BYTES + bytes);
+    if (peer.sent - peer.probed >= PROBE_BYTES) probe(peer);
+  }
+
+  private void probe(Peer peer) {
+    if (peer.sent > peer.probed) peer.probes.put(++lastProbe, new Probe(peer.sent, clock.nanos()));
+    peer.probed = peer.sent;
+    replicator.probe(system, peer.member, peer.probes.lastKey());
+  }
+
+  /** An answer also confirms the probes before it, which may have been lost. */
+  void onAnswer(long number) {
+    for (Peer peer : peers.values()) {
+      Probe probe = peer.probes.get(number);
+      if (probe == null) continue;
+      peer.probes.headMap(number, true).clear();
+      confirm(peer, probe.position());
+      answerReads(peer);
+      if (!isFull(peer)) include(peer);
+    }
+  }
+
+  private void confirm(Peer peer, long position) {
+    budget.add(peer.confirmed - position);
+    peer.confirmed = position;
+  }
+
+  private void include(Peer peer) {
+    if (peer.isLeftOut) replicator.include(peer.member);
+    peer.isLeftOut = false;
+  }
+
+  /** Follows the members of the cluster, and repeats the probes that are not answered. */
+  void onTick() {
+    Map<UniqueAddress, Member> members = otherMembers();
+    for (Peer peer : peers.values()) {
+      if (!members.containsKey(peer.member.uniqueAddress())) {
+        confirm(peer, peer.sent);
+        include(peer);
+      } else if (peer.sent > peer.confirmed) {
+        probe(peer);
+      }
+    }
+    peers.keySet().retainAll(members.keySet());
+    members.forEach((address, member) -> peers.computeIfAbsent(address, first -> new Peer(member)));
+  }
+
+  private Map<UniqueAddress, Member> otherMembers() {
+    Cluster cluster = Cluster.get(system);
+    Map<UniqueAddress, Member> members = new HashMap<>();
+    for (Member member : cluster.state().getMembers()) members.put(member.uniqueAddress(), member);
+    members.remove(cluster.selfUniqueAddress());
+    return members;
+  }
+}
