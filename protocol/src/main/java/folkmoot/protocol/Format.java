@@ -74,7 +74,9 @@ public enum Format {
   /** The stored answers to requests with idempotency keys have a limit in bytes. */
   BYTES_OF_STORED_ANSWERS(18),
   /** A node confirms the frames that it has read. No stored data depends on it. */
-  FLOW_CONTROL(18);
+  FLOW_CONTROL(18),
+  /** A PBFT request ends the watch history of its group. Older members refuse such a request. */
+  PBFT_WITHOUT_HISTORY(18);
 
   private final int level;
 

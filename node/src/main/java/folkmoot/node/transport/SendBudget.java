@@ -35,11 +35,11 @@ public final class SendBudget {
   }
 
   /** The result is negative if the last messages were larger than the room that was left. */
-  long free() {
+  public long free() {
     return bytes.free();
   }
 
-  void add(long more) {
+  public void add(long more) {
     bytes.add(more);
   }
 }
