@@ -17,7 +17,18 @@ public final class HeartbeatTable implements PeerLiveness {
 
   private static final int LIFE_SHIFT = 32;
 
-  private record Peer(long number, long heardNanos, OptionalLong answeredNanos) {}
+  /**
+   * A late heartbeat of a lost disk counts for the next disk of its node, whose numbers are lower.
+   * They are heard after so many in a row.
+   */
+  private static final int BEATS_TO_RETURN = 20;
+
+  /** The field {@code overtaken} counts the heartbeats with lower numbers since this one. */
+  private record Peer(long number, long heardNanos, OptionalLong answeredNanos, int overtaken) {
+    Peer withOneMoreOvertaken() {
+      return new Peer(number, heardNanos, answeredNanos, overtaken + 1);
+    }
+  }
 
   /** The heartbeats of one start of a node. Nothing of an earlier start comes after them. */
   private record Link(long life, Silences silences) {}
@@ -112,10 +123,14 @@ public final class HeartbeatTable implements PeerLiveness {
   /** One that was overtaken says nothing new. */
   void heard(Voter voter, long number, long echoed) {
     Peer before = peers.get(voter);
-    if (before != null && number <= before.number()) return;
+    if (before != null && number == before.number()) return;
+    if (before != null && number < before.number() && before.overtaken() < BEATS_TO_RETURN) {
+      peers.put(voter, before.withOneMoreOvertaken());
+      return;
+    }
     OptionalLong known = before == null ? OptionalLong.empty() : before.answeredNanos();
     long now = clock.nanos();
-    peers.put(voter, new Peer(number, now, answered(echoed, known)));
+    peers.put(voter, new Peer(number, now, answered(echoed, known), 0));
     Link link = links.get(voter.nodeId());
     if (link == null || link.life() != life(voter))
       links.put(voter.nodeId(), new Link(life(voter), new Silences(now)));

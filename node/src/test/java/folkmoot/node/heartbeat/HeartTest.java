@@ -78,6 +78,20 @@ class HeartTest {
     assertThat(heartbeatTable.life(new Voter("c", "disk-d"))).isEqualTo(1);
   }
 
+  /** A heartbeat does not name its disk, so it may be taken for one of the next disk. */
+  @Test
+  void aLateHeartbeatOfALostDiskDoesNotSilenceItsSuccessor() {
+    Transport.Register ear = transport.expectMessageClass(Transport.Register.class);
+    heartbeatSender.tell(new HeartbeatSender.Others(new TreeSet<>(List.of(C))));
+    long first = (1L << 32) + 1;
+    ear.recipient().tell(new Transport.Received("c", "c:7000", new NodeHeartbeat(first + 9999, 0)));
+    for (long number = first; number <= first + 30; number++)
+      ear.recipient().tell(new Transport.Received("c", "c:7000", new NodeHeartbeat(number, 0)));
+
+    time.timePasses(BEAT);
+    transport.expectMessage(new Transport.Send("c", new NodeHeartbeat((3L << 32) + 1, first + 30)));
+  }
+
   @Test
   void while_there_is_nobody_it_says_nothing() {
     transport.expectMessageClass(Transport.Register.class);
