@@ -108,7 +108,7 @@ final class GroupsSettled {
     return cluster.running(machine).store(group);
   }
 
-  /** Returns what still has to happen after changes of the nodes: moves, removals and transfers. */
+  /** Returns what still has to happen after changes of the nodes: moves and removals. */
   List<String> unfinished() {
     Catalog latest = catalogs.latest();
     List<String> open = new ArrayList<>();
@@ -121,9 +121,17 @@ final class GroupsSettled {
                 nodes
                     .disksIn(NodeEntry.State.LEAVING, NodeEntry.State.LOST)
                     .forEach(node -> open.add(node + " is still leaving")));
+    return open;
+  }
+
+  /** Returns the nodes that still have to hand leaderships over. */
+  List<String> unbalanced() {
+    List<String> open = new ArrayList<>();
     LeaderPlan plan =
         LeaderPlan.of(
-            latest.groups().stream().filter(group -> !group.id().equals(Keyspace.SYSTEM)).toList());
+            catalogs.latest().groups().stream()
+                .filter(group -> !group.id().equals(Keyspace.SYSTEM))
+                .toList());
     for (SimulatedMachine machine : cluster.members()) {
       SortedSet<String> led = new TreeSet<>(groups().keySet());
       led.removeIf(group -> !leads(invariants.find(group).orElseThrow(), machine));

@@ -25,6 +25,7 @@ import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.setup.Setup;
 
 /**
@@ -41,6 +42,12 @@ public final class GroupsSimulation extends SimulationDriver {
 
   /** All moves and sagas must have ended so many seconds after all was healed. */
   private static final int SETTLE_SECONDS = 60;
+
+  /**
+   * A node moves no leaders while its timeouts have backed off. From the largest factor, and by a
+   * slow clock, they take so long to return.
+   */
+  private static final int BACK_OFF_SECONDS = 66;
 
   /** A throttled snapshot takes longer than so little log lasts. */
   private static final RaftSettings.Snapshots LITTLE_LOG =
@@ -284,10 +291,10 @@ public final class GroupsSimulation extends SimulationDriver {
     go(plan.healed().minus(QUIET));
     operator.ifPresent(
         each ->
-            await(
+            awaitBalance(
                 () ->
                     each.isDone() ? settled.unfinished() : List.of("the operator has no answer")));
-    if (plan.extra() == Extra.ALTER) await(settled::unfinished);
+    if (plan.extra() == Extra.ALTER) awaitBalance(settled::unfinished);
     hosting.services().ifPresent(services -> await(services::unfinished));
     transactions.ifPresent(judge -> await(judge::unfinished));
     settled.beginQuiet();
@@ -296,14 +303,29 @@ public final class GroupsSimulation extends SimulationDriver {
     go(INSPECTION);
   }
 
-  /** Waits until nothing has been unfinished for three seconds. */
+  /** Only the balance of the leaders gets more time on a seed whose nodes back off. */
+  private void awaitBalance(Supplier<List<String>> moves) {
+    boolean backsOff = RaftCluster.mostFactor(lots) > 1;
+    if (backsOff) await(moves);
+    await(
+        () -> Stream.concat(moves.get().stream(), settled.unbalanced().stream()).toList(),
+        SETTLE_SECONDS + (backsOff ? BACK_OFF_SECONDS : 0));
+  }
+
   private void await(Supplier<List<String>> unfinished) {
+    await(unfinished, SETTLE_SECONDS);
+  }
+
+  /** Waits until nothing has been unfinished for three seconds. */
+  private void await(Supplier<List<String>> unfinished, int mostSeconds) {
+    List<String> open = List.of();
     int calm = 0;
-    for (int second = 0; second < SETTLE_SECONDS && calm < 3 && log.none(); second++) {
-      calm = unfinished.get().isEmpty() ? calm + 1 : 0;
+    for (int second = 0; second < mostSeconds && calm < 3 && log.none(); second++) {
+      open = unfinished.get();
+      calm = open.isEmpty() ? calm + 1 : 0;
       go(Duration.ofSeconds(1));
     }
-    if (log.none()) log.check(calm > 0, "liveness: this does not end: %s", unfinished.get());
+    if (log.none()) log.check(calm > 0, "liveness: this does not end: %s", open);
   }
 
   @Override

@@ -22,6 +22,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * As a {@link Simulation}, of a quorum keyspace: its members crash, are cut off, and lose their
@@ -220,9 +221,10 @@ public final class QuorumSimulation extends SimulationDriver {
     // These bring values whose deletion all members have forgotten by now.
     world.network().stragglers().releaseLast();
     go(AFTER_LATE_FRAMES);
-    // A late frame may be a request to delete, and that deletion needs its own time to be
-    // forgotten.
-    goUntil(this::keepsNoDeletion, Duration.ofSeconds(1), COLLECTION_SECONDS);
+    // A late frame may be a request to delete, or a write with a lifetime that ends in a deletion.
+    // Each of these needs its own time to be forgotten.
+    awaitCollection(state -> state.expiresMicros() != Version.NEVER);
+    awaitCollection(KeyState::isDeleted);
     if (log.none())
       log.check(
           cluster.group().move().isEmpty(),
@@ -230,10 +232,14 @@ public final class QuorumSimulation extends SimulationDriver {
           cluster.group());
   }
 
-  private boolean keepsNoDeletion() {
-    return cluster.keepers().stream()
-        .flatMap(keeper -> cluster.content(keeper).values().stream())
-        .noneMatch(KeyState::isDeleted);
+  private void awaitCollection(Predicate<KeyState> isGarbage) {
+    goUntil(
+        () ->
+            cluster.keepers().stream()
+                .flatMap(keeper -> cluster.content(keeper).values().stream())
+                .noneMatch(isGarbage),
+        Duration.ofSeconds(1),
+        COLLECTION_SECONDS);
   }
 
   @Override

@@ -67,6 +67,13 @@ class QuorumSimulationTest {
           .isEqualTo(reports.get(seed));
   }
 
+  /** On this seed a write with a lifetime arrives five seconds before the usual end. */
+  @Test
+  void aLateWriteWithALifetimeGetsItsTimeToBeCollected() {
+    QuorumSimulation.Plan plan = QuorumSimulation.Plan.usual().withObjects();
+    assertThat(QuorumSimulation.run(2237438481L, plan).violations()).isEmpty();
+  }
+
   static Stream<MutantHunt> hunts() {
     return Stream.concat(hunts(QuorumMutants.all(), false), hunts(QuorumMoveMutants.all(), true));
   }
