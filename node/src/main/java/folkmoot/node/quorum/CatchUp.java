@@ -179,10 +179,10 @@ final class CatchUp {
     transfer.ifPresent(this::fetch);
   }
 
-  /** Reports wait behind an answer. If they still come, there is none on its way. */
   private boolean mayBeOnlyLate(Transfer late) {
-    if (late.repeats > 0 && late.hasReported) return false;
-    return late.repeats < MOST_REPEATS && members.reachable().contains(late.member);
+    return rules.patience().mayBeOnlyLate(late.repeats, late.hasReported)
+        && late.repeats < MOST_REPEATS
+        && members.reachable().contains(late.member);
   }
 
   private Optional<Transfer> missing() {

@@ -33,10 +33,10 @@ final class FlowControl {
   static final int SILENT_REPEATS = 8;
 
   /**
-   * A channel may queue so much although its link is full. A message up to this size is not worth
-   * tracking after it has left.
+   * A channel may queue this part of the least window although its link is full. A message up to
+   * that size is not worth tracking after it has left.
    */
-  static final int SMALL_BYTES = 16 << 10;
+  private static final int SHARE_OF_SMALL_MESSAGE = 64;
 
   /** The notices of a link may take this part of the budget, whatever else waits. */
   private static final int SHARE_OF_NOTICES = 32;
@@ -59,8 +59,10 @@ final class FlowControl {
   private final Consumer<byte[]> sendMessage;
   private final LongConsumer sendPosition;
   private final TransportMeters meters;
-  private final SendWindow window = new SendWindow();
-  private final SendQueue queue = new SendQueue();
+  private final FlowRule rule;
+  private final long smallBytes;
+  private final SendWindow window;
+  private final SendQueue queue;
   private final ArrayDeque<Unconfirmed> unconfirmed = new ArrayDeque<>();
   private final Set<Subject> onTheirWay = new HashSet<>();
   private long countedBytes;
@@ -79,6 +81,10 @@ final class FlowControl {
     this.sendMessage = sendMessage;
     this.sendPosition = sendPosition;
     this.meters = meters;
+    this.rule = resources.rule();
+    this.smallBytes = rule.leastWindowBytes() / SHARE_OF_SMALL_MESSAGE;
+    this.window = new SendWindow(rule);
+    this.queue = new SendQueue(rule);
   }
 
   /** Tells whether a message with this subject waits, or is large and unconfirmed. */
@@ -100,7 +106,7 @@ final class FlowControl {
     if (length <= SendQueue.NOTICE_BYTES && queue.noticeBytes() < budget.limit() / SHARE_OF_NOTICES)
       return true;
     long ofChannel = queue.bytesOf(channel);
-    if (ofChannel + length <= SMALL_BYTES) return free > 0;
+    if (ofChannel + length <= smallBytes) return free > 0;
     return ofChannel + countedBytes < free || (isBurst() && free > budget.limit() / 4);
   }
 
@@ -121,14 +127,14 @@ final class FlowControl {
   }
 
   private void send(Message message) {
-    if (message.bytes().length >= SendWindow.REPORT_BYTES && window.awaitedBytes() == 0) {
+    if (message.bytes().length >= window.reportBytes() && window.awaitedBytes() == 0) {
       // Behind a long message, a position would measure that message and not the round trip.
       window.add(1);
       report();
     }
     sendMessage.accept(message.bytes());
     long position = window.add(message.bytes().length);
-    if (message.bytes().length > SMALL_BYTES)
+    if (message.bytes().length > smallBytes)
       unconfirmed.add(new Unconfirmed(message.channel(), message.subject(), position));
     else forget(message.channel(), message.subject());
     if (window.isReportDue()) report();
@@ -146,7 +152,7 @@ final class FlowControl {
   void repeat() {
     if (!awaitsConfirmation()) return;
     if (++silentRepeats >= SILENT_REPEATS) dropQueue();
-    report();
+    if (rule.repeatsPosition()) report();
     count();
   }
 

@@ -14,15 +14,15 @@ import java.util.Locale;
  *   <li>a chunk of one: kind 2, number of the message 8, index 4, count 4, length 4, part
  * </ul>
  */
-final class Payload {
+public final class Payload {
   static final int WHOLE_HEADER_BYTES = 1 + 4;
   static final int CHUNK_HEADER_BYTES = 1 + 8 + 4 + 4 + 4;
   private static final byte WHOLE = 1;
   private static final byte CHUNK = 2;
 
-  sealed interface Item {}
+  public sealed interface Item {}
 
-  record Whole(byte[] message) implements Item {}
+  public record Whole(byte[] message) implements Item {}
 
   /**
    * A part of a message that is larger than a frame.
@@ -31,7 +31,7 @@ final class Payload {
    * @param index of this part, from 0
    * @param count how many parts the message has
    */
-  record Chunk(long number, int index, int count, byte[] part) implements Item {}
+  public record Chunk(long number, int index, int count, byte[] part) implements Item {}
 
   private Payload() {}
 
@@ -54,7 +54,7 @@ final class Payload {
    *
    * @throws IllegalArgumentException if the bytes are not those of a payload
    */
-  static List<Item> read(byte[] payload) {
+  public static List<Item> read(byte[] payload) {
     ByteBuffer from = ByteBuffer.wrap(payload);
     List<Item> items = new ArrayList<>();
     try {

@@ -194,7 +194,7 @@ final class PeerConnection {
     boolean isUrgent =
         expressLane.admits(message) && !(ExpressLane.isHeartbeat(message) && flow.isBusy(channel));
     boolean isLimited =
-        peerLevel >= Format.FLOW_CONTROL.level() && !isUrgent && !passesTheWindow(message);
+        shared.resources().rule().hasWindow(peerLevel) && !isUrgent && !passesTheWindow(message);
     byte[] bytes;
     try {
       bytes = shared.codec().encode(withHeardStart(message), peerLevel);
@@ -402,8 +402,13 @@ final class PeerConnection {
   private void onLinkMessage(LinkMessage message) {
     if (message instanceof LinkMessage.Confirmation confirmation)
       flow.onConfirmation(confirmation.bytes());
-    else if (message instanceof LinkMessage.Position position)
-      packExpress(shared.codec().encode(new LinkMessage.Confirmation(position.bytes())));
+    else if (message instanceof LinkMessage.Position position) confirm(position);
+  }
+
+  private void confirm(LinkMessage.Position position) {
+    byte[] confirmation = shared.codec().encode(new LinkMessage.Confirmation(position.bytes()));
+    if (shared.resources().rule().confirmsAtOnce()) packExpress(confirmation);
+    else flow.add(new SendQueue.Message(position.channel(), confirmation, Optional.empty(), false));
   }
 
   /** Passes the first message of another cluster to the recipient of Hellos, who then asks. */

@@ -53,10 +53,15 @@ final class SendQueue {
           Comparator.<Place>comparingLong(place -> place.turn)
               .thenComparingLong(place -> place.number));
   private final Map<String, Channel> channels = new HashMap<>();
+  private final FlowRule rule;
   private long servedTurn;
   private long lastNumber;
   private long bytes;
   private long noticeBytes;
+
+  SendQueue(FlowRule rule) {
+    this.rule = rule;
+  }
 
   long noticeBytes() {
     return noticeBytes;
@@ -83,7 +88,7 @@ final class SendQueue {
       count(channel, last.message, -1);
       last.message = message;
     } else {
-      long turn = (last == null ? servedTurn : last.turn) + message.weight();
+      long turn = rule.turn(last == null ? servedTurn : last.turn, message.weight());
       channel.last = new Place(turn, ++lastNumber, message);
       places.add(channel.last);
     }

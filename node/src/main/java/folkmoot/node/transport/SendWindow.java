@@ -9,21 +9,29 @@ import java.util.ArrayDeque;
 final class SendWindow {
   static final long LEAST_BYTES = 1 << 20;
 
-  /** The sender names its position after so many bytes. */
-  static final long REPORT_BYTES = LEAST_BYTES / 4;
-
   private static final long PROMPT_NANOS = 500_000_000;
 
   /** A position that is not confirmed yet, with the time and the confirmed bytes when it left. */
   private record Report(long position, long nanos, long confirmed, boolean isAlone) {}
 
   private final ArrayDeque<Report> reports = new ArrayDeque<>();
+  private final FlowRule rule;
   private long sent;
   private long reported;
   private long confirmed;
-  private long size = LEAST_BYTES;
+  private long size;
   private long lastRoundTripNanos;
   private long idleRoundTripNanos = Long.MAX_VALUE;
+
+  SendWindow(FlowRule rule) {
+    this.rule = rule;
+    this.size = rule.leastWindowBytes();
+  }
+
+  /** Returns after how many bytes the sender names its position. */
+  long reportBytes() {
+    return rule.leastWindowBytes() / 4;
+  }
 
   /** Notes a message, and returns the position after it. */
   long add(int bytes) {
@@ -36,7 +44,7 @@ final class SendWindow {
    *     may send up to its next report, or a slow peer could stop the links to the others
    */
   boolean hasRoom(long freeBytes) {
-    return sent - confirmed < Math.min(size, Math.max(REPORT_BYTES, freeBytes));
+    return sent - confirmed < Math.min(size, Math.max(reportBytes(), freeBytes));
   }
 
   /** Tells whether the peer confirms as soon as one on a fast link does. */
@@ -46,7 +54,7 @@ final class SendWindow {
   }
 
   boolean isReportDue() {
-    return sent - reported >= REPORT_BYTES;
+    return sent - reported >= reportBytes();
   }
 
   /** Returns the position that the sender is about to name. */
@@ -81,8 +89,8 @@ final class SendWindow {
     idleRoundTripNanos =
         report.isAlone() ? roundTripNanos : Math.min(idleRoundTripNanos, roundTripNanos);
     double bytesPerNano = (double) (confirmed - report.confirmed()) / roundTripNanos;
-    long measured = (long) (2 * bytesPerNano * idleRoundTripNanos);
-    size = Math.max(LEAST_BYTES, Math.max(measured, size - size / 8));
+    long measured = rule.windowBytes(bytesPerNano, idleRoundTripNanos);
+    size = Math.max(rule.leastWindowBytes(), Math.max(measured, size - size / 8));
   }
 
   /** The peer has started again, so nothing that was sent before will be confirmed. */
@@ -90,6 +98,6 @@ final class SendWindow {
     reports.clear();
     reported = sent;
     confirmed = sent;
-    size = LEAST_BYTES;
+    size = rule.leastWindowBytes();
   }
 }

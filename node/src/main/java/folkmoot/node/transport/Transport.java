@@ -133,11 +133,16 @@ public final class Transport {
   record Failed(int count) implements Command {}
 
   /**
-   * The node gives its links this budget, clock and timer.
+   * The node gives its links this budget, clock, timer and rule.
    *
    * @param alarm for frames that fault injection delays; empty for the timers of the actor system
    */
-  public record Resources(SendBudget budget, LongSupplier nanos, Optional<PreciseTimer> alarm) {}
+  public record Resources(
+      SendBudget budget, LongSupplier nanos, Optional<PreciseTimer> alarm, FlowRule rule) {
+    public Resources(SendBudget budget, LongSupplier nanos, Optional<PreciseTimer> alarm) {
+      this(budget, nanos, alarm, FlowRule.STANDARD);
+    }
+  }
 
   private static final Metric ERRORS =
       Metric.counter(

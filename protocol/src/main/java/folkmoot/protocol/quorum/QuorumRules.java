@@ -21,7 +21,8 @@ public record QuorumRules(
     FillRule fill,
     FieldRule fields,
     LifetimeRule lifetime,
-    ReadFirstRule readFirst) {
+    ReadFirstRule readFirst,
+    PatienceRule patience) {
 
   public static QuorumRules standard() {
     return new QuorumRules(
@@ -42,7 +43,8 @@ public record QuorumRules(
         FillRule.fromSettledMembers(),
         FieldRule.STANDARD,
         LifetimeRule.bySlowestClock(),
-        ReadFirstRule.ifWriteMayBeLost());
+        ReadFirstRule.ifWriteMayBeLost(),
+        PatienceRule.untilOvertaken());
   }
 
   /**

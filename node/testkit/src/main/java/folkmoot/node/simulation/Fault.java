@@ -1,6 +1,7 @@
 package folkmoot.node.simulation;
 
 import folkmoot.node.simulation.SimulatedNetwork.Weather;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.Random;
@@ -165,6 +166,29 @@ class Fault {
 
   final void isolate() {
     partitions.isolate(any(), "partition_node");
+  }
+
+  /** Gives the links to one machine a bandwidth, and on half of the faults those from it, too. */
+  final void narrowLinks(int forMillis) {
+    SimulatedMachine slow = victim();
+    int kilobits = 32 << chance.nextInt(4);
+    boolean isBothWays = chance.nextBoolean();
+    tell(
+        "narrow_link",
+        "the links %s %s carry %s kbit/s for %s ms",
+        isBothWays ? "to and from" : "to",
+        slow,
+        kilobits,
+        forMillis);
+    for (SimulatedMachine other : machines.members()) {
+      if (other.equals(slow)) continue;
+      narrow(other, slow, kilobits);
+      if (isBothWays) narrow(slow, other, kilobits);
+    }
+  }
+
+  private void narrow(SimulatedMachine from, SimulatedMachine to, int kilobits) {
+    network.narrow(from.address(), to.address(), new NarrowLink(kilobits * 1000L, Duration.ZERO));
   }
 
   final void healLinks() {

@@ -57,6 +57,7 @@ abstract class Faults {
     SortedMap<String, Integer> all = new TreeMap<>(counts);
     machines.counts().forEach((kind, count) -> all.merge(kind, count, Integer::sum));
     if (network.stragglers().came() > 0) all.put("late_frame", network.stragglers().came());
+    if (network.fullLinks() > 0) all.put("full_link", network.fullLinks());
     return all;
   }
 
@@ -83,6 +84,26 @@ abstract class Faults {
   final void begin() {
     network.stragglers().begin();
     next();
+    if (network.smallLinks().isPresent()) narrowLater(1);
+  }
+
+  /** Narrow links come and go beside the other faults, so that those stay as they are drawn. */
+  private void narrowLater(long number) {
+    Random chance = seededRandom.of("narrow link", number);
+    String id = "n" + number;
+    int pause = 1 + chance.nextInt(2000);
+    int forMillis = 500 + chance.nextInt(4000);
+    later(
+        pause,
+        () -> {
+          if (isToHappen(id)) new Fault(id, chance, this, 0).narrowLinks(forMillis);
+        });
+    later(
+        pause + forMillis,
+        () -> {
+          network.widenAll();
+          narrowLater(number + 1);
+        });
   }
 
   private void next() {
@@ -104,6 +125,7 @@ abstract class Faults {
     network.healAll();
     network.weather(Weather.FAIR);
     network.stragglers().end();
+    network.widenAll();
     machines.heal();
   }
 

@@ -160,7 +160,7 @@ public final class GroupsSimulation extends SimulationDriver {
   private Optional<TransactionJudge> transactions = Optional.empty();
   private Optional<SimulatedOperator> operator = Optional.empty();
 
-  private GroupsSimulation(long seed, Plan plan, Optional<Consumer<String>> trace) {
+  GroupsSimulation(long seed, Plan plan, Optional<Consumer<String>> trace) {
     super(seed, trace);
     this.plan = plan;
     conditions = draw(lots, plan);

@@ -128,6 +128,8 @@ public final class PbftSimulation extends SimulationDriver {
     epochs = new PbftEpochs(log, new TreeSet<>(adversaries.keySet()), this::storeOf);
     Machines.Settings machines =
         Machines.Settings.draw(nodes + spares + (twins.isPresent() ? 1 : 0), 3000, random);
+    // Only the direct transport can bring one message to both twins.
+    if (twins.isPresent()) world.network().smallLinks(Optional.empty());
     boolean hasRealCatalog =
         machines.machines() == nodes && lots.of("real catalog", 0).nextBoolean();
     cluster =

@@ -14,8 +14,8 @@ import java.util.TreeSet;
  * <p>Faults are {@code f1}, {@code f2}, … in the order of their times, and {@code t5} for what
  * befalls the leader of term 5 as soon as it is elected, {@code s2} for what befalls the second
  * replica that begins to install a snapshot, {@code v3} for what befalls members of a PBFT group as
- * view 3 begins, {@code r1} for a disk that loses a part of a log; operations are {@code 3.17} for
- * the seventeenth of client 3.
+ * view 3 begins, {@code r1} for a disk that loses a part of a log, {@code n1} for the first narrow
+ * links; operations are {@code 3.17} for the seventeenth of client 3.
  */
 public record Selection(
     Optional<SortedSet<String>> faults, Optional<SortedSet<String>> operations) {
@@ -53,9 +53,11 @@ public record Selection(
   }
 
   private static List<String> range(String word) {
-    if (!word.matches("(f|t|s|v|r|m|[0-9]{1,4}\\.)[0-9]{1,9}(-[0-9]{1,9})?")) {
+    if (!word.matches("(f|t|s|v|r|m|n|[0-9]{1,4}\\.)[0-9]{1,9}(-[0-9]{1,9})?")) {
       throw new IllegalArgumentException(
-          "'" + word + "' is none of f1, t5, s2, v3, r1, m4, 3.17, nor a range such as 3.17-19");
+          "'"
+              + word
+              + "' is none of f1, t5, s2, v3, r1, m4, n1, 3.17, nor a range such as 3.17-19");
     }
     int begin = word.indexOf('.') < 0 ? 1 : word.indexOf('.') + 1;
     String[] ends = word.substring(begin).split("-");

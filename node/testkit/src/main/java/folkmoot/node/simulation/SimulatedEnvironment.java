@@ -20,6 +20,7 @@ import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StateStores;
 import folkmoot.node.store.StoreFailedException;
 import folkmoot.node.time.Clock;
+import folkmoot.node.transport.FlowRule;
 import folkmoot.node.transport.Frame;
 import folkmoot.node.transport.SendBudget;
 import folkmoot.node.transport.Transport;
@@ -95,16 +96,17 @@ class SimulatedEnvironment implements NodeEnvironment {
   private final NodeRules rules;
   final boolean frames;
   private DirectTransport direct;
+  private Optional<WaitingBytesInvariant> waitingBytes = Optional.empty();
 
   /**
-   * @param frames true for the real transport
+   * @param frames true for the real transport, which a network with small links has anyway
    */
   SimulatedEnvironment(
       SimulatedMachine machine, Machines.World world, NodeRules rules, boolean frames) {
     this.machine = machine;
     this.world = world;
     this.rules = rules;
-    this.frames = frames;
+    this.frames = frames || world.network().smallLinks().isPresent();
   }
 
   /** Returns the engines of the node. */
@@ -307,19 +309,37 @@ class SimulatedEnvironment implements NodeEnvironment {
   @Override
   public Behavior<Transport.Command> transport(ActorSystem<?> system, SendBudget sendBudget) {
     direct = new DirectTransport(self(), machine.address(), world.network(), this::route);
-    Behavior<Transport.Command> transport =
-        frames
-            ? Transport.create(
-                TransportSettings.of(self(), machine.address(), incarnation()),
-                (to, frame) -> world.network().send(machine.address(), to, frame),
-                CODEC,
-                Meters.NONE,
-                new Transport.Resources(sendBudget, machine::nanos, Optional.empty()))
-            : direct.behavior();
-    return MessageFilter.around(transport, Transport.Command.class, this::note);
+    return MessageFilter.around(
+        frames ? realTransport(sendBudget) : direct.behavior(),
+        Transport.Command.class,
+        this::note);
+  }
+
+  private Behavior<Transport.Command> realTransport(SendBudget usualBudget) {
+    Optional<SmallLinks> small = world.network().smallLinks();
+    SendBudget budget = small.isPresent() ? new SendBudget(SmallLinks.BUDGET_BYTES) : usualBudget;
+    FlowRule rule = small.isPresent() ? small.get() : FlowRule.STANDARD;
+    waitingBytes =
+        small.map(any -> new WaitingBytesInvariant(world, machine.address(), CODEC, budget));
+    return Transport.create(
+        TransportSettings.of(self(), machine.address(), incarnation()),
+        this::send,
+        CODEC,
+        Meters.NONE,
+        new Transport.Resources(budget, machine::nanos, Optional.empty(), rule));
+  }
+
+  private void send(String to, Frame frame) {
+    world.network().send(machine.address(), to, frame);
+    waitingBytes.ifPresent(invariant -> invariant.sent(to, frame));
   }
 
   private boolean note(Transport.Command command) {
+    if (waitingBytes.isPresent()) {
+      if (command instanceof Transport.Send send) waitingBytes.get().offered(send.message());
+      if (command instanceof Transport.SendTo send) waitingBytes.get().offered(send.message());
+      if (command instanceof Frame frame) waitingBytes.get().received(frame);
+    }
     if (command instanceof Transport.Send send
         && !(send.message() instanceof NodeHeartbeat || send.message() instanceof Speaks))
       world

@@ -50,6 +50,8 @@ final class SimulatedNetwork {
   private final SortedSet<String> cutOff = new TreeSet<>();
   private final SortedMap<String, List<Runnable>> stranded = new TreeMap<>();
   private Weather weather = Weather.FAIR;
+  private Optional<SmallLinks> smallLinks = Optional.empty();
+  private int fullLinks;
   private Optional<Runnable> whenSent = Optional.empty();
   private String awaited = "";
   private int stillToLeave;
@@ -150,6 +152,41 @@ final class SimulatedNetwork {
     way(from, to).narrow = Optional.of(link);
   }
 
+  Optional<NarrowLink> narrowLink(String from, String to) {
+    return way(from, to).narrow;
+  }
+
+  /** Ends all narrow links. The frames that they hold go on at once. */
+  void widenAll() {
+    ways.values().forEach(leaving -> leaving.values().forEach(this::widen));
+  }
+
+  private void widen(Way way) {
+    if (way.narrow.isEmpty()) return;
+    NarrowLink link = way.narrow.get();
+    way.narrow = Optional.empty();
+    for (Optional<Frame> next = link.take(); next.isPresent(); next = link.take())
+      travel(way, next.get());
+  }
+
+  /** Nodes that start from now on have the real transport with these rules, if there are any. */
+  void smallLinks(Optional<SmallLinks> rules) {
+    smallLinks = rules;
+  }
+
+  Optional<SmallLinks> smallLinks() {
+    return smallLinks;
+  }
+
+  /** Messages of a node have begun to wait for the window of a link. */
+  void countFullLink() {
+    fullLinks++;
+  }
+
+  int fullLinks() {
+    return fullLinks;
+  }
+
   /** Nothing goes from here to there any more. */
   void cut(String from, String to) {
     way(from, to).cut = true;
@@ -214,9 +251,18 @@ final class SimulatedNetwork {
   }
 
   private void deliver(Way way, Object what) {
+    if (way.narrow.isPresent() && what instanceof Frame frame && isOpen(way)) {
+      NarrowLink link = way.narrow.get();
+      time.laterForNobody(
+          link.carry(frame, time.nowNanos()),
+          () -> link.take().ifPresent(next -> travel(way, next)));
+    } else {
+      travel(way, what);
+    }
+  }
+
+  private void travel(Way way, Object what) {
     long delay = 50_000 + way.chance.nextLong(weather.maxDelayMillis() * 1_000_000L);
-    if (way.narrow.isPresent() && what instanceof Frame frame && isOpen(way))
-      delay += way.narrow.get().carry(frame, time.nowNanos());
     long arrival = time.nowNanos() + delay;
     if (way.chance.nextDouble() >= weather.reordering()) {
       arrival = Math.max(arrival, way.lastArrivalNanos + 1);

@@ -42,6 +42,7 @@ abstract class SimulationDriver {
     this.log = world.findings();
     this.lots = world.lots();
     this.livelock = new LivelockInvariant(world.time(), log);
+    if (lots.isEvery(SmallLinks.EVERY)) world.network().smallLinks(Optional.of(new SmallLinks()));
   }
 
   abstract Setup setup();

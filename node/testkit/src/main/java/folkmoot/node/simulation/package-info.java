@@ -36,8 +36,8 @@
  * machine, and ClientLoop is a client. They know no engine, and neither do Machines, Fault and
  * Faults. Each engine adds its clients, faults and checks in subclasses.
  *
- * <p>Half of the seeds use the production transport, the others {@code DirectTransport}, which
- * delivers each message by itself. {@code Mutants} in the tests break one rule each, to show that
- * the checks find it.
+ * <p>About half of the seeds use the production transport, the others {@code DirectTransport},
+ * which delivers each message by itself. {@code Mutants} in the tests break one rule each, to show
+ * that the checks find it.
  */
 package folkmoot.node.simulation;

@@ -30,6 +30,7 @@ class MutantSeedsTest {
             PbftSimulationTest.hunts(),
             QuorumSimulationTest.hunts(),
             FounderSimulationTest.hunts(),
+            SmallLinksTest.hunts(),
             StoreWorkloadsTest.hunts(),
             BundleSimulationTest.hunts(),
             TransactionSimulationTest.hunts(),
