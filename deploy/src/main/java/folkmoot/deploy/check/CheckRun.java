@@ -34,7 +34,7 @@ public final class CheckRun {
   public static final String PAGE = "check.html";
 
   /** What a nemesis can do. */
-  public static final List<String> KINDS = List.of("kill", "pause", "partition", "cut");
+  public static final List<String> KINDS = List.of("kill", "pause", "partition", "throttle", "cut");
 
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT);
@@ -147,7 +147,8 @@ public final class CheckRun {
     if (!silent.isEmpty()) {
       throw Failure.unavailable(silent.get(0).id() + " does not run: `moot up` starts it");
     }
-    if (kinds.contains("partition")) Partitions.requireLab(cluster.nodes());
+    for (String kind : List.of("partition", "throttle"))
+      if (kinds.contains(kind)) FaultApi.require(cluster.nodes(), kind);
   }
 
   private List<FaultType> troubles(
@@ -159,6 +160,7 @@ public final class CheckRun {
             case "kill" -> new Kills(home, cluster, installation, terminal);
             case "pause" -> new Pauses();
             case "partition" -> new Partitions(troubles.lasts().plusSeconds(30));
+            case "throttle" -> new Throttles(troubles.lasts().plusSeconds(30));
             case "cut" -> cuts;
             default -> throw new IllegalArgumentException("no trouble: " + kind);
           });

@@ -118,7 +118,7 @@ final class CheckCommand extends MootCommand {
       names = "--nemesis",
       split = ",",
       paramLabel = "TROUBLE",
-      description = "kill, pause, partition, cut (that of a backup), in turn (none).")
+      description = "kill, pause, partition, throttle, cut (that of a backup), in turn (none).")
   List<String> nemesis = List.of();
 
   @Option(

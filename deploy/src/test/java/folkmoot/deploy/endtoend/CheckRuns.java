@@ -30,7 +30,13 @@ final class CheckRuns {
       assertThat(seconds).as("seconds for enough work").isLessThan(100);
       folder = ground.file("honest-" + seconds);
       Said said =
-          check(ground, folder, "--seconds", "" + seconds, "--nemesis", "partition,kill,pause");
+          check(
+              ground,
+              folder,
+              "--seconds",
+              "" + seconds,
+              "--nemesis",
+              "partition,kill,pause,throttle");
       assertThat(said.code()).as(said.toString()).isZero();
       result = said.json();
       assertThat(result.get("violations").asInt()).isZero();
@@ -50,7 +56,7 @@ final class CheckRuns {
   private static boolean isEnoughWork(JsonNode result) {
     return result.get("operations").asInt() > 500
         && result.get("overlapped").asInt() > 50
-        && result.get("faultsByKind").size() == 3
+        && result.get("faultsByKind").size() == 4
         && result.get("levels").findValues("answered").stream()
             .allMatch(count -> count.asInt() >= 5);
   }
