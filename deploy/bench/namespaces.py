@@ -4,6 +4,7 @@ All namespaces are anonymous, also those of the bridge and of the clients. The p
 namespace, so the kernel ends all nodes and removes all links and rules when it ends, in whatever way.
 """
 import contextlib
+import ctypes
 import http.client
 import json
 import os
@@ -14,7 +15,8 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
 from typing import NoReturn
@@ -24,7 +26,10 @@ MISSED = 7
 UNAVAILABLE = 5
 START_SECONDS = 300
 BRIDGE = "10.77.0.254"
+CLONE_NEWNET = 0x40000000
 FOLDER = "FOLKMOOT_NAMESPACES_FOLDER"
+# A node without authentication takes faults only by 127.0.0.1 of its own namespace.
+LOCAL_CLIENTS = {"BIND_HOST": "0.0.0.0", "FAULTS_ENABLED": "true"}
 
 
 def give_up(reason: str) -> NoReturn:
@@ -98,16 +103,19 @@ class Node:
 
 
 class Cluster:
-    """Three nodes on a bridge. Clients and `moot` reach them at 127.0.0.1, also while they are cut off."""
+    """Nodes on a bridge. Clients and `moot` reach them at 127.0.0.1, also while they are cut off."""
 
-    def __init__(self, home: Path, distribution: Path, tls: bool) -> None:
+    def __init__(self, home: Path, distribution: Path, tls: bool, nodes: int = 3,
+                 settings_of: Callable[[Node], Mapping[str, str]] = lambda _: {}) -> None:
         if not (distribution / "bin" / "folkmoot").exists():
             give_up(f"{distribution} has no build: run `mvn package -DskipTests`")
-        self.nodes = [Node(number) for number in (1, 2, 3)]
+        self.nodes = [Node(number) for number in range(1, nodes + 1)]
         self.home = home
         self._bin = distribution.resolve() / "bin"
         self._processes: dict[Node, subprocess.Popen[bytes]] = {}
         self._namespaces: dict[Node, list[str]] = {}
+        self._holders: dict[Node, int] = {}
+        self._settings_of = settings_of
         self._tls: ssl.SSLContext | None = None
         self._headers = {"Content-Type": "application/json"}
         os.environ["MOOT_HOME"] = str(home)
@@ -145,6 +153,7 @@ class Cluster:
                                       stdout=subprocess.PIPE)
             assert holder.stdout
             holder.stdout.readline()
+            self._holders[node] = holder.pid
             self._namespaces[node] = ["nsenter", "--net", "--target", str(holder.pid)]
             run("ip", "-batch", "-", text=f"link add name {node.name} type veth peer name eth0 netns {holder.pid}\n"
                 f"link set {node.name} master switch up\n")
@@ -174,7 +183,8 @@ class Cluster:
         scheme = "https" if self._tls else "http"
         settings = {"NODE_ID": node.name, "HOST": node.host, "PORT": str(node.port), "DATA_DIR": str(data),
                     "SMALL_NODE": "true",
-                    "PEERS": ",".join(f"{scheme}://{each.host}:{each.port}" for each in self.nodes)}
+                    "PEERS": ",".join(f"{scheme}://{each.host}:{each.port}" for each in self.nodes),
+                    **self._settings_of(node)}
         if self._tls:
             settings |= {"TLS_DIR": f"{self.home}/secure/127.0.0.1", "ACCESS_FILE": f"{self.home}/secure/access"}
         else:
@@ -206,6 +216,40 @@ class Cluster:
         for node in self.nodes:
             run(*self._namespaces[node], "tc", "qdisc", "add", "dev", "eth0", "root", "tbf",
                 "rate", f"{megabits}mbit", "burst", "128k", "latency", "10ms")
+
+    def narrow(self, node: Node, megabits: int) -> None:
+        """Limits what one node can receive in a second, and what it can send. The value 0 ends the limit."""
+        for namespace, device in (([], node.name), (self._namespaces[node], "eth0")):
+            queue = ["tbf", "rate", f"{megabits}mbit", "burst", "16k", "latency", "100ms"] if megabits else ["pfifo"]
+            run(*namespace, "tc", "qdisc", "replace", "dev", device, "root", *queue)
+
+    def bytes_to(self, node: Node) -> int:
+        """Returns how many bytes the bridge has passed to a node, with all headers."""
+        return int(json.loads(run("ip", "-json", "-stats", "link", "show", node.name))[0]["stats64"]["tx"]["bytes"])
+
+    def local_connection(self, node: Node, seconds: float) -> http.client.HTTPConnection:
+        """Connects as a client on the machine of a node, which needs the settings LOCAL_CLIENTS."""
+        def connect() -> http.client.HTTPConnection:
+            with open(f"/proc/{self._holders[node]}/ns/net") as namespace:
+                if ctypes.CDLL(None).setns(namespace.fileno(), CLONE_NEWNET):
+                    give_up(f"the namespace of {node.name} cannot be entered")
+            connection = self.connection(node, seconds)
+            connection.connect()
+            # A later connection would be made in the namespace of its caller.
+            connection.auto_open = False
+            return connection
+
+        # Only this thread enters the namespace, and the socket stays there.
+        with ThreadPoolExecutor(1) as thread:
+            return thread.submit(connect).result()
+
+    def inject(self, node: Node, **fault: object) -> None:
+        """Injects a fault between a node and all others. The nodes need the settings LOCAL_CLIENTS."""
+        groups = [[node.name], [other.name for other in self.nodes if other != node]]
+        with contextlib.closing(self.local_connection(node, 35)) as connection:
+            succeeded, answer = self.ask(connection, "POST", "/v1/faults", json.dumps({"groups": groups, **fault}))
+        if not succeeded:
+            give_up(f"{node.name} refuses a fault: {answer}")
 
     def connection(self, node: Node, seconds: float) -> http.client.HTTPConnection:
         if self._tls:
