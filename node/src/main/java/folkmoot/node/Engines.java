@@ -83,7 +83,8 @@ public final class Engines {
             nodeId -> nodeId.equals(self) ? Optional.of(disk.replica()) : peers.replica(nodeId),
             peers::notJoined,
             sendBudget,
-            reads));
+            reads,
+            host("crdt", ConfigFactory.empty()).heap()));
   }
 
   public Engine pbft() {

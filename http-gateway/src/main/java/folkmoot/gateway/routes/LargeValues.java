@@ -15,7 +15,7 @@ final class LargeValues {
 
   LargeValues(StepGate gate) {
     this.references = new BackgroundRaise(gate, Format.HISTORY_THAT_REFERS, 0);
-    this.noHistory = new BackgroundRaise(gate, Format.BYTES_OF_STORED_ANSWERS, 4 << 20);
+    this.noHistory = new BackgroundRaise(gate, Format.PBFT_WITHOUT_HISTORY, 4 << 20);
   }
 
   /** Only a put that older releases do not know makes a history refer to large values. */

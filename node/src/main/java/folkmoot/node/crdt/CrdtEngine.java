@@ -11,6 +11,7 @@ import folkmoot.node.transport.Transport;
 import folkmoot.node.watch.Watches;
 import folkmoot.protocol.crdt.CrdtMessage;
 import folkmoot.protocol.engine.crdt.CrdtStrategy;
+import folkmoot.protocol.heap.Heap;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.wire.WireMessage;
 import java.util.List;
@@ -36,7 +37,8 @@ public final class CrdtEngine implements Engine {
       UpdateContext.Replicas replicas,
       Supplier<String> notJoined,
       SendBudget sendBudget,
-      ReadBudget answers) {}
+      ReadBudget answers,
+      Heap heap) {}
 
   private final Dependencies dependencies;
 
@@ -85,7 +87,8 @@ public final class CrdtEngine implements Engine {
         context.clock(),
         context.meters(),
         dependencies.sendBudget(),
-        dependencies.answers());
+        dependencies.answers(),
+        dependencies.heap());
   }
 
   /** Questions are repeated. Entries that are on their way are not sent again. */

@@ -3,6 +3,7 @@ package folkmoot.node.crdt;
 import folkmoot.crdt.bucket.Bucket;
 import folkmoot.crdt.text.TextDocument;
 import folkmoot.crdt.update.Refusal;
+import folkmoot.protocol.heap.HeapAccount;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -23,6 +24,7 @@ final class CrdtMemory {
   /** The store listens to both children of a split bucket, even if they are empty. */
   private static final int CHILDREN_BYTES = 1000;
 
+  private final HeapAccount share;
   private final long budget;
   private final Map<String, Long> entries = new HashMap<>();
   private final Map<String, Long> otherBudgets = new HashMap<>();
@@ -30,8 +32,9 @@ final class CrdtMemory {
   private long used;
   private long reserved;
 
-  CrdtMemory(long budget) {
-    this.budget = budget;
+  CrdtMemory(HeapAccount share) {
+    this.share = share;
+    this.budget = share.limit();
     this.limit = budget;
   }
 
@@ -40,6 +43,7 @@ final class CrdtMemory {
     long bytes = entry.length() + heapBytes(value);
     Long before = entries.put(entry, bytes);
     used += before == null ? bytes : bytes - before;
+    share.add(used - share.used());
   }
 
   static long heapBytes(ReplicatedData value) {

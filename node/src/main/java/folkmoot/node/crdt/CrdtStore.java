@@ -21,6 +21,8 @@ import folkmoot.protocol.crdt.Copies;
 import folkmoot.protocol.crdt.CopyRule;
 import folkmoot.protocol.crdt.CrdtBudget;
 import folkmoot.protocol.crdt.CrdtMessage;
+import folkmoot.protocol.heap.Heap;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.merge.Breadth;
 import folkmoot.protocol.metrics.Meters;
@@ -121,7 +123,8 @@ public final class CrdtStore {
       Clock clock,
       Meters meters,
       SendBudget sendBudget,
-      ReadBudget answers) {}
+      ReadBudget answers,
+      Heap heap) {}
 
   private static final String CRDT_REPLICATOR = "replicator";
   private static final String DISK_THREAD = "folkmoot.crdt-dispatcher";
@@ -170,7 +173,8 @@ public final class CrdtStore {
     this.dependencies = dependencies;
     this.settings = settings;
     this.meters = new CrdtMeters(dependencies.meters());
-    this.memory = new CrdtMemory(settings.maxBytes());
+    this.memory =
+        new CrdtMemory(dependencies.heap().account(Share.CRDT_VALUES).limitTo(settings.maxBytes()));
     meters.show(memory);
     this.served = new Served(dependencies.self().nodeId(), Role.PEER, Optional.empty());
     ActorRef answers = answers();

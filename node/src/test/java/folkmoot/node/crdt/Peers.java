@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import folkmoot.crdt.bucket.BucketRules;
 import folkmoot.crdt.update.Limits;
 import folkmoot.crdt.update.UpdateContext;
+import folkmoot.gateway.CountedHeap;
 import folkmoot.node.FreePorts;
 import folkmoot.node.Poll;
 import folkmoot.node.engine.Engine;
@@ -21,6 +22,7 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.crdt.CrdtMessage;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.merge.Breadth;
 import folkmoot.protocol.merge.Shown;
@@ -180,8 +182,10 @@ final class Peers implements AutoCloseable {
     final ActorSystem<Engine.Command> system;
     private SortedMap<String, Keyspace.Group> kept = new TreeMap<>();
     final CompletableFuture<Throwable> failure = new CompletableFuture<>();
-    final SendBudget sendBudget = new SendBudget(19 << 20);
-    final ReadBudget answers = new ReadBudget(15 << 20);
+    final SendBudget sendBudget =
+        new SendBudget(CountedHeap.smallest().account(Share.LINKS).limitTo(19 << 20));
+    final ReadBudget answers =
+        new ReadBudget(CountedHeap.smallest().account(Share.READS).limitTo(15 << 20));
     final Voter self;
     private volatile DiskAssignments said = DiskAssignments.NONE;
     private final CrdtDisk disk;
@@ -222,7 +226,8 @@ final class Peers implements AutoCloseable {
                     Clock.system(),
                     Meters.NONE,
                     sendBudget,
-                    answers);
+                    answers,
+                    CountedHeap.smallest());
             ActorRef<Engine.Command> store =
                 context.spawn(CrdtStore.create(dependencies, settings), "crdt");
             context.watch(store);

@@ -6,7 +6,9 @@ import folkmoot.crdt.GCounter;
 import folkmoot.crdt.ReplicaId;
 import folkmoot.crdt.bucket.Bucket;
 import folkmoot.crdt.update.ReplicatedType;
+import folkmoot.gateway.CountedHeap;
 import folkmoot.node.time.Clock;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.raft.Voter;
 import java.io.IOException;
@@ -61,7 +63,11 @@ class RocksDurableStoreTest {
     store =
         system.actorOf(
             RocksDurableStore.props(
-                disk, Clock.system(), new CrdtMemory(1 << 20), new CrdtMeters(Meters.NONE), told));
+                disk,
+                Clock.system(),
+                new CrdtMemory(CountedHeap.smallest().account(Share.CRDT_VALUES).limitTo(1 << 20)),
+                new CrdtMeters(Meters.NONE),
+                told));
     store.tell(LoadAll$.MODULE$, replicator.getRef());
     replicator.expectMsg(LoadAllCompleted$.MODULE$);
   }

@@ -2,6 +2,7 @@ package folkmoot.node.pbft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.gateway.CountedHeap;
 import folkmoot.node.store.ReadBudget;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientReply.Given;
@@ -9,6 +10,7 @@ import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
+import folkmoot.protocol.heap.Share;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +36,8 @@ class LargeAnswersTest {
   @Test
   void aLargeReadIsRefusedUntilTheGatewayHasTakenTheAnswersBeforeIt() {
     List<Runnable> gateway = new ArrayList<>();
-    ReadBudget budget = new ReadBudget(1 << 20);
+    ReadBudget budget =
+        new ReadBudget(CountedHeap.smallest().account(Share.READS).limitTo(1 << 20));
     budget.countUntil(gateway::add);
     LargeAnswers answers = new LargeAnswers(budget);
 

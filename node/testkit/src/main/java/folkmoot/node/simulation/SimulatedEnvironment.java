@@ -35,6 +35,7 @@ import folkmoot.protocol.catalog.NodeLocation;
 import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.client.QuorumSize;
 import folkmoot.protocol.heap.Heap;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.lock.QueueRule;
 import folkmoot.protocol.membership.NodeHeartbeat;
 import folkmoot.protocol.membership.Speaks;
@@ -322,7 +323,11 @@ class SimulatedEnvironment implements NodeEnvironment {
 
   private Behavior<Transport.Command> realTransport(SendBudget usualBudget) {
     Optional<SmallLinks> small = world.network().smallLinks();
-    SendBudget budget = small.isPresent() ? new SendBudget(SmallLinks.BUDGET_BYTES) : usualBudget;
+    SendBudget budget =
+        small.isPresent()
+            ? new SendBudget(
+                CountedHeap.smallest().account(Share.LINKS).limitTo(SmallLinks.BUDGET_BYTES))
+            : usualBudget;
     FlowRule rule = small.isPresent() ? small.get() : FlowRule.STANDARD;
     waitingBytes =
         small.map(any -> new WaitingBytesInvariant(world, machine.address(), CODEC, budget));

@@ -1,11 +1,13 @@
 package folkmoot.node.simulation;
 
+import folkmoot.gateway.CountedHeap;
 import folkmoot.node.transport.FlowRule;
 import folkmoot.node.transport.Frame;
 import folkmoot.node.transport.SendBudget;
 import folkmoot.node.transport.Transport;
 import folkmoot.node.transport.TransportSettings;
 import folkmoot.node.transport.WireCodec;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.raft.Voter;
@@ -43,7 +45,10 @@ final class TwoTransports implements AutoCloseable {
                   CODEC,
                   Meters.NONE,
                   new Transport.Resources(
-                      new SendBudget(16 << 20), world.time()::nowNanos, Optional.empty(), rule)),
+                      new SendBudget(CountedHeap.smallest().account(Share.LINKS).limitTo(16 << 20)),
+                      world.time()::nowNanos,
+                      Optional.empty(),
+                      rule)),
               nodeId);
       network().listen(address(), frame -> transport.tell((Frame) frame));
       ActorRef<Transport.Received> recipient =
