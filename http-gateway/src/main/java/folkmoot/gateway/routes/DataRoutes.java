@@ -165,7 +165,7 @@ final class DataRoutes {
         return calls.serve(request, body, type, feature, Route.firstSegment(rest));
       if (type.features().contains(Feature.CRDT_OPERATION))
         return merging.serve(request, body, rest);
-      largeValues.observe(request, type, body);
+      largeValues.observeWrite(type, body);
       if (!type.readLevels().contains(ofScans)) ofScans = ReadLevel.EVENTUAL;
     }
     return switch (route) {
@@ -200,6 +200,7 @@ final class DataRoutes {
   private CompletionStage<HttpResponse> key(
       RequestInfo request, Body body, String segment, ReadLevel defaultLevel) throws BadRequest {
     if (segment.indexOf('/') >= 0) throw BadRequest.notFound();
+    largeValues.observeKey(request, body);
     return keys.serve(request, body, segment, defaultLevel);
   }
 }
