@@ -2,7 +2,7 @@ package folkmoot.node.pbft;
 
 /**
  * Counts the messages that one replica holds, within the limits that the replicas of a node share.
- * What finds no room is dropped, as a network may drop it.
+ * The replica drops a message that does not fit, as a network may do.
  *
  * @param unverified the messages that wait for their verifier
  * @param early the messages of a view that the replica has not entered yet

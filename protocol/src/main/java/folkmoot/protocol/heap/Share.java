@@ -29,7 +29,7 @@ public enum Share {
   TRANSACTION_RESULTS,
   /** The large answers of engines on their way to the gateway. */
   READS,
-  /** What scans and transactions have from some partitions while they wait for others. */
+  /** The results that scans and transactions keep while they wait for further partitions. */
   PARTIAL_RESULTS,
   /** The large values that requests to quorum keyspaces hold. */
   QUORUM_VALUES,

@@ -18,8 +18,8 @@ import java.util.TreeMap;
 
 /**
  * Checks that the bytes which wait for the peers of one start of a node stay within the limit of
- * {@link SmallLinks}. They wait in the queues of the node and in narrow links. What passes the
- * window does not count, nor what is sent to a peer that has not named its release.
+ * {@link SmallLinks}. They wait in the queues of the node and in narrow links. Two kinds of
+ * messages do not count: those that bypass the window, and those to a peer of an unknown release.
  */
 final class WaitingBytesInvariant {
   private record Carried(Frame frame, int bytes) {}
