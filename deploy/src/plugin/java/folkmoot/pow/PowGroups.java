@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -37,6 +38,7 @@ final class PowGroups {
   private final GroupRedirector redirector;
   private final ActorRef<Miner.Command> miner;
   private final SortedMap<String, ActorRef<Replica.Command>> replicas = new TreeMap<>();
+  private final AtomicLong poolBytes = new AtomicLong();
 
   private PowGroups(ActorContext<Engine.Command> context, PowEngine engine, EngineContext node) {
     this.context = context;
@@ -104,7 +106,9 @@ final class PowGroups {
         new Member(engine, node, group, settings, new SplittableRandom(node.random().nextLong()));
     ActorRef<Replica.Command> replica =
         context.spawn(
-            Replica.create(member, miner), REPLICA + group.id(), engine.host().diskThreads());
+            Replica.create(member, miner, poolBytes),
+            REPLICA + group.id(),
+            engine.host().diskThreads());
     context.watch(replica);
     return replica;
   }

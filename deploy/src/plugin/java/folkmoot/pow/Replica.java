@@ -14,6 +14,7 @@ import folkmoot.protocol.monitor.ReplicaReport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -65,13 +66,14 @@ final class Replica {
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
       Member member,
-      ActorRef<Miner.Command> miner) {
+      ActorRef<Miner.Command> miner,
+      AtomicLong poolBytes) {
     this.timers = timers;
     this.member = member;
     this.miner = miner;
     this.found = context.messageAdapter(Block.class, Found::new);
     this.chain = member.openChain();
-    this.pool = new Pool(chain.ledger());
+    this.pool = new Pool(chain.ledger(), poolBytes);
     this.peers = new Peers(member, chain);
     this.catchUp = new CatchUp(member, chain, peers);
     this.requests = new Requests(member, chain, pool, peers);
@@ -79,10 +81,12 @@ final class Replica {
     this.tipSinceNanos = member.nanos();
   }
 
-  static Behavior<Command> create(Member member, ActorRef<Miner.Command> miner) {
+  static Behavior<Command> create(
+      Member member, ActorRef<Miner.Command> miner, AtomicLong poolBytes) {
     return Behaviors.setup(
         context ->
-            Behaviors.withTimers(timers -> new Replica(context, timers, member, miner).start()));
+            Behaviors.withTimers(
+                timers -> new Replica(context, timers, member, miner, poolBytes).start()));
   }
 
   private Behavior<Command> start() {
@@ -212,6 +216,7 @@ final class Replica {
   private Behavior<Command> onClose() {
     miner.tell(new Miner.Cancel(member.group().id()));
     requests.close();
+    pool.clear();
     return Behaviors.stopped();
   }
 }

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Holds the writes that wait for a block. New ones are in memory, up to a limit. Undone ones are in
@@ -14,13 +15,18 @@ import java.util.UUID;
  */
 public final class Pool {
   public static final int MAX_WRITES = 4096;
-  private static final int MAX_BYTES = 8 << 20;
+
+  /** All pools of a node share this. Each may hold as much as is still free, so one takes half. */
+  private static final int NODE_BYTES = 16 << 20;
 
   private final Ledger ledger;
   private final Map<UUID, Write> fresh = new LinkedHashMap<>();
+  private final AtomicLong bytesOfNode;
   private long bytes;
 
-  public Pool(Ledger ledger) {
+  /** Creates a pool that adds its bytes to those of the other pools of its node. */
+  public Pool(Ledger ledger, AtomicLong bytesOfNode) {
+    this.bytesOfNode = bytesOfNode;
     this.ledger = ledger;
   }
 
@@ -29,20 +35,32 @@ public final class Pool {
     return fresh.size();
   }
 
+  /** An empty pool has room, so each keyspace goes on. */
   public boolean isFull() {
-    return fresh.size() >= MAX_WRITES || bytes >= MAX_BYTES;
+    return fresh.size() >= MAX_WRITES || (bytes > 0 && bytes >= NODE_BYTES - bytesOfNode.get());
   }
 
   /** Takes a write, unless the pool is full or the chain has it. */
   public void offer(Write write) {
     if (!isFull() && ledger.isPending(write) && fresh.putIfAbsent(write.id(), write) == null)
-      bytes += write.size();
+      count(write.size());
   }
 
   /** Forgets the writes that the ledger has taken over. */
   public void removeMined() {
     fresh.keySet().removeIf(id -> ledger.position(id).isPresent());
-    bytes = fresh.values().stream().mapToLong(Write::size).sum();
+    count(fresh.values().stream().mapToLong(Write::size).sum() - bytes);
+  }
+
+  /** Leaves its room to the other pools. */
+  public void clear() {
+    fresh.clear();
+    count(-bytes);
+  }
+
+  private void count(long more) {
+    bytes += more;
+    bytesOfNode.addAndGet(more);
   }
 
   /** Returns the writes of the next block: undone ones first, then new ones as they came. */

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -99,7 +100,7 @@ class ChainTest {
     chain.add(branch(4, MILLIS, inBoth));
     close();
     open();
-    Pool pool = new Pool(chain.ledger());
+    Pool pool = new Pool(chain.ledger(), new AtomicLong());
     List.of(last, inBoth).forEach(pool::offer);
     assertThat(read("k", 4)).isEqualTo("none");
     assertThat(pool.next()).extracting(Write::id).containsExactly(first.id(), last.id());
@@ -150,7 +151,7 @@ class ChainTest {
     commitsLeft = Integer.MAX_VALUE;
     chain.add(branch(4, MILLIS));
     for (Write write : all) {
-      List<Write> next = new Pool(chain.ledger()).next();
+      List<Write> next = new Pool(chain.ledger(), new AtomicLong()).next();
       assertThat(next).extracting(Write::id).containsExactly(write.id());
       chain.add(List.of(seal(chain.candidate(next).header(), next, MILLIS, true)));
     }
@@ -158,11 +159,26 @@ class ChainTest {
 
   @Test
   void thePoolIsBoundedInWritesAndInBytes() {
-    Pool many = new Pool(chain.ledger());
+    Pool many = new Pool(chain.ledger(), new AtomicLong());
     for (int i = 0; i < 5000; i++) many.offer(put("k", "1"));
-    Pool large = new Pool(chain.ledger());
+    Pool large = new Pool(chain.ledger(), new AtomicLong());
     for (int i = 0; i < 10; i++) large.offer(put("k", "1".repeat(1 << 20)));
     assertThat(List.of(many.size(), large.size())).containsExactly(4096, 8);
+  }
+
+  @Test
+  void thePoolsOfANodeShareOneLimitAndEachTakesOneWrite() {
+    AtomicLong ofNode = new AtomicLong();
+    List<Pool> pools = new ArrayList<>();
+    for (int group = 0; group < 6; group++) {
+      Pool pool = new Pool(chain.ledger(), ofNode);
+      for (int i = 0; i < 10; i++) pool.offer(put("k", "1".repeat(1 << 20)));
+      pools.add(pool);
+    }
+    assertThat(pools).map(Pool::size).containsExactly(8, 4, 2, 1, 1, 1);
+
+    pools.get(0).clear();
+    assertThat(pools.get(5).isFull()).isFalse();
   }
 
   @Test
