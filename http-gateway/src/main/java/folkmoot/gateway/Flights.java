@@ -5,6 +5,8 @@ import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Forward;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Mark;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.hold.HoldReplies;
 import folkmoot.protocol.once.Turn;
 import java.time.Duration;
@@ -163,8 +165,28 @@ final class Flights {
         });
     for (long number : due) {
       if (awaitsOneCopy(flights.get(number), now)) repeat(number, now);
+      else if (awaitsStrongReadHere(flights.get(number), now)) repeatHere(number, now);
       else again(number, now);
     }
+  }
+
+  private static boolean awaitsStrongReadHere(PendingRequest pending, long now) {
+    RequestState state = pending.journey();
+    return state.asked()
+        && pending.askedNode().isEmpty()
+        && state.operation() instanceof Operation.Query query
+        && query.level() == ReadLevel.STRONG
+        && now - state.deadline() < 0;
+  }
+
+  /** The read keeps its number, since it may only wait in the queue of a PBFT client. */
+  private void repeatHere(long number, long now) {
+    PendingRequest pending = flights.get(number);
+    NextAction.SendLocal next = (NextAction.SendLocal) policy.onDue(pending.journey(), now);
+    PendingRequest repeated =
+        new PendingRequest(next.journey(), pending.client(), Optional.empty());
+    flights.put(number, repeated);
+    send(number, repeated, Optional.empty(), now);
   }
 
   /** No other request that must not be forwarded goes to another node. */

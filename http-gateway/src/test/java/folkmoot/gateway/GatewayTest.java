@@ -182,6 +182,17 @@ class GatewayTest extends GatewayFixture {
   }
 
   @Test
+  void theLateAnswerOfThisNodeToAStrongReadStillCounts() {
+    CompletableFuture<Answer> answer = submit(READ);
+    ClientRequest first = asked();
+    pass(Duration.ofMillis(510));
+    assertThat(asked().requestId()).isEqualTo(first.requestId());
+    Found found = new Found(first.requestId(), VALUE, 4, ReadLevel.STRONG, served("node-1", "x"));
+    reply(first, found);
+    assertThat(answer.getNow(null)).isEqualTo(new Answer.Replied(found));
+  }
+
+  @Test
   void aReadThatNobodyAnswersEndsAtItsDeadline() {
     CompletableFuture<Answer> answer = submit(READ, false, true, Duration.ofMillis(300));
     pass(Duration.ofMillis(320));

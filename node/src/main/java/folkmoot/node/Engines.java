@@ -109,7 +109,8 @@ public final class Engines {
             host.diskThreads(),
             environment.pbftKeptBytes(),
             (engine, group) -> environment.pbftObserver(group),
-            host.reads()));
+            host.reads(),
+            host.heap()));
   }
 
   public Engine quorum() {

@@ -6,7 +6,6 @@ import folkmoot.node.pbft.PbftReplica.Received;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.protocol.pbft.Certificate;
 import folkmoot.protocol.pbft.DurabilityRule.Revealed;
-import folkmoot.protocol.pbft.EndOfHistory;
 import folkmoot.protocol.pbft.Epoch;
 import folkmoot.protocol.pbft.Hash;
 import folkmoot.protocol.pbft.LogRecord;
@@ -24,10 +23,10 @@ import folkmoot.protocol.pbft.PbftMessage.Request;
 import folkmoot.protocol.pbft.PbftMessage.Resign;
 import folkmoot.protocol.pbft.PbftMessage.StableCheckpoint;
 import folkmoot.protocol.pbft.PbftMessage.Status;
+import folkmoot.protocol.pbft.RequestRule;
 import folkmoot.protocol.pbft.Signed;
 import folkmoot.protocol.pbft.SignedMessage;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -82,9 +81,7 @@ final class ActiveReplica
   private final Handover handover;
   private final StartLag startLag;
   private final ActorRef<Signed<Checkpoint>> checkpoints;
-
-  /** Of a view that this replica has not entered yet. */
-  private final List<Received> early = new ArrayList<>();
+  private final EarlyVotes early;
 
   /** By the time of the batches; known as soon as a batch has changed it. */
   private long nextExpiryMillis = Long.MAX_VALUE;
@@ -100,6 +97,7 @@ final class ActiveReplica
     this.timers = timers;
     this.dependencies = dependencies;
     this.promises = opened.promises();
+    this.early = new EarlyVotes(dependencies.memory().early());
     this.stateMachine = opened.stateMachine();
     Epoch epoch = dependencies.epoch();
     this.lostLog =
@@ -133,7 +131,8 @@ final class ActiveReplica
             stateReplies,
             dependencies.disk());
     this.agreement = new Agreement(context, parts, this);
-    this.proposer = new Proposer(parts, executor::sent, this::wanted, agreement::begin);
+    this.proposer =
+        new Proposer(parts, executor::sent, this::wanted, this::hasRoomFor, agreement::begin);
     this.queries = new ReplicaQueries(parts, stateMachine, stateReplies, dependencies.answers());
     this.reporter = new PhaseReporter(parts, executor, peers, lostLog, handover);
     this.startLag =
@@ -222,6 +221,7 @@ final class ActiveReplica
     lookWhetherWhole();
     proposer.look();
     handover.look();
+    if (dependencies.memory().batches().isTooLarge()) giveUpBatches();
     startLag.look(peers, executor.executed(), parts.clock().nanos());
   }
 
@@ -250,8 +250,8 @@ final class ActiveReplica
     if (message instanceof Prepare prepare) {
       Signed<Prepare> vote = new Signed<>(signed.signer(), prepare, signed.signature());
       if (isEarly(prepare.view(), received)) return;
-      if (received.attachment().length > 0) agreement.proposed(vote, received.attachment());
-      else agreement.voted(vote);
+      if (received.attachment().length == 0) agreement.voted(vote);
+      else if (hasRoomFor(prepare.sequence())) agreement.proposed(vote, received.attachment());
     } else if (message instanceof Commit commit) {
       if (isEarly(commit.view(), received)) return;
       agreement.committing(new Signed<>(signed.signer(), commit, signed.signature()));
@@ -290,23 +290,12 @@ final class ActiveReplica
         !parts.hasBegun()
             || view > promises.view()
             || view == promises.view() && !promises.entered();
-    if (isLater
-        && dependencies.memory().early().tryAdd(received.signed().signer(), sizeOf(received)))
-      early.add(received);
+    if (isLater) early.keep(received);
     return isLater;
   }
 
-  /** A vote has a signature, a digest and a few objects around them. */
-  private static long sizeOf(Received vote) {
-    return 3L * ReplicaMemory.HEAD_BYTES + vote.attachment().length;
-  }
-
   private void receiveEarly() {
-    List<Received> kept = List.copyOf(early);
-    early.clear();
-    for (Received each : kept)
-      dependencies.memory().early().remove(each.signed().signer(), sizeOf(each));
-    kept.forEach(this::onReceived);
+    early.takeAll().forEach(this::onReceived);
   }
 
   // ---- requests
@@ -317,9 +306,9 @@ final class ActiveReplica
       parts.signer().reply(request.signer(), known.get());
       return;
     }
+    if (parts.requests().isJustAnswered(request, parts.isPrimary(), parts.clock().nanos())) return;
     // Older members refuse a batch with it, so a faulty client could have the primary deposed.
-    if (EndOfHistory.is(request.message())
-        && !EndOfHistory.isAllowedAt(dependencies.formatLevel().getAsInt())) return;
+    if (!RequestRule.isKnownAt(dependencies.formatLevel().getAsInt(), request.message())) return;
     if (!parts.requests().add(request, parts.clock().nanos())) return;
     if (parts.isPrimary()) {
       proposer.propose(false);
@@ -332,6 +321,28 @@ final class ActiveReplica
   }
 
   // ---- batches
+
+  /**
+   * Tells whether the replica may take a batch now; if not, it gets the batch again later. One that
+   * it can execute at once always has room, so that the group goes on.
+   */
+  private boolean hasRoomFor(long sequence) {
+    ReplicaMemory memory = dependencies.memory();
+    boolean isNext = sequence == executor.executed() + 1;
+    return memory.unsynced().hasRoom() && (isNext || memory.batches().hasRoom());
+  }
+
+  /**
+   * Forgets batches that are durable in the state, even after the stable checkpoint. A member that
+   * lacks one gets it from another member, or else from the state that f + 1 members then have.
+   */
+  private void giveUpBatches() {
+    if (executor.flushed() < executor.executed()) stateMachine.tell(new StateMachine.FlushNow());
+    long before = promises.bytes();
+    parts.journal().forget(executor.flushed(), dependencies.memory().batches().keptBytes());
+    // A restart reads the whole log into the heap.
+    parts.journal().compact(promises.bytes() < before / 2);
+  }
 
   @Override
   public void convict(Evidence evidence) {
@@ -363,6 +374,7 @@ final class ActiveReplica
     Commit commit = proof.message();
     long sequence = commit.sequence();
     if (sequence <= executor.sent() || promises.committed(sequence).isPresent()) return;
+    if (promises.accepted(sequence).isEmpty() && !hasRoomFor(sequence)) return;
     if (batch.length > 0)
       parts.journal().append(new LogRecord.Stored(sequence, commit.digest(), batch));
     parts.journal().append(new LogRecord.Committed(proof));
@@ -371,7 +383,7 @@ final class ActiveReplica
 
   private void onFound(byte[] batch) {
     Optional<LogRecord.Stored> record = executor.found(batch);
-    if (record.isEmpty()) return;
+    if (record.isEmpty() || !hasRoomFor(record.get().sequence())) return;
     parts.journal().append(record.get());
     proceed();
   }
@@ -398,7 +410,7 @@ final class ActiveReplica
             request.message().number(),
             sequence,
             results);
-    parts.requests().answered(request, reply);
+    parts.requests().answered(request, reply, parts.clock().nanos());
     parts.signer().reply(request.signer(), reply);
   }
 
@@ -433,7 +445,7 @@ final class ActiveReplica
 
   private void truncate(boolean now) {
     long needed = Math.min(executor.flushed(), promises.stable());
-    promises.forget(needed - PbftLimits.WINDOW, needed, dependencies.keptBytes().getAsLong());
+    parts.journal().forget(needed, dependencies.keptBytes().getAsLong());
     parts.journal().compact(now);
   }
 

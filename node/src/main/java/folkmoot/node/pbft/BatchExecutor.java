@@ -2,6 +2,7 @@ package folkmoot.node.pbft;
 
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.store.BatchEnd;
+import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.pbft.Batch;
 import folkmoot.protocol.pbft.Certificate;
 import folkmoot.protocol.pbft.ClientOperation;
@@ -10,6 +11,7 @@ import folkmoot.protocol.pbft.Hash;
 import folkmoot.protocol.pbft.LogRecord;
 import folkmoot.protocol.pbft.MessageCodec;
 import folkmoot.protocol.pbft.OperationResult;
+import folkmoot.protocol.pbft.PartialReads;
 import folkmoot.protocol.pbft.PbftMessage.Commit;
 import folkmoot.protocol.pbft.PbftMessage.Request;
 import folkmoot.protocol.pbft.Signed;
@@ -61,7 +63,18 @@ final class BatchExecutor {
   }
 
   /** Where the result of an operation belongs. */
-  private record Slot(Run run, int position) {}
+  private record Slot(Run run, int position) {
+    ClientOperation operation() {
+      return run.request.message().operations().get(position);
+    }
+
+    /** The mark has the first place. */
+    boolean isPartialRead() {
+      return position > 0
+          && operation() instanceof ClientOperation.Read
+          && PartialReads.areAllowedBy(run.request.message());
+    }
+  }
 
   private final Promises promises;
   private final ExchangeRule rule;
@@ -73,6 +86,7 @@ final class BatchExecutor {
   private final Deque<Optional<Slot>> writes = new ArrayDeque<>();
 
   private final SortedMap<Long, Slot> reads = new TreeMap<>();
+  private final SortedMap<Long, List<Slot>> partialReads = new TreeMap<>();
   private final SortedMap<Long, Runnable> afterBatch = new TreeMap<>();
 
   /** Which batch an operation ends, of those that may not be durable in the state. */
@@ -116,6 +130,7 @@ final class BatchExecutor {
     paused = false;
     writes.clear();
     reads.clear();
+    partialReads.clear();
   }
 
   /** The number of the last batch whose results are known. */
@@ -220,18 +235,24 @@ final class BatchExecutor {
   private void execute(long sequence, Hash digest, Batch batch) {
     List<LogEntry> entries = new ArrayList<>();
     List<Slot> queries = new ArrayList<>();
+    List<List<Slot>> laterReads = new ArrayList<>();
     for (Signed<Request> request : batch.requests()) {
       Run run = new Run(request, sequence);
+      List<Slot> partial = new ArrayList<>();
       List<ClientOperation> operations = request.message().operations();
       for (int position = 0; position < operations.size(); position++) {
         Slot slot = new Slot(run, position);
         if (operations.get(position) instanceof ClientOperation.Write write) {
           entries.add(entry(batch.timeMillis(), request, write.command()));
           writes.add(Optional.of(slot));
+        } else if (slot.isPartialRead()) {
+          partial.add(slot);
         } else {
           queries.add(slot);
         }
       }
+      if (!partial.isEmpty()) queries.add(partial.remove(0));
+      if (!partial.isEmpty()) laterReads.add(partial);
     }
     byte[] end = StoreCommandCodec.encode(new StoreCommand.EndBatch(sequence, digest.bytes()));
     entries.add(
@@ -239,6 +260,7 @@ final class BatchExecutor {
     writes.add(Optional.empty());
     stateMachine.tell(new StateMachine.Apply(entries));
     queries.forEach(this::ask);
+    laterReads.forEach(this::askWhileThereIsRoom);
   }
 
   private LogEntry entry(long timeMillis, Signed<Request> request, byte[] command) {
@@ -254,13 +276,20 @@ final class BatchExecutor {
 
   private void ask(Slot slot) {
     reads.put(++readTokens, slot);
-    ClientOperation operation = slot.run().request.message().operations().get(slot.position());
+    ClientOperation operation = slot.operation();
     if (operation instanceof ClientOperation.Read read)
       stateMachine.tell(new StateMachine.ReadKey(readTokens, read.key(), replyTo));
     else
       stateMachine.tell(
           new StateMachine.ScanKeys(
               readTokens, ((ClientOperation.Scan) operation).range(), replyTo));
+  }
+
+  private void askWhileThereIsRoom(List<Slot> slots) {
+    partialReads.put(++readTokens, slots);
+    List<String> keys =
+        slots.stream().map(slot -> ((ClientOperation.Read) slot.operation()).key()).toList();
+    stateMachine.tell(new StateMachine.ReadKeys(readTokens, keys, PartialReads.BYTES, replyTo));
   }
 
   /** The state machine has applied a batch. */
@@ -291,14 +320,27 @@ final class BatchExecutor {
             .orElseGet(OperationResult.Absent::new));
   }
 
-  /** The state machine has answered a scan. */
+  /** The state machine has answered a scan, or partial reads. */
   void scanned(StateMachine.RangeScanned scanned) {
+    List<Slot> slots = partialReads.remove(scanned.token());
+    if (slots != null) fillAll(slots, scanned.page().items());
     Slot slot = reads.remove(scanned.token());
     if (slot == null) return;
     fill(
         slot,
         new OperationResult.Page(
             scanned.page().items(), scanned.page().more(), scanned.shownIndex()));
+  }
+
+  private void fillAll(List<Slot> slots, List<ScanRange.Item> items) {
+    for (int i = 0; i < slots.size(); i++)
+      fill(slots.get(i), i < items.size() ? resultOf(items.get(i)) : new OperationResult.Unread());
+  }
+
+  private static OperationResult resultOf(ScanRange.Item item) {
+    return item.version() == 0
+        ? new OperationResult.Absent()
+        : new OperationResult.Found(item.version(), item.value());
   }
 
   private void fill(Slot slot, OperationResult result) {

@@ -1,5 +1,6 @@
 package folkmoot.node.pbft;
 
+import folkmoot.protocol.heap.HeapAccount;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -12,10 +13,10 @@ final class HeldBytes {
   /** A sender has room below this size, so that votes pass however full the node is. */
   static final long LEAST_BYTES = 32 << 10;
 
-  private long free;
+  private final HeapAccount share;
 
-  HeldBytes(long limit) {
-    this.free = limit;
+  HeldBytes(HeapAccount share) {
+    this.share = share;
   }
 
   /** Counts the bytes of one table of one replica, for each sender. */
@@ -26,10 +27,12 @@ final class HeldBytes {
     /** Counts a message, unless its sender has no room left. It may be larger than that room. */
     boolean tryAdd(String sender, long bytes) {
       synchronized (HeldBytes.this) {
+        // Other work may fill the heap for long, and must not make a group lose its messages.
+        long free = share.limit() - share.used();
         if (isClosed || bySender.getOrDefault(sender, 0L) >= Math.max(LEAST_BYTES, free))
           return false;
         bySender.merge(sender, bytes, Long::sum);
-        free -= bytes;
+        share.add(bytes);
         return true;
       }
     }
@@ -38,7 +41,7 @@ final class HeldBytes {
       synchronized (HeldBytes.this) {
         if (isClosed) return;
         bySender.merge(sender, -bytes, Long::sum);
-        free += bytes;
+        share.add(-bytes);
       }
     }
 
@@ -46,7 +49,7 @@ final class HeldBytes {
     void close() {
       synchronized (HeldBytes.this) {
         isClosed = true;
-        for (long bytes : bySender.values()) free += bytes;
+        for (long bytes : bySender.values()) share.add(-bytes);
         bySender.clear();
       }
     }

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Remembers signatures that were found authentic, since to verify one costs a hundred times as much
- * as to hash it. For any thread.
+ * as to hash it. All groups of a node share one, which takes up to 2 MiB. For any thread.
  */
 final class KnownSignatures {
   /** When so many are new, those that are older than them are forgotten. */

@@ -4,26 +4,19 @@ import folkmoot.node.store.ReadBudget;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.heap.Share;
 import java.util.List;
 
 /** Sends the answers to reads, and counts the large ones until the gateway has taken them. */
 record LargeAnswers(ReadBudget budget) {
-  private static final int SMALL_BYTES = 16 << 10;
+  static final int SMALL_BYTES = 16 << 10;
 
   /** Sends an answer, or refuses the read while the gateway is far behind. */
-  void sendOrRefuse(ClientRequest request, ClientReply reply) {
+  void send(ClientRequest request, ClientReply reply) {
     long bytes = sizeOf(reply);
     if (bytes <= SMALL_BYTES) request.replyTo().tell(reply);
     else if (!budget.trySend(bytes, () -> request.replyTo().tell(reply)))
-      request.replyTo().tell(new ClientReply.Overloaded(request.requestId(), "held_bytes", 100));
-  }
-
-  /** Sends an answer for which the state machine has already waited for room. */
-  void send(ClientRequest request, ClientReply reply) {
-    long bytes = sizeOf(reply);
-    if (bytes > SMALL_BYTES) budget.take(bytes);
-    request.replyTo().tell(reply);
-    if (bytes > SMALL_BYTES) budget.giveBack(bytes);
+      request.replyTo().tell(ClientReply.Overloaded.of(request.requestId(), Share.READS));
   }
 
   private static long sizeOf(ClientReply reply) {

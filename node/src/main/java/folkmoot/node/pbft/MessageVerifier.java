@@ -76,7 +76,7 @@ final class MessageVerifier {
    *
    * @param crypto where the verifiers run
    */
-  private static Behavior<Transport.Received> pool(
+  static Behavior<Transport.Received> pool(
       Function<Consumer<SignedMessage>, Behavior<SignedMessage>> verifier,
       HeldBytes.Account unverified,
       Props crypto) {

@@ -13,12 +13,15 @@ import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.QuorumSize;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
+import folkmoot.protocol.heap.Heap;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.pbft.ClientOperation;
 import folkmoot.protocol.pbft.EndOfHistory;
 import folkmoot.protocol.pbft.Epoch;
 import folkmoot.protocol.pbft.MessageCodec;
 import folkmoot.protocol.pbft.OperationResult;
+import folkmoot.protocol.pbft.PartialReads;
 import folkmoot.protocol.pbft.PbftMessage;
 import folkmoot.protocol.pbft.PbftMessage.Reply;
 import folkmoot.protocol.pbft.PbftMessage.Request;
@@ -35,6 +38,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -62,6 +66,9 @@ final class PbftClient {
 
   /** Most operations at a time: a group that is overloaded must not look like a faulty one. */
   private static final int OPERATIONS = 512;
+
+  /** A reply has several copies on its way, so it may only have this part of the room for reads. */
+  private static final int SHARE_OF_READS = 8;
 
   sealed interface Command {}
 
@@ -93,7 +100,8 @@ final class PbftClient {
       Function<Epoch, MessageSigner> signers,
       Clock clock,
       Supplier<SortedSet<String>> heard,
-      LargeAnswers answers) {}
+      LargeAnswers answers,
+      Heap heap) {}
 
   /** A request that is not answered. */
   private static final class Outstanding {
@@ -119,7 +127,9 @@ final class PbftClient {
     }
 
     Duration patience() {
-      Duration doubled = PATIENCE.multipliedBy(1L << Math.min(repeats, 3));
+      // Each member hashes and forwards a repetition, so a large one makes a busy group busier.
+      boolean isLarge = operations.stream().anyMatch(PendingOperation::isLarge);
+      Duration doubled = PATIENCE.multipliedBy(1L << Math.min(repeats + (isLarge ? 2 : 0), 3));
       return doubled.compareTo(MOST_PATIENCE) < 0 ? doubled : MOST_PATIENCE;
     }
   }
@@ -177,6 +187,7 @@ final class PbftClient {
   // ---- operations of users
 
   private Behavior<Command> onAsk(ClientRequest request) {
+    if (!request.operation().changes() && isPending(request)) return Behaviors.same();
     followCatalog();
     Optional<ClientReply> refusal = refusal(request);
     if (refusal.isPresent()) {
@@ -194,6 +205,17 @@ final class PbftClient {
       send();
     }
     return Behaviors.same();
+  }
+
+  /** The gateway repeats a late read with the same number. */
+  private boolean isPending(ClientRequest request) {
+    Predicate<PendingOperation> isSame =
+        each ->
+            each.request().requestId() == request.requestId()
+                && each.request().replyTo().equals(request.replyTo());
+    return waiting.stream().anyMatch(isSame)
+        || outstanding.values().stream()
+            .anyMatch(each -> each.operations.stream().anyMatch(isSame));
   }
 
   private Optional<ClientReply> refusal(ClientRequest request) {
@@ -239,6 +261,9 @@ final class PbftClient {
               // With a leader in it, the gateway would ask that one node, trust it, and repeat
               // writes.
               new Served(dependencies.self(), Role.PEER, Optional.empty())));
+    if (PendingOperation.bytes(request.operation()) > LargeAnswers.SMALL_BYTES
+        && !dependencies.heap().account(Share.PBFT_BATCHES).hasRoom())
+      return Optional.of(ClientReply.Overloaded.of(id, Share.PBFT_BATCHES));
     int pending =
         waiting.size()
             + outstanding.values().stream().mapToInt(each -> each.operations.size()).sum();
@@ -297,10 +322,20 @@ final class PbftClient {
         if (session.isOpening()) return;
         order(List.of(), session.open());
       } else {
-        List<PendingOperation> next = PendingOperation.take(waiting);
-        order(next, next.stream().map(each -> session.place(each, primary())).toList());
+        orderNext();
       }
     }
+  }
+
+  private void orderNext() {
+    long mostResultBytes = dependencies.heap().account(Share.READS).limit() / SHARE_OF_READS;
+    List<PendingOperation> next = PendingOperation.take(waiting, mostResultBytes);
+    List<ClientOperation> operations = new ArrayList<>();
+    if (next.stream().filter(PendingOperation::isRead).count() > 1)
+      operations.add(PartialReads.MARK);
+    int level = dependencies.directory().level();
+    next.forEach(each -> operations.add(session.place(each, primary(), level)));
+    order(next, operations);
   }
 
   private void order(List<PendingOperation> operations, List<ClientOperation> signedOperations) {
@@ -387,8 +422,15 @@ final class PbftClient {
       session.opened(reply.results().get(0));
     // A batch keeps its number in all views, so the term of its position is always the same.
     Point at = reply.sequence() > 0 ? new Point(1, reply.sequence()) : Point.NONE;
-    for (int i = 0; i < request.operations.size(); i++)
-      answer(request.operations.get(i), reply.results().get(i), at);
+    // The result of a mark comes before those of the users.
+    int first = reply.results().size() - request.operations.size();
+    List<PendingOperation> unread = new ArrayList<>();
+    for (int i = 0; i < request.operations.size(); i++) {
+      OperationResult result = reply.results().get(first + i);
+      if (result instanceof OperationResult.Unread) unread.add(request.operations.get(i));
+      else answer(request.operations.get(i), result, at);
+    }
+    waiting.addAll(0, unread);
     send();
   }
 
@@ -414,6 +456,6 @@ final class PbftClient {
   }
 
   private void reply(ClientRequest request, ClientReply reply) {
-    dependencies.answers().sendOrRefuse(request, reply);
+    dependencies.answers().send(request, reply);
   }
 }

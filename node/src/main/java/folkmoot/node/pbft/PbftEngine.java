@@ -7,6 +7,7 @@ import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.store.ReadBudget;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.engine.pbft.PbftStrategy;
+import folkmoot.protocol.heap.Heap;
 import folkmoot.protocol.pbft.PbftRules;
 import folkmoot.protocol.raft.Voter;
 import java.util.List;
@@ -60,7 +61,8 @@ public final class PbftEngine implements Engine {
       Props disk,
       long keptBytes,
       Observers observers,
-      ReadBudget reads) {}
+      ReadBudget reads,
+      Heap heap) {}
 
   /** The usual {@code keptBytes}. */
   public static final long KEPT_BYTES = 4 << 20;

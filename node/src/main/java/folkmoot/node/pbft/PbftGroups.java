@@ -51,7 +51,8 @@ final class PbftGroups {
   private final String publicKey;
   private final SortedMap<String, ActorRef<PbftClient.Command>> clients = new TreeMap<>();
   private final SortedSet<String> ofEntities = new TreeSet<>();
-  private final ReplicaMemory.Limits limits = new ReplicaMemory.Limits();
+  private final ReplicaMemory.Limits limits;
+  private final KnownSignatures knownSignatures = new KnownSignatures();
 
   /** The replicas read it on their own threads. */
   private final AtomicInteger groupCount = new AtomicInteger();
@@ -73,6 +74,7 @@ final class PbftGroups {
     this.replicas =
         new LocalReplicas(engine.self(), group -> watched(replicaOf(group), REPLICA + group.id()));
     this.dependencies = dependencies;
+    this.limits = new ReplicaMemory.Limits(dependencies.heap(), groupCount::get);
     this.redirector = new GroupRedirector(engine.self(), engine.directory(), dependencies.heard());
   }
 
@@ -170,7 +172,8 @@ final class PbftGroups {
               dependencies.heard().get().forEach(voter -> heard.add(voter.nodeId()));
               return heard;
             },
-            new LargeAnswers(dependencies.reads())));
+            new LargeAnswers(dependencies.reads()),
+            dependencies.heap()));
   }
 
   /**
@@ -182,7 +185,7 @@ final class PbftGroups {
   }
 
   private PublicKeys keys(String group) {
-    return new PublicKeys(group, engine.signatures(), engine.directory());
+    return new PublicKeys(group, engine.signatures(), engine.directory(), knownSignatures);
   }
 
   /** A node trusts itself: nothing is verified again. */

@@ -4,6 +4,7 @@ import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.data.Comparison;
 import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.pbft.PartialReads;
 import folkmoot.protocol.pbft.PbftLimits;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,18 +54,43 @@ record PendingOperation(ClientRequest request, long deadlineNanos) {
         : 0;
   }
 
-  /** Takes as many of these operations as fit in a request, the oldest first. */
-  static List<PendingOperation> take(List<PendingOperation> waiting) {
+  /** Returns the most bytes of a result that members cannot leave out of their reply. */
+  private static long wholeResultBytes(Operation operation) {
+    boolean isWhole =
+        operation instanceof Operation.Scan
+            || (operation instanceof Operation.Transact transact
+                && transact.transaction().readsValues());
+    return isWhole ? resultBytes(operation) : 0;
+  }
+
+  boolean isLarge() {
+    return bytes(request.operation()) > LargeAnswers.SMALL_BYTES;
+  }
+
+  boolean isRead() {
+    return request.operation() instanceof Operation.Read;
+  }
+
+  /**
+   * Takes as many of these operations as fit in a request, the oldest first. It leaves room for the
+   * mark of {@link PartialReads}.
+   *
+   * @param mostWholeBytes limits the results of scans and transactions
+   */
+  static List<PendingOperation> take(List<PendingOperation> waiting, long mostWholeBytes) {
     List<PendingOperation> taken = new ArrayList<>();
     long bytes = 0;
-    long resultBytes = 0;
+    long resultBytes = PbftLimits.REQUEST_BYTES;
+    long wholeBytes = 0;
     for (PendingOperation each : waiting) {
       bytes += bytes(each.request().operation());
       resultBytes += resultBytes(each.request().operation());
+      wholeBytes += wholeResultBytes(each.request().operation());
       boolean fits =
           bytes <= MOST_BYTES
               && resultBytes <= PbftLimits.RESULT_BYTES
-              && taken.size() < PbftLimits.OPERATIONS;
+              && wholeBytes <= mostWholeBytes
+              && taken.size() + 1 < PbftLimits.OPERATIONS;
       if (!taken.isEmpty() && !fits) break;
       taken.add(each);
     }

@@ -23,6 +23,9 @@ import java.util.TreeMap;
  * restarted replica knows exactly what it knew before.
  */
 final class Promises {
+  /** About so much heap is taken by the proof that a batch is committed. */
+  private static final int PROOF_BYTES = 512;
+
   private final CertificateRule rule;
   private long epoch;
   private long view;
@@ -43,6 +46,8 @@ final class Promises {
   /** Of any view: another member may have a proof and not the batch. */
   private final TreeMap<Long, SortedMap<Hash, byte[]>> batches = new TreeMap<>();
 
+  private long batchBytes;
+
   Promises(CertificateRule rule) {
     this.rule = rule;
   }
@@ -58,9 +63,10 @@ final class Promises {
     } else if (record instanceof LogRecord.Accepted next) {
       accept(next.proposal());
     } else if (record instanceof LogRecord.Stored stored) {
-      batches
-          .computeIfAbsent(stored.sequence(), first -> new TreeMap<>())
-          .put(stored.digest(), stored.batch());
+      SortedMap<Hash, byte[]> known =
+          batches.computeIfAbsent(stored.sequence(), first -> new TreeMap<>());
+      if (known.putIfAbsent(stored.digest(), stored.batch()) == null)
+        batchBytes += stored.batch().length;
     } else if (record instanceof LogRecord.Prepared next) {
       prepared.merge(next.proof().message().sequence(), next.proof(), rule::keep);
     } else if (record instanceof LogRecord.Committed next) {
@@ -80,6 +86,7 @@ final class Promises {
     prepared.clear();
     committed.clear();
     batches.clear();
+    batchBytes = 0;
   }
 
   private void change(long next, boolean enters, Optional<Signed<NewView>> begun) {
@@ -187,7 +194,14 @@ final class Promises {
       break;
     }
     committed.headMap(last, true).clear();
-    batches.headMap(last, true).clear();
+    SortedMap<Long, SortedMap<Hash, byte[]>> gone = batches.headMap(last, true);
+    gone.values().forEach(known -> known.values().forEach(batch -> batchBytes -= batch.length));
+    gone.clear();
+  }
+
+  /** Returns the size of all that the window of the protocol does not limit. */
+  long bytes() {
+    return batchBytes + (long) PROOF_BYTES * committed.size();
   }
 
   /** Records that say all of this again, in an order in which they can be applied. */

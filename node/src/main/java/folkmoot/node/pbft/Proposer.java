@@ -12,6 +12,7 @@ import folkmoot.protocol.pbft.StopSign;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
 /** Orders requests as the primary: it proposes batches for the next numbers (§4.2 of the paper). */
@@ -22,6 +23,7 @@ final class Proposer {
   private final ReplicaParts parts;
   private final LongSupplier committed;
   private final LongSupplier wanted;
+  private final LongPredicate hasRoomFor;
   private final Consumer<Signed<Prepare>> proposed;
 
   /** The last number that this replica has proposed, or was bound to, in its view. */
@@ -36,16 +38,19 @@ final class Proposer {
   /**
    * @param committed the last number up to which all batches are committed
    * @param wanted a number that is to be reached even without requests
+   * @param hasRoomFor tells whether the replica may take the batch with a number now
    * @param proposed is told each proposal once it is in the log
    */
   Proposer(
       ReplicaParts parts,
       LongSupplier committed,
       LongSupplier wanted,
+      LongPredicate hasRoomFor,
       Consumer<Signed<Prepare>> proposed) {
     this.parts = parts;
     this.committed = committed;
     this.wanted = wanted;
+    this.hasRoomFor = hasRoomFor;
     this.proposed = proposed;
   }
 
@@ -112,7 +117,8 @@ final class Proposer {
 
   private boolean mayPropose() {
     return last < parts.rules().watermark().last(parts.promises().stable())
-        && underWay() < PbftLimits.IN_FLIGHT;
+        && underWay() < PbftLimits.IN_FLIGHT
+        && hasRoomFor.test(last + 1);
   }
 
   private List<Signed<Request>> take() {

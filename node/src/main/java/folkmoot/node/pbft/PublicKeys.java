@@ -22,9 +22,10 @@ final class PublicKeys {
   private final Map<String, byte[]> decoded = new ConcurrentHashMap<>();
 
   /** The proofs in a view change are votes that were verified one by one before. */
-  private final KnownSignatures known = new KnownSignatures();
+  private final KnownSignatures known;
 
-  PublicKeys(String group, Signatures signatures, KeyspaceCache directory) {
+  PublicKeys(String group, Signatures signatures, KeyspaceCache directory, KnownSignatures known) {
+    this.known = known;
     this.group = group;
     this.signatures = signatures;
     this.directory = directory;

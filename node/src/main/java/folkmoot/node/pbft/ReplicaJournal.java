@@ -5,6 +5,7 @@ import folkmoot.protocol.pbft.DurabilityRule;
 import folkmoot.protocol.pbft.DurabilityRule.Revealed;
 import folkmoot.protocol.pbft.LogRecord;
 import folkmoot.protocol.pbft.LogRecordCodec;
+import folkmoot.protocol.pbft.PbftLimits;
 import folkmoot.protocol.raft.HardState;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogPosition;
@@ -31,6 +32,8 @@ final class ReplicaJournal {
   /** What waits for a write. */
   private record Held(long write, Runnable action) {}
 
+  private record Unsynced(long write, long bytes) {}
+
   private final String storage;
   private final long firstTerm;
   private final DurabilityRule rule;
@@ -41,6 +44,9 @@ final class ReplicaJournal {
   private final PbftObserver observer;
   private final String self;
   private final Deque<Held> held = new ArrayDeque<>();
+  private final ReplicaMemory memory;
+  private final Deque<Unsynced> unsynced = new ArrayDeque<>();
+  private long unsyncedBytes;
   private long lastIndex;
   private long lastTerm;
   private long writes;
@@ -73,6 +79,7 @@ final class ReplicaJournal {
     this.self = dependencies.self();
     this.observer = dependencies.observer();
     this.rule = dependencies.rules().durability();
+    this.memory = dependencies.memory();
     this.isSilent = isSilent;
     this.promises = promises;
     this.journal = dependencies.journal();
@@ -80,6 +87,7 @@ final class ReplicaJournal {
     this.lastIndex = last.index();
     this.lastTerm = last.term();
     this.bytes = bytes;
+    memory.batches().set(promises.bytes());
   }
 
   /** Adds records, which are true from now on and durable later. */
@@ -92,8 +100,15 @@ final class ReplicaJournal {
               || record instanceof LogRecord.ViewEntered
               || record instanceof LogRecord.EpochEntered;
     }
+    memory.batches().set(promises.bytes());
     write(List.of(records), isView, Optional.empty());
     if (isView) viewWrite = writes;
+  }
+
+  /** Forgets batches as {@link Promises#forget} does, with the window before {@code notNeeded}. */
+  void forget(long notNeeded, long mostBytes) {
+    promises.forget(notNeeded - PbftLimits.WINDOW, notNeeded, mostBytes);
+    memory.batches().set(promises.bytes());
   }
 
   /**
@@ -111,6 +126,7 @@ final class ReplicaJournal {
   private void write(List<LogRecord> records, boolean withTerm, Optional<LogPosition> base) {
     long term = firstTerm + promises.view();
     List<LogEntry> entries = new ArrayList<>();
+    long before = bytes;
     for (LogRecord record : records) {
       byte[] encoded = LogRecordCodec.encode(record);
       entries.add(LogEntry.of(term, ++lastIndex, 0, LogEntry.Kind.COMMAND, "", 0, encoded));
@@ -118,10 +134,17 @@ final class ReplicaJournal {
     }
     lastTerm = term;
     writes++;
+    unsynced.add(new Unsynced(writes, bytes - before));
+    countUnsynced(bytes - before);
     Optional<HardState> state =
         withTerm ? Optional.of(new HardState(term, Optional.empty())) : Optional.empty();
     observer.written(self, writes, records);
     journal.tell(new Journal.Write(storage, writes, state, base, 0, entries, replyTo));
+  }
+
+  private void countUnsynced(long more) {
+    unsyncedBytes += more;
+    memory.unsynced().set(unsyncedBytes);
   }
 
   /** What was lost of this log does not matter any more. */
@@ -133,6 +156,8 @@ final class ReplicaJournal {
   void persisted(long write) {
     durableWrites = Math.max(durableWrites, write);
     observer.durable(self, durableWrites);
+    while (!unsynced.isEmpty() && unsynced.peek().write() <= durableWrites)
+      countUnsynced(-unsynced.remove().bytes());
     while (!held.isEmpty() && held.peek().write() <= durableWrites) held.poll().action().run();
   }
 

@@ -1,5 +1,10 @@
 package folkmoot.node.pbft;
 
+import folkmoot.node.store.GroupAccount;
+import folkmoot.protocol.heap.Heap;
+import folkmoot.protocol.heap.Share;
+import java.util.function.IntSupplier;
+
 /**
  * Counts the messages that one replica holds, within the limits that the replicas of a node share.
  * The replica drops a message that does not fit, as a network may do.
@@ -8,26 +13,42 @@ package folkmoot.node.pbft;
  * @param early the messages of a view that the replica has not entered yet
  * @param requests the requests that are not executed yet
  * @param replies the replies that are kept for clients that ask again
+ * @param batches the batches and their proofs
+ * @param unsynced the records that wait for the journal
  */
 record ReplicaMemory(
     HeldBytes.Account unverified,
     HeldBytes.Account early,
     HeldBytes.Account requests,
-    HeldBytes.Account replies) {
+    HeldBytes.Account replies,
+    BatchAccount batches,
+    GroupAccount unsynced) {
   /** About so much heap is taken by a message or an operation besides its content. */
   static final int HEAD_BYTES = 128;
 
   /** Holds the limits of one node. Replies stay for long, so they have a limit of their own. */
   static final class Limits {
-    private final HeldBytes messages = new HeldBytes(6 << 20);
-    private final HeldBytes replies = new HeldBytes(1 << 20);
+    private final Heap heap;
+    private final IntSupplier groups;
+    private final HeldBytes messages;
+    private final HeldBytes replies;
+
+    /** Takes the accounts of a heap, for a number of replicas that may change. */
+    Limits(Heap heap, IntSupplier groups) {
+      this.heap = heap;
+      this.groups = groups;
+      this.messages = new HeldBytes(heap.account(Share.PBFT_MESSAGES));
+      this.replies = new HeldBytes(heap.account(Share.PBFT_REPLIES));
+    }
 
     ReplicaMemory newReplica() {
       return new ReplicaMemory(
           messages.newAccount(),
           messages.newAccount(),
           messages.newAccount(),
-          replies.newAccount());
+          replies.newAccount(),
+          new BatchAccount(heap.account(Share.PBFT_BATCHES), groups),
+          new GroupAccount(heap.account(Share.UNSYNCED_WRITES)));
     }
   }
 
@@ -36,5 +57,7 @@ record ReplicaMemory(
     early.close();
     requests.close();
     replies.close();
+    batches.set(0);
+    unsynced.set(0);
   }
 }

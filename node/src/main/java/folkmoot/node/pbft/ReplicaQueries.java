@@ -10,6 +10,11 @@ import folkmoot.protocol.client.NodeStatus.Percentiles;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
+import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.pbft.PbftLimits;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,11 +25,15 @@ import org.apache.pekko.actor.typed.ActorRef;
  * vouches for the answers.
  */
 final class ReplicaQueries {
+  /** So many reads and scans may wait for a state machine that is slow. */
+  private static final int MOST_WAITING = 16_384;
+
   private final ReplicaParts parts;
   private final ActorRef<StateMachine.Command> stateMachine;
   private final ActorRef<StateMachine.Event> replyTo;
   private final LargeAnswers answers;
-  private final SortedMap<Long, ClientRequest> asked = new TreeMap<>();
+  private final SortedMap<Long, ClientRequest> summaries = new TreeMap<>();
+  private final Deque<ClientRequest> waiting = new ArrayDeque<>();
 
   /** Negative: the others are those of the executor. */
   private long token;
@@ -41,15 +50,62 @@ final class ReplicaQueries {
   }
 
   void ask(ClientRequest request) {
-    asked.put(--token, request);
     Operation operation = request.operation();
-    if (operation instanceof Operation.Read read)
-      stateMachine.tell(new StateMachine.ReadKey(token, read.key(), replyTo));
-    else if (operation instanceof Operation.Scan scan)
-      stateMachine.tell(new StateMachine.ScanKeys(token, scan.range(), replyTo));
-    else {
+    if (!(operation instanceof Operation.Read || operation instanceof Operation.Scan)) {
+      summaries.put(--token, request);
       int keys = operation instanceof Operation.Describe describe ? describe.keys() : 0;
       stateMachine.tell(new StateMachine.Summarize(token, keys, false, replyTo));
+    } else if (waiting.size() >= MOST_WAITING) {
+      request
+          .replyTo()
+          .tell(new ClientReply.Overloaded(request.requestId(), "requests_in_flight", 100));
+    } else {
+      waiting.add(request);
+      if (waiting.size() == 1) askForOldest();
+    }
+  }
+
+  /** Asks one question at a time, so that values are not read faster than they are passed on. */
+  private void askForOldest() {
+    if (waiting.element().operation() instanceof Operation.Scan scan) {
+      stateMachine.tell(new StateMachine.ScanKeys(--token, scan.range(), replyTo));
+      return;
+    }
+    List<String> keys =
+        waiting.stream()
+            .map(ClientRequest::operation)
+            .takeWhile(operation -> operation instanceof Operation.Read)
+            .limit(PbftLimits.OPERATIONS)
+            .map(read -> ((Operation.Read) read).key())
+            .toList();
+    // No value is larger than the command that wrote it, so at least one is read.
+    stateMachine.tell(new StateMachine.ReadKeys(--token, keys, PbftLimits.COMMAND_BYTES, replyTo));
+  }
+
+  private void answerOldest(StateMachine.RangeScanned scanned) {
+    Given given = new Given(ReadLevel.EVENTUAL);
+    List<ScanRange.Item> items = scanned.page().items();
+    if (waiting.element().operation() instanceof Operation.Scan) {
+      ClientRequest scan = waiting.remove();
+      answers.send(
+          scan,
+          new ClientReply.Page(
+              scan.requestId(),
+              items,
+              scanned.page().more(),
+              scanned.shownIndex(),
+              given,
+              served()));
+      return;
+    }
+    for (ScanRange.Item item : items) {
+      ClientRequest read = waiting.remove();
+      answers.send(
+          read,
+          item.version() == 0
+              ? new ClientReply.Absent(read.requestId(), given, served(), false)
+              : new ClientReply.Found(
+                  read.requestId(), item.value(), item.version(), given, served()));
     }
   }
 
@@ -59,34 +115,13 @@ final class ReplicaQueries {
    * @return false if it is an answer to somebody else
    */
   boolean answer(StateMachine.Event event) {
-    if (event instanceof StateMachine.KeyRead read && read.token() < 0) {
-      ClientRequest request = asked.remove(read.token());
-      long id = request.requestId();
-      Given given = new Given(ReadLevel.EVENTUAL);
-      answers.send(
-          request,
-          read.value()
-              .<ClientReply>map(
-                  found ->
-                      new ClientReply.Found(id, found.value(), found.version(), given, served()))
-              .orElseGet(() -> new ClientReply.Absent(id, given, served(), false)));
-      return true;
-    }
     if (event instanceof StateMachine.RangeScanned scanned && scanned.token() < 0) {
-      ClientRequest request = asked.remove(scanned.token());
-      answers.send(
-          request,
-          new ClientReply.Page(
-              request.requestId(),
-              scanned.page().items(),
-              scanned.page().more(),
-              scanned.shownIndex(),
-              new Given(ReadLevel.EVENTUAL),
-              served()));
+      answerOldest(scanned);
+      if (!waiting.isEmpty()) askForOldest();
       return true;
     }
     if (event instanceof StateMachine.Summary summary) {
-      ClientRequest request = asked.remove(summary.token());
+      ClientRequest request = summaries.remove(summary.token());
       request.replyTo().tell(status(request.requestId(), summary));
       return true;
     }

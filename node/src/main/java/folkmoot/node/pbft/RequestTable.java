@@ -6,6 +6,7 @@ import folkmoot.protocol.pbft.OperationResult;
 import folkmoot.protocol.pbft.PbftMessage.Reply;
 import folkmoot.protocol.pbft.PbftMessage.Request;
 import folkmoot.protocol.pbft.Signed;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +26,15 @@ final class RequestTable {
   /** A reply with more bytes is not remembered. */
   private static final int MOST_BYTES = 32 << 10;
 
+  /**
+   * A reply that is not remembered is most likely still on its way for so long. A backup waits
+   * twice as long, so that it does not expect a request that the primary has ignored.
+   */
+  private static final Duration ON_ITS_WAY = Duration.ofSeconds(1);
+
   private record Key(String client, long number) {}
+
+  private record LargeReply(long number, long sentNanos) {}
 
   /** A request that is not executed. */
   static final class Open {
@@ -49,6 +58,7 @@ final class RequestTable {
   private static final class Client {
     private long incarnation;
     private int open;
+    private Optional<LargeReply> largeReply = Optional.empty();
     private final TreeMap<Long, Reply> replies = new TreeMap<>();
   }
 
@@ -69,6 +79,17 @@ final class RequestTable {
     return client.incarnation == request.message().incarnation()
         ? Optional.ofNullable(client.replies.get(request.message().number()))
         : Optional.empty();
+  }
+
+  /** Tells whether a large reply was just sent, so that the request is not executed again yet. */
+  boolean isJustAnswered(Signed<Request> request, boolean isPrimary, long nowNanos) {
+    long nanos = ON_ITS_WAY.toNanos() * (isPrimary ? 1 : 2);
+    return client(request)
+        .largeReply
+        .filter(
+            sent ->
+                sent.number() == request.message().number() && nowNanos - sent.sentNanos() < nanos)
+        .isPresent();
   }
 
   /**
@@ -95,6 +116,7 @@ final class RequestTable {
     Client client = clients.computeIfAbsent(request.signer(), first -> new Client());
     if (request.message().incarnation() > client.incarnation) {
       client.incarnation = request.message().incarnation();
+      client.largeReply = Optional.empty();
       while (!client.replies.isEmpty()) forgetOldestReply(request.signer());
       for (Key key : List.copyOf(open.keySet()))
         if (key.client().equals(request.signer())) forget(key);
@@ -118,12 +140,15 @@ final class RequestTable {
     memory.replies().remove(client, bytes(clients.get(client).replies.pollFirstEntry().getValue()));
   }
 
-  void answered(Signed<Request> request, Reply reply) {
+  void answered(Signed<Request> request, Reply reply, long nowNanos) {
     Client client = client(request);
     if (client.incarnation != request.message().incarnation()) return;
     // A client that asks for a large result again has its request executed again.
     long bytes = bytes(reply);
-    if (bytes > MOST_BYTES) return;
+    if (bytes > MOST_BYTES) {
+      client.largeReply = Optional.of(new LargeReply(reply.number(), nowNanos));
+      return;
+    }
     Reply earlier = client.replies.remove(reply.number());
     if (earlier != null) memory.replies().remove(request.signer(), bytes(earlier));
     while (!memory.replies().tryAdd(request.signer(), bytes)) {

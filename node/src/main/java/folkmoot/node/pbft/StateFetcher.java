@@ -31,6 +31,11 @@ final class StateFetcher {
   /** A member that does not answer for so long is not asked again. */
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
+  /** The next source would begin anew, so a source gets a second more for so many bytes it sent. */
+  private static final int BYTES_PER_EXTRA_SECOND = 256 << 10;
+
+  private static final int MOST_EXTRA_SECONDS = 20;
+
   /**
    * Members may hash for so long. It has a limit, since a faulty one can claim to hash for ever.
    */
@@ -199,8 +204,13 @@ final class StateFetcher {
   }
 
   private void awaitChunk() {
-    timers.startSingleTimer(new Late(), patience);
-    timers.startSingleTimer(new AskAgain(), patience.dividedBy(2));
+    awaitSource();
+    timers.startTimerWithFixedDelay(new AskAgain(), patience.dividedBy(2));
+  }
+
+  private void awaitSource() {
+    long extra = Math.min(offset / BYTES_PER_EXTRA_SECOND, MOST_EXTRA_SECONDS);
+    timers.startSingleTimer(new Late(), patience.plusSeconds(extra));
   }
 
   /** The link of the source does not send a chunk again that is still on its way. */
@@ -249,7 +259,7 @@ final class StateFetcher {
     if (event instanceof StateMachine.Staged staged && staged.transfer() == stage()) {
       if (!staged.good()) return leaveSource();
       unstored--;
-      timers.startSingleTimer(new Late(), patience);
+      awaitSource();
       fetch();
       completeIfAllIsStored();
     }

@@ -42,11 +42,11 @@ class LargeAnswersTest {
     LargeAnswers answers = new LargeAnswers(budget);
 
     answers.send(request, found(400_000));
-    answers.sendOrRefuse(request, found(400_000));
-    answers.sendOrRefuse(request, found(400_000));
-    answers.sendOrRefuse(request, found(100));
+    answers.send(request, found(400_000));
+    answers.send(request, found(400_000));
+    answers.send(request, found(100));
     gateway.forEach(Runnable::run);
-    answers.sendOrRefuse(request, found(400_000));
+    answers.send(request, found(400_000));
 
     assertThat(client.getAllReceived())
         .map(reply -> reply instanceof ClientReply.Found)

@@ -2,6 +2,8 @@ package folkmoot.node.pbft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.gateway.CountedHeap;
+import folkmoot.protocol.heap.HeapShares;
 import folkmoot.protocol.pbft.ClientOperation;
 import folkmoot.protocol.pbft.OperationResult;
 import folkmoot.protocol.pbft.PbftMessage.Reply;
@@ -16,7 +18,8 @@ import org.junit.jupiter.api.Test;
 class RequestTableTest {
   private static final byte[] MIB = new byte[1 << 20];
 
-  private final ReplicaMemory.Limits limits = new ReplicaMemory.Limits();
+  private final ReplicaMemory.Limits limits =
+      new ReplicaMemory.Limits(new CountedHeap(new HeapShares(144 << 20)), () -> 1);
 
   private static Signed<Request> request(String client, long incarnation, long number) {
     Request request = new Request(incarnation, number, List.of(new ClientOperation.Write(MIB)));
@@ -51,13 +54,27 @@ class RequestTableTest {
   }
 
   @Test
+  void aRequestWithALargeReplyIsNotExecutedAgainAtOnce() {
+    RequestTable table = new RequestTable(limits.newReplica());
+    table.answered(
+        request("a", 1, 7), new Reply(0, 1, 7, 1, List.of(new OperationResult.Found(1, MIB))), 0);
+    long second = 1_000_000_000;
+
+    assertThat(table.isJustAnswered(request("a", 1, 7), true, second - 1)).isTrue();
+    assertThat(table.isJustAnswered(request("a", 1, 7), true, second)).isFalse();
+    assertThat(table.isJustAnswered(request("a", 1, 7), false, second)).as("a backup").isTrue();
+    assertThat(table.isJustAnswered(request("a", 1, 8), true, 0)).isFalse();
+    assertThat(table.isJustAnswered(request("a", 2, 7), true, 0)).isFalse();
+  }
+
+  @Test
   void theOldestRepliesGoWhenAllGroupsTogetherHaveTooMany() {
     List<RequestTable> tables =
         Stream.generate(() -> new RequestTable(limits.newReplica())).limit(8).toList();
     List<OperationResult> results = List.of(new OperationResult.Found(1, new byte[30_000]));
     for (int i = 0; i < 128; i++)
       for (RequestTable table : tables)
-        table.answered(request("a", 1, i), new Reply(0, 1, i, i, results));
+        table.answered(request("a", 1, i), new Reply(0, 1, i, i, results), 0);
 
     long kept = 0;
     for (RequestTable table : tables) {

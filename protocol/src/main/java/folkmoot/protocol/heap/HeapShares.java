@@ -23,9 +23,10 @@ public record HeapShares(long heapBytes) {
       case COPIES -> BYTES_PER_COPY * Math.min(copies(), MOST_PARTITIONS);
       case WORK -> work(limit(Share.COPIES) + limit(Share.CRDT_VALUES));
       case ENTITY_TURNS, HTTP_INPUT -> heapBytes / 12;
-      case ENTITY_MESSAGES, ENTITY_CALLS -> heapBytes / 24;
+      case ENTITY_MESSAGES, ENTITY_CALLS, PBFT_MESSAGES, CHANGED_KEYS -> heapBytes / 24;
       case REQUEST_BODIES, FORWARDED_REQUESTS -> heapBytes / 3;
-      case CRDT_VALUES, UNSENT_RESPONSES, LINKS -> heapBytes / 8;
+      case CRDT_VALUES, UNSENT_RESPONSES, PBFT_BATCHES, LINKS -> heapBytes / 8;
+      case PBFT_REPLIES -> heapBytes / 128;
       case UNSYNCED_WRITES -> heapBytes / 4;
       case UNAPPLIED_ENTRIES -> heapBytes / 16;
       case BATCH_KEYS, READS -> heapBytes / 10;

@@ -43,10 +43,18 @@ public enum Share {
   UNSENT_CHANGES,
   /** The latest changes of the partitions that are watched. */
   RECENT_CHANGES,
+  /** The names of the changed keys that watches of CRDT keyspaces have yet to report. */
+  CHANGED_KEYS,
   /** The log entries and the values of quorum keyspaces that wait for the disk. */
   UNSYNCED_WRITES,
   /** The committed entries that wait for their state machines. */
   UNAPPLIED_ENTRIES,
+  /** The batches that the members of PBFT groups have yet to execute, or keep for others. */
+  PBFT_BATCHES,
+  /** The messages that wait at the members of PBFT groups. */
+  PBFT_MESSAGES,
+  /** The replies that these members keep for clients that ask again. */
+  PBFT_REPLIES,
   /** The messages that wait for other nodes. */
   LINKS;
 

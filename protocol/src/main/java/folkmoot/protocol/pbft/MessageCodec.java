@@ -66,6 +66,7 @@ public final class MessageCodec {
   private static final int FOUND = 2;
   private static final int ABSENT = 3;
   private static final int PAGE = 4;
+  private static final int UNREAD = 5;
 
   private MessageCodec() {}
 
@@ -355,6 +356,8 @@ public final class MessageCodec {
       into.code(FOUND).number(found.version()).block(found.value());
     } else if (result instanceof OperationResult.Absent) {
       into.code(ABSENT);
+    } else if (result instanceof OperationResult.Unread) {
+      into.code(UNREAD);
     } else {
       OperationResult.Page page = (OperationResult.Page) result;
       into.code(PAGE).flag(page.more()).number(page.index());
@@ -370,6 +373,7 @@ public final class MessageCodec {
           new OperationResult.Written(OutcomeCodec.get(ByteBuffer.wrap(from.block()), 0));
       case FOUND -> new OperationResult.Found(from.number(), from.block());
       case ABSENT -> new OperationResult.Absent();
+      case UNREAD -> new OperationResult.Unread();
       case PAGE -> {
         boolean more = from.flag();
         long index = from.number();

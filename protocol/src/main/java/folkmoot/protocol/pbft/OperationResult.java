@@ -28,6 +28,9 @@ public sealed interface OperationResult {
   /** There is no such key. */
   record Absent() implements OperationResult {}
 
+  /** The reply has no room for this read; see {@link PartialReads}. */
+  record Unread() implements OperationResult {}
+
   /**
    * Keys of a scan.
    *

@@ -46,8 +46,8 @@ public final class PbftLimits {
   /** How long a session of a client is remembered after its last write. */
   public static final Keeping SESSIONS = new Keeping(1024, 3_600_000);
 
-  /** How many idempotency keys are remembered, and how long. */
-  public static final Keeping IDEMPOTENCY_KEYS = new Keeping(100_000, 600_000);
+  /** How many idempotency keys are remembered, how long, and how many bytes of their answers. */
+  public static final Keeping IDEMPOTENCY_KEYS = new Keeping(100_000, 600_000, 32 << 20);
 
   private PbftLimits() {}
 }

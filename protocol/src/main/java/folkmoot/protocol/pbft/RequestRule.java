@@ -1,8 +1,11 @@
 package folkmoot.protocol.pbft;
 
+import folkmoot.protocol.Format;
 import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.entity.EntityLimits;
+import folkmoot.protocol.once.Keeping;
+import folkmoot.protocol.once.Keyed;
 import folkmoot.protocol.once.Turn;
 import folkmoot.protocol.pbft.PbftMessage.Request;
 import folkmoot.protocol.store.StoreCommand;
@@ -31,6 +34,19 @@ public interface RequestRule {
   /** The same for a keyspace of entities, whose messages are events of streams. */
   static RequestRule ofEntities() {
     return withAppends(EntityLimits.APPENDS);
+  }
+
+  /** Tells whether all nodes of a cluster with this format know what a request asks for. */
+  static boolean isKnownAt(int level, Request request) {
+    if (EndOfHistory.is(request)) return EndOfHistory.isAllowedAt(level);
+    return level >= Format.BYTES_OF_STORED_ANSWERS.level()
+        || request.operations().stream().noneMatch(RequestRule::limitsAnswers);
+  }
+
+  private static boolean limitsAnswers(ClientOperation operation) {
+    return operation instanceof ClientOperation.Write write
+        && decode(write).orElse(null) instanceof StoreCommand.Once once
+        && once.keyed().filter(key -> key.keeping().answerBytes() > 0).isPresent();
   }
 
   private static RequestRule withAppends(int mostEvents) {
@@ -91,7 +107,9 @@ public interface RequestRule {
     Turn turn = once.turn().get();
     if (turn.sequence() - turn.lowest() >= PbftLimits.SESSION_WRITES)
       return Optional.of("too many writes of the session are awaited");
-    if (once.keyed().filter(key -> !key.keeping().equals(PbftLimits.IDEMPOTENCY_KEYS)).isPresent())
+    Keeping keeping = once.keyed().map(Keyed::keeping).orElse(PbftLimits.IDEMPOTENCY_KEYS);
+    if (!keeping.equals(PbftLimits.IDEMPOTENCY_KEYS)
+        && !keeping.equals(PbftLimits.IDEMPOTENCY_KEYS.atLevel(0)))
       return Optional.of("an idempotency key is to be remembered for another time");
     if (once.change() instanceof StoreCommand.Transact transact
         && !mayAppend(transact.transaction(), mostEvents))

@@ -2,6 +2,7 @@ package folkmoot.protocol.pbft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.protocol.Format;
 import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
@@ -145,6 +146,28 @@ class RequestRuleTest {
     assertThat(objection(withKey(keeping, TURN))).isEmpty();
     assertThat(objection(withKey(shorter, TURN)))
         .contains("an idempotency key is to be remembered for another time");
+  }
+
+  @Test
+  void storedAnswersHaveALimitInBytesOnceAllNodesKnowIt() {
+    int level = Format.BYTES_OF_STORED_ANSWERS.level();
+    Keeping limited = PbftLimits.IDEMPOTENCY_KEYS.atLevel(level);
+    Keeping former = limited.atLevel(level - 1);
+    assertThat(limited.answerBytes()).isPositive();
+    assertThat(objection(withKey(former, TURN))).isEmpty();
+    assertThat(objection(withKey(new Keeping(limited.most(), limited.millis(), 1), TURN)))
+        .isPresent();
+
+    assertThat(RequestRule.isKnownAt(level, requestWith(limited))).isTrue();
+    assertThat(RequestRule.isKnownAt(level - 1, requestWith(limited))).isFalse();
+    assertThat(RequestRule.isKnownAt(level - 1, requestWith(former))).isTrue();
+    assertThat(RequestRule.isKnownAt(level - 1, new Request(1, 1, EndOfHistory.operations())))
+        .isFalse();
+  }
+
+  private static Request requestWith(Keeping keeping) {
+    return new Request(
+        1, 1, List.of(new ClientOperation.Write(StoreCommandCodec.encode(withKey(keeping, TURN)))));
   }
 
   @Test

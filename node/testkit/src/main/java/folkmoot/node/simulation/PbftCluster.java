@@ -11,6 +11,7 @@ import folkmoot.node.store.StateStore;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.catalog.NodeLocation;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.pbft.Epoch;
 import folkmoot.protocol.pbft.PbftRules;
 import folkmoot.protocol.raft.Voter;
@@ -25,6 +26,7 @@ final class PbftCluster extends KeyspaceCluster {
    * @param members how many machines are members at first; the others are spare, or a twin
    * @param adversaries by the ids of the faulty nodes
    * @param keptBytes of batches that a member keeps for others
+   * @param hasFullHeap whether other groups have filled the room for batches at each node
    */
   record Parts(
       int members,
@@ -34,7 +36,11 @@ final class PbftCluster extends KeyspaceCluster {
       PbftEpochs epochs,
       StateMachineSettings state,
       long keptBytes,
+      boolean hasFullHeap,
       boolean hasRealCatalog) {}
+
+  /** A member is sure of half of this, which is a few batches. */
+  private static final long FULL_SHARE_BYTES = 8000;
 
   private final Parts parts;
 
@@ -76,6 +82,8 @@ final class PbftCluster extends KeyspaceCluster {
         running, world, NodeRules.STANDARD.with(parts.rules()), parts.hasRealCatalog()) {
       @Override
       List<Engine> engines(Engines factory) {
+        if (parts.hasFullHeap())
+          heap().account(Share.PBFT_BATCHES).limitTo(FULL_SHARE_BYTES).add(FULL_SHARE_BYTES);
         if (parts.hasRealCatalog() && adversary() instanceof SeededAdversary liar)
           liar.enter(Epoch.of(group()));
         return withCatalog(factory, factory.pbft());

@@ -132,6 +132,7 @@ public final class PbftSimulation extends SimulationDriver {
     if (twins.isPresent()) world.network().smallLinks(Optional.empty());
     boolean hasRealCatalog =
         machines.machines() == nodes && lots.of("real catalog", 0).nextBoolean();
+    boolean hasFullHeap = keepsNoBatches(seed) && lots.of("full heap", 0).nextBoolean();
     cluster =
         new PbftCluster(
             world,
@@ -145,6 +146,7 @@ public final class PbftSimulation extends SimulationDriver {
                 new StateMachineSettings(
                     new int[] {500, 4096, 1 << 20}[random.nextInt(3)], Duration.ofMillis(700)),
                 keepsNoBatches(seed) ? 0 : PbftEngine.KEPT_BYTES,
+                hasFullHeap,
                 hasRealCatalog));
     int faultPause = new int[] {400, 1500, 5000}[random.nextInt(3)];
     faults = new PbftFaults(world, cluster.machines(), plan.selection(), faultPause);

@@ -32,7 +32,7 @@ class PublicKeysTest {
             .withKey(new Voter("n10", "old"), key(LOST))
             .onDisk(replaced)
             .withKey(replaced, key(PRESENT)));
-    PublicKeys keys = new PublicKeys("g", PRESENT, directory);
+    PublicKeys keys = new PublicKeys("g", PRESENT, directory, new KnownSignatures());
 
     assertThat(keys.verify("n10", MESSAGE, PRESENT.sign(MESSAGE))).isTrue();
     assertThat(keys.verify("n10", MESSAGE, LOST.sign(MESSAGE))).isTrue();

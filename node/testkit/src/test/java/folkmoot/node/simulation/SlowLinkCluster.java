@@ -183,6 +183,12 @@ final class SlowLinkCluster extends SimulatedCluster {
     world.network().cutOff(slow().address());
   }
 
+  void interruptTheSlowNode(Duration time) {
+    cutOffTheSlowNode();
+    run(time);
+    world.network().rejoin(slow().address());
+  }
+
   /** Ends the absence of the slow node. Each of its links has this bandwidth in both directions. */
   void connectTheSlowNode(long bitsPerSecond) {
     Duration oneWay = ROUND_TRIP.dividedBy(2);
@@ -230,6 +236,17 @@ final class SlowLinkCluster extends SimulatedCluster {
             put,
             RequestOptions.of(TIMEOUT),
             answer -> world.after(0, () -> then.accept(isAcknowledged(answer))));
+  }
+
+  /** Sends an operation to a keyspace of one partition, and adds its reply to a list. */
+  void ask(Operation operation, List<ClientReply> replies) {
+    first()
+        .client
+        .submit(
+            groupOf("any"),
+            operation,
+            RequestOptions.of(TIMEOUT),
+            answer -> replies.add(answer.clientReply().orElseThrow()));
   }
 
   private static boolean isAcknowledged(Answer answer) {

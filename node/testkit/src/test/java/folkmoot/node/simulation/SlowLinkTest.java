@@ -88,6 +88,23 @@ class SlowLinkTest {
   }
 
   @Test
+  void theTransferOfAPbftStateKeepsItsPositionOverABreak() {
+    try (SlowLinkCluster cluster = new SlowLinkCluster(1, "pbft", 1, Snapshots.DEFAULT)) {
+      List<String> lacking = keys(70);
+      long bytes = (long) lacking.size() * VALUE_BYTES;
+      write(cluster, lacking);
+      cluster.run(Duration.ofSeconds(3));
+      cluster.connectTheSlowNode(10 * MEGABIT);
+      cluster.runUntil("most of the state", () -> cluster.bytesToTheSlowNode() > bytes * 3 / 4);
+
+      cluster.interruptTheSlowNode(Duration.ofSeconds(4));
+
+      for (String key : lacking) cluster.runUntil(key, () -> cluster.slowNodeHas(key));
+      assertThat((double) cluster.bytesToTheSlowNode() / bytes).isLessThan(1.3);
+    }
+  }
+
+  @Test
   void aNodeThatAvoidsLeadingGetsNoGroupAndHandsOverThoseThatItHas() {
     try (SlowLinkCluster cluster = new SlowLinkCluster(1, "raft", 6, Snapshots.DEFAULT)) {
       cluster.connectTheSlowNode(10 * MEGABIT);

@@ -1,0 +1,168 @@
+package folkmoot.node.simulation;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import folkmoot.node.raft.RaftSettings.Snapshots;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.client.WriteConcern;
+import folkmoot.protocol.heap.HeapAccount;
+import folkmoot.protocol.heap.Share;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Large values keep the members and clients of a PBFT group within their shares of the heap. */
+@Tag("slow")
+class PbftMemoryTest {
+  private static final int VALUE_BYTES = 100_000;
+  private static final long SHARE_BYTES = 1 << 20;
+  private static final long FAST = 1L << 30;
+  private static final int SLOW_NODE = 3;
+
+  /** They are fewer than the batches between two checkpoints. */
+  private static final List<String> KEYS =
+      IntStream.range(1000, 1026).mapToObj(number -> "key-" + number).toList();
+
+  private final SlowLinkCluster cluster = new SlowLinkCluster(1, "pbft", 1, Snapshots.DEFAULT);
+
+  @AfterEach
+  void close() {
+    cluster.close();
+  }
+
+  @Test
+  void membersGiveUpBatchesWithoutACheckpointAndAnAbsentOneStillCatchesUp() {
+    for (int node = 0; node < SLOW_NODE; node++)
+      account(node, Share.PBFT_BATCHES).limitTo(SHARE_BYTES);
+
+    for (String key : KEYS) {
+      write(key);
+      assertThat(account(0, Share.PBFT_BATCHES).used()).isBetween(1L, SHARE_BYTES);
+    }
+
+    cluster.connectTheSlowNode(FAST);
+    awaitAllKeys();
+  }
+
+  @Test
+  void aMemberWhoseDiskHangsTakesNoMoreThanItsShare() {
+    HeapAccount batches = account(SLOW_NODE, Share.PBFT_BATCHES).limitTo(SHARE_BYTES);
+    HeapAccount unsynced = account(SLOW_NODE, Share.UNSYNCED_WRITES);
+    writeAllWhileADiskHangs();
+
+    assertThat(batches.used()).isBetween(SHARE_BYTES, SHARE_BYTES + 2L * VALUE_BYTES);
+    awaitAllKeys();
+    cluster.runUntil(
+        "empty shares", () -> unsynced.used() == 0 && batches.used() <= SHARE_BYTES / 2);
+  }
+
+  @Test
+  void whatWaitsForTheJournalOfAMemberHasALimit() {
+    HeapAccount unsynced = account(SLOW_NODE, Share.UNSYNCED_WRITES).limitTo(SHARE_BYTES);
+    writeAllWhileADiskHangs();
+
+    assertThat(unsynced.used()).isBetween(SHARE_BYTES, SHARE_BYTES + 2L * VALUE_BYTES);
+    awaitAllKeys();
+  }
+
+  @Test
+  void aLargeWriteIsRefusedWhileTheShareIsFullAndASmallOneIsNot() {
+    HeapAccount batches = account(0, Share.PBFT_BATCHES);
+    batches.add(batches.limit());
+
+    assertRefused(askAll(List.of(put("large", VALUE_BYTES))).get(0), Share.PBFT_BATCHES);
+    assertThat(askAll(List.of(put("small", 100))).get(0)).isInstanceOf(ClientReply.Written.class);
+    assertThat(askAll(reads("large", ReadLevel.STRONG, 1)).get(0))
+        .isInstanceOf(ClientReply.Absent.class);
+  }
+
+  @Test
+  void manyStrongReadsOfLargeValuesComeInSmallReplies() {
+    write("large");
+    List<Operation> reads = new ArrayList<>(reads("large", ReadLevel.STRONG, 40));
+    reads.addAll(20, reads("absent", ReadLevel.STRONG, 5));
+
+    List<ClientReply> replies = askAll(reads);
+
+    assertThat(replies).filteredOn(PbftMemoryTest::isLargeValue).hasSize(40);
+    assertThat(replies).filteredOn(reply -> reply instanceof ClientReply.Absent).hasSize(5);
+    assertThat(cluster.mostBudgetUsed()).isLessThan(SHARE_BYTES);
+  }
+
+  @Test
+  void aStrongReadThatTheGatewayRepeatsWaitsOnlyOnce() {
+    write("large");
+    cluster.members().forEach(machine -> machine.disk().hang(900));
+
+    assertThat(askAll(reads("absent", ReadLevel.STRONG, 300)))
+        .allMatch(reply -> reply instanceof ClientReply.Absent);
+  }
+
+  @Test
+  void eventualReadsOfLargeValuesAreRefusedWhileTheGatewayIsBehind() {
+    write("large");
+    assertThat(askAll(reads("large", ReadLevel.EVENTUAL, 40)))
+        .allMatch(PbftMemoryTest::isLargeValue);
+
+    HeapAccount answers = account(0, Share.READS);
+    answers.add(answers.limit());
+    assertRefused(askAll(reads("large", ReadLevel.EVENTUAL, 1)).get(0), Share.READS);
+    assertThat(askAll(reads("absent", ReadLevel.EVENTUAL, 3)))
+        .allMatch(reply -> reply instanceof ClientReply.Absent);
+  }
+
+  private static boolean isLargeValue(ClientReply reply) {
+    return reply instanceof ClientReply.Found found && found.value().length == VALUE_BYTES;
+  }
+
+  private static void assertRefused(ClientReply reply, Share share) {
+    assertThat(reply)
+        .isInstanceOfSatisfying(
+            ClientReply.Overloaded.class,
+            refusal -> assertThat(refusal.share()).isEqualTo(Optional.of(share.label())));
+  }
+
+  private HeapAccount account(int node, Share share) {
+    return cluster.node(node).orElseThrow().environment.heap().account(share);
+  }
+
+  private static Operation put(String key, int bytes) {
+    return new Operation.Put(key, "1".repeat(bytes).getBytes(UTF_8), new WriteConcern.Majority());
+  }
+
+  private static List<Operation> reads(String key, ReadLevel level, int count) {
+    return Collections.nCopies(count, new Operation.Read(key, level, 0));
+  }
+
+  private List<ClientReply> askAll(List<Operation> operations) {
+    List<ClientReply> replies = new ArrayList<>();
+    operations.forEach(operation -> cluster.ask(operation, replies));
+    cluster.runUntil("the replies", () -> replies.size() == operations.size());
+    return replies;
+  }
+
+  private void write(String key) {
+    assertThat(askAll(List.of(put(key, VALUE_BYTES))).get(0))
+        .isInstanceOf(ClientReply.Written.class);
+  }
+
+  private void writeAllWhileADiskHangs() {
+    cluster.connectTheSlowNode(FAST);
+    cluster.run(Duration.ofSeconds(2));
+    cluster.members().get(SLOW_NODE).disk().hang(8000);
+    KEYS.forEach(this::write);
+  }
+
+  private void awaitAllKeys() {
+    for (String key : KEYS) cluster.runUntil(key, () -> cluster.slowNodeHas(key));
+  }
+}
