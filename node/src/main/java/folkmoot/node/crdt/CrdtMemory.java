@@ -57,6 +57,11 @@ final class CrdtMemory {
     return entries.getOrDefault(entry, 0L);
   }
 
+  /** Returns how many other nodes have named their budgets. */
+  synchronized int nodesHeard() {
+    return otherBudgets.size();
+  }
+
   /** Counts the growth of updates that are on their way to the disk. */
   synchronized void reserve(long bytes) {
     reserved += bytes;

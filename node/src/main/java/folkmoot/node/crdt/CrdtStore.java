@@ -142,7 +142,6 @@ public final class CrdtStore {
   private final CrdtMemory memory;
   private final Served served;
   private final ReplicatorClient distributed;
-  private final ActorRef pacer;
   private final WriteAhead writeAhead;
   private final Buckets buckets;
   private final Documents documents;
@@ -179,7 +178,7 @@ public final class CrdtStore {
     this.served = new Served(dependencies.self().nodeId(), Role.PEER, Optional.empty());
     ActorRef answers = answers();
     ActorRef replicator = startReplicator();
-    this.pacer = startPacer(replicator);
+    ActorRef pacer = startPacer(replicator);
     this.distributed =
         new ReplicatorClient(
             replicator, answers, Adapter.toClassic(context.getSystem().ignoreRef()));
@@ -196,13 +195,15 @@ public final class CrdtStore {
             distributed,
             Adapter.toClassic(context.getSystem()),
             dependencies.sendBudget(),
+            memory,
             dependencies.clock());
     this.quorums =
         new QuorumRequests(
             distributed, windows, entries, groups, timers, dependencies.random().nextLong());
 
     var fences = spawnWriter(FenceWriter.create(dependencies.disk()), "fences");
-    this.moves = new GroupMoves(groups, entries, fences, dependencies.node());
+    this.moves =
+        new GroupMoves(groups, entries, fences, dependencies.node(), Adapter.toTyped(pacer));
     this.buckets =
         new Buckets(distributed, quorums, dependencies.rules(), meters, this::onBucketHeard);
     BucketWrites writes =
@@ -244,6 +245,7 @@ public final class CrdtStore {
             buckets,
             documents,
             valueReader,
+            dependencies.heap().account(Share.CHANGED_KEYS),
             () -> context.getSelf().tell(new ServeWatches()));
     this.assignments =
         spawnWriter(
@@ -345,9 +347,8 @@ public final class CrdtStore {
         .onMessage(Got.class, same(got -> distributed.onGot(got.response())))
         .onMessage(Heard.class, heard -> onHeard(heard.response()))
         .onMessage(Counted.class, same(counted -> distributed.onCounted(counted.count())))
-        .onMessage(
-            Probed.class, same(probed -> windows.onAnswer((Long) probed.answer().correlationId())))
-        .onMessage(ReplicatorMailbox.HeldRead.class, same(this::onHeldRead))
+        .onMessage(Probed.class, same(probed -> windows.onAnswer(probed.answer())))
+        .onMessage(ReplicatorMailbox.HeldRead.class, same(windows::onRead))
         .onMessage(Watch.class, watch -> onWatch(watch.request()))
         .onMessage(ServeWatches.class, same(serve -> watches.serve()))
         .onMessage(Received.class, same(this::onReceived))
@@ -430,7 +431,6 @@ public final class CrdtStore {
     for (String group : groups.ids()) if (!before.contains(group)) buckets.open(group);
     quorums.onGroupsChanged();
     moves.onGroupsChanged(pending);
-    paceGossip();
     tellBudget();
     assignments.tell(wanted.disks());
     return Behaviors.same();
@@ -445,20 +445,10 @@ public final class CrdtStore {
     moves.onMessage(message);
   }
 
-  private void onHeldRead(ReplicatorMailbox.HeldRead held) {
-    long bytes = memory.bytesOf(held.read().key());
-    windows.onRead(held.read().fromNode().get(), bytes, () -> distributed.admit(held));
-  }
-
-  private void paceGossip() {
-    pacer.tell(new GossipPacer.Pause(moves.isFillingThisDisk()), ActorRef.noSender());
-  }
-
   private void onTick() {
     windows.onTick();
     quorums.onTick();
     moves.onTick();
-    paceGossip();
     freeDropped();
     deletedTexts.onTick();
     meters.show(memory);

@@ -14,17 +14,20 @@ final class GroupMoves {
   private final LocalEntries entries;
   private final ActorRef<FenceWriter.Write> fences;
   private final ActorRef<Engine.Notice> node;
+  private final ActorRef<GossipPacer.Pause> pacer;
   private final SortedMap<String, GroupMove> moves = new TreeMap<>();
 
   GroupMoves(
       CrdtGroups groups,
       LocalEntries entries,
       ActorRef<FenceWriter.Write> fences,
-      ActorRef<Engine.Notice> node) {
+      ActorRef<Engine.Notice> node,
+      ActorRef<GossipPacer.Pause> pacer) {
     this.groups = groups;
     this.entries = entries;
     this.fences = fences;
     this.node = node;
+    this.pacer = pacer;
   }
 
   void onGroupsChanged(Collection<Pending> pending) {
@@ -34,6 +37,7 @@ final class GroupMoves {
       moves.computeIfAbsent(group, id -> new GroupMove(id, groups, entries, pending));
       fence(group);
     }
+    paceGossip();
   }
 
   void onTick() {
@@ -43,11 +47,13 @@ final class GroupMoves {
           move.onTick();
           if (move.isDone()) node.tell(new Engine.StepDone(group, groups.revision(group), true));
         });
+    paceGossip();
   }
 
-  /** Tells whether a move is bringing this disk what gossip would send it once more. */
-  boolean isFillingThisDisk() {
-    return moves.values().stream().anyMatch(GroupMove::isFillingThisDisk);
+  /** Pauses the gossip while a move is bringing this disk what gossip would send it once more. */
+  private void paceGossip() {
+    boolean isFilling = moves.values().stream().anyMatch(GroupMove::isFillingThisDisk);
+    pacer.tell(new GossipPacer.Pause(isFilling));
   }
 
   private void fence(String group) {

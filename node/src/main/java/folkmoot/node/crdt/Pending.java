@@ -8,6 +8,7 @@ import folkmoot.protocol.client.ClientReply.Served;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.MergedKey;
 import folkmoot.protocol.crdt.Copies;
+import folkmoot.protocol.heap.Share;
 import java.time.Duration;
 import java.util.Collection;
 
@@ -96,7 +97,7 @@ final class Pending {
       send(reply);
       answers.giveBack(bytes);
     } else if (!answers.trySend(bytes, () -> send(reply))) {
-      send(new ClientReply.Overloaded(id(), "held_bytes", 100));
+      send(ClientReply.Overloaded.of(id(), Share.READS));
     }
   }
 

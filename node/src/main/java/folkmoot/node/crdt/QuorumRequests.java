@@ -30,8 +30,8 @@ import org.apache.pekko.cluster.ddata.Replicator.UpdateResponse;
  * class asks the copies itself and counts their disks by the {@link CopyRule}. An answer from a
  * later revision does not count, so a node with an old catalog cannot complete an old quorum.
  *
- * <p>It also asks the copies itself while a node is too slow for the replicator's messages, since
- * its own messages pass the flow control of the links.
+ * <p>It also asks the copies itself while a node is slow or far. It takes the first answers of all
+ * copies, and its messages pass the flow control of the links.
  */
 final class QuorumRequests {
   private static final int LONGEST_PAUSE_TICKS = 8;
@@ -156,7 +156,7 @@ final class QuorumRequests {
         || groups.revision(group) > 0
         || groups.isBehind(group)
         || groups.hasTopology()
-        || windows.isAnyFull();
+        || windows.isAnySlow();
   }
 
   private void begin(

@@ -1,5 +1,6 @@
 package folkmoot.node.crdt;
 
+import folkmoot.node.crdt.ReplicatorMailbox.HeldRead;
 import folkmoot.node.time.Clock;
 import folkmoot.node.transport.SendBudget;
 import java.time.Duration;
@@ -8,6 +9,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.Member;
@@ -30,6 +32,9 @@ final class ReplicatorWindows {
 
   private static final Duration LATE = Duration.ofSeconds(1);
 
+  /** A node is far if it answers so much later than twice the round trip of the nearest one. */
+  private static final Duration FAR = Duration.ofMillis(30);
+
   /** A node that answers promptly may have this part of the free budget waiting. */
   private static final int SHARE_OF_FREE = 3;
 
@@ -42,15 +47,14 @@ final class ReplicatorWindows {
   /** The answer to a probe confirms the bytes up to its position. */
   private record Probe(long position, long nanos) {}
 
-  private record WaitingRead(long bytes, Runnable answer) {}
-
   private static final class Peer {
     final Member member;
     final TreeMap<Long, Probe> probes = new TreeMap<>();
-    final Deque<WaitingRead> reads = new ArrayDeque<>();
+    final Deque<HeldRead> reads = new ArrayDeque<>();
     long sent;
     long probed;
     long confirmed;
+    long roundTripNanos;
     boolean isLeftOut;
 
     Peer(Member member) {
@@ -61,22 +65,38 @@ final class ReplicatorWindows {
   private final ReplicatorClient replicator;
   private final ActorSystem system;
   private final SendBudget budget;
+  private final CrdtMemory memory;
   private final Clock clock;
   private final Map<UniqueAddress, Peer> peers = new HashMap<>();
   private long lastProbe;
 
   ReplicatorWindows(
-      ReplicatorClient replicator, ActorSystem system, SendBudget budget, Clock clock) {
+      ReplicatorClient replicator,
+      ActorSystem system,
+      SendBudget budget,
+      CrdtMemory memory,
+      Clock clock) {
+    this.memory = memory;
     this.replicator = replicator;
     this.system = system;
     this.budget = budget;
     this.clock = clock;
   }
 
-  /** Tells whether a direct write of the replicator could go to a node that has no room for it. */
-  boolean isAnyFull() {
-    for (Peer peer : peers.values()) if (isFull(peer)) return true;
-    return false;
+  /**
+   * Tells whether a request of the replicator, which draws the nodes that it asks, could go to one
+   * that has no room for it or is much farther than another.
+   */
+  boolean isAnySlow() {
+    long nearest = Long.MAX_VALUE;
+    long farthest = 0;
+    for (Peer peer : peers.values()) {
+      if (isFull(peer)) return true;
+      if (peer.roundTripNanos > 0) nearest = Math.min(nearest, peer.roundTripNanos);
+      farthest = Math.max(farthest, peer.roundTripNanos);
+    }
+    // A node that names no budget may have a release that answers only the replicator.
+    return (farthest - FAR.toNanos()) / 2 > nearest && memory.nodesHeard() >= peers.size();
   }
 
   private boolean isFull(Peer peer) {
@@ -101,22 +121,22 @@ final class ReplicatorWindows {
   }
 
   /** Lets the replicator answer a read of another node, now or when that node has room. */
-  void onRead(UniqueAddress from, long bytes, Runnable answer) {
-    Peer peer = peers.get(from);
+  void onRead(HeldRead held) {
+    Peer peer = peers.get(held.read().fromNode().get());
     if (peer == null) {
-      answer.run();
+      replicator.admit(held);
       return;
     }
-    peer.reads.add(new WaitingRead(bytes, answer));
+    peer.reads.add(held);
     while (peer.reads.size() > WAITING_READS / peers.size()) peer.reads.remove();
     answerReads(peer);
   }
 
   private void answerReads(Peer peer) {
     while (!peer.reads.isEmpty() && !isFull(peer)) {
-      WaitingRead read = peer.reads.remove();
-      read.answer().run();
-      count(peer, read.bytes());
+      HeldRead held = peer.reads.remove();
+      replicator.admit(held);
+      count(peer, memory.bytesOf(held.read().key()));
     }
   }
 
@@ -133,11 +153,13 @@ final class ReplicatorWindows {
   }
 
   /** An answer also confirms the probes before it, which may have been lost. */
-  void onAnswer(long number) {
+  void onAnswer(ActorIdentity answer) {
+    long number = (Long) answer.correlationId();
     for (Peer peer : peers.values()) {
       Probe probe = peer.probes.get(number);
       if (probe == null) continue;
       peer.probes.headMap(number, true).clear();
+      peer.roundTripNanos = clock.nanos() - probe.nanos();
       confirm(peer, probe.position());
       answerReads(peer);
       if (!isFull(peer)) include(peer);

@@ -6,6 +6,7 @@ import folkmoot.crdt.text.TextDocument;
 import folkmoot.node.watch.CrdtFeed;
 import folkmoot.protocol.client.ClientReply.Merged.Other;
 import folkmoot.protocol.client.MergedKey;
+import folkmoot.protocol.heap.HeapAccount;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -24,6 +25,7 @@ final class WatchRegistry {
   private final Buckets buckets;
   private final ValueReader valueReader;
   private final WatchedTexts texts;
+  private final HeapAccount changedKeys;
   private final Runnable wake;
   private final SortedMap<Long, Watcher> all = new TreeMap<>();
   private final SortedMap<String, SortedMap<Long, Watcher>> byGroup = new TreeMap<>();
@@ -41,7 +43,9 @@ final class WatchRegistry {
       Buckets buckets,
       Documents documents,
       ValueReader valueReader,
+      HeapAccount changedKeys,
       Runnable wake) {
+    this.changedKeys = changedKeys;
     this.replicator = replicator;
     this.buckets = buckets;
     this.valueReader = valueReader;
@@ -54,7 +58,7 @@ final class WatchRegistry {
   /** The group is there. */
   void begin(CrdtFeed.Begin begin) {
     String group = begin.group();
-    Watcher watcher = new Watcher(begin, (from, most) -> keys(begin, from, most));
+    Watcher watcher = new Watcher(begin, (from, most) -> keys(begin, from, most), changedKeys);
     all.put(begin.watch(), watcher);
     byGroup.computeIfAbsent(group, one -> new TreeMap<>()).put(begin.watch(), watcher);
     replicator.whenTold(
@@ -85,6 +89,7 @@ final class WatchRegistry {
   void leave(long watch) {
     Watcher watcher = all.remove(watch);
     if (watcher == null) return;
+    watcher.forgetChanges();
     SortedMap<Long, Watcher> others = byGroup.get(watcher.group());
     others.remove(watch);
     if (others.isEmpty()) byGroup.remove(watcher.group());
@@ -101,7 +106,7 @@ final class WatchRegistry {
   /** The group is gone. */
   void drop(String group) {
     SortedMap<Long, Watcher> gone = byGroup.remove(group);
-    if (gone != null) gone.keySet().forEach(all::remove);
+    if (gone != null) gone.keySet().forEach(watch -> all.remove(watch).forgetChanges());
     texts.forget(group, "", text -> true);
   }
 

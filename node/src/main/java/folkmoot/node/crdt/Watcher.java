@@ -4,6 +4,7 @@ import folkmoot.node.watch.CrdtFeed;
 import folkmoot.node.watch.CrdtFeed.Answer;
 import folkmoot.node.watch.CrdtFeed.Pulled;
 import folkmoot.protocol.client.MergedKey;
+import folkmoot.protocol.heap.HeapAccount;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
@@ -19,12 +20,20 @@ import org.apache.pekko.actor.typed.ActorRef;
  * has changed, those that have waited longest first. Only names are kept, each once: that a key has
  * changed is forgotten when its value is read, so that what was read has every change before.
  *
- * <p>What changes behind the key that the walk has come to is not noted: the walk comes to it.
+ * <p>What changes behind the key that the walk has come to is not noted: the walk comes to it. If
+ * the names take too much memory, they are dropped, and the watch gets all keys in another walk.
  */
 final class Watcher implements PageReader.Keys {
   /** Keys that the walk finds at a time. */
   private static final int STRIDE = 512;
 
+  /** A stride ends at this size. So many bytes of changed names always have room. */
+  private static final int LEAST_BYTES = 32 << 10;
+
+  /** About so much heap is taken by a name besides its characters. */
+  private static final int HEAD_BYTES = 96;
+
+  private final HeapAccount share;
   private final CrdtFeed.Begin begun;
 
   /** So many of the keys of the prefix from one on, in their order. */
@@ -33,21 +42,27 @@ final class Watcher implements PageReader.Keys {
   /** To be told before anything else. */
   private final Deque<String> next = new ArrayDeque<>();
 
-  private final Set<String> changed = new LinkedHashSet<>();
+  private Set<String> changed = new LinkedHashSet<>();
+
+  private long changedBytes;
 
   /** What was answered last, and may not have been told. */
-  private Pulled last = new Pulled(List.of(), false);
+  private List<String> lastKeys = List.of();
+
+  private boolean wasLastPresent;
 
   /** Up to where all is in {@code next}, or was; empty before the first. */
   private Optional<String> walked = Optional.empty();
 
   private boolean walks = true;
+  private boolean walksAgain;
   private boolean present;
   private boolean asks;
   private boolean reads;
   private boolean isInLine;
 
-  Watcher(CrdtFeed.Begin begun, BiFunction<String, Integer, List<String>> walk) {
+  Watcher(CrdtFeed.Begin begun, BiFunction<String, Integer, List<String>> walk, HeapAccount share) {
+    this.share = share;
     this.begun = begun;
     this.walk = walk;
   }
@@ -73,7 +88,27 @@ final class Watcher implements PageReader.Keys {
   void changed(String key) {
     if (!key.startsWith(begun.prefix())) return;
     boolean isAhead = walks && (walked.isEmpty() || key.compareTo(walked.get()) > 0);
-    if (!isAhead) changed.add(key);
+    if (isAhead || walksAgain || !changed.add(key)) return;
+    count(sizeOf(key));
+    // A watch may hold as much as is still free, so stalled ones leave room for the others.
+    if (changedBytes > Math.max(LEAST_BYTES, share.limit() - share.used())) {
+      forgetChanges();
+      walksAgain = true;
+    }
+  }
+
+  void forgetChanges() {
+    changed = new LinkedHashSet<>();
+    count(-changedBytes);
+  }
+
+  private static long sizeOf(String key) {
+    return HEAD_BYTES + 2L * key.length();
+  }
+
+  private void count(long more) {
+    changedBytes += more;
+    share.add(more);
   }
 
   // ---- what it is told
@@ -81,18 +116,20 @@ final class Watcher implements PageReader.Keys {
   void pull(boolean taken) {
     asks = true;
     if (!taken) tellAgain();
-    last = new Pulled(List.of(), false);
+    lastKeys = List.of();
+    wasLastPresent = false;
   }
 
   private void tellAgain() {
-    List<MergedKey> keys = last.keys();
-    for (int i = keys.size() - 1; i >= 0; i--) next.addFirst(keys.get(i).key());
-    if (last.present()) present = false;
+    for (int i = lastKeys.size() - 1; i >= 0; i--) next.addFirst(lastKeys.get(i));
+    if (wasLastPresent) present = false;
   }
 
   /** It has asked, and there may be something to read for it. */
   boolean isDue() {
-    return asks && !reads && (!present || !next.isEmpty() || !changed.isEmpty());
+    return asks
+        && !reads
+        && (!present || walks || walksAgain || !next.isEmpty() || !changed.isEmpty());
   }
 
   /** False if it stands there already. */
@@ -125,7 +162,8 @@ final class Watcher implements PageReader.Keys {
 
   private void answer(Pulled pulled) {
     asks = false;
-    last = pulled;
+    lastKeys = pulled.keys().stream().map(MergedKey::key).toList();
+    wasLastPresent = pulled.present();
     client().tell(pulled);
   }
 
@@ -137,6 +175,11 @@ final class Watcher implements PageReader.Keys {
 
   @Override
   public Optional<String> first() {
+    if (walksAgain && present && !walks) {
+      walksAgain = false;
+      walks = true;
+      walked = Optional.empty();
+    }
     if (next.isEmpty() && walks) stride();
     if (!next.isEmpty()) return Optional.of(next.getFirst());
     // The mark that all was told comes before what has changed meanwhile.
@@ -147,15 +190,20 @@ final class Watcher implements PageReader.Keys {
   private void stride() {
     String from = walked.map(key -> key + '\0').orElse(prefix());
     List<String> found = walk.apply(from, STRIDE);
-    next.addAll(found);
-    if (found.isEmpty()) walks = false;
-    else walked = Optional.of(found.get(found.size() - 1));
+    walks = !found.isEmpty();
+    long characters = 0;
+    for (String key : found) {
+      next.add(key);
+      walked = Optional.of(key);
+      characters += key.length();
+      if (characters >= LEAST_BYTES) break;
+    }
   }
 
   @Override
   public void read(String key, boolean taken) {
     if (!taken) return;
     if (key.equals(next.peekFirst())) next.removeFirst();
-    changed.remove(key);
+    if (changed.remove(key)) count(-sizeOf(key));
   }
 }

@@ -9,6 +9,7 @@ import folkmoot.node.engine.Engine;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.crdt.CrdtMessage;
 import folkmoot.protocol.merge.Breadth;
 import folkmoot.protocol.merge.Shown;
 import folkmoot.protocol.merge.Update;
@@ -24,6 +25,7 @@ import java.util.Random;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -75,6 +77,33 @@ class CrdtSlowLinkTest {
           "a read of both nodes",
           () -> far.get(read, Duration.ofSeconds(1)) instanceof ClientReply.Merged);
       Poll.until("the budget is free again", () -> near.sendBudget.used() == 0);
+    }
+  }
+
+  /** The replicator would draw the nodes that a write waits for. */
+  @Test
+  void writesAskAllCopiesWhileANodeIsFar() throws IOException {
+    try (NarrowPort link = new NarrowPort(FreePorts.next(), 2 * MEGABIT);
+        Peers peers = new Peers(folder, 3)) {
+      Peer a = peers.start("a");
+      Peer b = peers.start("b");
+      Peer far = peers.startBehind("far", link);
+      peers.form(a, b, far);
+      keep(new Keyspace.Group(Peers.GROUP, disks(a, b, far)), a, b, far);
+      AtomicBoolean hasAsked = new AtomicBoolean();
+      peers.isLost =
+          (node, message) -> {
+            if (message.body() instanceof CrdtMessage.Write) hasAsked.set(true);
+            return false;
+          };
+
+      // Each write waits for the far node, so its window never becomes full.
+      Poll.until(
+          "a write that the store sends itself",
+          () ->
+              a.get(merge("key", newValue(), new Breadth.Nodes(3)), Duration.ofMinutes(1))
+                      instanceof ClientReply.Merged
+                  && hasAsked.get());
     }
   }
 

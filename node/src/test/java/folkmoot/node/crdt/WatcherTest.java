@@ -2,9 +2,12 @@ package folkmoot.node.crdt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.gateway.CountedHeap;
 import folkmoot.node.watch.CrdtFeed;
 import folkmoot.node.watch.CrdtFeed.Pulled;
 import folkmoot.protocol.client.MergedKey;
+import folkmoot.protocol.heap.HeapAccount;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.merge.Shown;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +22,7 @@ import org.junit.jupiter.api.Test;
 class WatcherTest {
   private final TreeSet<String> there = new TreeSet<>();
   private final TestInbox<CrdtFeed.Answer> client = TestInbox.create();
+  private final HeapAccount share = CountedHeap.smallest().account(Share.CHANGED_KEYS);
   private final Watcher watcher =
       new Watcher(
           new CrdtFeed.Begin(1, "g", "k", 1000, client.getRef()),
@@ -26,7 +30,8 @@ class WatcherTest {
               there.tailSet(from).stream()
                   .filter(key -> key.startsWith("k"))
                   .limit(Math.min(most, 3))
-                  .toList());
+                  .toList(),
+          share);
 
   private static MergedKey shown(String key) {
     return new MergedKey(key, "flag", new Shown.Truth(true), List.of());
@@ -44,7 +49,7 @@ class WatcherTest {
       keys.add(shown(key.get()));
     }
     watcher.tell(keys);
-    return (Pulled) client.receiveMessage();
+    return client.hasMessages() ? (Pulled) client.receiveMessage() : new Pulled(List.of(), false);
   }
 
   private Pulled pull(int most) {
@@ -95,6 +100,25 @@ class WatcherTest {
     assertThat(watcher.isDue()).as("the change was read with it").isFalse();
   }
 
+  @Test
+  void tooManyChangedNamesAreDroppedAndAllKeysAreToldAgain() {
+    share.limitTo(100_000);
+    assertThat(pull(100).present()).isTrue();
+    for (int i = 0; i < 2000; i++) {
+      there.add("k" + i);
+      watcher.changed("k" + i);
+      assertThat(share.used()).isLessThanOrEqualTo(50_000);
+    }
+
+    assertThat(keys(pull(2))).containsExactly("k0", "k1");
+    watcher.changed("k0");
+    Pulled rest = pull(5000);
+
+    assertThat(keys(rest)).hasSize(1999).endsWith("k999", "k0");
+    assertThat(rest.present()).as("the mark comes only once").isFalse();
+    assertThat(share.used()).isZero();
+  }
+
   /** Whatever is read, and refused, and changes when: no change is later than its last reading. */
   @Test
   void no_change_is_lost() {
@@ -102,14 +126,17 @@ class WatcherTest {
   }
 
   private void plays(SplittableRandom chance) {
+    // Two such names are too many for a full share.
+    String padding = chance.nextInt(10) == 0 ? "x".repeat(10_000) : "";
+    share.limitTo(0);
     TreeMap<String, Integer> values = new TreeMap<>();
-    for (int i = 0; i < chance.nextInt(12); i++) write("k" + chance.nextInt(20), values);
+    for (int i = 0; i < chance.nextInt(12); i++) write("k" + chance.nextInt(20) + padding, values);
     TreeMap<String, Integer> told = new TreeMap<>();
     boolean isTaken = true;
     boolean isAsked = false;
-    for (int step = 0; step < 120; step++) {
+    for (int step = 0; step < 180; step++) {
       boolean ends = step > 60;
-      if (!ends && chance.nextInt(3) == 0) write("k" + chance.nextInt(20), values);
+      if (!ends && chance.nextInt(3) == 0) write("k" + chance.nextInt(20) + padding, values);
       if (!isAsked) watcher.pull(isTaken);
       isAsked = true;
       if (!watcher.isDue()) continue;
