@@ -193,7 +193,8 @@ final class Attempts implements Cluster.Open {
   /** Treats an answer of this size as lost, if too many others wait for their callbacks. */
   private boolean waitsForRoom(int answerBytes) {
     Optional<String> full = cluster.room().limitForAnswer(answerBytes);
-    if (full.isEmpty()) return false;
+    // A call that is never repeated could not get its answer again.
+    if (full.isEmpty() || repeat == Call.Repeat.NEVER) return false;
     droppedBytes = answerBytes;
     isUncertain = true;
     isSending = false;

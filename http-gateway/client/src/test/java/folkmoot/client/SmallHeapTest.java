@@ -139,6 +139,8 @@ class SmallHeapTest {
         DefaultClient.of(node, threads, Duration.ofHours(1), new ObjectMapper())) {
       KeyspaceClient keys = client.keyspace("default");
       List<CompletableFuture<Integer>> lengths = new ArrayList<>();
+      CompletableFuture<?> once = client.call("POST", "/v1/once", "{}");
+      HeldNode.Asked askedOnce = node.requests.take();
       // A node puts few large values into one bundle, and each keyspace has its own bundles.
       for (int get = 0; get < 500; get++)
         lengths.add(
@@ -148,12 +150,14 @@ class SmallHeapTest {
                 .thenApply(found -> found.orElseThrow().value().length()));
       for (int answered = 0; answered < lengths.size(); ) answered += answerNext(node);
       assertThat(fill(() -> keys.put("a", LARGE), "wait for their callbacks")).isEmpty();
-      while (!lengths.stream().allMatch(CompletableFuture::isDone)) {
+      askedOnce.answer().complete(HeldNode.ok("{\"value\":\"" + LARGE + "\"}"));
+      while (!once.isDone() || !lengths.stream().allMatch(CompletableFuture::isDone)) {
         Runnable callback = callbacks.poll();
         if (callback == null) answerNext(node);
         else callback.run();
       }
       assertThat(lengths.stream().map(CompletableFuture::join)).containsOnly(LARGE.length());
+      assertThat(once).isCompleted();
     }
   }
 
