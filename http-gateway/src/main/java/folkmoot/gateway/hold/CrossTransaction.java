@@ -50,6 +50,8 @@ final class CrossTransaction {
   /** A hold with less time would not wait in the queue, and could take the turn of another. */
   private static final Duration LEAST_FOR_WAIT = Duration.ofMillis(400);
 
+  private static final Duration LAST_ASKS = Duration.ofSeconds(1);
+
   private final Coordinator coordinator;
   private final StoreClient store;
   private final Keyspace keyspace;
@@ -66,6 +68,7 @@ final class CrossTransaction {
   private int patienceMillis = FIRST_PATIENCE_MILLIS;
   private long heldBytes;
   private long firstHeldNanos;
+  private boolean hasWaited;
 
   CrossTransaction(
       Coordinator coordinator,
@@ -120,7 +123,12 @@ final class CrossTransaction {
 
   /** Waits for the keys of one partition. Its leader answers from time to time that it is alive. */
   private void holdAlone(int partition, long nonce) {
-    if (!held.isEmpty()) {
+    // On a long link the last answer may come too late, although the time was spent on the keys.
+    boolean isLastOfAWait = hasWaited && left().compareTo(LAST_ASKS) < 0;
+    if (held.isEmpty()) {
+      // The leader counts from its proposal, which on a long link is well before its answer.
+      firstHeldNanos = coordinator.nanos();
+    } else {
       String group = keyspace.groups().get(partition).id();
       coordinator
           .renewals()
@@ -138,10 +146,12 @@ final class CrossTransaction {
           boolean mustWait =
               isConflict(answer, HoldReplies.KEY_HELD) || isConflict(answer, HoldReplies.ABORTED);
           if (mustWait && left().compareTo(LEAST_FOR_WAIT) >= 0) {
+            hasWaited = true;
             holdAlone(partition, nonce);
             return;
           }
-          onHeld(partition, mustWait ? refusal(HoldReplies.KEY_HELD_REASON) : answer);
+          boolean isHeld = mustWait || (isLastOfAWait && isUnknown(answer));
+          onHeld(partition, isHeld ? refusal(HoldReplies.KEY_HELD_REASON) : answer);
           holdOthers();
         });
   }
@@ -167,7 +177,6 @@ final class CrossTransaction {
   private void onHeld(int partition, Answer answer) {
     if (answer.clientReply().orElse(null) instanceof ClientReply.Ran ran
         && ran.firstLeader().isEmpty()) {
-      if (held.isEmpty()) firstHeldNanos = coordinator.nanos();
       held.put(partition, HoldReplies.rehearsal(ran.results()));
       SessionToken told = ((Answer.Replied) answer).seen();
       seen = held.size() == 1 ? told : seen.and(told);

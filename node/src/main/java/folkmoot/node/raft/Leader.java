@@ -511,8 +511,9 @@ final class Leader extends ReplicaRole {
   @Override
   void onBalance(String nodeId) {
     if (transfer.isUnderWay() || reconfiguration.isUnderWay()) return;
-    // Elections have failed lately, and a transfer is one more.
-    if (replica.timeouts().factor() > 1) return;
+    // Elections have failed lately, and a transfer is one more. But a far node may be their cause.
+    boolean avoidsLeading = replica.facts().avoidingLeadership().contains(replica.self().nodeId());
+    if (replica.timeouts().factor() > 1 && !avoidsLeading) return;
     Optional<Voter> successor =
         configuration().voters().stream()
             .filter(voter -> voter.nodeId().equals(nodeId) && transfer.isClose(voter))

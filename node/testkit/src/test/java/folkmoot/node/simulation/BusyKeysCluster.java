@@ -46,9 +46,13 @@ final class BusyKeysCluster extends SimulatedCluster {
     askCatalog(
         new CatalogRequest.RaiseLevel(
             Format.ACROSS_PARTITIONS.level(), timeout, system().nobody()));
+    setOneWayTime(ONE_WAY);
+  }
+
+  void setOneWayTime(Duration oneWay) {
     for (SimulatedMachine from : members())
       for (SimulatedMachine to : members())
-        world.network().narrow(from.address(), to.address(), new NarrowLink(1L << 30, ONE_WAY));
+        world.network().narrow(from.address(), to.address(), new NarrowLink(1L << 30, oneWay));
   }
 
   private void askCatalog(CatalogRequest request) {

@@ -46,16 +46,23 @@ class BusyKeysTest {
   @ParameterizedTest(name = "the payments also read: {0}")
   @ValueSource(booleans = {false, true})
   void paymentsIntoOneAccountKeepTheirRateIfTheirOwnKeysAreHeldFirst(boolean reads) {
-    long accountFirst = payments(0, 1, reads);
-    long accountLast = payments(PARTITIONS - 1, 0, reads);
+    long accountFirst = payments(0, 1, reads, 20);
+    long accountLast = payments(PARTITIONS - 1, 0, reads, 20);
 
     assertThat(accountFirst).isGreaterThan(3 * LOAD.toSeconds());
     assertThat(accountLast).isGreaterThan(accountFirst / 2);
   }
 
+  @Test
+  void paymentsAcrossRegionsCommitOrAreToldThatTheKeyIsHeld() {
+    assertThat(payments(0, 1, false, 75)).isGreaterThan(LOAD.toSeconds());
+  }
+
   /** Lets 60 clients pay, and returns their commits. The others must have been told why not. */
-  private long payments(int partitionOfAccount, int firstOfPayers, boolean reads) {
+  private long payments(
+      int partitionOfAccount, int firstOfPayers, boolean reads, int oneWayMillis) {
     try (BusyKeysCluster cluster = new BusyKeysCluster(NodeRules.STANDARD)) {
+      cluster.setOneWayTime(Duration.ofMillis(oneWayMillis));
       String account = cluster.keyIn(partitionOfAccount, "account");
       answers.clear();
       isLoaded = true;
