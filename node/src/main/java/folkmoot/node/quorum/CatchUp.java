@@ -1,5 +1,6 @@
 package folkmoot.node.quorum;
 
+import folkmoot.node.store.CatchUpPlaces;
 import folkmoot.protocol.monitor.LagClock;
 import folkmoot.protocol.monitor.ReplicaReport;
 import folkmoot.protocol.quorum.Change;
@@ -69,6 +70,7 @@ final class CatchUp {
   private final Consumer<Runnable> whenDurable;
   private final LongSupplier nanos;
   private final LagClock lagClock = new LagClock();
+  private final CatchUpPlaces.Place place;
   private final int partBytes;
 
   /** The latest report of each other member. */
@@ -84,6 +86,9 @@ final class CatchUp {
   private final SortedSet<String> silent = new TreeSet<>();
 
   private Optional<Transfer> transfer = Optional.empty();
+
+  /** The transfer that the last look has chosen, while it waits for its place. */
+  private Optional<Transfer> waiting = Optional.empty();
 
   /**
    * @param numbers gives a number to each message that is answered
@@ -101,6 +106,7 @@ final class CatchUp {
       Consumer<List<Change>> merge,
       Consumer<Runnable> whenDurable,
       LongSupplier nanos,
+      CatchUpPlaces.Place place,
       int partBytes) {
     this.partition = partition;
     this.rules = rules;
@@ -110,6 +116,7 @@ final class CatchUp {
     this.merge = merge;
     this.whenDurable = whenDurable;
     this.nanos = nanos;
+    this.place = place;
     this.partBytes = partBytes;
   }
 
@@ -121,12 +128,18 @@ final class CatchUp {
         .ifPresent(under -> under.hasReported = true);
   }
 
-  /** The roster has changed. */
+  /** The roster has changed, or the replica stops. */
   void forget() {
     latest.clear();
     before.clear();
     unable.clear();
+    waiting = Optional.empty();
+    end();
+  }
+
+  private void end() {
     transfer = Optional.empty();
+    place.release();
   }
 
   /**
@@ -173,9 +186,22 @@ final class CatchUp {
       return;
     }
     transfer.ifPresent(late -> silent.add(late.member));
-    transfer = comparison().or(this::missing);
+    // The partitions in line must not wait for a silent member one after the other.
+    waiting
+        .filter(next -> !members.reachable().contains(next.member))
+        .ifPresent(next -> silent.add(next.member));
+    waiting = comparison().or(this::missing);
+    if (transfer.isPresent() || waiting.isEmpty()) end();
     before = new TreeMap<>();
     latest.forEach((member, have) -> before.put(member, have.report().seen()));
+    resume();
+  }
+
+  /** Begins the waiting transfer if the node has a place for it. */
+  void resume() {
+    if (waiting.filter(next -> place.take(next.member)).isEmpty()) return;
+    transfer = waiting;
+    waiting = Optional.empty();
     transfer.ifPresent(this::fetch);
   }
 
@@ -283,7 +309,7 @@ final class CatchUp {
   /** The next part is fetched when this one is on the disk: others wait for that disk, too. */
   private void continueOrEnd(Transfer current, boolean goesOn) {
     if (!goesOn) {
-      transfer = Optional.empty();
+      end();
       return;
     }
     current.untilNanos = nanos.getAsLong() + PATIENCE_NANOS;

@@ -4,6 +4,7 @@ import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineContext;
 import folkmoot.node.engine.GroupRedirector;
 import folkmoot.node.engine.UnavailableEngine;
+import folkmoot.node.store.CatchUpPlaces;
 import folkmoot.node.store.GroupAccount;
 import folkmoot.node.store.StoreFailedException;
 import folkmoot.node.transport.Transport;
@@ -53,6 +54,7 @@ final class QuorumGroups {
   private final QuorumEngine.Dependencies dependencies;
   private final GroupRedirector redirector;
   private final ValueBudget budget;
+  private final CatchUpPlaces catchUps;
 
   private final SortedMap<String, ActorRef<QuorumReplica.Command>> replicas = new TreeMap<>();
   private final ActorRef<ConflictMonitor.Command> monitor;
@@ -77,6 +79,7 @@ final class QuorumGroups {
     this.context = context;
     this.engine = engine;
     this.dependencies = dependencies;
+    this.catchUps = new CatchUpPlaces(dependencies.heap());
     this.budget = new ValueBudget(engine.clock()::nanos, dependencies.reads(), dependencies.heap());
     this.redirector = new GroupRedirector(engine.self(), engine.directory(), dependencies.heard());
 
@@ -245,6 +248,7 @@ final class QuorumGroups {
             dependencies.partBytes(),
             budget,
             new GroupAccount(dependencies.heap().account(Share.UNSYNCED_WRITES)),
+            catchUps,
             new ConflictCounter(Keyspace.nameOf(group.id()), engine.meters(), monitor),
             dependencies.observer()));
   }

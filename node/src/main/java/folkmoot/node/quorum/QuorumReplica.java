@@ -59,6 +59,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * <tr><td>Describe</td><td>QuorumGroups</td><td>the monitor wants a report</td></tr>
  * <tr><td>Close</td><td>QuorumGroups</td><td>the partition was dropped or has left</td></tr>
  * <tr><td>ResumeScans</td><td>itself</td><td>other messages have had their turn</td></tr>
+ * <tr><td>ResumeCatchUp</td><td>CatchUpPlaces</td><td>another transfer has ended</td></tr>
  * <tr><td>Tick, Look, Move</td><td>itself</td><td>time has passed</td></tr>
  * </table>
  */
@@ -93,6 +94,8 @@ final class QuorumReplica {
   record Close() implements Command {}
 
   private record ResumeScans() implements Command {}
+
+  private record ResumeCatchUp() implements Command {}
 
   private enum Timer implements Command {
     TICK,
@@ -180,6 +183,7 @@ final class QuorumReplica {
               next.add(then);
               flush();
             });
+    ActorRef<Command> actor = context.getSelf();
     this.catchUp =
         new CatchUp(
             partition,
@@ -190,6 +194,9 @@ final class QuorumReplica {
             this::merge,
             then -> next.add(then),
             dependencies.clock()::nanos,
+            dependencies
+                .catchUps()
+                .placeFor(dependencies.group(), () -> actor.tell(new ResumeCatchUp())),
             dependencies.partBytes());
     ScanQueue scans =
         new ScanQueue(
@@ -233,6 +240,7 @@ final class QuorumReplica {
         .onMessage(PeerDown.class, down -> onPeerDown(down.nodeId()))
         .onMessage(Describe.class, this::onDescribe)
         .onMessage(ResumeScans.class, resume -> onResumeScans())
+        .onMessage(ResumeCatchUp.class, resume -> onResumeCatchUp())
         .onMessage(Close.class, close -> onClose())
         .onMessageEquals(Timer.MOVE, this::onMove)
         .onMessageEquals(Timer.TICK, this::onTick)
@@ -261,6 +269,7 @@ final class QuorumReplica {
   }
 
   private Behavior<Command> onPostStop() {
+    catchUp.forget();
     dependencies.unsynced().set(0);
     return Behaviors.same();
   }
@@ -326,7 +335,8 @@ final class QuorumReplica {
     if (!rules.epoch().isHeard(wire.sender(), partition.now().roster())) return Behaviors.same();
     if (message instanceof Store && isForFormerStore(wire)) return Behaviors.same();
     // Catch-up fetches these writes later, as it does those of a lost message.
-    if (message instanceof Store && !dependencies.unsynced().hasRoom()) return Behaviors.same();
+    if (message instanceof Store && !dependencies.unsynced().hasRoom(wire.message().length))
+      return Behaviors.same();
     if ((message instanceof Writes || message instanceof Keys) && !hasRoomForPart(wire)) {
       catchUp.dropped();
       return Behaviors.same();
@@ -362,6 +372,11 @@ final class QuorumReplica {
 
   private void catchUpIfThereIsRoom() {
     if (dependencies.unsynced().nodeHasRoom()) catchUp.look();
+  }
+
+  private Behavior<Command> onResumeCatchUp() {
+    catchUp.resume();
+    return Behaviors.same();
   }
 
   private void onStore(Writer sender, Store store) {

@@ -1,6 +1,7 @@
 package folkmoot.node.quorum;
 
 import folkmoot.node.engine.Engine;
+import folkmoot.node.store.CatchUpPlaces;
 import folkmoot.node.store.GroupAccount;
 import folkmoot.node.store.RowStore;
 import folkmoot.node.time.Clock;
@@ -49,5 +50,6 @@ record ReplicaDependencies(
     int partBytes,
     ValueBudget budget,
     GroupAccount unsynced,
+    CatchUpPlaces catchUps,
     ConflictCounter conflicts,
     QuorumObserver observer) {}

@@ -35,6 +35,9 @@ final class Applier {
   private boolean reading;
   private boolean wasFull;
 
+  /** The size of the next batch, if the node had no room for it. */
+  private long refusedBytes;
+
   /** A snapshot is about to take the place of what was handed over. */
   private boolean suspended;
 
@@ -84,6 +87,8 @@ final class Applier {
     long limit = rules.apply().applicable(committed, log.durableIndex());
     while (!suspended && !reading && handedIndex < limit && mayHand()) {
       reading = true;
+      // Other groups must not count on this room while the batch is read again.
+      if (refusedBytes > 0) unapplied.set(handedBytes + refusedBytes);
       long ofRun = run;
       log.read(
           handedIndex + 1, limit, batchBytes, entries -> hand(ofRun, throughCheckpoint(entries)));
@@ -92,8 +97,13 @@ final class Applier {
 
   /** A batch counts as full from half of its limit on: the entry after it may have been large. */
   private boolean mayHand() {
-    if (handed.isEmpty()) return true;
-    return wasFull && handedBytes < windowBytes && unapplied.hasRoom();
+    if (handed.isEmpty()) return unapplied.hasRoom(refusedBytes);
+    return wasFull && handedBytes < windowBytes && unapplied.nodeHasRoom();
+  }
+
+  /** Returns true if only other groups can make room, so {@link #pump} must be called again. */
+  boolean waitsForRoom() {
+    return refusedBytes > 0 && !reading && !suspended;
   }
 
   /** Hands over nothing until the state is that of the snapshot. */
@@ -109,6 +119,7 @@ final class Applier {
     suspended = false;
     handed.clear();
     handedBytes = 0;
+    refusedBytes = 0;
     unapplied.set(0);
     handedIndex = index;
     appliedIndex = index;
@@ -126,9 +137,14 @@ final class Applier {
   private void hand(long ofRun, List<LogEntry> entries) {
     if (ofRun != run) return;
     reading = false;
-    if (entries.isEmpty()) return;
     long bytes = 0;
     for (LogEntry entry : entries) bytes += entry.encodedBytes();
+    boolean isRefused = handed.isEmpty() && refusedBytes == 0 && !unapplied.hasRoom(bytes);
+    refusedBytes = isRefused ? bytes : 0;
+    if (isRefused || entries.isEmpty()) {
+      unapplied.set(handedBytes);
+      return;
+    }
     handedIndex = entries.get(entries.size() - 1).index();
     handed.add(new Handed(handedIndex, bytes));
     handedBytes += bytes;

@@ -135,8 +135,8 @@ final class DurableLog {
   /**
    * Returns false while this log and those of the other groups have too much waiting for the disk.
    */
-  boolean hasRoom() {
-    return unsynced.hasRoom();
+  boolean hasRoom(long bytes) {
+    return unsynced.hasRoom(bytes);
   }
 
   /** What was lost of this log is here again: the disk need not remember that it was. */

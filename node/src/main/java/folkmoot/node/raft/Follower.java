@@ -273,7 +273,10 @@ final class Follower extends NonLeaderRole {
 
   /** Without room, the leader is still heard, and learns how much of its log is here. */
   private boolean hasRoomFor(List<LogEntry> fresh) {
-    return fresh.isEmpty() || (replica.log().hasRoom() && DiskAdmission.of(replica).stores(fresh));
+    if (fresh.isEmpty()) return true;
+    long bytes = 0;
+    for (LogEntry entry : fresh) bytes += entry.encodedBytes();
+    return replica.log().hasRoom(bytes) && DiskAdmission.of(replica).stores(fresh);
   }
 
   private static RaftMessage.AppendEntries withFirstEntries(

@@ -10,6 +10,7 @@ import folkmoot.node.raft.RaftReplica.Command;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.statemachine.StateMachineSettings;
 import folkmoot.node.store.CacheBudget;
+import folkmoot.node.store.CatchUpPlaces;
 import folkmoot.node.watch.Watches;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
@@ -74,7 +75,11 @@ public final class RaftEngine implements Engine, KeepsStates {
       boolean hasGrown) {}
 
   /** Holds what the replicas of a node share. */
-  private record Shared(SnapshotThrottle throttle, Timeouts timeouts, PlannedLeaders leaders) {}
+  private record Shared(
+      SnapshotThrottle throttle,
+      Timeouts timeouts,
+      PlannedLeaders leaders,
+      CatchUpPlaces catchUps) {}
 
   // It only wakes subscriptions. A history this short is gone before a flush would write it.
   private static final HistoryBounds SHORT_HISTORY = new HistoryBounds(4000, 1 << 20);
@@ -119,7 +124,8 @@ public final class RaftEngine implements Engine, KeepsStates {
         new Shared(
             throttle,
             timeouts,
-            new PlannedLeaders(context.directory(), dependencies.facts()::avoidingLeadership));
+            new PlannedLeaders(context.directory(), dependencies.facts()::avoidingLeadership),
+            new CatchUpPlaces(dependencies.host().heap()));
     return RaftGroups.create(
         context,
         new RaftGroups.Dependencies(
@@ -218,6 +224,7 @@ public final class RaftEngine implements Engine, KeepsStates {
                 Optional.ofNullable(shared.leaders().plan().leaders().get(group.id())),
                 () -> notices.tell(new RaftReplica.UpToDate(group.id()))),
             dependencies.rules().holds(),
+            shared.catchUps(),
             dependencies.host().heap()));
   }
 

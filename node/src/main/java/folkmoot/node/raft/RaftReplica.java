@@ -4,6 +4,7 @@ import folkmoot.node.heartbeat.PeerLiveness;
 import folkmoot.node.journal.Journal;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.store.CacheBudget;
+import folkmoot.node.store.CatchUpPlaces;
 import folkmoot.node.store.StateStore.Versioned;
 import folkmoot.node.time.Clock;
 import folkmoot.node.transport.Transport;
@@ -152,6 +153,7 @@ public final class RaftReplica {
       Optional<Timeouts> timeouts,
       StartSupport start,
       HoldRules holds,
+      CatchUpPlaces catchUps,
       Heap heap) {
 
     /** Of a replica that backs off by itself, and that nothing waits for. */
@@ -189,6 +191,7 @@ public final class RaftReplica {
           Optional.empty(),
           StartSupport.NONE,
           HoldRules.STANDARD,
+          new CatchUpPlaces(heap),
           heap);
     }
   }

@@ -141,7 +141,7 @@ final class Replica {
     this.votes = new VoteHandler(this);
     this.transitions = new Transitions(this);
     this.snapshotMeters = new SnapshotMeters(dependencies.meters(), settings.group());
-    this.intake = new SnapshotInstaller(this, stateMachine, snapshotMeters);
+    this.intake = new SnapshotInstaller(this, stateMachine, dependencies.heap(), snapshotMeters);
     this.rebuild = new StateRebuild(this, stateMachine, state);
     this.catalogCatchUp = new CatalogCatchUp(this);
     this.flushedAtStart = state.flushedIndex();
@@ -167,7 +167,12 @@ final class Replica {
     sweepTimer.speedUp();
     snapshots =
         children.spawn(
-            SnapshotSender.create(settings, stateMachine.actor(), transport(), snapshotMeters),
+            SnapshotSender.create(
+                settings,
+                stateMachine.actor(),
+                transport(),
+                dependencies.catchUps(),
+                snapshotMeters),
             "snapshot-source",
             dependencies.diskThread());
     if (rebuild.lacks()) applier.suspend();

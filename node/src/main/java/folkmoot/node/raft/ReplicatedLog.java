@@ -93,14 +93,19 @@ final class ReplicatedLog {
         !(replica.role() instanceof Follower)
             || replica.reads().size() + replica.pending().size() > 0;
     if (isAwaited || applier.isCatchingUp() || !isBusy()) applyNow();
-    else if (!replica.timers().isTimerActive(Replica.Timer.APPLY))
-      replica
-          .timers()
-          .startSingleTimer(Replica.Timer.APPLY, new RaftReplica.ApplyDue(), APPLY_INTERVAL);
+    else applySoon();
   }
 
   void applyNow() {
     applier.pump(commitIndex);
+    if (applier.waitsForRoom()) applySoon();
+  }
+
+  private void applySoon() {
+    if (replica.timers().isTimerActive(Replica.Timer.APPLY)) return;
+    replica
+        .timers()
+        .startSingleTimer(Replica.Timer.APPLY, new RaftReplica.ApplyDue(), APPLY_INTERVAL);
   }
 
   /** Returns true if the node gets many entries, and this group will probably get more soon. */

@@ -1,6 +1,7 @@
 package folkmoot.node.raft;
 
 import folkmoot.node.raft.RaftMeters.Reason;
+import folkmoot.node.store.GroupAccount;
 import folkmoot.protocol.client.Bound;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
@@ -60,7 +61,7 @@ final class RequestHandler {
    */
   private void takeWrite(ClientRequest request, Operation.Write write) {
     boolean isRefused =
-        !replica.log().hasRoom()
+        !replica.log().hasRoom(GroupAccount.SMALL_BYTES)
             && replica.role() instanceof Leader
             && replica.health().diskHangs()
             && !write.releasesKeys();

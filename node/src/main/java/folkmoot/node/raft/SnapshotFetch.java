@@ -1,6 +1,7 @@
 package folkmoot.node.raft;
 
 import folkmoot.node.statemachine.StateMachine;
+import folkmoot.node.store.GroupAccount;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.raft.LogPosition;
 import folkmoot.protocol.raft.SnapshotMessage;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
@@ -58,6 +60,7 @@ final class SnapshotFetch {
   private final ActorRef<StateMachine.Command> stateMachine;
   private final ActorRef<Transport.Command> transport;
   private final ActorRef<RaftReplica.Command> replica;
+  private final GroupAccount unstaged;
   private final SnapshotMeters meters;
   private final ActorRef<StateMachine.Staged> taken;
   private final ActorRef<StateMachine.Completed> completed;
@@ -77,6 +80,7 @@ final class SnapshotFetch {
       ActorRef<StateMachine.Command> stateMachine,
       ActorRef<Transport.Command> transport,
       ActorRef<RaftReplica.Command> replica,
+      GroupAccount unstaged,
       SnapshotMeters meters) {
     this.context = context;
     this.timers = timers;
@@ -85,6 +89,7 @@ final class SnapshotFetch {
     this.stateMachine = stateMachine;
     this.transport = transport;
     this.replica = replica;
+    this.unstaged = unstaged;
     this.meters = meters;
     this.taken = context.messageAdapter(StateMachine.Staged.class, Taken::new);
     this.completed = context.messageAdapter(StateMachine.Completed.class, Completed::new);
@@ -96,6 +101,7 @@ final class SnapshotFetch {
       ActorRef<StateMachine.Command> stateMachine,
       ActorRef<Transport.Command> transport,
       ActorRef<RaftReplica.Command> replica,
+      GroupAccount unstaged,
       SnapshotMeters meters) {
     return Behaviors.setup(
         context ->
@@ -109,6 +115,7 @@ final class SnapshotFetch {
                             stateMachine,
                             transport,
                             replica,
+                            unstaged,
                             meters)
                         .begin()));
   }
@@ -127,7 +134,17 @@ final class SnapshotFetch {
         .onMessage(AskAgain.class, due -> onAskAgain())
         .onMessage(AskNext.class, due -> onAskNext())
         .onMessage(Throttle.class, this::onThrottle)
+        .onSignal(PostStop.class, stopped -> onPostStop())
         .build();
+  }
+
+  private Behavior<Command> onPostStop() {
+    unstaged.set(0);
+    return Behaviors.same();
+  }
+
+  private void countUnstaged() {
+    unstaged.set((long) (came - staged) * settings.snapshots().chunkBytes());
   }
 
   private Behavior<Command> onThrottle(Throttle told) {
@@ -187,11 +204,14 @@ final class SnapshotFetch {
     if (message instanceof SnapshotMessage.SnapshotDelayed delayed) return onDelayed(delayed);
     SnapshotChunk chunk = (SnapshotChunk) message;
     if (chunk.number() != came || !chunk.isIntact()) return Behaviors.same();
+    // The disk of this node is behind. The chunk is asked for again, as if it were lost.
+    if (!unstaged.hasRoom(chunk.bytes().length)) return Behaviors.same();
     if (end.isEmpty()) {
       end = Optional.of(chunk.position());
       replica.tell(new RaftReplica.FetchBegun(order.number(), chunk.lastIndex()));
     }
     came++;
+    countUnstaged();
     askedInVain = 0;
     meters.fetchedBytes.add(chunk.bytes().length);
     whole.update(chunk.bytes(), 0, chunk.bytes().length);
@@ -201,7 +221,9 @@ final class SnapshotFetch {
     return Behaviors.same();
   }
 
-  /** The source lives, and its link is full. It forgets a receiver that stops asking. */
+  /**
+   * The source lives, and has no room for the chunk yet. It forgets a receiver that stops asking.
+   */
   private Behavior<Command> onDelayed(SnapshotMessage.SnapshotDelayed delayed) {
     if (allCame) return Behaviors.same();
     if (end.isEmpty())
@@ -216,6 +238,7 @@ final class SnapshotFetch {
     if (report.transfer() != order.number()) return Behaviors.same();
     if (!report.good()) return end("its bytes make no sense");
     staged++;
+    countUnstaged();
     askedInVain = 0;
     askWhenAllowed();
     if (allCame && staged == came) {

@@ -1,7 +1,10 @@
 package folkmoot.node.raft;
 
 import folkmoot.node.statemachine.StateMachineRef;
+import folkmoot.node.store.GroupAccount;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.heap.Heap;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.raft.LogPosition;
 import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.RevealRule.Revealed;
@@ -24,6 +27,7 @@ final class SnapshotInstaller {
 
   private final Replica replica;
   private final StateMachineRef stateMachine;
+  private final Heap heap;
   private final SnapshotMeters meters;
   private Optional<Fetching> fetching = Optional.empty();
   private boolean failed;
@@ -33,9 +37,11 @@ final class SnapshotInstaller {
   private long started;
   private long askedNanos;
 
-  SnapshotInstaller(Replica replica, StateMachineRef stateMachine, SnapshotMeters meters) {
+  SnapshotInstaller(
+      Replica replica, StateMachineRef stateMachine, Heap heap, SnapshotMeters meters) {
     this.replica = replica;
     this.stateMachine = stateMachine;
+    this.heap = heap;
     this.meters = meters;
   }
 
@@ -141,6 +147,7 @@ final class SnapshotInstaller {
                     stateMachine.actor(),
                     replica.transport(),
                     replica.context().getSelf(),
+                    new GroupAccount(heap.account(Share.UNSYNCED_WRITES)),
                     meters),
                 "snapshot-" + order.number());
     fetching = Optional.of(new Fetching(order, fetch, 0));

@@ -1,6 +1,7 @@
 package folkmoot.node.raft;
 
 import folkmoot.node.statemachine.StateMachine;
+import folkmoot.node.store.CatchUpPlaces;
 import folkmoot.node.transport.Delivery;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.raft.SnapshotMessage;
@@ -42,6 +43,9 @@ final class SnapshotSender {
   private record Unsent(FetchSnapshot request, int chunk, Delivery.Refusal refusal)
       implements Command {}
 
+  /** The node may have room for the snapshot of this receiver now. */
+  private record Woken(Voter receiver) implements Command {}
+
   /** Look for receivers that say nothing any more. */
   private record Look() implements Command {}
 
@@ -50,12 +54,15 @@ final class SnapshotSender {
 
   /** A receiver, and what it last asked for; the snapshot comes when it is opened. */
   private static final class Receiver {
+    final CatchUpPlaces.Place place;
     FetchSnapshot request;
+    boolean isWaiting = true;
     OutgoingSnapshot snapshot;
     int looksSinceAsked;
 
-    Receiver(FetchSnapshot request) {
+    Receiver(FetchSnapshot request, CatchUpPlaces.Place place) {
       this.request = request;
+      this.place = place;
     }
   }
 
@@ -63,6 +70,7 @@ final class SnapshotSender {
   private final RaftSettings settings;
   private final ActorRef<StateMachine.Command> stateMachine;
   private final ActorRef<Transport.Command> transport;
+  private final CatchUpPlaces places;
   private final SnapshotMeters meters;
   private final ActorRef<StateMachine.SnapshotOpened> opened;
   private final SortedMap<Voter, Receiver> receivers = new TreeMap<>();
@@ -72,11 +80,13 @@ final class SnapshotSender {
       RaftSettings settings,
       ActorRef<StateMachine.Command> stateMachine,
       ActorRef<Transport.Command> transport,
+      CatchUpPlaces places,
       SnapshotMeters meters) {
     this.context = context;
     this.settings = settings;
     this.stateMachine = stateMachine;
     this.transport = transport;
+    this.places = places;
     this.meters = meters;
     this.opened = context.messageAdapter(StateMachine.SnapshotOpened.class, Opened::new);
   }
@@ -85,6 +95,7 @@ final class SnapshotSender {
       RaftSettings settings,
       ActorRef<StateMachine.Command> stateMachine,
       ActorRef<Transport.Command> transport,
+      CatchUpPlaces places,
       SnapshotMeters meters) {
     return Behaviors.setup(
         context ->
@@ -98,7 +109,8 @@ final class SnapshotSender {
                           received -> new Asked((FetchSnapshot) received.message()));
                   String channel = SnapshotMessage.channelOfSource(settings.group());
                   transport.tell(new Transport.Register(channel, asked));
-                  return new SnapshotSender(context, settings, stateMachine, transport, meters)
+                  return new SnapshotSender(
+                          context, settings, stateMachine, transport, places, meters)
                       .serving();
                 }));
   }
@@ -108,6 +120,7 @@ final class SnapshotSender {
         .onMessage(Asked.class, asked -> onAsked(asked.request()))
         .onMessage(Opened.class, report -> onOpened(report.opened()))
         .onMessage(Unsent.class, this::onUnsent)
+        .onMessage(Woken.class, this::onWoken)
         .onMessage(Look.class, look -> onLook())
         .onSignal(PostStop.class, stopped -> onPostStop())
         .build();
@@ -120,7 +133,8 @@ final class SnapshotSender {
     } else if (receiver.request.transfer() == request.transfer()) {
       receiver.request = request;
       receiver.looksSinceAsked = 0;
-      if (receiver.snapshot != null) send(receiver);
+      if (receiver.isWaiting) openOrDelay(receiver);
+      else if (receiver.snapshot != null) send(receiver);
     }
     return Behaviors.same();
   }
@@ -132,14 +146,33 @@ final class SnapshotSender {
     } else if (receivers.size() >= settings.snapshots().transfers()) {
       refuse(request, "enough snapshots are on their way");
     } else {
-      receivers.put(request.from(), new Receiver(request));
-      stateMachine.tell(new StateMachine.OpenSnapshot(request.transfer(), opened));
+      ActorRef<Command> self = context.getSelf();
+      Runnable wake = () -> self.tell(new Woken(request.from()));
+      Receiver receiver = new Receiver(request, places.placeFor(settings.group(), wake));
+      receivers.put(request.from(), receiver);
+      openOrDelay(receiver);
     }
+  }
+
+  private Behavior<Command> onWoken(Woken woken) {
+    Receiver receiver = receivers.get(woken.receiver());
+    if (receiver != null && receiver.isWaiting) openOrDelay(receiver);
+    return Behaviors.same();
+  }
+
+  private void openOrDelay(Receiver receiver) {
+    FetchSnapshot request = receiver.request;
+    receiver.isWaiting = !receiver.place.take(request.from().nodeId());
+    if (receiver.isWaiting) tellDelayed(request, Math.max(1, request.leastIndex()));
+    else stateMachine.tell(new StateMachine.OpenSnapshot(request.transfer(), opened));
   }
 
   private Behavior<Command> onOpened(StateMachine.SnapshotOpened report) {
     for (Receiver receiver : receivers.values()) {
-      boolean waits = receiver.snapshot == null && receiver.request.transfer() == report.token();
+      boolean waits =
+          !receiver.isWaiting
+              && receiver.snapshot == null
+              && receiver.request.transfer() == report.token();
       if (!waits) continue;
       take(receiver, report);
       return Behaviors.same();
@@ -152,7 +185,7 @@ final class SnapshotSender {
     FetchSnapshot request = receiver.request;
     if (report.snapshot().point().index() < request.leastIndex()) {
       report.snapshot().close();
-      receivers.remove(request.from());
+      forget(request.from());
       refuse(request, "the state here is not as far");
       return;
     }
@@ -190,16 +223,16 @@ final class SnapshotSender {
         || receiver.snapshot == null
         || receiver.request.transfer() != request.transfer()) return Behaviors.same();
     if (unsent.refusal() == Delivery.Refusal.NO_ROOM) receiver.snapshot.unsent(unsent.chunk());
-    if (unsent.chunk() == request.next())
-      transport.tell(
-          new Transport.Send(
-              request.from().nodeId(),
-              new SnapshotMessage.SnapshotDelayed(
-                  settings.group(),
-                  settings.self(),
-                  request.transfer(),
-                  receiver.snapshot.lastIndex())));
+    if (unsent.chunk() == request.next()) tellDelayed(request, receiver.snapshot.lastIndex());
     return Behaviors.same();
+  }
+
+  private void tellDelayed(FetchSnapshot request, long lastIndex) {
+    transport.tell(
+        new Transport.Send(
+            request.from().nodeId(),
+            new SnapshotMessage.SnapshotDelayed(
+                settings.group(), settings.self(), request.transfer(), lastIndex)));
   }
 
   private void refuse(FetchSnapshot request, String reason) {
@@ -224,7 +257,9 @@ final class SnapshotSender {
 
   private void forget(Voter peer) {
     Receiver receiver = receivers.remove(peer);
-    if (receiver != null && receiver.snapshot != null) receiver.snapshot.close();
+    if (receiver == null) return;
+    receiver.place.release();
+    if (receiver.snapshot != null) receiver.snapshot.close();
   }
 
   private Behavior<Command> onPostStop() {

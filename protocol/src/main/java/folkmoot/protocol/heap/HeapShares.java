@@ -31,6 +31,7 @@ public record HeapShares(long heapBytes) {
       case BATCH_KEYS, READS -> heapBytes / 10;
       case PARTIAL_RESULTS -> heapBytes / 12;
       case TRANSACTION_RESULTS, UNSENT_EVENTS -> heapBytes / 16;
+      case CATCH_UP -> Math.min(24 * MIB, heapBytes / 12);
       case UNSENT_LINES -> Math.min(48 * MIB, 2 * heapBytes / 15);
       case QUORUM_VALUES, UNSENT_CHANGES, RECENT_CHANGES -> 16 * MIB;
     };

@@ -47,6 +47,9 @@ public enum Share {
   UNSYNCED_WRITES,
   /** The committed entries that wait for their state machines. */
   UNAPPLIED_ENTRIES,
+  /** The snapshots that this node sends, and the parts of quorum partitions that it fetches. */
+  CATCH_UP,
+
   /** The messages that wait for other nodes. */
   LINKS;
 

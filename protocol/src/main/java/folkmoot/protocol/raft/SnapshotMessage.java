@@ -105,9 +105,9 @@ public sealed interface SnapshotMessage extends WireMessage {
   }
 
   /**
-   * The chunk that was asked for is late, because the link is full.
+   * The chunk that was asked for is late, because the link is full or other snapshots go first.
    *
-   * @param lastIndex of the last entry that is applied to the snapshot
+   * @param lastIndex the snapshot is applied at least to there
    */
   record SnapshotDelayed(String group, Voter from, long transfer, long lastIndex)
       implements SnapshotMessage {

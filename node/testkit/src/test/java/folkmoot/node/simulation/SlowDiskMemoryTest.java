@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A node whose disk hangs holds a limited number of bytes for it, and catches up afterwards. */
 @Tag("slow")
 class SlowDiskMemoryTest {
-  private static final int PARTITIONS = 8;
+  private static final int PARTITIONS = 32;
+  private static final int WRITERS = 8;
   private static final int VALUE_BYTES = 100_000;
   private static final long SHARE_BYTES = 1 << 20;
   private static final List<String> KEYS =
@@ -26,7 +27,7 @@ class SlowDiskMemoryTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"raft", "quorum"})
-  void newWritesPassTheShareByOneValueForEachPartitionAtMost(String strategy) {
+  void newWritesTakeTwiceTheShareAtMostHoweverManyPartitionsThereAre(String strategy) {
     try (SlowLinkCluster cluster =
         new SlowLinkCluster(1, strategy, PARTITIONS, Snapshots.DEFAULT, false)) {
       HeapAccount unsynced = unsyncedAtTheSlowNode(cluster);
@@ -39,7 +40,7 @@ class SlowDiskMemoryTest {
 
       int copies = strategy.equals("quorum") ? 2 : 1;
       assertThat(unsynced.used())
-          .isBetween(SHARE_BYTES, SHARE_BYTES + (long) PARTITIONS * copies * VALUE_BYTES);
+          .isBetween(SHARE_BYTES, 2 * SHARE_BYTES + (long) copies * VALUE_BYTES);
       awaitAllKeys(cluster, unsynced);
     }
   }
@@ -61,9 +62,31 @@ class SlowDiskMemoryTest {
     }
   }
 
+  @Test
+  void largeEntriesWaitInTheLogWhileOtherPartitionsHaveTooMuchToApply() {
+    try (SlowLinkCluster cluster = new SlowLinkCluster(1, "raft", 1, Snapshots.DEFAULT)) {
+      HeapAccount unapplied = accountOfTheSlowNode(cluster, Share.UNAPPLIED_ENTRIES);
+      cluster.connectTheSlowNode(1L << 30);
+      unapplied.add(2 * SHARE_BYTES);
+
+      cluster.put("small", 100, isAcknowledged -> {});
+      cluster.runUntil("the small value", () -> cluster.slowNodeHas("small"));
+      cluster.put("large", VALUE_BYTES, isAcknowledged -> {});
+      cluster.run(Duration.ofSeconds(3));
+      assertThat(cluster.slowNodeHas("large")).isFalse();
+
+      unapplied.add(-2 * SHARE_BYTES);
+      cluster.runUntil("the large value", () -> cluster.slowNodeHas("large"));
+      assertThat(unapplied.used()).isZero();
+    }
+  }
+
   private static HeapAccount unsyncedAtTheSlowNode(SlowLinkCluster cluster) {
-    SimulatedNode node = cluster.node(2).orElseThrow();
-    return node.environment.heap().account(Share.UNSYNCED_WRITES).limitTo(SHARE_BYTES);
+    return accountOfTheSlowNode(cluster, Share.UNSYNCED_WRITES);
+  }
+
+  private static HeapAccount accountOfTheSlowNode(SlowLinkCluster cluster, Share share) {
+    return cluster.node(2).orElseThrow().environment.heap().account(share).limitTo(SHARE_BYTES);
   }
 
   private static void hangTheDiskOfTheSlowNode(SlowLinkCluster cluster) {
@@ -72,8 +95,8 @@ class SlowDiskMemoryTest {
 
   private static void writeAll(SlowLinkCluster cluster) {
     List<Boolean> answers = new ArrayList<>();
-    for (int from = 0; from < KEYS.size(); from += PARTITIONS) {
-      int to = from + PARTITIONS;
+    for (int from = 0; from < KEYS.size(); from += WRITERS) {
+      int to = from + WRITERS;
       KEYS.subList(from, to).forEach(key -> cluster.put(key, VALUE_BYTES, answers::add));
       cluster.runUntil("the answers", () -> answers.size() == to);
     }

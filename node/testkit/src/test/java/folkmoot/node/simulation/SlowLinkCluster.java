@@ -25,6 +25,7 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.watch.HistoryBounds;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -54,13 +55,6 @@ final class SlowLinkCluster extends SimulatedCluster {
   private static final Duration STEP = Duration.ofMillis(100);
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
-  /** The history for watches would be a second copy of the values in each snapshot. */
-  private static final RaftSettings.Memory NO_HISTORY =
-      new RaftSettings.Memory(
-          RaftSettings.Memory.DEFAULT.idempotencyKeys(),
-          RaftSettings.Memory.DEFAULT.sessions(),
-          new HistoryBounds(1, 1));
-
   private final String strategy;
   private final RaftSettings.Snapshots snapshots;
   private final boolean quorumReadsWait;
@@ -68,6 +62,7 @@ final class SlowLinkCluster extends SimulatedCluster {
   private final Set<String> ledBySlowNode = new TreeSet<>();
   private boolean slowNodeAvoidsLeading = true;
   private long mostBudgetUsed;
+  private long mostCatchUpBytes;
 
   SlowLinkCluster(long seed, String strategy, int partitions, RaftSettings.Snapshots snapshots) {
     this(seed, strategy, partitions, snapshots, true);
@@ -98,12 +93,13 @@ final class SlowLinkCluster extends SimulatedCluster {
             new Keyspaces.Asked(
                 new CatalogRequest.Create(KEYSPACE, settings, TIMEOUT, system().nobody())));
     // The gateway raises the format at a large write.
-    if (strategy.equals("pbft"))
-      first()
-          .tellCatalog(
-              new Keyspaces.Asked(
-                  new CatalogRequest.RaiseLevel(
-                      Format.PBFT_WITHOUT_HISTORY.level(), TIMEOUT, system().nobody())));
+    int level =
+        strategy.equals("pbft")
+            ? Format.PBFT_WITHOUT_HISTORY.level()
+            : HistoryBounds.REFERENCES_LEVEL;
+    first()
+        .tellCatalog(
+            new Keyspaces.Asked(new CatalogRequest.RaiseLevel(level, TIMEOUT, system().nobody())));
     run(TIMEOUT);
     cutOffTheSlowNode();
     run(TIMEOUT);
@@ -137,7 +133,8 @@ final class SlowLinkCluster extends SimulatedCluster {
         RaftSettings.Limits limits =
             new RaftSettings.Limits(128 << 10, 64, 8 << 20, 16 << 20, 1000, 4 << 20, 4 << 20, 1000);
         return settings(
-            new RaftEngine.Settings(Conditions.TIMING, limits, NO_HISTORY, snapshots),
+            new RaftEngine.Settings(
+                Conditions.TIMING, limits, RaftSettings.Memory.DEFAULT, snapshots),
             new JournalSettings(4 << 20, 1 << 20, 64 << 20, 0),
             new PlacementSettings(2, 32 << 20, Optional.of(BALANCE_AFTER)));
       }
@@ -211,6 +208,11 @@ final class SlowLinkCluster extends SimulatedCluster {
     return mostBudgetUsed;
   }
 
+  /** Returns the most bytes that a node has set aside for transfers of states. */
+  long mostCatchUpBytes() {
+    return mostCatchUpBytes;
+  }
+
   Duration now() {
     return Duration.ofNanos(world.time().nowNanos());
   }
@@ -266,11 +268,14 @@ final class SlowLinkCluster extends SimulatedCluster {
   }
 
   private boolean observe() {
-    for (SimulatedMachine machine : members())
-      node(machine)
-          .ifPresent(
-              node -> mostBudgetUsed = Math.max(mostBudgetUsed, node.actors.sendBudget.used()));
+    for (SimulatedMachine machine : members()) node(machine).ifPresent(this::observe);
     return world.findings().none();
+  }
+
+  private void observe(SimulatedNode node) {
+    mostBudgetUsed = Math.max(mostBudgetUsed, node.actors.sendBudget.used());
+    mostCatchUpBytes =
+        Math.max(mostCatchUpBytes, node.environment.heap().account(Share.CATCH_UP).used());
   }
 
   void runUntil(String what, BooleanSupplier condition) {

@@ -48,7 +48,7 @@ class SlowLinkTest {
     "raft,   12, false, 100, 10, true",
     "raft,    1, false, 100, 10, true",
     "raft,   12, true,  100, 10, true",
-    "raft,   24, true,  100,  2, false",
+    "raft,   48, true,  100,  2, false",
     "quorum, 16, false, 120, 10, true",
     "quorum, 16, false, 120,  2, false",
     "pbft,    1, false,  15, 10, false",
@@ -84,6 +84,7 @@ class SlowLinkTest {
       assertThat(newWrites).doesNotContain(false);
       assertThat(cluster.bytesToTheSlowNode() / bytes).as("bytes for each byte").isLessThan(2);
       assertThat(bytes / linkBytes).as("share of one link").isGreaterThan(0.5);
+      assertThat(cluster.mostCatchUpBytes()).isLessThan(HeapShares.SMALLEST.limit(Share.CATCH_UP));
     }
   }
 
