@@ -9,6 +9,7 @@ import folkmoot.protocol.hold.HoldReplies;
 import folkmoot.protocol.once.Turn;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,8 @@ import org.apache.pekko.actor.typed.ActorRef;
 /**
  * Holds the operations that have set out, and takes the steps that {@link RetryPolicy} decides.
  * Each attempt has a number of its own, so a late or repeated answer is not taken for the answer to
- * a later attempt. Only the repetitions of a read of one node's copy share a number.
+ * a later attempt. Only the attempts at a node that has not answered in time share a number: it may
+ * only be slow, so its answer to any of them counts.
  */
 final class Flights {
   /** The gateway gives these services to its open requests. */
@@ -44,6 +46,11 @@ final class Flights {
   private final GatewayMeters meters;
   private final Owner owner;
   private final Map<Long, PendingRequest> flights = new LinkedHashMap<>();
+
+  /** An attempt at another node that was given up without an answer. */
+  private record Unanswered(long number, String node) {}
+
+  private final Map<PendingRequest.Client, Unanswered> unanswered = new IdentityHashMap<>();
 
   Flights(
       GatewaySettings settings,
@@ -125,6 +132,9 @@ final class Flights {
   private void again(long number, long now) {
     PendingRequest pending = flights.remove(number);
     pending.askedNode().ifPresent(pending.client().group()::doesNotLead);
+    pending
+        .askedNode()
+        .ifPresent(node -> unanswered.put(pending.client(), new Unanswered(number, node)));
     NextAction action =
         policy.leave(pending.journey(), pending.askedNode(), state -> policy.onDue(state, now));
     take(action, pending.journey(), pending.client(), now);
@@ -203,9 +213,9 @@ final class Flights {
     take(action, client, now);
   }
 
-  /** Takes an action; whatever stays under way gets a number that was never used. */
   private void take(NextAction action, PendingRequest.Client client, long now) {
     if (action instanceof NextAction.Finish finish) {
+      forgetUnanswered(client);
       finish(client.answer(), finish.answer());
     } else if (action instanceof NextAction.SendLocal ask) {
       ask(ask.journey(), client, Optional.empty(), now);
@@ -215,6 +225,7 @@ final class Flights {
       meters.paused();
       keep(backoff.journey(), client, Optional.empty());
     } else if (action instanceof NextAction.NewSession newSession) {
+      forgetUnanswered(client);
       RequestState.Request again = newSession.journey().request();
       owner.enterAgain(
           RequestState.begin(
@@ -266,16 +277,24 @@ final class Flights {
   }
 
   private long keep(RequestState state, PendingRequest.Client client, Optional<String> askedNode) {
-    long number = numbers.getAsLong();
+    Unanswered late = unanswered.isEmpty() ? null : unanswered.get(client);
+    boolean isAskedAgain = late != null && askedNode.filter(late.node()::equals).isPresent();
+    if (isAskedAgain) unanswered.remove(client);
+    long number = isAskedAgain ? late.number() : numbers.getAsLong();
     flights.put(number, new PendingRequest(state, client, askedNode));
     owner.wakeLater();
     return number;
+  }
+
+  private void forgetUnanswered(PendingRequest.Client client) {
+    if (!unanswered.isEmpty()) unanswered.remove(client);
   }
 
   /** Takes out all that is under way. */
   List<PendingRequest> drain() {
     List<PendingRequest> all = List.copyOf(flights.values());
     flights.clear();
+    unanswered.clear();
     return all;
   }
 }

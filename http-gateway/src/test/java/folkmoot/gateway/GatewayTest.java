@@ -170,6 +170,23 @@ class GatewayTest extends GatewayFixture {
   }
 
   @Test
+  void theLateAnswerOfTheLeaderCountsAlthoughItWasAskedAgain() {
+    CompletableFuture<Answer> answer = submit(READ);
+    ClientRequest here = asked();
+    reply(here, notLeader(here, "node-1", "node-2"));
+    ClientRequest first = forwarder.receiveMessage().request();
+    pass(Duration.ofMillis(510));
+    here = asked();
+    reply(here, notLeader(here, "node-1", "node-2"));
+    assertThat(forwarder.receiveMessage().toNode()).isEqualTo("node-2");
+
+    Found found = new Found(first.requestId(), VALUE, 4, ReadLevel.STRONG, served("node-2", "x"));
+    reply(first, found);
+
+    assertThat(answer.getNow(null)).isEqualTo(new Answer.Replied(found));
+  }
+
+  @Test
   void aLateReadIsNotRepeatedWhileThisNodeLeads() {
     gateway.run(new Gateway.LeaderIs(GROUP, "node-1"));
     submit(READ, false, true, Duration.ofSeconds(5));

@@ -61,8 +61,8 @@ public final class Forwarder {
 
   private record Answered(ClientReply reply) implements Command {}
 
-  /** The link had no room for a request. */
-  private record Unsent(long forwardId) implements Command {}
+  /** The link has not sent a request. */
+  private record Unsent(long forwardId, Delivery.Refusal refusal) implements Command {}
 
   private enum Tick implements Command {
     TICK
@@ -73,6 +73,9 @@ public final class Forwarder {
 
   /** An operation of another gateway that awaits the answer of this node's engine. */
   private record Served(String address, Forwarded.Request request, long lastTick, long bytes) {}
+
+  /** Names an answer that is not sent again while one of its kind is on its way. */
+  private record Result(long requestId, Class<?> kind) {}
 
   private final TimerScheduler<Command> timers;
   private final ForwarderSettings settings;
@@ -154,6 +157,9 @@ public final class Forwarder {
     asked.put(forwardId, new Asked(carry.forward().toNode(), request, lastTick(timeLeft)));
     meters.out.begins(asked.size());
     ActorRef<Command> self = context.getSelf();
+    // The repetitions of a request have one id, and only delay it on a slow link.
+    boolean isLarge = RequestSize.heapBytes(request.operation()) > 0;
+    Delivery delivery = isLarge ? Delivery.once(request.requestId()) : Delivery.PLAIN;
 
     transport.tell(
         new Transport.Send(
@@ -168,7 +174,7 @@ public final class Forwarder {
                 request.group(),
                 request.operation(),
                 timeLeft.toMillis()),
-            Delivery.PLAIN.whenRefused(refusal -> self.tell(new Unsent(forwardId)))));
+            delivery.whenRefused(refusal -> self.tell(new Unsent(forwardId, refusal)))));
     return Behaviors.same();
   }
 
@@ -176,7 +182,8 @@ public final class Forwarder {
     Asked waiting = asked.remove(unsent.forwardId());
     if (waiting == null) return Behaviors.same();
     meters.out.ends(asked.size());
-    waiting.request().replyTo().tell(linkIsFull(waiting.request().requestId()));
+    if (unsent.refusal() == Delivery.Refusal.NO_ROOM)
+      waiting.request().replyTo().tell(linkIsFull(waiting.request().requestId()));
     return Behaviors.same();
   }
 
@@ -288,17 +295,20 @@ public final class Forwarder {
   private void answer(Served waiting, ClientReply reply) {
     Forwarded.Request request = waiting.request();
     ClientReply theirs = ReplyNumbering.reply(reply, request.requestId());
+    boolean isRead = request.operation() instanceof Operation.Query;
     Delivery delivery =
-        request.operation() instanceof Operation.Query
-            ? Delivery.PLAIN.whenRefused(refusal -> refuseRead(waiting))
+        isRead || reply instanceof ClientReply.Ran
+            ? Delivery.once(new Result(request.requestId(), reply.getClass()))
             : Delivery.PLAIN;
+    if (isRead) delivery = delivery.whenRefused(refusal -> refuseRead(waiting, refusal));
     transport.tell(
         new Transport.SendTo(
             waiting.address(), new Forwarded.Reply(request.forwardId(), theirs), delivery));
   }
 
   /** A refusal may fit where the result did not. This runs on the thread of the link. */
-  private void refuseRead(Served read) {
+  private void refuseRead(Served read, Delivery.Refusal refusal) {
+    if (refusal == Delivery.Refusal.ON_ITS_WAY) return;
     Forwarded.Request request = read.request();
     transport.tell(
         new Transport.SendTo(
