@@ -6,7 +6,9 @@ import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.heap.Heap;
 import folkmoot.protocol.heap.HeapAccount;
 import folkmoot.protocol.heap.Share;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Limits the scans, range deletions and transactions that ask several partitions at once, so that
@@ -26,6 +28,9 @@ public final class FanOutBudget {
   private final int maxPartitions;
   private final HeapAccount bytes;
   private int partitions;
+
+  /** How many scans of each keyspace hold room. */
+  private final Map<String, Integer> largeScans = new HashMap<>();
 
   /**
    * Creates a budget.
@@ -51,6 +56,15 @@ public final class FanOutBudget {
 
   public synchronized void leave(int count) {
     partitions -= count;
+  }
+
+  /** Tells whether another scan would probably be read in vain, as it would find no room. */
+  synchronized boolean isFullOf(String keyspace) {
+    return largeScans.containsKey(keyspace) && !bytes.hasRoom();
+  }
+
+  synchronized void countLargeScans(String keyspace, int change) {
+    largeScans.merge(keyspace, change, (before, more) -> before + more == 0 ? null : before + more);
   }
 
   /** Returns how much items count while they are held. A few small ones do not count. */

@@ -29,6 +29,7 @@ final class PartitionedScan {
       (one, other) -> Arrays.compareUnsigned(utf8(one), utf8(other));
 
   private final Operation.Scan scan;
+  private final String keyspace;
   private final int groups;
   private final FanOutBudget budget;
   private final Consumer<Answer> caller;
@@ -50,8 +51,14 @@ final class PartitionedScan {
   private int answers;
   private boolean hasEnded;
 
-  PartitionedScan(Operation.Scan scan, int groups, FanOutBudget budget, Consumer<Answer> caller) {
+  PartitionedScan(
+      Operation.Scan scan,
+      String keyspace,
+      int groups,
+      FanOutBudget budget,
+      Consumer<Answer> caller) {
     this.scan = scan;
+    this.keyspace = keyspace;
     this.groups = groups;
     this.budget = budget;
     this.caller = caller;
@@ -65,7 +72,6 @@ final class PartitionedScan {
   void add(Answer answer) {
     budget.leave();
     if (hasEnded) return;
-    budget.release(heldBytes);
     if (!(answer instanceof Answer.Replied replied
         && replied.reply() instanceof ClientReply.Page page)) {
       end(answer);
@@ -81,8 +87,21 @@ final class PartitionedScan {
     }
     // Each group tells its first value, however large that is.
     if (FanOutBudget.weight(items) > 2L * scan.range().mostBytes()) cutToOnePage();
-    heldBytes = FanOutBudget.weight(items);
-    if (!budget.tryHold(heldBytes)) end(FanOutBudget.NO_ROOM);
+    if (!tryReserve(FanOutBudget.weight(items))) end(FanOutBudget.NO_ROOM);
+  }
+
+  /**
+   * Takes at once the room that all answers will probably need. Otherwise many scans would fill the
+   * room together, and none of them would end.
+   */
+  private boolean tryReserve(long weight) {
+    if (weight <= heldBytes) return true;
+    long likely = Math.min(weight * groups / answers, 2L * scan.range().mostBytes());
+    long more = Math.max(weight, likely) - heldBytes;
+    if (!budget.tryHold(more)) return false;
+    if (heldBytes == 0) budget.countLargeScans(keyspace, 1);
+    heldBytes += more;
+    return true;
   }
 
   private void add(ClientReply.Page page) {
@@ -117,6 +136,8 @@ final class PartitionedScan {
   private void end(Answer answer) {
     hasEnded = true;
     items.clear();
+    budget.release(heldBytes);
+    if (heldBytes > 0) budget.countLargeScans(keyspace, -1);
     caller.accept(answer);
   }
 

@@ -92,11 +92,16 @@ public record StoreClient(
       Operation.Scan scan,
       RequestOptions options,
       Consumer<Answer> answer) {
+    String keyspace = Keyspace.nameOf(groups.get(0).id());
+    if (fanOut.isFullOf(keyspace)) {
+      answer.accept(FanOutBudget.NO_ROOM);
+      return;
+    }
     if (!fanOut.tryEnter(groups.size())) {
       answer.accept(FanOutBudget.TOO_MANY);
       return;
     }
-    PartitionedScan merging = new PartitionedScan(scan, groups.size(), fanOut, answer);
+    PartitionedScan merging = new PartitionedScan(scan, keyspace, groups.size(), fanOut, answer);
     for (Keyspace.Group group : groups) submit(group.id(), merging.share(), options, merging::add);
   }
 

@@ -96,6 +96,24 @@ class FanOutTest {
   }
 
   @Test
+  void ofScansThatWouldFillTheRoomTogetherTheFirstEndsAndLaterOnesReadNothing() {
+    CompletableFuture<Answer> first = scan();
+    List<Gateway.Submit> ofFirst = asked();
+    CompletableFuture<Answer> second = scan();
+    List<Gateway.Submit> ofSecond = asked();
+    for (int at = 0; at < PARTITIONS; at++) {
+      answer(ofFirst.get(at), List.of(item("k" + at, 25_000)));
+      answer(ofSecond.get(at), List.of(item("k" + at, 25_000)));
+      if (at < PARTITIONS - 1) assertThat(scan()).isCompletedWithValue(FanOutBudget.NO_ROOM);
+    }
+
+    assertThat(first.getNow(null)).isInstanceOf(Answer.Merged.class);
+    assertThat(second).isCompletedWithValue(FanOutBudget.NO_ROOM);
+    assertThat(asked()).isEmpty();
+    assertAllIsFree();
+  }
+
+  @Test
   void aRangeDeletionLeavesThePartitionsForWhichThereIsNoRoom() {
     List<ScanRange.Item> keys =
         IntStream.range(0, 1000).mapToObj(key -> item("k" + key, 0)).toList();
