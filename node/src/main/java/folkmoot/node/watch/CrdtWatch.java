@@ -96,7 +96,7 @@ final class CrdtWatch extends Watch<CrdtFeed.Answer> {
     pulled = false;
     if (found.isEmpty()) {
       if (isAwaited()) tellProgress();
-    } else if (turn.take(found.size())) {
+    } else if (take(turn, found.size())) {
       if (isAwaited()) tell(found);
       else held = Optional.of(found);
     } else {

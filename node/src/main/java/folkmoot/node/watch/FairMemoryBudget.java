@@ -14,6 +14,9 @@ final class FairMemoryBudget {
   /** So much is given without waiting even if nothing is free. */
   private static final int SMALL_BYTES = 16 << 10;
 
+  /** The most watches of a node together take a quarter of the room with batches of this part. */
+  private static final int SHARE_OF_SMALL_BATCH = 1024;
+
   private final HeapAccount held;
   private long turns;
 
@@ -89,6 +92,15 @@ final class FairMemoryBudget {
     int count = (int) Math.max(1, Math.min(most, room / bytesOfEach));
     held.add(count * bytesOfEach);
     return count;
+  }
+
+  /** Tells whether so few bytes need not wait behind the large changes of other clients. */
+  boolean isSmall(long bytes) {
+    return bytes <= held.limit() / SHARE_OF_SMALL_BATCH;
+  }
+
+  synchronized boolean isAwaited() {
+    return !line.isEmpty();
   }
 
   /** So many bytes that some turn took are held no longer. */

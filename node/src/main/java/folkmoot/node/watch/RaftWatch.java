@@ -142,7 +142,7 @@ final class RaftWatch extends Watch<Feed.Answer> {
     if (found.batch().isEmpty()) {
       see(found.group(), found.batch().through());
       if (pulled.isEmpty() && isAwaited()) tellProgress();
-    } else if (turns.get(found.group()).take(found.batch().size())) {
+    } else if (take(turns.get(found.group()), found.batch().size())) {
       if (isAwaited()) tell(found.group(), found.batch());
       else held.put(found.group(), found.batch());
     } else if (!isAwaited()) {

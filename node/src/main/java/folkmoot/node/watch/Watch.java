@@ -24,6 +24,9 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * @param <A> what those answer who have what is watched
  */
 abstract class Watch<A> {
+  /** A client that takes nothing for this time loses its connection if others wait for its room. */
+  static final Duration STALL = Duration.ofSeconds(3);
+
   sealed interface Command {}
 
   record Asked(WatchRequest.OfOne request) implements Command {}
@@ -69,6 +72,14 @@ abstract class Watch<A> {
 
   /** Bytes of what the client was told last. */
   private long toldBytes;
+
+  /** All room that this watch has, with that of the told bytes. */
+  private long heldBytes;
+
+  private Optional<Runnable> disconnect = Optional.empty();
+
+  /** What remains of the patience with the client when the timer of its silence goes off. */
+  private Duration patienceLeft = Duration.ZERO;
 
   private Optional<ActorRef<WatchReply>> client = Optional.empty();
 
@@ -155,10 +166,21 @@ abstract class Watch<A> {
 
   /** See {@link FairMemoryBudget#takeSome}. */
   final int takeSome(int most, long bytesOfEach) {
-    return dependencies.room().takeSome(most, bytesOfEach);
+    int count = dependencies.room().takeSome(most, bytesOfEach);
+    heldBytes += count * bytesOfEach;
+    return count;
+  }
+
+  /** Takes room for a batch. A small one that is told at once does not wait for its turn. */
+  final boolean take(FairMemoryBudget.Turn turn, long bytes) {
+    if (isAwaited() && dependencies.room().isSmall(bytes)) return takeSome(1, bytes) == 1;
+    if (!turn.take(bytes)) return false;
+    heldBytes += bytes;
+    return true;
   }
 
   final void giveBack(long bytes) {
+    heldBytes -= bytes;
     dependencies.room().give(bytes);
   }
 
@@ -236,7 +258,7 @@ abstract class Watch<A> {
         .onMessage(Asked.class, request -> onAsked(request.request()))
         .onMessage(Told.class, told -> onTold(answer.cast(told.answer())))
         .onMessage(Heartbeat.class, beat -> onHeartbeat())
-        .onMessage(Silence.class, silence -> end(Reason.SLOW, seen()))
+        .onMessage(Silence.class, silence -> onSilence())
         .onMessage(End.class, end -> end(end.reason(), seen()))
         .onMessage(LookAgain.class, again -> pullAgain())
         // The timer of the beginning that went off as it ended.
@@ -252,6 +274,7 @@ abstract class Watch<A> {
       return Behaviors.stopped();
     }
     client = Optional.of(next.replyTo());
+    disconnect = next.disconnect();
     giveBackTold();
     timers.cancel(Timer.SILENCE);
     startHeartbeat();
@@ -290,7 +313,33 @@ abstract class Watch<A> {
   }
 
   private void awaitClient() {
-    timers.startSingleTimer(Timer.SILENCE, new Silence(), settings().patience());
+    awaitClient(settings().patience());
+  }
+
+  private void awaitClient(Duration patience) {
+    Duration step = disconnect.isPresent() && STALL.compareTo(patience) < 0 ? STALL : patience;
+    patienceLeft = patience.minus(step);
+    timers.startSingleTimer(Timer.SILENCE, new Silence(), step);
+  }
+
+  private Behavior<Command> onSilence() {
+    if (!disconnectIfInTheWay()) return waitsOn() ? Behaviors.same() : end(Reason.SLOW, seen());
+    leave();
+    dependencies.meters().ended(Reason.SLOW);
+    return Behaviors.stopped();
+  }
+
+  private boolean disconnectIfInTheWay() {
+    FairMemoryBudget room = dependencies.room();
+    if (disconnect.isEmpty() || room.isSmall(heldBytes) || !room.isAwaited()) return false;
+    disconnect.get().run();
+    return true;
+  }
+
+  private boolean waitsOn() {
+    if (patienceLeft.isZero()) return false;
+    awaitClient(patienceLeft);
+    return true;
   }
 
   // ---- over
@@ -316,7 +365,9 @@ abstract class Watch<A> {
               if (request.request() instanceof WatchRequest.Next next) next.replyTo().tell(ended);
               return Behaviors.stopped();
             })
-        .onMessage(Silence.class, gone -> Behaviors.stopped())
+        .onMessage(
+            Silence.class,
+            gone -> !disconnectIfInTheWay() && waitsOn() ? Behaviors.same() : Behaviors.stopped())
         // Of feeds that it has left, and of timers that are cancelled; it ends already.
         .onAnyMessage(late -> Behaviors.same())
         .onSignal(PostStop.class, stopped -> letGo())

@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
@@ -359,6 +360,28 @@ class WatchesTest {
     group.apply(put("a", "\"" + "x".repeat(5000) + "\""));
     next(large);
     assertThat(told()).as("while nothing else is held").containsExactly("g-2-1 PUT a");
+  }
+
+  @Test
+  void aStalledClientIsDisconnectedOnlyWhenOthersWaitForItsRoom() {
+    Group group = new Group("g");
+    Opened stalled = open("", Optional.empty());
+    Opened prompt = open("", Optional.empty());
+    AtomicInteger disconnects = new AtomicInteger();
+    group.apply(put("a", "\"" + "x".repeat(5000) + "\""));
+    stalled
+        .watch()
+        .tell(new WatchRequest.Next(client.getRef(), Optional.of(disconnects::incrementAndGet)));
+    assertThat(told()).containsExactly("g-1-1 PUT a");
+    TIME.timePasses(Watch.STALL);
+    next(prompt);
+    client.expectNoMessage();
+    assertThat(disconnects).hasValue(0);
+
+    TIME.timePasses(Watch.STALL);
+
+    assertThat(told()).containsExactly("g-1-1 PUT a");
+    assertThat(disconnects).hasValue(1);
   }
 
   @Test

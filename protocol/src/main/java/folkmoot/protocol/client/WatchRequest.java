@@ -59,8 +59,15 @@ public sealed interface WatchRequest {
    * The client has taken all: what comes next; answered by {@link WatchReply.Events}, or of values
    * that merge by {@link WatchReply.Values}, by {@link WatchReply.Progress} after a heartbeat's
    * time, or {@link WatchReply.Ended}.
+   *
+   * @param disconnect closes the connection of the client, and so frees what it has not taken. Any
+   *     thread may run it
    */
-  record Next(ActorRef<WatchReply> replyTo) implements OfOne {}
+  record Next(ActorRef<WatchReply> replyTo, Optional<Runnable> disconnect) implements OfOne {
+    public Next(ActorRef<WatchReply> replyTo) {
+      this(replyTo, Optional.empty());
+    }
+  }
 
   /** The client is gone. */
   record Close() implements OfOne {}

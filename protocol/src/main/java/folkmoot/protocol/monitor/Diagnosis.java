@@ -77,7 +77,14 @@ final class Diagnosis {
               }
             });
     if (broken.isEmpty()) return clear("links", "Heartbeats go both ways between all nodes.");
-    String network = "Check the network and the firewall between the remoting ports.";
+    boolean isFull =
+        seen.reports().values().stream()
+            .anyMatch(
+                report -> report.links().slow().filter(peers -> !peers.isEmpty()).isPresent());
+    String network =
+        isFull
+            ? "A link is full, so heartbeats may wait behind data. See the alert `slow_link`."
+            : "Check the network and the firewall between the remoting ports.";
     return RunbookStep.found(
         "links",
         "Links are broken: " + Phrases.list(new LinkedHashSet<>(broken)) + ".",

@@ -39,6 +39,8 @@ import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.MediaTypes;
 import org.apache.pekko.japi.Pair;
+import org.apache.pekko.stream.KillSwitches;
+import org.apache.pekko.stream.SharedKillSwitch;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
@@ -174,6 +176,7 @@ public final class WatchRoute {
         Source.single(stream.begin(opened.seen()))
             // A plain concat would ask for the next batch, and so free the room of an unsent one.
             .concatLazy(coming)
+            .via(told.connection.flow())
             .watchTermination(
                 (started, done) -> {
                   done.whenComplete(
@@ -192,9 +195,21 @@ public final class WatchRoute {
             header("X-Accel-Buffering", "no")));
   }
 
+  /** Only a failure ends a stream whose client does not read. Pekko HTTP logs its message. */
+  private static final class StalledClient extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    StalledClient() {
+      super("the client of a watch reads nothing, and others need its room", null, false, false);
+    }
+  }
+
   /** What one stream has told; touched by its own steps only, one after the other. */
   private static final class Told {
     private final long began = System.nanoTime();
+    private final SharedKillSwitch connection = KillSwitches.shared("watch");
+    private final Optional<Runnable> disconnect =
+        Optional.of(() -> connection.abort(new StalledClient()));
     private volatile boolean isOver;
     private volatile long events;
 
@@ -210,7 +225,7 @@ public final class WatchRoute {
   private CompletionStage<Optional<Pair<ActorRef<WatchRequest.OfOne>, ByteString>>> next(
       ActorRef<WatchRequest.OfOne> watch, Told told, EventStream stream) {
     return AskPattern.<WatchRequest.OfOne, WatchReply>ask(
-            watch, WatchRequest.Next::new, SILENCE, system.scheduler())
+            watch, to -> new WatchRequest.Next(to, told.disconnect), SILENCE, system.scheduler())
         .thenApply(reply -> Optional.of(Pair.create(watch, written(reply, told, stream))));
   }
 
