@@ -14,6 +14,7 @@ import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.RequestLog;
 import folkmoot.gateway.routes.common.Responses;
+import folkmoot.gateway.routes.common.StalledClientException;
 import folkmoot.gateway.routes.common.Unanswered;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.WatchReply;
@@ -195,21 +196,12 @@ public final class WatchRoute {
             header("X-Accel-Buffering", "no")));
   }
 
-  /** Only a failure ends a stream whose client does not read. Pekko HTTP logs its message. */
-  private static final class StalledClient extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
-    StalledClient() {
-      super("the client of a watch reads nothing, and others need its room", null, false, false);
-    }
-  }
-
   /** What one stream has told; touched by its own steps only, one after the other. */
   private static final class Told {
     private final long began = System.nanoTime();
     private final SharedKillSwitch connection = KillSwitches.shared("watch");
     private final Optional<Runnable> disconnect =
-        Optional.of(() -> connection.abort(new StalledClient()));
+        Optional.of(() -> connection.abort(new StalledClientException()));
     private volatile boolean isOver;
     private volatile long events;
 

@@ -13,9 +13,11 @@ import folkmoot.protocol.heap.Share;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
@@ -59,6 +61,7 @@ final class ServiceEvents {
   private final RouteDependencies shared;
   private final Supplier<Optional<String>> leaving;
   private final Semaphore places;
+  private final Set<UnsentEvents> holders = ConcurrentHashMap.newKeySet();
 
   ServiceEvents(RouteDependencies shared, Supplier<Optional<String>> leaving) {
     this.shared = shared;
@@ -98,7 +101,9 @@ final class ServiceEvents {
             .system()
             .systemActorOf(
                 feed.actor().apply(client), "subscription-" + UUID.randomUUID(), Props.empty());
-    UnsentEvents unsent = new UnsentEvents(shared.behind().heap().account(Share.UNSENT_EVENTS));
+    UnsentEvents unsent =
+        new UnsentEvents(
+            shared.behind().heap().account(Share.UNSENT_EVENTS), holders, System::nanoTime);
     // Unlike mapAsync, unfoldAsync keeps no batch in reserve, which would not be counted.
     Source<ByteString, NotUsed> batches =
         Source.unfoldAsync(
