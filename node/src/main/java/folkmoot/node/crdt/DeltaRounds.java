@@ -12,20 +12,14 @@ final class DeltaRounds {
   /** The most that an entry takes besides its name and its change. */
   private static final int HEAD_BYTES = 256;
 
-  /**
-   * In so many rounds in a row the replicator sends to every node, however many there are, and lets
-   * go of what all have.
-   */
-  private static final int ROUNDS = 5;
-
-  private final Runnable round;
+  private final Runnable flush;
   private int bytes;
 
   /**
-   * @param round makes the replicator begin one, behind all that it was told before
+   * @param flush makes the replicator send the changes that it was told before, and forget them
    */
-  DeltaRounds(Runnable round) {
-    this.round = round;
+  DeltaRounds(Runnable flush) {
+    this.flush = flush;
   }
 
   /**
@@ -36,9 +30,14 @@ final class DeltaRounds {
   void add(String entry, int change) {
     int more = HEAD_BYTES + entry.length() + change;
     if (bytes + more > MOST_BYTES) {
-      for (int i = 0; i < ROUNDS; i++) round.run();
+      flush.run();
       bytes = 0;
     }
     bytes += more;
+  }
+
+  /** Returns the most bytes of changes that the replicator may still keep. */
+  int keptBytes() {
+    return bytes;
   }
 }

@@ -107,6 +107,7 @@ final class QuorumRequests {
    * Changes an entry here and at these copies, as {@link ReplicatorClient#update}.
    *
    * @param after the entry with the change
+   * @param change bytes that the change takes, about
    */
   <V extends ReplicatedData> void update(
       Key<V> key,
@@ -120,16 +121,16 @@ final class QuorumRequests {
     boolean countsDisks = countsDisks(key, copies);
     // A direct write is sent besides the delta. Without a change, it has the whole entry.
     boolean isDirect = !countsDisks && !copies.isLocal();
-    windows.beforeUpdate(change + (isDirect ? CrdtMemory.heapBytes(Entries.change(after)) : 0));
+    long direct = isDirect ? CrdtMemory.heapBytes(Entries.change(after)) : 0;
+    windows.beforeUpdate(key.id(), change, direct);
     if (!countsDisks) {
-      replicator.update(key, initial, change, copies.nodes(), patience, modify, then);
+      replicator.update(key, initial, copies.nodes(), patience, modify, then);
       return;
     }
     CrdtMessage.Entry entry = LocalEntries.encode(key.id(), Entries.change(after));
     replicator.update(
         key,
         initial,
-        change,
         1,
         patience,
         modify,

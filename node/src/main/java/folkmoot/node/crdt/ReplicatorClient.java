@@ -30,11 +30,12 @@ import org.apache.pekko.cluster.ddata.Replicator.UpdateResponse;
  * with the question and is called when the answer comes, by the actor that asked.
  */
 final class ReplicatorClient {
+  /** In so many rounds in a row the replicator sends to up to 50 nodes, and cleans up once. */
+  private static final int DELTA_ROUNDS = 5;
+
   private final ActorRef replicator;
   private final ActorRef self;
   private final ActorRef nobody;
-  private final DeltaRounds rounds =
-      new DeltaRounds(() -> tell(Replicator$Internal$DeltaPropagationTick$.MODULE$));
   private final Deque<IntConsumer> counting = new ArrayDeque<>();
   private final Map<String, Integer> subscribed = new HashMap<>();
   private List<Runnable> untold = new ArrayList<>();
@@ -63,20 +64,17 @@ final class ReplicatorClient {
    * Changes a value.
    *
    * @param copies nodes that are to have it, this one among them
-   * @param change bytes that the change takes, about
    * @param modify called by the replicator, on its own thread
    */
   <V extends ReplicatedData> void update(
       Key<V> key,
       V initial,
-      int change,
       int copies,
       Duration patience,
       Function<V, V> modify,
       Consumer<UpdateResponse<?>> then) {
     Replicator.WriteConsistency consistency =
         copies == 1 ? Replicator.writeLocal() : new Replicator.WriteTo(copies, patience);
-    rounds.add(key.id(), change);
     tell(new Replicator.Update<>(key, initial, consistency, Optional.<Object>of(then), modify));
   }
 
@@ -152,9 +150,15 @@ final class ReplicatorClient {
     replicator.tell(new Replicator.Delete<>(key, Replicator.writeLocal()), ActorRef.noSender());
   }
 
+  /** Has the replicator send its deltas now to all members that are not left out. */
+  void sendDeltas() {
+    for (int i = 0; i < DELTA_ROUNDS; i++) tell(Replicator$Internal$DeltaPropagationTick$.MODULE$);
+  }
+
   /**
    * Has the replicator send no deltas to this member, and ask it only if the others do not answer.
-   * It treats the members that it takes for unreachable in this way.
+   * It treats the members that it takes for unreachable in this way. It keeps all deltas that such
+   * a member lacks, until {@link #sendDeltas} finds every member left out.
    */
   void leaveOut(Member member) {
     tell(new ClusterEvent.UnreachableMember(member));

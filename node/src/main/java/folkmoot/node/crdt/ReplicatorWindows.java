@@ -18,8 +18,9 @@ import org.apache.pekko.cluster.UniqueAddress;
  * and the answers to reads. They count in the {@link SendBudget} until the other replicator has
  * answered a probe that was sent behind them.
  *
- * <p>While the window of a node is full, it gets no deltas, and its reads wait. Gossip later brings
- * it what it has missed. Only the actor of the store may use this class.
+ * <p>While the window of a node is full, it gets no deltas, and its reads wait. The deltas that a
+ * slow or unreachable node misses are dropped, and gossip later brings it the values. Only the
+ * actor of the store may use this class.
  */
 final class ReplicatorWindows {
   /** A probe follows after so many bytes. So many may wait even if the budget is used up. */
@@ -63,6 +64,7 @@ final class ReplicatorWindows {
   private final SendBudget budget;
   private final Clock clock;
   private final Map<UniqueAddress, Peer> peers = new HashMap<>();
+  private final DeltaRounds deltas = new DeltaRounds(this::flushDeltas);
   private long lastProbe;
 
   ReplicatorWindows(
@@ -86,8 +88,14 @@ final class ReplicatorWindows {
     return waiting >= budget.free() / SHARE_OF_FREE || (isLate && waiting >= SLOW_BYTES);
   }
 
-  /** To be called before the replicator is told of an update that sends each node so many bytes. */
-  void beforeUpdate(long bytes) {
+  /**
+   * To be called before the replicator is told of an update.
+   *
+   * @param change bytes of its delta
+   * @param direct bytes that it may send to each node besides the delta
+   */
+  void beforeUpdate(String entry, int change, long direct) {
+    deltas.add(entry, change);
     for (Peer peer : peers.values()) {
       if (isFull(peer)) {
         // It is repeated, since an event of the cluster may have undone it.
@@ -95,9 +103,28 @@ final class ReplicatorWindows {
         peer.isLeftOut = true;
       } else {
         include(peer);
-        count(peer, bytes);
+        count(peer, change + direct);
       }
     }
+  }
+
+  /**
+   * Sends the deltas to the nodes that can take them, and then drops them all. Pekko's {@code
+   * DeltaPropagationSelector} would keep them for the other nodes without a limit, and later send
+   * them in one message. It empties its table only in a cleanup that finds no node reachable.
+   */
+  private void flushDeltas() {
+    replicator.sendDeltas();
+    for (Peer peer : peers.values()) replicator.leaveOut(peer.member);
+    replicator.sendDeltas();
+    peers.values().forEach(this::tellReachability);
+  }
+
+  /** A node that the cluster cannot reach stays left out, whether its window has room or not. */
+  private void tellReachability(Peer peer) {
+    if (peer.isLeftOut || Cluster.get(system).state().getUnreachable().contains(peer.member))
+      replicator.leaveOut(peer.member);
+    else replicator.include(peer.member);
   }
 
   /** Lets the replicator answer a read of another node, now or when that node has room. */
@@ -150,8 +177,11 @@ final class ReplicatorWindows {
   }
 
   private void include(Peer peer) {
-    if (peer.isLeftOut) replicator.include(peer.member);
+    if (!peer.isLeftOut) return;
     peer.isLeftOut = false;
+    tellReachability(peer);
+    // It now gets the deltas since the last flush.
+    count(peer, deltas.keptBytes());
   }
 
   /** Follows the members of the cluster, and repeats the probes that are not answered. */
@@ -160,13 +190,15 @@ final class ReplicatorWindows {
     for (Peer peer : peers.values()) {
       if (!members.containsKey(peer.member.uniqueAddress())) {
         confirm(peer, peer.sent);
-        include(peer);
+        replicator.include(peer.member);
       } else if (peer.sent > peer.confirmed) {
         probe(peer);
       }
     }
     peers.keySet().retainAll(members.keySet());
     members.forEach((address, member) -> peers.computeIfAbsent(address, first -> new Peer(member)));
+    // An event of the cluster may have crossed with what the replicator was told.
+    peers.values().forEach(this::tellReachability);
   }
 
   private Map<UniqueAddress, Member> otherMembers() {

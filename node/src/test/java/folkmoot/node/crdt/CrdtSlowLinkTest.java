@@ -19,22 +19,31 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.cluster.Cluster;
+import org.apache.pekko.cluster.Member;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One node is behind a narrow link, which remoting and the messages of the stores share. */
+/** One node is dead, or behind a narrow link that remoting and the messages of the stores share. */
 @Tag("slow")
 @Tag("long")
 class CrdtSlowLinkTest {
   private static final int VALUE_BYTES = 50_000;
+  private static final int FRAME_BYTES = 256 << 10;
   private static final long MEGABIT = 1_000_000;
+
+  /** So many rounds of 400 kB fill the window of a stalled node, even if it is not late yet. */
+  private static final int ROUNDS = 20;
 
   private final Random random = new Random(1);
 
@@ -80,14 +89,109 @@ class CrdtSlowLinkTest {
 
   /** Lets the link go on, and counts the bytes up to a message that is sent behind all others. */
   private static long queuedInRemoting(NarrowPort link, Peer near, Peer far) {
-    long before = link.bytes();
+    String marker = "the end of the queue";
+    StringBuffer crossed = link.record();
     var replicator =
         Adapter.toClassic(near.system)
             .actorSelection("pekko://folkmoot@" + far.address() + "/user/crdt/replicator");
-    CompletionStage<Long> atArrival =
-        replicator.resolveOne(Duration.ofMinutes(1)).thenApply(found -> link.bytes());
+    replicator.tell(marker, ActorRef.noSender());
     link.resume();
-    return Peers.wait(atArrival) - before;
+    Poll.until("the marker has crossed", () -> crossed.indexOf(marker) >= 0);
+    return crossed.indexOf(marker);
+  }
+
+  @Test
+  void theDeltasThatAStalledNodeMissesDoNotStayInTheHeap() throws IOException {
+    try (NarrowPort link = new NarrowPort(FreePorts.next(), 1000 * MEGABIT);
+        Peers peers = new Peers(folder, 3)) {
+      Trio trio = new Trio(peers, peers.startBehind("third", link));
+      link.stall();
+
+      for (int round = 0; round < ROUNDS; round++) {
+        trio.overwriteAll();
+        assertThat(trio.probe.deltaBytes()).isLessThan(FRAME_BYTES);
+      }
+      assertThat(trio.probe.leavesOut(trio.third)).isTrue();
+
+      link.resume();
+      trio.awaitReturnOf(trio.third);
+    }
+  }
+
+  @Test
+  void theDeltasThatADeadNodeMissesDoNotStayInTheHeap() throws IOException {
+    try (Peers peers = new Peers(folder, 3)) {
+      Trio trio = new Trio(peers, peers.start("third"));
+      Member dead = Cluster.get(trio.third.system).selfMember();
+      trio.third.kill();
+      Poll.until(
+          "the cluster misses the node",
+          () -> Cluster.get(trio.writer.system).state().getUnreachable().contains(dead));
+
+      for (int round = 0; round < ROUNDS; round++) {
+        trio.overwriteAll();
+        assertThat(trio.probe.deltaBytes()).isLessThan(FRAME_BYTES);
+        // Otherwise direct writes would wait for the dead node.
+        assertThat(trio.probe.leavesOut(trio.third)).isTrue();
+      }
+
+      Peer again = peers.start("third");
+      again.join(trio.writer);
+      trio.awaitReturnOf(again);
+    }
+  }
+
+  /** Three nodes that have had deltas of all keys. Gossip is off, so only deltas carry a change. */
+  private final class Trio {
+    final Peer writer;
+    final Peer healthy;
+    final Peer third;
+    final ReplicatorProbe probe;
+    private final Map<String, String> values = new TreeMap<>();
+
+    Trio(Peers peers, Peer third) throws IOException {
+      this.writer = peers.start("writer");
+      this.healthy = peers.start("healthy");
+      this.third = third;
+      peers.form(writer, healthy, third);
+      keep(new Keyspace.Group(Peers.GROUP, disks(writer, healthy, third)), writer, healthy, third);
+      // Together the keys are larger than a frame.
+      for (int i = 0; i < 8; i++) values.put("key-" + i, "");
+      // The first values split the buckets.
+      overwriteAll();
+      overwriteAll();
+      awaitAllAt(third);
+      this.probe = new ReplicatorProbe(writer);
+      for (ReplicatorProbe each :
+          List.of(probe, new ReplicatorProbe(healthy), new ReplicatorProbe(third)))
+        each.gossip(false);
+      // On an overloaded machine the cluster may miss the healthy node, too.
+      probe.onUnreachable(healthy, () -> probe.gossip(true));
+    }
+
+    /** Gives each key a new value, and waits until the healthy node has them all. */
+    void overwriteAll() {
+      values.replaceAll((key, old) -> newValue());
+      values.forEach((key, value) -> set(writer, key, value));
+      awaitAllAt(healthy);
+    }
+
+    /** Gossip brings the node what it has missed, and the writer leaves it out no longer. */
+    void awaitReturnOf(Peer node) {
+      node.awaitMembers(3);
+      probe.gossip(true);
+      awaitAllAt(node);
+      Poll.until("nothing waits", () -> writer.sendBudget.used() == 0 && !probe.leavesOut(node));
+      assertThat(probe.errors).noneMatch(error -> error.contains("oversized"));
+    }
+
+    private void awaitAllAt(Peer node) {
+      values.forEach(
+          (key, value) ->
+              Poll.until(
+                  node.name + " has " + key,
+                  () -> new Shown.Value(Optional.of(value)).equals(node.shown(key))));
+    }
   }
 
   @Test

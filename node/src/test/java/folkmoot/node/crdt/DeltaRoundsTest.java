@@ -6,31 +6,30 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class DeltaRoundsTest {
-  private final AtomicInteger begun = new AtomicInteger();
-  private final DeltaRounds rounds = new DeltaRounds(begun::incrementAndGet);
+  private final AtomicInteger flushes = new AtomicInteger();
+  private final DeltaRounds rounds = new DeltaRounds(flushes::incrementAndGet);
 
   @Test
   void whatFitsIntoAFrameWaitsForTheReplicator() {
     for (int i = 0; i < 100; i++) rounds.add("entry", 1000);
-    assertThat(begun).hasValue(0);
+    assertThat(flushes).hasValue(0);
   }
 
-  /** Five rounds reach all nodes, and so none has to be sent more than this at once. */
   @Test
   void beforeItIsMoreAllIsSent() {
     rounds.add("entry", 100_000);
     rounds.add("entry", 60_000);
-    assertThat(begun).hasValue(5);
+    assertThat(flushes).hasValue(1);
     rounds.add("entry", 60_000);
-    assertThat(begun).as("counted anew").hasValue(5);
+    assertThat(flushes).as("counted anew").hasValue(1);
     rounds.add("entry", 60_000);
-    assertThat(begun).hasValue(10);
+    assertThat(flushes).hasValue(2);
   }
 
   /** Each takes its name and more. */
   @Test
   void manySmallChangesAreMuchToo() {
     for (int i = 0; i < 1000; i++) rounds.add("entry", 0);
-    assertThat(begun).hasValue(5);
+    assertThat(flushes).hasValue(1);
   }
 }

@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
@@ -29,6 +30,7 @@ final class NarrowPort implements AutoCloseable {
   private final ExecutorService linkThread = Executors.newSingleThreadExecutor();
   private final Semaphore wire = new Semaphore(1, true);
   private final AtomicLong bytes = new AtomicLong();
+  private volatile StringBuffer recording;
 
   NarrowPort(int target, long bitsPerSecond) throws IOException {
     this.server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -48,6 +50,12 @@ final class NarrowPort implements AutoCloseable {
   /** Returns the bytes that have crossed the link. */
   long bytes() {
     return bytes.get();
+  }
+
+  /** Returns what remoting sends over the link from now on, with one character for each byte. */
+  StringBuffer record() {
+    recording = new StringBuffer();
+    return recording;
   }
 
   /** Nothing crosses the link until {@link #resume}. Nothing is lost. */
@@ -99,7 +107,11 @@ final class NarrowPort implements AutoCloseable {
       out.write(head);
       byte[] buffer = new byte[16 << 10];
       for (int length = in.read(buffer); length > 0; length = in.read(buffer)) {
-        if (head[HEAD_BYTES - 1] != CONTROL_STREAM) occupy(length);
+        if (head[HEAD_BYTES - 1] != CONTROL_STREAM) {
+          occupy(length);
+          if (recording != null)
+            recording.append(new String(buffer, 0, length, StandardCharsets.ISO_8859_1));
+        }
         out.write(buffer, 0, length);
       }
     } catch (IOException | InterruptedException ended) {
