@@ -132,7 +132,8 @@ final class ActiveReplica
             dependencies.disk());
     this.agreement = new Agreement(context, parts, this);
     this.proposer =
-        new Proposer(parts, executor::sent, this::wanted, this::hasRoomFor, agreement::begin);
+        new Proposer(
+            parts, executor::sent, this::wanted, next -> hasRoomFor(next, 0), agreement::begin);
     this.queries = new ReplicaQueries(parts, stateMachine, stateReplies, dependencies.answers());
     this.reporter = new PhaseReporter(parts, executor, peers, lostLog, handover);
     this.startLag =
@@ -251,7 +252,8 @@ final class ActiveReplica
       Signed<Prepare> vote = new Signed<>(signed.signer(), prepare, signed.signature());
       if (isEarly(prepare.view(), received)) return;
       if (received.attachment().length == 0) agreement.voted(vote);
-      else if (hasRoomFor(prepare.sequence())) agreement.proposed(vote, received.attachment());
+      else if (hasRoomFor(prepare.sequence(), received.attachment().length))
+        agreement.proposed(vote, received.attachment());
     } else if (message instanceof Commit commit) {
       if (isEarly(commit.view(), received)) return;
       agreement.committing(new Signed<>(signed.signer(), commit, signed.signature()));
@@ -324,12 +326,12 @@ final class ActiveReplica
 
   /**
    * Tells whether the replica may take a batch now; if not, it gets the batch again later. One that
-   * it can execute at once always has room, so that the group goes on.
+   * it can execute at once waits only for the journal, so that the group goes on.
    */
-  private boolean hasRoomFor(long sequence) {
+  private boolean hasRoomFor(long sequence, int bytes) {
     ReplicaMemory memory = dependencies.memory();
     boolean isNext = sequence == executor.executed() + 1;
-    return memory.unsynced().hasRoom() && (isNext || memory.batches().hasRoom());
+    return memory.unsynced().hasRoom(bytes) && (isNext || memory.batches().hasRoom());
   }
 
   /**
@@ -374,7 +376,7 @@ final class ActiveReplica
     Commit commit = proof.message();
     long sequence = commit.sequence();
     if (sequence <= executor.sent() || promises.committed(sequence).isPresent()) return;
-    if (promises.accepted(sequence).isEmpty() && !hasRoomFor(sequence)) return;
+    if (promises.accepted(sequence).isEmpty() && !hasRoomFor(sequence, batch.length)) return;
     if (batch.length > 0)
       parts.journal().append(new LogRecord.Stored(sequence, commit.digest(), batch));
     parts.journal().append(new LogRecord.Committed(proof));
@@ -383,7 +385,7 @@ final class ActiveReplica
 
   private void onFound(byte[] batch) {
     Optional<LogRecord.Stored> record = executor.found(batch);
-    if (record.isEmpty() || !hasRoomFor(record.get().sequence())) return;
+    if (record.isEmpty() || !hasRoomFor(record.get().sequence(), batch.length)) return;
     parts.journal().append(record.get());
     proceed();
   }

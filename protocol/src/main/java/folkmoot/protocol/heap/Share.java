@@ -49,6 +49,9 @@ public enum Share {
   UNSYNCED_WRITES,
   /** The committed entries that wait for their state machines. */
   UNAPPLIED_ENTRIES,
+  /** The snapshots that this node sends, and the parts of quorum partitions that it fetches. */
+  CATCH_UP,
+
   /** The batches that the members of PBFT groups have yet to execute, or keep for others. */
   PBFT_BATCHES,
   /** The messages that wait at the members of PBFT groups. */
