@@ -6,6 +6,7 @@ import folkmoot.gateway.CountedHeap;
 import folkmoot.node.journal.Journal;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.statemachine.StateMachineSettings;
+import folkmoot.node.store.CatchUpPlaces;
 import folkmoot.node.store.SortedMapStateStore;
 import folkmoot.node.time.Clock;
 import folkmoot.node.time.SettledTime;
@@ -177,6 +178,7 @@ final class ReplicaRig implements AutoCloseable {
         timeouts,
         start,
         HoldRules.STANDARD,
+        new CatchUpPlaces(heap),
         heap);
   }
 
