@@ -14,6 +14,7 @@ import folkmoot.node.engine.Engine;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.Role;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.merge.Breadth;
 import folkmoot.protocol.merge.Shown;
 import folkmoot.protocol.merge.Update;
@@ -47,7 +48,7 @@ class CrdtStoreTest {
       assertThat(one.update("large", "lww_register", new Update.Set("1".repeat(20_000))))
           .isInstanceOf(ClientReply.Merged.class);
       assertThat(one.read("large", new Breadth.Local()))
-          .isEqualTo(new ClientReply.Overloaded(1, "held_bytes", 100));
+          .isEqualTo(ClientReply.Overloaded.of(1, Share.READS));
       assertThat(one.shown("small")).isNull();
       one.answers.giveBack(Integer.MAX_VALUE);
       assertThat(one.shown("large")).isNotNull();

@@ -28,7 +28,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReplicaMemoryTest {
   private static final Operation.Put LARGE = put(200_000);
   private static final long ENTRY_BYTES = entry(1, 1, LARGE).encodedBytes();
-  private static final long OTHER_GROUPS = 1 << 30;
 
   private final ReplicaRig rig = new ReplicaRig(settings(), WriteLoad.standard());
   private final HeapAccount unsynced = rig.heap.account(Share.UNSYNCED_WRITES);
@@ -42,10 +41,10 @@ class ReplicaMemoryTest {
   @Test
   void aFollowerTakesOneLargeEntryAtATimeWhileTheShareIsFull() {
     follow();
-    unsynced.add(OTHER_GROUPS);
+    unsynced.add(unsynced.limit());
 
     for (long index = 1; index <= 3; index++) hear(entry(1, index, LARGE), 0);
-    assertThat(unsynced.used()).isEqualTo(OTHER_GROUPS + ENTRY_BYTES);
+    assertThat(unsynced.used()).isEqualTo(unsynced.limit() + ENTRY_BYTES);
 
     rig.persist(nextWrite());
     hear(entry(1, 2, LARGE), 0);
@@ -55,7 +54,7 @@ class ReplicaMemoryTest {
   @Test
   void smallEntriesDoNotWaitForAFullShare() {
     follow();
-    unsynced.add(OTHER_GROUPS);
+    unsynced.add(unsynced.limit());
 
     for (long index = 1; index <= 20; index++) {
       hear(entry(1, index, put(100)), 0);
@@ -106,11 +105,11 @@ class ReplicaMemoryTest {
   @Test
   void allEntriesAreAppliedWhileOtherGroupsFillTheShare() {
     follow();
-    unapplied.add(OTHER_GROUPS);
+    unapplied.add(unapplied.limit());
 
     for (long index = 1; index <= 3; index++) commit(index);
 
-    assertThat(unapplied.used()).isEqualTo(OTHER_GROUPS);
+    assertThat(unapplied.used()).isEqualTo(unapplied.limit());
     rig.ask(1, new Operation.Read("key", ReadLevel.EVENTUAL, 0));
     assertThat(rig.client.expectMessageClass(ClientReply.Found.class).version()).isEqualTo(3);
   }
