@@ -52,7 +52,8 @@ final class Flights {
   /** An attempt at another node that was given up without an answer. */
   private record Unanswered(long number, String node) {}
 
-  private final Map<PendingRequest.Client, Unanswered> unanswered = new IdentityHashMap<>();
+  private final IdentityHashMap<PendingRequest.Client, Unanswered> unanswered =
+      new IdentityHashMap<>();
 
   Flights(
       GatewaySettings settings,
