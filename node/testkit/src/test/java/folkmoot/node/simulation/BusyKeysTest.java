@@ -16,10 +16,14 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
+import folkmoot.protocol.hold.Branch;
 import folkmoot.protocol.hold.HoldCommand;
 import folkmoot.protocol.hold.HoldRef;
 import folkmoot.protocol.hold.HoldReplies;
+import folkmoot.protocol.hold.HoldRule;
+import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.once.Digest;
+import folkmoot.protocol.once.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -176,6 +180,39 @@ class BusyKeysTest {
       BusyKeysCluster cluster, int node, String key, ReadLevel level) {
     return (ClientReply.Found)
         cluster.await(node, new Operation.Read(key, level, 0), OPTIONS).clientReply().orElseThrow();
+  }
+
+  /**
+   * Lets a write and then a transaction wait for a held key, and returns a violation if the younger
+   * one goes first. The seed moves the end of the hold.
+   */
+  static List<String> orderOfWaiters(HoldRule rule, long seed) {
+    HoldRules rules = new HoldRules(rule, HoldRules.STANDARD.decision(), HoldRules.STANDARD.cut());
+    try (BusyKeysCluster cluster = new BusyKeysCluster(NodeRules.STANDARD.with(rules))) {
+      String key = cluster.keyIn(0, "held");
+      HoldRef held = hold(cluster, key, Optional.empty());
+      List<Answer> told = new ArrayList<>();
+      cluster.send(0, new Operation.Increment(key, 1, MAJORITY), OPTIONS, told::add);
+      cluster.run(Duration.ofMillis(50));
+      List<String> keys = List.of(key, cluster.keyIn(1, "other"));
+      cluster.send(0, transaction(increments(keys)), OPTIONS, any -> {});
+      cluster.run(Duration.ofMillis(50 + 17 * seed % 200));
+
+      HoldCommand abort =
+          new HoldCommand.Decide(
+              held.id(),
+              Branch.ABORT,
+              List.of(),
+              HoldReplies.encode(Outcome.nothing(0)),
+              List.of());
+      cluster.client(0).submit(held.group(), abort, OPTIONS, any -> {});
+      cluster.run(OPTIONS.timeout());
+
+      return told.get(0).clientReply().orElse(null) instanceof ClientReply.Counted counted
+              && counted.value() == 1
+          ? List.of()
+          : List.of("liveness: a younger transaction passes a write, which is told " + told.get(0));
+    }
   }
 
   /** Holds a key for good. */

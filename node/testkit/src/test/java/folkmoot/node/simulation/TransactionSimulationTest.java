@@ -9,6 +9,7 @@ import folkmoot.protocol.hold.DecisionRule;
 import folkmoot.protocol.hold.HoldCommand;
 import folkmoot.protocol.hold.HoldRef;
 import folkmoot.protocol.hold.HoldRule;
+import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.once.Outcome;
 import java.time.Duration;
 import java.util.List;
@@ -252,14 +253,19 @@ class TransactionSimulationTest {
                 return entryIndex - 1;
               }
             }),
-        simulation.hunt(
+        new MutantHunt(
             "hold: only holds wait in the queue",
-            new HoldRule() {
-              @Override
-              public boolean waitsInQueue(boolean isHold) {
-                return isHold;
-              }
-            }),
+            seed -> true,
+            seed ->
+                BusyKeysTest.orderOfWaiters(
+                    new HoldRule() {
+                      @Override
+                      public boolean waitsInQueue(boolean isHold) {
+                        return isHold;
+                      }
+                    },
+                    seed),
+            seed -> BusyKeysTest.orderOfWaiters(HoldRules.STANDARD.hold(), seed)),
         simulation.hunt(
             "hold: a write of a bundle goes alone after an unknown outcome",
             new HoldRule() {
