@@ -187,8 +187,7 @@ class BusyKeysTest {
    * one goes first. The seed moves the end of the hold.
    */
   static List<String> orderOfWaiters(HoldRule rule, long seed) {
-    HoldRules rules = new HoldRules(rule, HoldRules.STANDARD.decision(), HoldRules.STANDARD.cut());
-    try (BusyKeysCluster cluster = new BusyKeysCluster(NodeRules.STANDARD.with(rules))) {
+    try (BusyKeysCluster cluster = clusterWith(rule)) {
       String key = cluster.keyIn(0, "held");
       HoldRef held = hold(cluster, key, Optional.empty());
       List<Answer> told = new ArrayList<>();
@@ -198,21 +197,51 @@ class BusyKeysTest {
       cluster.send(0, transaction(increments(keys)), OPTIONS, any -> {});
       cluster.run(Duration.ofMillis(50 + 17 * seed % 200));
 
-      HoldCommand abort =
-          new HoldCommand.Decide(
-              held.id(),
-              Branch.ABORT,
-              List.of(),
-              HoldReplies.encode(Outcome.nothing(0)),
-              List.of());
-      cluster.client(0).submit(held.group(), abort, OPTIONS, any -> {});
-      cluster.run(OPTIONS.timeout());
+      abort(cluster, held);
 
-      return told.get(0).clientReply().orElse(null) instanceof ClientReply.Counted counted
-              && counted.value() == 1
+      return isFirstIncrement(told.get(0))
           ? List.of()
           : List.of("liveness: a younger transaction passes a write, which is told " + told.get(0));
     }
+  }
+
+  /** Returns a violation if a write that was refused for a held key is proposed again. */
+  static List<String> refusedWrite(HoldRule rule, long seed) {
+    try (BusyKeysCluster cluster = clusterWith(rule)) {
+      String key = cluster.keyIn(0, "held");
+      HoldRef held = hold(cluster, key, Optional.empty());
+      Operation increment = new Operation.Increment(key, 1, MAJORITY);
+      RequestOptions brief = OPTIONS.withTimeout(Duration.ofMillis(400 + 17 * seed % 200));
+      assertThat(cluster.await(0, increment, brief)).matches(BusyKeysTest::isKeyHeld);
+
+      abort(cluster, held);
+
+      Answer next = cluster.await(0, increment, OPTIONS);
+      if (!isFirstIncrement(next)) return List.of("a refused write is applied later: " + next);
+      long version = ((ClientReply.Counted) next.clientReply().orElseThrow()).version();
+      // Two attempts fit into its time. The end of the hold and the next write have an entry each.
+      long entries = version - held.id().index() - 2;
+      return entries <= 2 ? List.of() : List.of("a refused write gets " + entries + " entries");
+    }
+  }
+
+  private static boolean isFirstIncrement(Answer answer) {
+    return answer.clientReply().orElse(null) instanceof ClientReply.Counted counted
+        && counted.value() == 1;
+  }
+
+  private static BusyKeysCluster clusterWith(HoldRule rule) {
+    HoldRules rules = new HoldRules(rule, HoldRules.STANDARD.decision(), HoldRules.STANDARD.cut());
+    return new BusyKeysCluster(NodeRules.STANDARD.with(rules));
+  }
+
+  /** Ends a hold, and lets all who wait for it have their turn. */
+  private static void abort(BusyKeysCluster cluster, HoldRef held) {
+    byte[] nothing = HoldReplies.encode(Outcome.nothing(0));
+    HoldCommand abort =
+        new HoldCommand.Decide(held.id(), Branch.ABORT, List.of(), nothing, List.of());
+    cluster.client(0).submit(held.group(), abort, OPTIONS, any -> {});
+    cluster.run(OPTIONS.timeout());
   }
 
   /** Holds a key for good. */

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -70,11 +71,22 @@ class TransactionSimulationTest {
     assertThat(GroupsSimulation.run(1, PLAN)).as("the same seed").isEqualTo(reports.get(0));
   }
 
+  /** Hunts a mutant that random seeds find too rarely, by a script that returns its violations. */
+  private static MutantHunt scripted(
+      String name, BiFunction<HoldRule, Long, List<String>> script, HoldRule mutant) {
+    return new MutantHunt(
+        name,
+        seed -> true,
+        seed -> script.apply(mutant, seed),
+        seed -> script.apply(HoldRules.STANDARD.hold(), seed));
+  }
+
   static Stream<MutantHunt> hunts() {
     var simulation = new MutationTarget<>(PLAN, (seed, plan) -> run(seed, plan).violations());
     return Stream.of(
-        simulation.hunt(
+        scripted(
             "hold: a write that the log has refused stays parked",
+            BusyKeysTest::refusedWrite,
             new HoldRule() {
               @Override
               public boolean leavesQueue(boolean isFree, Duration waited) {
@@ -253,19 +265,15 @@ class TransactionSimulationTest {
                 return entryIndex - 1;
               }
             }),
-        new MutantHunt(
+        scripted(
             "hold: only holds wait in the queue",
-            seed -> true,
-            seed ->
-                BusyKeysTest.orderOfWaiters(
-                    new HoldRule() {
-                      @Override
-                      public boolean waitsInQueue(boolean isHold) {
-                        return isHold;
-                      }
-                    },
-                    seed),
-            seed -> BusyKeysTest.orderOfWaiters(HoldRules.STANDARD.hold(), seed)),
+            BusyKeysTest::orderOfWaiters,
+            new HoldRule() {
+              @Override
+              public boolean waitsInQueue(boolean isHold) {
+                return isHold;
+              }
+            }),
         simulation.hunt(
             "hold: a write of a bundle goes alone after an unknown outcome",
             new HoldRule() {
