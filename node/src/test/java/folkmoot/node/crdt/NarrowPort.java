@@ -48,6 +48,7 @@ final class NarrowPort implements AutoCloseable {
   }
 
   /** Returns the bytes that have crossed the link. */
+  @SuppressWarnings("JdkObsolete") // Several threads use the buffer.
   long bytes() {
     return bytes.get();
   }
