@@ -17,6 +17,7 @@ import java.util.concurrent.locks.LockSupport;
  * Stands before the remoting port of a node, as one link that all other nodes share. Artery's
  * control stream passes freely, so the node stays reachable for the Pekko Cluster.
  */
+@SuppressWarnings("JdkObsolete") // Several threads use the buffer.
 final class NarrowPort implements AutoCloseable {
   /** A connection of Artery begins with four fixed bytes and the id of its stream. */
   private static final int HEAD_BYTES = 5;
@@ -48,7 +49,6 @@ final class NarrowPort implements AutoCloseable {
   }
 
   /** Returns the bytes that have crossed the link. */
-  @SuppressWarnings("JdkObsolete") // Several threads use the buffer.
   long bytes() {
     return bytes.get();
   }
