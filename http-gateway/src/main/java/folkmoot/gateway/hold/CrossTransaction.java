@@ -50,6 +50,7 @@ final class CrossTransaction {
   /** A hold with less time would not wait in the queue, and could take the turn of another. */
   private static final Duration LEAST_FOR_WAIT = Duration.ofMillis(400);
 
+  /** With less time left, a missing answer is reported as a held key. Neither is applied. */
   private static final Duration LAST_ASKS = Duration.ofSeconds(1);
 
   private final Coordinator coordinator;

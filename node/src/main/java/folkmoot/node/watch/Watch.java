@@ -78,7 +78,7 @@ abstract class Watch<A> {
 
   private Optional<Runnable> disconnect = Optional.empty();
 
-  /** What remains of the patience with the client when the timer of its silence goes off. */
+  /** The client has this much more time to read after the running timer ends. */
   private Duration patienceLeft = Duration.ZERO;
 
   private Optional<ActorRef<WatchReply>> client = Optional.empty();

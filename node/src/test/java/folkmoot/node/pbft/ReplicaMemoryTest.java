@@ -23,7 +23,7 @@ import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
-/** What the replicas of a node hold is counted in the shares of its heap. */
+/** Tests that PBFT replicas count their memory in the shares of the heap. */
 class ReplicaMemoryTest {
   private static final byte[] MIB = new byte[1 << 20];
 
