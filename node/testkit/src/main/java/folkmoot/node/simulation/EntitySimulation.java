@@ -84,6 +84,8 @@ public final class EntitySimulation extends SimulationDriver {
 
   private long doubtful;
 
+  private boolean isSettling;
+
   private EntitySimulation(long seed, Plan plan, Optional<Consumer<String>> trace) {
     super(seed, trace);
     chance = lots.of("conditions", 0);
@@ -149,8 +151,13 @@ public final class EntitySimulation extends SimulationDriver {
     return new EntitySimulation(seed, plan, trace).runSeed();
   }
 
+  /**
+   * Being unavailable is a fault, and ends with the others. While it lasts, the circuit breaker
+   * lets only one call a minute through, so no time would be enough for all calls to end.
+   */
   private CallResult audit() {
-    return AnswerRule.result(new int[] {200, 400, 500, 503}[chance.nextInt(4)], "{}");
+    int status = new int[] {200, 400, 500, isSettling ? 500 : 503}[chance.nextInt(4)];
+    return AnswerRule.result(status, "{}");
   }
 
   @Override
@@ -346,6 +353,7 @@ public final class EntitySimulation extends SimulationDriver {
 
   @Override
   void settle() {
+    isSettling = true;
     if (upgrades) withCode().forEach(machine -> install(machine, lastVersion()));
     goUntil(() -> unserved().isEmpty(), Duration.ofMillis(500), 120);
   }

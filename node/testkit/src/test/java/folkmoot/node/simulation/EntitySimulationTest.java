@@ -84,7 +84,27 @@ class EntitySimulationTest {
     return Stream.concat(
         all.entrySet().stream()
             .map(each -> SIMULATION.hunt("entities: " + each.getKey(), each.getValue())),
-        cutHunts());
+        Stream.concat(cutHunts(), scriptedHunts()));
+  }
+
+  private static Stream<MutantHunt> scriptedHunts() {
+    return Stream.of(
+        EntityScripts.REWRITTEN_RECORD.hunt(
+            "entities: the walk goes on although a page was refused",
+            new IndexRule() {
+              @Override
+              public boolean isPageDone(boolean areAllWritten) {
+                return true;
+              }
+            }),
+        EntityScripts.PAUSED_HOST.hunt(
+            "entities: a joint turn does not compare its receipts",
+            new JointTurnRule() {
+              @Override
+              public List<Comparison> requiresNoReceipt(Asked bundle) {
+                return List.of();
+              }
+            }));
   }
 
   static Stream<MutantHunt> cutHunts() {
@@ -107,14 +127,6 @@ class EntitySimulationTest {
             new TurnRule() {
               @Override
               public boolean failsWhenRefused() {
-                return true;
-              }
-            }),
-        simulation.hunt(
-            "entities: the walk goes on although a page was refused",
-            new IndexRule() {
-              @Override
-              public boolean isPageDone(boolean areAllWritten) {
                 return true;
               }
             }),
@@ -171,14 +183,6 @@ class EntitySimulationTest {
   }
 
   private static void jointTurns(Map<String, Object> all) {
-    all.put(
-        "a joint turn does not compare its receipts",
-        new JointTurnRule() {
-          @Override
-          public List<Comparison> requiresNoReceipt(Asked bundle) {
-            return List.of();
-          }
-        });
     all.put(
         "a bundle whose commands are all left out gets no receipt",
         new JointTurnRule() {
