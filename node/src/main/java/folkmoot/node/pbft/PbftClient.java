@@ -14,6 +14,7 @@ import folkmoot.protocol.client.QuorumSize;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.heap.Heap;
+import folkmoot.protocol.heap.HeapAccount;
 import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.pbft.ClientOperation;
@@ -137,7 +138,7 @@ final class PbftClient {
   private final Dependencies dependencies;
   private final TimerScheduler<Command> timers;
   private final ClientSession session;
-  private final List<PendingOperation> waiting = new ArrayList<>();
+  private final WaitingOperations waiting;
   private final SortedMap<Long, Outstanding> outstanding = new TreeMap<>();
   private long revision;
   private Epoch epoch;
@@ -153,6 +154,8 @@ final class PbftClient {
       ActorContext<Command> context, TimerScheduler<Command> timers, Dependencies dependencies) {
     this.dependencies = dependencies;
     this.timers = timers;
+    HeapAccount reads = dependencies.heap().account(Share.READS);
+    this.waiting = new WaitingOperations(() -> reads.limit() / SHARE_OF_READS);
     this.revision = dependencies.group().revision();
     this.epoch = Epoch.of(dependencies.group());
     this.signer = dependencies.signers().apply(epoch);
@@ -199,12 +202,30 @@ final class PbftClient {
           .tell(
               new ClientReply.Written(request.requestId(), ++gatewaySessions, quorum, 0, served()));
     } else {
-      long deadline = dependencies.clock().nanos() + request.timeLeft().toNanos();
-      waiting.add(new PendingOperation(request, deadline));
-      if (request.operation().changes()) endHistory();
-      send();
+      enqueue(request);
     }
     return Behaviors.same();
+  }
+
+  private void enqueue(ClientRequest request) {
+    long now = dependencies.clock().nanos();
+    PendingOperation operation = new PendingOperation(request, now + request.timeLeft().toNanos());
+    int pending =
+        waiting.all().size()
+            + outstanding.values().stream().mapToInt(each -> each.operations.size()).sum();
+    if (pending >= OPERATIONS || (operation.isHeavy() && waiting.isBehind(now))) {
+      refuse(request);
+      return;
+    }
+    waiting.add(operation);
+    if (request.operation().changes()) endHistory();
+    send();
+  }
+
+  private static void refuse(ClientRequest request) {
+    request
+        .replyTo()
+        .tell(new ClientReply.Overloaded(request.requestId(), "requests_in_flight", 100));
   }
 
   /** The gateway repeats a late read with the same number. */
@@ -213,7 +234,7 @@ final class PbftClient {
         each ->
             each.request().requestId() == request.requestId()
                 && each.request().replyTo().equals(request.replyTo());
-    return waiting.stream().anyMatch(isSame)
+    return waiting.all().stream().anyMatch(isSame)
         || outstanding.values().stream()
             .anyMatch(each -> each.operations.stream().anyMatch(isSame));
   }
@@ -264,12 +285,7 @@ final class PbftClient {
     if (PendingOperation.bytes(request.operation()) > LargeAnswers.SMALL_BYTES
         && !dependencies.heap().account(Share.PBFT_BATCHES).hasRoom())
       return Optional.of(ClientReply.Overloaded.of(id, Share.PBFT_BATCHES));
-    int pending =
-        waiting.size()
-            + outstanding.values().stream().mapToInt(each -> each.operations.size()).sum();
-    return pending < OPERATIONS
-        ? Optional.empty()
-        : Optional.of(new ClientReply.Overloaded(id, "requests_in_flight", 100));
+    return Optional.empty();
   }
 
   private String primary() {
@@ -317,8 +333,8 @@ final class PbftClient {
   }
 
   private void send() {
-    while (!waiting.isEmpty() && hasRoomForRequest()) {
-      if (session.isNeeded(waiting)) {
+    while (!waiting.all().isEmpty() && hasRoomForRequest()) {
+      if (session.isNeeded(waiting.all())) {
         if (session.isOpening()) return;
         order(List.of(), session.open());
       } else {
@@ -328,8 +344,7 @@ final class PbftClient {
   }
 
   private void orderNext() {
-    long mostResultBytes = dependencies.heap().account(Share.READS).limit() / SHARE_OF_READS;
-    List<PendingOperation> next = PendingOperation.take(waiting, mostResultBytes);
+    List<PendingOperation> next = waiting.takeNext();
     List<ClientOperation> operations = new ArrayList<>();
     if (next.stream().filter(PendingOperation::isRead).count() > 1)
       operations.add(PartialReads.MARK);
@@ -359,7 +374,7 @@ final class PbftClient {
               if (isOver) each.operations.forEach(session::givenUp);
               return isOver;
             });
-    waiting.removeIf(each -> each.deadlineNanos() - now <= 0);
+    for (PendingOperation late : waiting.takeLate(now)) refuse(late.request());
     for (Outstanding each : outstanding.values()) {
       if (now - each.sentNanos < each.patience().toNanos()) continue;
       each.sentNanos = now;
@@ -367,7 +382,7 @@ final class PbftClient {
       signer.request(epoch.members().nodeIds(), each.signed);
     }
     send();
-    if (!outstanding.isEmpty() || !waiting.isEmpty())
+    if (!outstanding.isEmpty() || !waiting.all().isEmpty())
       timers.startSingleTimer(Tick.class, new Tick(), TICK);
     return Behaviors.same();
   }
@@ -430,7 +445,7 @@ final class PbftClient {
       if (result instanceof OperationResult.Unread) unread.add(request.operations.get(i));
       else answer(request.operations.get(i), result, at);
     }
-    waiting.addAll(0, unread);
+    waiting.putBack(unread);
     send();
   }
 

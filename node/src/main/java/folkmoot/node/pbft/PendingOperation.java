@@ -4,9 +4,7 @@ import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.data.Comparison;
 import folkmoot.protocol.data.Transaction;
-import folkmoot.protocol.pbft.PartialReads;
 import folkmoot.protocol.pbft.PbftLimits;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -46,7 +44,8 @@ record PendingOperation(ClientRequest request, long deadlineNanos) {
     return bytes;
   }
 
-  private static long resultBytes(Operation operation) {
+  long resultBytes() {
+    Operation operation = request.operation();
     if (operation instanceof Operation.Scan scan) return scan.range().mostBytes();
     if (operation instanceof Operation.Query) return PbftLimits.REQUEST_BYTES;
     return operation instanceof Operation.Transact transact
@@ -55,12 +54,13 @@ record PendingOperation(ClientRequest request, long deadlineNanos) {
   }
 
   /** Returns the most bytes of a result that members cannot leave out of their reply. */
-  private static long wholeResultBytes(Operation operation) {
+  long wholeResultBytes() {
+    Operation operation = request.operation();
     boolean isWhole =
         operation instanceof Operation.Scan
             || (operation instanceof Operation.Transact transact
                 && transact.transaction().readsValues());
-    return isWhole ? resultBytes(operation) : 0;
+    return isWhole ? resultBytes() : 0;
   }
 
   boolean isLarge() {
@@ -71,30 +71,13 @@ record PendingOperation(ClientRequest request, long deadlineNanos) {
     return request.operation() instanceof Operation.Read;
   }
 
-  /**
-   * Takes as many of these operations as fit in a request, the oldest first. It leaves room for the
-   * mark of {@link PartialReads}.
-   *
-   * @param mostWholeBytes limits the results of scans and transactions
-   */
-  static List<PendingOperation> take(List<PendingOperation> waiting, long mostWholeBytes) {
-    List<PendingOperation> taken = new ArrayList<>();
-    long bytes = 0;
-    long resultBytes = PbftLimits.REQUEST_BYTES;
-    long wholeBytes = 0;
-    for (PendingOperation each : waiting) {
-      bytes += bytes(each.request().operation());
-      resultBytes += resultBytes(each.request().operation());
-      wholeBytes += wholeResultBytes(each.request().operation());
-      boolean fits =
-          bytes <= MOST_BYTES
-              && resultBytes <= PbftLimits.RESULT_BYTES
-              && wholeBytes <= mostWholeBytes
-              && taken.size() + 1 < PbftLimits.OPERATIONS;
-      if (!taken.isEmpty() && !fits) break;
-      taken.add(each);
-    }
-    waiting.subList(0, taken.size()).clear();
-    return taken;
+  /** Tells whether a few such operations fill a request. */
+  boolean isHeavy() {
+    return isLarge() || wholeResultBytes() > LargeAnswers.SMALL_BYTES;
+  }
+
+  /** Tells whether this part of its time has passed. */
+  boolean hasWaited(double part, long nowNanos) {
+    return deadlineNanos - nowNanos <= (1 - part) * request.timeLeft().toNanos();
   }
 }

@@ -11,7 +11,6 @@ import folkmoot.protocol.data.Comparison;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -60,8 +59,8 @@ class PendingOperationTest {
             operation,
             Duration.ofSeconds(1),
             TestInbox.<ClientReply>create().getRef());
-    List<PendingOperation> waiting =
-        new ArrayList<>(Collections.nCopies(100, new PendingOperation(request, 0)));
-    return PendingOperation.take(waiting, 2 << 20).size();
+    WaitingOperations waiting = new WaitingOperations(() -> 2 << 20);
+    Collections.nCopies(100, new PendingOperation(request, 0)).forEach(waiting::add);
+    return waiting.takeNext().size();
   }
 }

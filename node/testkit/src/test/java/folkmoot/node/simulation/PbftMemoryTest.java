@@ -86,6 +86,32 @@ class PbftMemoryTest {
   }
 
   @Test
+  void largeWritesThatTheGroupCannotOrderInTimeAreRefusedAndNotApplied() {
+    write("first");
+    cluster.members().forEach(machine -> machine.disk().hang(4500));
+    List<ClientReply> burst = new ArrayList<>();
+    KEYS.forEach(key -> cluster.ask(put(key, VALUE_BYTES), burst));
+    cluster.run(Duration.ofSeconds(2));
+
+    List<ClientReply> late = new ArrayList<>();
+    cluster.ask(put("late", VALUE_BYTES), late);
+    cluster.ask(put("small", 100), late);
+    cluster.run(Duration.ofMillis(10));
+    assertThat(late).singleElement().isInstanceOf(ClientReply.Overloaded.class);
+
+    cluster.runUntil("the replies", () -> burst.size() == KEYS.size() && late.size() == 2);
+    assertThat(late.get(1)).isInstanceOf(ClientReply.Written.class);
+    long written = burst.stream().filter(ClientReply.Written.class::isInstance).count();
+    assertThat(written).isBetween(1L, KEYS.size() / 2L);
+    assertThat(burst)
+        .filteredOn(ClientReply.Overloaded.class::isInstance)
+        .hasSize(KEYS.size() - (int) written);
+    List<Operation> reads = new ArrayList<>();
+    KEYS.forEach(key -> reads.addAll(reads(key, ReadLevel.STRONG, 1)));
+    assertThat(askAll(reads)).filteredOn(PbftMemoryTest::isLargeValue).hasSize((int) written);
+  }
+
+  @Test
   void manyStrongReadsOfLargeValuesComeInSmallReplies() {
     write("large");
     List<Operation> reads = new ArrayList<>(reads("large", ReadLevel.STRONG, 40));
