@@ -30,6 +30,11 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 final class PowGroups {
   private static final String REPLICA = "replica-";
 
+  /** Replicas take no messages while they wait for the disk. Beyond this, new ones are dropped. */
+  private static final long MAX_UNREAD_BYTES = 8 << 20;
+
+  private static final long OVERHEAD_BYTES = 200;
+
   private record Arrived(Transport.Received received) implements Engine.Command {}
 
   private final ActorContext<Engine.Command> context;
@@ -39,6 +44,7 @@ final class PowGroups {
   private final ActorRef<Miner.Command> miner;
   private final SortedMap<String, ActorRef<Replica.Command>> replicas = new TreeMap<>();
   private final AtomicLong poolBytes = new AtomicLong();
+  private final AtomicLong unreadBytes = new AtomicLong();
 
   private PowGroups(ActorContext<Engine.Command> context, PowEngine engine, EngineContext node) {
     this.context = context;
@@ -87,8 +93,16 @@ final class PowGroups {
 
   private Behavior<Engine.Command> onArrived(Transport.Received received) {
     if (received.message() instanceof EngineMessage message
-        && replicas.containsKey(message.group()))
-      replicas.get(message.group()).tell(new Replica.Received(received.fromNode(), message.body()));
+        && replicas.containsKey(message.group())
+        && unreadBytes.get() < MAX_UNREAD_BYTES) {
+      long bytes = message.body().length + OVERHEAD_BYTES;
+      unreadBytes.addAndGet(bytes);
+      replicas
+          .get(message.group())
+          .tell(
+              new Replica.Received(
+                  received.fromNode(), message.body(), () -> unreadBytes.addAndGet(-bytes)));
+    }
     return Behaviors.same();
   }
 

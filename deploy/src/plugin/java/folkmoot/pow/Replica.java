@@ -36,7 +36,7 @@ final class Replica {
 
   record Execute(ClientRequest request) implements Command {}
 
-  record Received(String from, byte[] gossip) implements Command {}
+  record Received(String from, byte[] gossip, Runnable onTaken) implements Command {}
 
   record Describe(ActorRef<EngineReport> replyTo) implements Command {}
 
@@ -116,6 +116,7 @@ final class Replica {
   }
 
   private Behavior<Command> onReceived(Received received) {
+    received.onTaken().run();
     Optional<Gossip> gossip = Gossip.decode(received.gossip());
     if (gossip.isPresent() && peers.contains(received.from()))
       onGossip(received.from(), gossip.get());

@@ -248,6 +248,7 @@ final class QuorumGroups {
             dependencies.partBytes(),
             budget,
             new GroupAccount(dependencies.heap().account(Share.UNSYNCED_WRITES)),
+            new Inbox(dependencies.heap().account(Share.UNSYNCED_WRITES)),
             catchUps,
             new ConflictCounter(Keyspace.nameOf(group.id()), engine.meters(), monitor),
             dependencies.observer()));

@@ -228,7 +228,8 @@ final class QuorumReplica {
                 ReplicaMessage.channelOf(dependencies.group()),
                 context.messageAdapter(
                     Transport.Received.class,
-                    received -> new Received((ReplicaMessage) received.message()))));
+                    received -> new Received((ReplicaMessage) received.message())),
+                dependencies.inbox()::admits));
     timers.startTimerWithFixedDelay(Timer.LOOK, LOOK);
     onMove();
     flush();
@@ -270,6 +271,7 @@ final class QuorumReplica {
 
   private Behavior<Command> onPostStop() {
     catchUp.forget();
+    dependencies.inbox().close();
     dependencies.unsynced().set(0);
     return Behaviors.same();
   }
@@ -329,6 +331,7 @@ final class QuorumReplica {
   // ---- other members
 
   private Behavior<Command> onReceived(ReplicaMessage wire) {
+    dependencies.inbox().taken(wire);
     members.hear(wire.epoch());
     QuorumMessage message = QuorumMessageCodec.decode(wire.message());
     if (message instanceof Have have) partition.learn(have.roster());

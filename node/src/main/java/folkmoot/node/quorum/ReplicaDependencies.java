@@ -50,6 +50,7 @@ record ReplicaDependencies(
     int partBytes,
     ValueBudget budget,
     GroupAccount unsynced,
+    Inbox inbox,
     CatchUpPlaces catchUps,
     ConflictCounter conflicts,
     QuorumObserver observer) {}

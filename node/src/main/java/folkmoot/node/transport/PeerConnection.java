@@ -52,13 +52,13 @@ final class PeerConnection {
   record Cut() implements Command {}
 
   /** One more channel has a recipient. Each group adds some, so the others are not told again. */
-  record Subscribe(String channel, ActorRef<Transport.Received> recipient) implements Command {}
+  record Subscribe(Transport.Register recipient) implements Command {}
 
   /** These channels have no recipient any more. */
   record Unsubscribe(SortedSet<String> channels) implements Command {}
 
   /** The cluster of this node, empty for none, and who gets the messages of which channel. */
-  record Subscriptions(String clusterId, SortedMap<String, ActorRef<Transport.Received>> recipients)
+  record Subscriptions(String clusterId, SortedMap<String, Transport.Register> recipients)
       implements Command {
     Subscriptions {
       recipients = Collections.unmodifiableSortedMap(new TreeMap<>(recipients));
@@ -109,7 +109,7 @@ final class PeerConnection {
   private final TreeSet<String> warned = new TreeSet<>();
   private final ConnectionFaults faults;
   private final TransportMeters meters;
-  private final SortedMap<String, ActorRef<Transport.Received>> recipients = new TreeMap<>();
+  private final SortedMap<String, Transport.Register> recipients = new TreeMap<>();
   private String clusterId;
   private boolean hasReportedOtherCluster;
 
@@ -304,7 +304,7 @@ final class PeerConnection {
   }
 
   private Behavior<Command> onSubscribe(Subscribe added) {
-    recipients.put(added.channel(), added.recipient());
+    recipients.put(added.recipient().channel(), added.recipient());
     return Behaviors.same();
   }
 
@@ -386,7 +386,7 @@ final class PeerConnection {
       lives.hear(speaks.start());
     }
     String channel = message.channel();
-    ActorRef<Transport.Received> recipient = recipients.get(channel);
+    Transport.Register recipient = recipients.get(channel);
     boolean isGreeting = channel.equals(Hello.CHANNEL) || channel.equals(Speaks.CHANNEL);
     if (!isGreeting && !(receive.isAdmitted() && !lives.isOldCopy() && isOfOurCluster(frame))) {
       context.getLog().debug("not of our cluster: {} in {}", channel, frame);
@@ -395,7 +395,7 @@ final class PeerConnection {
       context.getLog().debug("nobody is registered for channel {}", channel);
     } else {
       expressLane.heard(message);
-      recipient.tell(new Transport.Received(frame.from().nodeId(), peer, message));
+      recipient.deliver(new Transport.Received(frame.from().nodeId(), peer, message));
     }
   }
 
@@ -413,12 +413,12 @@ final class PeerConnection {
 
   /** Passes the first message of another cluster to the recipient of Hellos, who then asks. */
   private void reportOtherCluster(Frame frame, WireMessage message) {
-    ActorRef<Transport.Received> greeter = recipients.get(Hello.CHANNEL);
+    Transport.Register greeter = recipients.get(Hello.CHANNEL);
     boolean isOther =
         !clusterId.isEmpty() && !frame.clusterId().isEmpty() && !isOfOurCluster(frame);
     if (!isOther || greeter == null || hasReportedOtherCluster) return;
     hasReportedOtherCluster = true;
-    greeter.tell(new Transport.Received(frame.from().nodeId(), peer, message));
+    greeter.deliver(new Transport.Received(frame.from().nodeId(), peer, message));
   }
 
   private boolean isOfOurCluster(Frame frame) {

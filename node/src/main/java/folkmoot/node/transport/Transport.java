@@ -15,6 +15,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -80,8 +81,23 @@ public final class Transport {
    */
   public record Join(String clusterId) implements Command {}
 
-  /** Messages on this channel go to this actor; the last registration counts. */
-  public record Register(String channel, ActorRef<Received> recipient) implements Command {}
+  /**
+   * Messages on this channel go to this actor; the last registration counts.
+   *
+   * @param admits drops a message by returning false, so that the mailbox of a slow actor has a
+   *     limit. The links call it on their threads
+   */
+  public record Register(
+      String channel, ActorRef<Received> recipient, Predicate<WireMessage> admits)
+      implements Command {
+    public Register(String channel, ActorRef<Received> recipient) {
+      this(channel, recipient, message -> true);
+    }
+
+    void deliver(Received received) {
+      if (admits.test(received.message())) recipient.tell(received);
+    }
+  }
 
   /** From now on nobody gets the messages on these channels. */
   public record Unregister(SortedSet<String> channels) implements Command {
@@ -153,7 +169,7 @@ public final class Transport {
   private final PeerConnection.Shared shared;
   private final SortedMap<String, String> addresses = new TreeMap<>();
   private final SortedMap<String, ActorRef<PeerConnection.Command>> links = new TreeMap<>();
-  private final SortedMap<String, ActorRef<Received>> recipients = new TreeMap<>();
+  private final SortedMap<String, Register> recipients = new TreeMap<>();
   private Impair impair = new Impair(new TreeMap<>(), 0);
   private String clusterId = "";
   private DiskAssignments disks = DiskAssignments.NONE;
@@ -282,8 +298,8 @@ public final class Transport {
   }
 
   private Behavior<Command> onRegister(Register register) {
-    recipients.put(register.channel(), register.recipient());
-    return tellLinks(new PeerConnection.Subscribe(register.channel(), register.recipient()));
+    recipients.put(register.channel(), register);
+    return tellLinks(new PeerConnection.Subscribe(register));
   }
 
   private Behavior<Command> onUnregister(Unregister unregister) {

@@ -25,7 +25,6 @@ import java.util.TreeSet;
 import org.apache.pekko.actor.testkit.typed.CapturedLogEvent;
 import org.apache.pekko.actor.testkit.typed.javadsl.BehaviorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,9 +82,9 @@ class LinkTest {
   }
 
   private PeerConnection.Subscriptions wiring(String cluster) {
-    TreeMap<String, ActorRef<Transport.Received>> recipients = new TreeMap<>();
-    recipients.put("raft/default", raft.getRef());
-    recipients.put(Hello.CHANNEL, hello.getRef());
+    TreeMap<String, Transport.Register> recipients = new TreeMap<>();
+    recipients.put("raft/default", new Transport.Register("raft/default", raft.getRef()));
+    recipients.put(Hello.CHANNEL, new Transport.Register(Hello.CHANNEL, hello.getRef()));
     return new PeerConnection.Subscriptions(cluster, recipients);
   }
 

@@ -46,6 +46,22 @@ class SlowDiskMemoryTest {
   }
 
   @Test
+  void theMailboxesOfQuorumReplicasThatWaitForAReadHaveALimit() {
+    try (SlowLinkCluster cluster =
+        new SlowLinkCluster(1, "quorum", PARTITIONS, Snapshots.DEFAULT, true)) {
+      HeapAccount unsynced = unsyncedAtTheSlowNode(cluster);
+      cluster.connectTheSlowNode(1L << 30);
+      cluster.run(Duration.ofSeconds(2));
+      hangTheDiskOfTheSlowNode(cluster);
+      writeAll(cluster);
+      cluster.run(Duration.ofSeconds(4));
+
+      assertThat(unsynced.used()).isBetween(SHARE_BYTES, 2 * SHARE_BYTES + 2L * VALUE_BYTES);
+      awaitAllKeys(cluster, unsynced);
+    }
+  }
+
+  @Test
   void partitionsThatCatchUpTogetherPassTheShareByOnePartAtMost() {
     try (SlowLinkCluster cluster =
         new SlowLinkCluster(1, "quorum", PARTITIONS, Snapshots.DEFAULT, false)) {
