@@ -32,9 +32,8 @@ final class DamagedGroups {
     if (mark.isEmpty()) return Optional.empty();
     CorruptionMarker.Content lost = mark.get();
     if (isNew && !lost.groups().containsKey(group) && lost.unknown().isPresent()) {
-      mark = Optional.of(lost.with(group, lost.unknown().get()));
       // Before it leaves a trace: the next start must not take it for one that lost nothing.
-      CorruptionMarker.write(disk, mark.get());
+      keep(lost.with(group, lost.unknown().get()));
     }
     return Optional.ofNullable(mark.get().groups().get(group));
   }

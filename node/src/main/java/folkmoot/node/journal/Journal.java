@@ -286,16 +286,15 @@ public final class Journal {
   /** Nothing is on its way to the disk. */
   private Behavior<Command> collecting() {
     return Behaviors.receive(Command.class)
-        .onMessage(Open.class, open -> attempt(() -> onOpen(open)))
+        .onMessage(Open.class, open -> whenThereIsRoom(open, () -> onOpen(open)))
         .onMessage(Read.class, read -> attempt(() -> onRead(read)))
         .onMessage(ListComplete.class, this::onListComplete)
         .onMessage(Scrub.class, scrub -> attempt(() -> onScrub(scrub)))
         .onMessage(Write.class, write -> attempt(() -> onWriteWhileCollecting(write)))
         .onMessage(Flush.class, flush -> attempt(this::onFlush))
         .onMessage(Tidy.class, tidy -> attempt(this::onTidy))
-        .onMessage(Whole.class, whole -> attempt(() -> onWhole(whole)))
-        .onMessage(
-            CatalogRecovered.class, catalogRecovered -> attempt(() -> onSettled(catalogRecovered)))
+        .onMessage(Whole.class, whole -> whenThereIsRoom(whole, () -> onWhole(whole)))
+        .onMessage(CatalogRecovered.class, known -> whenThereIsRoom(known, () -> onSettled(known)))
         .onMessage(
             DeleteGroups.class,
             deleteGroups -> attempt(() -> onForgetWhileCollecting(deleteGroups)))
@@ -308,7 +307,7 @@ public final class Journal {
   /** One batch is written and not yet durable; what comes now waits for the next one. */
   private Behavior<Command> syncing() {
     return Behaviors.receive(Command.class)
-        .onMessage(Open.class, open -> attempt(() -> onOpen(open)))
+        .onMessage(Open.class, open -> whenThereIsRoom(open, () -> onOpen(open)))
         .onMessage(Read.class, read -> attempt(() -> onRead(read)))
         .onMessage(ListComplete.class, this::onListComplete)
         .onMessage(Scrub.class, scrub -> attempt(() -> onScrub(scrub)))
@@ -316,9 +315,8 @@ public final class Journal {
         .onMessage(Flush.class, flush -> onFlushWhileSyncing())
         .onMessage(Tidy.class, tidy -> attempt(this::onTidy))
         .onMessage(Sync.class, sync -> attempt(this::onSync))
-        .onMessage(Whole.class, whole -> attempt(() -> onWhole(whole)))
-        .onMessage(
-            CatalogRecovered.class, catalogRecovered -> attempt(() -> onSettled(catalogRecovered)))
+        .onMessage(Whole.class, whole -> whenThereIsRoom(whole, () -> onWhole(whole)))
+        .onMessage(CatalogRecovered.class, known -> whenThereIsRoom(known, () -> onSettled(known)))
         .onMessage(DeleteGroups.class, deleteGroups -> attempt(() -> onForget(deleteGroups)))
         .onMessage(LookForRoom.class, look -> attempt(this::onLook))
         .onSignal(PostStop.class, stopped -> onPostStop())
@@ -331,16 +329,15 @@ public final class Journal {
    */
   private Behavior<Command> stuck() {
     return Behaviors.receive(Command.class)
-        .onMessage(Open.class, open -> attempt(() -> onOpen(open)))
+        .onMessage(Open.class, open -> whenThereIsRoom(open, () -> onOpen(open)))
         .onMessage(Read.class, read -> attempt(() -> onRead(read)))
         .onMessage(ListComplete.class, this::onListComplete)
         .onMessage(Scrub.class, scrub -> attempt(() -> onScrub(scrub)))
         .onMessage(Write.class, write -> attempt(() -> onWriteWhileSyncing(write)))
         .onMessage(Flush.class, flush -> onFlushWhileSyncing())
         .onMessage(Tidy.class, tidy -> attempt(this::onTidy))
-        .onMessage(Whole.class, whole -> attempt(() -> onWhole(whole)))
-        .onMessage(
-            CatalogRecovered.class, catalogRecovered -> attempt(() -> onSettled(catalogRecovered)))
+        .onMessage(Whole.class, whole -> whenThereIsRoom(whole, () -> onWhole(whole)))
+        .onMessage(CatalogRecovered.class, known -> whenThereIsRoom(known, () -> onSettled(known)))
         .onMessage(DeleteGroups.class, deleteGroups -> attempt(() -> onForget(deleteGroups)))
         .onMessage(LookForRoom.class, look -> attempt(this::onLookWhileStuck))
         // Sync is sent only when a batch is written.
@@ -350,8 +347,8 @@ public final class Journal {
 
   private Behavior<Command> onOpen(Open open) throws IOException {
     GroupLog log = log(open.group());
-    owners.put(open.group(), open.replyTo());
     Optional<Damage> damage = lost.of(open.group(), log.shape().equals(GroupLogMetadata.EMPTY));
+    owners.put(open.group(), open.replyTo());
     if (damage.isEmpty() && log.log().base().index() == 0) completeLogs.add(open.group());
     open.replyTo()
         .tell(new Opened(open.group(), log.hardState(), log.log(), damage, log.configurations()));
@@ -389,7 +386,12 @@ public final class Journal {
   /** With the next batch. */
   private Behavior<Command> onForget(DeleteGroups deleteGroups) throws IOException {
     for (String group : lost.groups()) {
-      if (deleteGroups.dropped().test(group)) lost.madeGood(group);
+      try {
+        if (deleteGroups.dropped().test(group)) lost.madeGood(group);
+      } catch (DiskFullException failure) {
+        // The group stays listed as damaged, which is safe, until it is deleted again.
+        room.foundNone();
+      }
     }
     for (String group : List.copyOf(groups.keySet())) {
       if (!deleteGroups.dropped().test(group) || log(group).isForgotten()) continue;
@@ -554,6 +556,20 @@ public final class Journal {
 
   private interface Step {
     Behavior<Command> run() throws IOException;
+  }
+
+  /** Runs a step that may write the list of damaged groups, and repeats it while that fails. */
+  private Behavior<Command> whenThereIsRoom(Command command, Step step) {
+    return attempt(
+        () -> {
+          try {
+            return step.run();
+          } catch (DiskFullException failure) {
+            room.foundNone();
+            context.scheduleOnce(LOOK, context.getSelf(), command);
+            return Behaviors.same();
+          }
+        });
   }
 
   private Behavior<Command> attempt(Step step) {

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TreeSet;
 import org.apache.pekko.actor.testkit.typed.Effect;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
 import org.junit.jupiter.api.Test;
@@ -25,11 +26,15 @@ class FullDiskTest {
 
   /** What is scheduled for later comes now. */
   private void timePasses() {
+    timePasses(journal);
+  }
+
+  private static void timePasses(JournalRig journal) {
     journal.kit().getAllEffects().stream()
         .filter(Effect.Scheduled.class::isInstance)
         .map(effect -> (Journal.Command) ((Effect.Scheduled<?>) effect).message())
-        .reduce((first, last) -> last)
-        .ifPresent(journal.kit()::run);
+        .distinct()
+        .forEach(journal.kit()::run);
     journal.settle();
   }
 
@@ -61,6 +66,36 @@ class FullDiskTest {
     assertThat(told()).containsExactly(FreeSpace.AMPLE);
     assertThat(journal.readAll("a")).isEqualTo(entries(1, 1, 4));
     assertThat(new JournalRig(disk, SETTINGS).readAll("a")).isEqualTo(entries(1, 1, 4));
+  }
+
+  @Test
+  void changesOfTheListOfDamagedGroupsWaitForRoom() {
+    for (String group : List.of("a", "b", "c")) journal.write(group, term(1));
+    journal.write("a", entries(1, 1, 3));
+    disk.flip(Segment.nameOf(1), 0, 0);
+    JournalRig damaged = new JournalRig(disk, SETTINGS);
+    for (String group : List.of("a", "b", "c"))
+      assertThat(damaged.open(group).damage()).isPresent();
+    damaged.write("a", term(1));
+
+    disk.full(true);
+    damaged.kit().run(new Journal.Whole("a", owner.getRef()));
+    damaged.kit().run(new Journal.Open("new", owner.getRef()));
+    damaged.kit().run(new Journal.CatalogRecovered(new TreeSet<>(List.of("a", "b", "new"))));
+    damaged.kit().run(new Journal.DeleteGroups("c"::equals));
+    timePasses(damaged);
+    assertThat(damaged.kit().isAlive()).isTrue();
+    assertThat(owner.getAllReceived()).isEmpty();
+
+    disk.full(false);
+    timePasses(damaged);
+    assertThat(owner.getAllReceived())
+        .contains(new Journal.MadeWhole("a"))
+        .anyMatch(event -> event instanceof Journal.Opened opened && opened.damage().isPresent());
+    JournalRig again = new JournalRig(disk, SETTINGS);
+    assertThat(again.open("a").damage()).isEmpty();
+    assertThat(again.open("new").damage()).isPresent();
+    assertThat(again.open("later").damage()).isEmpty();
   }
 
   /** A part of the batch is there; whoever opens the disk then cuts it, as torn. */
