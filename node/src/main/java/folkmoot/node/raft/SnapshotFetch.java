@@ -194,7 +194,8 @@ final class SnapshotFetch {
     if (patience.multipliedBy(askedInVain).compareTo(settings.snapshots().timeout()) > 0) {
       return end("nothing came for " + settings.snapshots().timeout());
     }
-    ask(true);
+    // Chunks that wait for the own disk are not lost, but the source must hear that this one lives.
+    ask(came == staged);
     return Behaviors.same();
   }
 

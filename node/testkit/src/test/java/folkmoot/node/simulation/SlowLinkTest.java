@@ -89,6 +89,26 @@ class SlowLinkTest {
   }
 
   @Test
+  void chunksThatWaitForASlowDiskAreNotSentAgain() {
+    try (SlowLinkCluster cluster = new SlowLinkCluster(1, "raft", 1, SHORT_LOG)) {
+      List<String> lacking = keys(30);
+      long bytes = (long) lacking.size() * VALUE_BYTES;
+      write(cluster, lacking);
+      cluster.run(Duration.ofSeconds(3));
+      cluster.connectTheSlowNode(1000 * MEGABIT);
+      cluster.runUntil("the first chunks", () -> cluster.bytesToTheSlowNode() > bytes / 10);
+
+      for (int stall = 0; stall < 5; stall++) {
+        cluster.members().get(2).disk().hang(2000);
+        cluster.run(Duration.ofMillis(2050));
+      }
+      for (String key : lacking) cluster.runUntil(key, () -> cluster.slowNodeHas(key));
+
+      assertThat((double) cluster.bytesToTheSlowNode() / bytes).isLessThan(1.1);
+    }
+  }
+
+  @Test
   void theTransferOfAPbftStateKeepsItsPositionOverABreak() {
     try (SlowLinkCluster cluster = new SlowLinkCluster(1, "pbft", 1, Snapshots.DEFAULT)) {
       List<String> lacking = keys(70);
