@@ -53,9 +53,6 @@ final class HttpListener {
   /** Time to send the last response of a connection. */
   private static final Duration LAST = Duration.ofMillis(500);
 
-  /** The next ones are accepted when the streams of these run. */
-  private static final int MOST_ACCEPTS_PER_POLL = 4;
-
   /**
    * Each loop takes an arena, with chunks of 512 KiB. The adaptive default allocates native memory
    * all the time.
@@ -86,8 +83,8 @@ final class HttpListener {
   private volatile Channel binding;
   private volatile boolean isFinishing;
 
-  /** Connections whose stream does not run yet. Only the accepting loop uses it. */
-  private int starting;
+  /** Only the accepting loop uses it. */
+  private final AcceptRounds rounds = new AcceptRounds();
 
   HttpListener(
       ActorSystem<?> system,
@@ -170,7 +167,7 @@ final class HttpListener {
             routes.input());
     excess.ifPresentOrElse(state -> places.takeSpare(connection, state), places::take);
     connections.put(socket, connection);
-    starting++;
+    rounds.accepted();
     onConnectionsChanged(socket.parent());
   }
 
@@ -227,7 +224,7 @@ final class HttpListener {
   }
 
   private void onStarted(HttpConnection connection, boolean runs) {
-    starting--;
+    rounds.started();
     onConnectionsChanged(connection.socket().parent());
     if (!runs) connection.socket().close();
     else if (isFinishing) connection.finish();
@@ -246,12 +243,12 @@ final class HttpListener {
 
   /** Netty accepts all of them before it reports the first, so they must fit below the limit. */
   private int acceptsPerPoll() {
-    return Math.max(1, Math.min(MOST_ACCEPTS_PER_POLL, places.free()));
+    return Math.max(1, Math.min(rounds.size(), places.free()));
   }
 
   private void onConnectionsChanged(Channel port) {
     accepts.maxMessagesPerRead(acceptsPerPoll());
-    if (port.isOpen()) port.config().setAutoRead(starting == 0 && places.free() > 0);
+    if (port.isOpen()) port.config().setAutoRead(!rounds.isUnderWay() && places.free() > 0);
     else if (connections.isEmpty()) ended.complete(Done.getInstance());
   }
 
