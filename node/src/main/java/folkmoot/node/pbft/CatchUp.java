@@ -99,7 +99,11 @@ final class CatchUp {
     this.stateReplies = stateReplies;
     this.disk = disk;
     this.transfers = parts.clock().wallMillis();
-    this.provider = context.spawn(StateProvider.create(parts.signer()), "state-provider", disk);
+    this.provider =
+        context.spawn(
+            StateProvider.create(parts.group(), parts.signer(), parts.catchUps()),
+            "state-provider",
+            disk);
   }
 
   /** Whether others have executed more than this replica, so that it cannot judge the primary. */

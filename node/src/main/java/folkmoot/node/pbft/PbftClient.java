@@ -32,6 +32,7 @@ import folkmoot.protocol.pbft.SignedMessage;
 import folkmoot.protocol.token.Point;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -108,7 +109,7 @@ final class PbftClient {
   private static final class Outstanding {
     private Signed<Request> signed;
     private final List<PendingOperation> operations;
-    private final SortedMap<String, Reply> replies = new TreeMap<>();
+    private final ReplyTally replies = new ReplyTally();
     private long sentNanos;
     private int repeats;
 
@@ -427,12 +428,11 @@ final class PbftClient {
 
   private void onReply(String member, Reply reply) {
     Outstanding request = outstanding.get(reply.number());
-    request.replies.put(member, reply);
-    List<Reply> same = request.replies.values().stream().filter(reply::agreesWith).toList();
+    List<Long> views = request.replies.add(member, reply);
     boolean fits = reply.results().size() == request.signed.message().operations().size();
-    if (!fits || !dependencies.rules().reply().isTrue(epoch.members(), same.size())) return;
+    if (!fits || !dependencies.rules().reply().isTrue(epoch.members(), views.size())) return;
     outstanding.remove(reply.number());
-    view = same.stream().mapToLong(Reply::view).min().orElse(view);
+    view = Collections.min(views);
     if (request.operations.isEmpty() && !request.endsHistory())
       session.opened(reply.results().get(0));
     // A batch keeps its number in all views, so the term of its position is always the same.

@@ -1,5 +1,6 @@
 package folkmoot.node.pbft;
 
+import folkmoot.node.store.CatchUpPlaces;
 import folkmoot.node.store.GroupAccount;
 import folkmoot.protocol.heap.Heap;
 import folkmoot.protocol.heap.Share;
@@ -15,6 +16,7 @@ import java.util.function.IntSupplier;
  * @param replies the replies that are kept for clients that ask again
  * @param batches the batches and their proofs
  * @param unsynced the records that wait for the journal
+ * @param catchUps the states that the node sends
  */
 record ReplicaMemory(
     HeldBytes.Account unverified,
@@ -22,7 +24,8 @@ record ReplicaMemory(
     HeldBytes.Account requests,
     HeldBytes.Account replies,
     BatchAccount batches,
-    GroupAccount unsynced) {
+    GroupAccount unsynced,
+    CatchUpPlaces catchUps) {
   /** About so much heap is taken by a message or an operation besides its content. */
   static final int HEAD_BYTES = 128;
 
@@ -32,11 +35,13 @@ record ReplicaMemory(
     private final IntSupplier groups;
     private final HeldBytes messages;
     private final HeldBytes replies;
+    private final CatchUpPlaces catchUps;
 
     /** Takes the accounts of a heap, for a number of replicas that may change. */
     Limits(Heap heap, IntSupplier groups) {
       this.heap = heap;
       this.groups = groups;
+      this.catchUps = new CatchUpPlaces(heap);
       this.messages = new HeldBytes(heap.account(Share.PBFT_MESSAGES));
       this.replies = new HeldBytes(heap.account(Share.PBFT_REPLIES));
     }
@@ -48,7 +53,8 @@ record ReplicaMemory(
           messages.newAccount(),
           replies.newAccount(),
           new BatchAccount(heap.account(Share.PBFT_BATCHES), groups),
-          new GroupAccount(heap.account(Share.UNSYNCED_WRITES)));
+          new GroupAccount(heap.account(Share.UNSYNCED_WRITES)),
+          catchUps);
     }
   }
 

@@ -1,5 +1,6 @@
 package folkmoot.node.pbft;
 
+import folkmoot.node.store.CatchUpPlaces;
 import folkmoot.node.time.Clock;
 import folkmoot.protocol.pbft.Epoch;
 import folkmoot.protocol.pbft.Members;
@@ -22,6 +23,7 @@ record ReplicaParts(
     MessageSigner signer,
     RequestTable requests,
     SettledVotes settledVotes,
+    CatchUpPlaces catchUps,
     Clock clock,
     Logger log,
     PbftObserver observer) {
@@ -48,6 +50,7 @@ record ReplicaParts(
             dependencies.observer()),
         new RequestTable(dependencies.memory()),
         new SettledVotes(),
+        dependencies.memory().catchUps(),
         dependencies.clock(),
         log,
         dependencies.observer());

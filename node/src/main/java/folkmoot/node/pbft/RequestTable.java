@@ -159,7 +159,7 @@ final class RequestTable {
     if (client.replies.size() > REMEMBERED) forgetOldestReply(request.signer());
   }
 
-  private static long bytes(Reply reply) {
+  static long bytes(Reply reply) {
     long bytes = ReplicaMemory.HEAD_BYTES;
     for (OperationResult result : reply.results()) {
       if (result instanceof OperationResult.Written written)

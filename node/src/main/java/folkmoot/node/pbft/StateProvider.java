@@ -1,6 +1,7 @@
 package folkmoot.node.pbft;
 
 import folkmoot.node.statemachine.StateMachine.SnapshotOpened;
+import folkmoot.node.store.CatchUpPlaces;
 import folkmoot.node.store.StateSnapshot;
 import folkmoot.protocol.pbft.Hash;
 import folkmoot.protocol.pbft.PbftMessage.FetchChunk;
@@ -31,6 +32,9 @@ final class StateProvider {
 
   /** A receiver that asks for nothing for so long is forgotten. */
   private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  /** After the last chunk it only asks again for lost ones, after 8 s at the latest. */
+  private static final Duration PATIENCE_AT_THE_END = Duration.ofSeconds(10);
 
   /** So many chunks are hashed at a time. In between, a later request can replace this one. */
   static final int SLICE_CHUNKS = 16;
@@ -65,28 +69,41 @@ final class StateProvider {
 
     private long end;
 
-    Transfer(Asked asked) {
+    private final CatchUpPlaces.Place place;
+    private boolean isAllRead;
+
+    Transfer(Asked asked, CatchUpPlaces.Place place) {
+      this.place = place;
       this.asked = asked;
     }
   }
 
   private final ActorRef<Command> self;
+  private final String group;
   private final MessageSigner signer;
+  private final CatchUpPlaces places;
   private final TimerScheduler<Command> timers;
   private final SortedMap<String, Transfer> transfers = new TreeMap<>();
 
   private StateProvider(
-      ActorRef<Command> self, MessageSigner signer, TimerScheduler<Command> timers) {
+      ActorRef<Command> self,
+      String group,
+      MessageSigner signer,
+      CatchUpPlaces places,
+      TimerScheduler<Command> timers) {
+    this.group = group;
+    this.places = places;
     this.self = self;
     this.signer = signer;
     this.timers = timers;
   }
 
-  static Behavior<Command> create(MessageSigner signer) {
+  static Behavior<Command> create(String group, MessageSigner signer, CatchUpPlaces places) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
-                timers -> new StateProvider(context.getSelf(), signer, timers).serving()));
+                timers ->
+                    new StateProvider(context.getSelf(), group, signer, places, timers).serving()));
   }
 
   private Behavior<Command> serving() {
@@ -102,7 +119,7 @@ final class StateProvider {
 
   private Behavior<Command> onAsked(Asked asked) {
     forget(asked.member());
-    transfers.put(asked.member(), new Transfer(asked));
+    transfers.put(asked.member(), new Transfer(asked, places.placeFor(group, () -> {})));
     awaitNext(asked.member());
     return Behaviors.same();
   }
@@ -157,11 +174,15 @@ final class StateProvider {
             && transfer.asked.transfer() == fetch.transfer()
             && transfer.snapshot != null;
     if (!isReady) return Behaviors.same();
-    if (fetch.offset() == transfer.end) {
+    // Most states fit into one chunk. The receiver of a larger one asks again, or asks elsewhere.
+    if (fetch.offset() > 0 && !transfer.isAllRead && !transfer.place.take(asked.member()))
+      return Behaviors.same();
+    if (fetch.offset() == transfer.end && !transfer.isAllRead) {
       Optional<byte[]> next = transfer.snapshot.read(CHUNK_BYTES);
       if (next.isEmpty()) return forget(asked.member());
       transfer.chunks.put(transfer.end, next.get());
       transfer.end += next.get().length;
+      transfer.isAllRead = next.get().length < CHUNK_BYTES;
       if (transfer.chunks.size() > WINDOW_CHUNKS) transfer.chunks.pollFirstEntry();
     }
     byte[] chunk = transfer.chunks.get(fetch.offset());
@@ -170,7 +191,10 @@ final class StateProvider {
         List.of(asked.member()),
         new StateChunk(fetch.transfer(), fetch.offset(), chunk.length < CHUNK_BYTES),
         chunk);
-    awaitNext(asked.member());
+    timers.startSingleTimer(
+        asked.member(),
+        new Silent(asked.member()),
+        transfer.isAllRead ? PATIENCE_AT_THE_END : PATIENCE);
     return Behaviors.same();
   }
 
@@ -178,6 +202,7 @@ final class StateProvider {
     Transfer transfer = transfers.remove(member);
     if (transfer != null && transfer.snapshot != null) transfer.snapshot.close();
     if (transfer != null && transfer.hashed != null) transfer.hashed.close();
+    if (transfer != null) transfer.place.release();
     timers.cancel(member);
     return Behaviors.same();
   }

@@ -93,7 +93,7 @@ class FaultyMemberTest {
     for (PbftMessage truth : truths) assertThat(tellAll(truth)).doesNotContain(truth);
     Reply wrong = (Reply) tellAll(REPLY).get(0);
     assertThat(wrong.results()).hasSize(2);
-    assertThat(wrong.agreesWith(REPLY)).isFalse();
+    assertThat(wrong.results()).isNotEqualTo(REPLY.results());
     assertThat(tellAll(new Resign(0))).containsOnly(new Resign(0));
   }
 

@@ -48,11 +48,6 @@ public sealed interface PbftMessage {
     public Reply {
       results = List.copyOf(results);
     }
-
-    /** Whether another member says the same. */
-    public boolean agreesWith(Reply other) {
-      return sequence == other.sequence && results.equals(other.results);
-    }
   }
 
   /**

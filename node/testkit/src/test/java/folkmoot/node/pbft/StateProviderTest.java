@@ -2,12 +2,17 @@ package folkmoot.node.pbft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.gateway.CountedHeap;
 import folkmoot.node.simulation.SimulatedSignatures;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.store.AppliedPoint;
+import folkmoot.node.store.CatchUpPlaces;
 import folkmoot.node.store.StateSnapshot;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.backup.ExportPage;
+import folkmoot.protocol.heap.Heap;
+import folkmoot.protocol.heap.HeapAccount;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.pbft.Epoch;
 import folkmoot.protocol.pbft.Hash;
 import folkmoot.protocol.pbft.Members;
@@ -52,6 +57,7 @@ class StateProviderTest {
     }
   }
 
+  private final Heap heap = CountedHeap.smallest();
   private final Zeros state = new Zeros();
   private final TestInbox<Transport.Command> transport = TestInbox.create();
   private final MessageSigner signer =
@@ -64,7 +70,7 @@ class StateProviderTest {
           Adversary.NONE,
           PbftObserver.NONE);
   private final BehaviorTestKit<StateProvider.Command> provider =
-      BehaviorTestKit.create(StateProvider.create(signer));
+      BehaviorTestKit.create(StateProvider.create("g", signer, new CatchUpPlaces(heap)));
 
   @BeforeEach
   void ask() {
@@ -86,6 +92,30 @@ class StateProviderTest {
         .containsExactly(
             PbftMessage.StateChunk.stillHashing(7),
             new PbftMessage.OfferState(7, 32, Optional.of(Hash.of(new byte[BYTES]))));
+  }
+
+  @Test
+  void aLargeStateIsSentOnlyWhileTheNodeHasRoomForItsChunks() {
+    provider.runOne();
+    provider.run(new StateProvider.Opened("b", new StateMachine.SnapshotOpened(1, new Zeros())));
+    sent();
+    HeapAccount share = heap.account(Share.CATCH_UP);
+    long ofOthers = 2 * share.limit();
+    share.add(ofOthers);
+
+    assertThat(answersTo(0)).hasSize(1);
+    assertThat(answersTo(StateProvider.CHUNK_BYTES)).isEmpty();
+
+    share.add(-ofOthers);
+    assertThat(answersTo(StateProvider.CHUNK_BYTES)).hasSize(1);
+    assertThat(share.used()).isEqualTo(CatchUpPlaces.PLACE_BYTES);
+    provider.run(new StateProvider.Asked("b", 8, 64, 2));
+    assertThat(share.used()).isZero();
+  }
+
+  private List<PbftMessage> answersTo(long offset) {
+    provider.run(new StateProvider.ChunkAsked("b", new PbftMessage.FetchChunk(7, offset)));
+    return sent();
   }
 
   @Test
