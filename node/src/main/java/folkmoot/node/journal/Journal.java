@@ -132,6 +132,9 @@ public final class Journal {
   /** Asks for {@link #completeLogs}. */
   record ListComplete(Consumer<Set<String>> replyTo) implements Command {}
 
+  /** Repeats the latest {@link Open} of a group, which has found the disk full. */
+  private record OpenAgain(String group) implements Command {}
+
   /** Write what has been collected. */
   private record Flush() implements Command {}
 
@@ -198,6 +201,7 @@ public final class Journal {
   private final ActorContext<Command> context;
   private final SortedMap<String, GroupLog> groups;
   private final SortedMap<String, ActorRef<Event>> owners = new TreeMap<>();
+  private final SortedMap<String, Open> waitingOpens = new TreeMap<>();
   private final SegmentWriter writer;
   private final EntryReader reader;
   private final Batches batches;
@@ -286,7 +290,9 @@ public final class Journal {
   /** Nothing is on its way to the disk. */
   private Behavior<Command> collecting() {
     return Behaviors.receive(Command.class)
-        .onMessage(Open.class, open -> whenThereIsRoom(open, () -> onOpen(open)))
+        .onMessage(
+            Open.class, open -> whenThereIsRoom(new OpenAgain(open.group()), () -> onOpen(open)))
+        .onMessage(OpenAgain.class, this::onOpenAgain)
         .onMessage(Read.class, read -> attempt(() -> onRead(read)))
         .onMessage(ListComplete.class, this::onListComplete)
         .onMessage(Scrub.class, scrub -> attempt(() -> onScrub(scrub)))
@@ -307,7 +313,9 @@ public final class Journal {
   /** One batch is written and not yet durable; what comes now waits for the next one. */
   private Behavior<Command> syncing() {
     return Behaviors.receive(Command.class)
-        .onMessage(Open.class, open -> whenThereIsRoom(open, () -> onOpen(open)))
+        .onMessage(
+            Open.class, open -> whenThereIsRoom(new OpenAgain(open.group()), () -> onOpen(open)))
+        .onMessage(OpenAgain.class, this::onOpenAgain)
         .onMessage(Read.class, read -> attempt(() -> onRead(read)))
         .onMessage(ListComplete.class, this::onListComplete)
         .onMessage(Scrub.class, scrub -> attempt(() -> onScrub(scrub)))
@@ -329,7 +337,9 @@ public final class Journal {
    */
   private Behavior<Command> stuck() {
     return Behaviors.receive(Command.class)
-        .onMessage(Open.class, open -> whenThereIsRoom(open, () -> onOpen(open)))
+        .onMessage(
+            Open.class, open -> whenThereIsRoom(new OpenAgain(open.group()), () -> onOpen(open)))
+        .onMessage(OpenAgain.class, this::onOpenAgain)
         .onMessage(Read.class, read -> attempt(() -> onRead(read)))
         .onMessage(ListComplete.class, this::onListComplete)
         .onMessage(Scrub.class, scrub -> attempt(() -> onScrub(scrub)))
@@ -347,13 +357,21 @@ public final class Journal {
 
   private Behavior<Command> onOpen(Open open) throws IOException {
     GroupLog log = log(open.group());
+    waitingOpens.put(open.group(), open);
     Optional<Damage> damage = lost.of(open.group(), log.shape().equals(GroupLogMetadata.EMPTY));
+    waitingOpens.remove(open.group());
     owners.put(open.group(), open.replyTo());
     if (damage.isEmpty() && log.log().base().index() == 0) completeLogs.add(open.group());
     open.replyTo()
         .tell(new Opened(open.group(), log.hardState(), log.log(), damage, log.configurations()));
     room.tell(open.replyTo());
     return Behaviors.same();
+  }
+
+  /** A later replica may have opened the group meanwhile, or it may be deleted. */
+  private Behavior<Command> onOpenAgain(OpenAgain again) {
+    Open open = waitingOpens.get(again.group());
+    return open == null ? Behaviors.same() : whenThereIsRoom(again, () -> onOpen(open));
   }
 
   private Behavior<Command> onScrub(Scrub scrub) throws IOException {
@@ -385,6 +403,7 @@ public final class Journal {
 
   /** With the next batch. */
   private Behavior<Command> onForget(DeleteGroups deleteGroups) throws IOException {
+    waitingOpens.keySet().removeIf(deleteGroups.dropped());
     for (String group : lost.groups()) {
       try {
         if (deleteGroups.dropped().test(group)) lost.madeGood(group);

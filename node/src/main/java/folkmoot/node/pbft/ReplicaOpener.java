@@ -72,12 +72,18 @@ final class ReplicaOpener {
         .onMessage(JournalSaid.class, said -> onJournal(said.event()))
         .onMessage(StateSaid.class, said -> onState(said.event()))
         .onMessage(PbftReplica.Close.class, close -> Behaviors.stopped())
-        .onAnyMessage(
-            early -> {
-              stash.stash(early);
-              return Behaviors.same();
-            })
+        .onAnyMessage(this::onEarly)
         .build();
+  }
+
+  /**
+   * A log may stay closed for as long as its disk is full, so requests get only a part of the room.
+   */
+  private Behavior<Command> onEarly(Command early) {
+    if (early instanceof PbftReplica.Execute execute && stash.size() >= STASH / 100)
+      return refuse(execute.request(), "This node has not opened its copy of the group yet");
+    if (!stash.isFull()) stash.stash(early);
+    return Behaviors.same();
   }
 
   private Behavior<Command> onJournal(Journal.Event event) {
@@ -135,22 +141,21 @@ final class ReplicaOpener {
             dependencies.epoch().group(),
             promises.epoch());
     return Behaviors.receive(Command.class)
-        .onMessage(PbftReplica.Execute.class, execute -> refuse(execute.request()))
+        .onMessage(
+            PbftReplica.Execute.class,
+            execute ->
+                refuse(
+                    execute.request(),
+                    "This node does not know the present members of the group yet"))
         .onMessage(PbftReplica.Close.class, close -> Behaviors.stopped())
         .onAnyMessage(other -> Behaviors.same())
         .build();
   }
 
-  private Behavior<Command> refuse(ClientRequest request) {
+  private Behavior<Command> refuse(ClientRequest request, String reason) {
     ClientReply.Served served =
         new ClientReply.Served(dependencies.self(), Role.RECOVERING, Optional.empty());
-    request
-        .replyTo()
-        .tell(
-            new ClientReply.Unavailable(
-                request.requestId(),
-                "This node does not know the present members of the group yet",
-                served));
+    request.replyTo().tell(new ClientReply.Unavailable(request.requestId(), reason, served));
     return Behaviors.same();
   }
 }

@@ -80,6 +80,8 @@ class FullDiskTest {
 
     disk.full(true);
     damaged.kit().run(new Journal.Whole("a", owner.getRef()));
+    TestInbox<Journal.Event> formerOwner = TestInbox.create();
+    damaged.kit().run(new Journal.Open("new", formerOwner.getRef()));
     damaged.kit().run(new Journal.Open("new", owner.getRef()));
     damaged.kit().run(new Journal.CatalogRecovered(new TreeSet<>(List.of("a", "b", "new"))));
     damaged.kit().run(new Journal.DeleteGroups("c"::equals));
@@ -92,6 +94,7 @@ class FullDiskTest {
     assertThat(owner.getAllReceived())
         .contains(new Journal.MadeWhole("a"))
         .anyMatch(event -> event instanceof Journal.Opened opened && opened.damage().isPresent());
+    assertThat(formerOwner.getAllReceived()).isEmpty();
     JournalRig again = new JournalRig(disk, SETTINGS);
     assertThat(again.open("a").damage()).isEmpty();
     assertThat(again.open("new").damage()).isPresent();
