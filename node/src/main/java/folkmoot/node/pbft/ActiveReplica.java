@@ -217,7 +217,7 @@ final class ActiveReplica
   }
 
   private void look() {
-    views.look(catchUp.isBehind() || !parts.hasBegun() || executor.isStopped());
+    views.look(catchUp.isCatchingUp() || !parts.hasBegun() || executor.isStopped());
     catchUp.look(!parts.requests().isIdle() || promises.lastAccepted() > executor.sent());
     lookWhetherWhole();
     proposer.look();

@@ -40,6 +40,9 @@ final class CatchUp {
   /** A replica that gets no batch for so long asks for the state. */
   private static final Duration STUCK = Duration.ofMillis(1500);
 
+  /** After so many failed fetches of the state, the replica judges the primary again. */
+  private static final int MOST_FAILURES = 3;
+
   /** Most numbers for which a member gets something at a time. */
   private static final int NUMBERS = 16;
 
@@ -75,6 +78,7 @@ final class CatchUp {
   private long transfers;
   private long fetching;
   private int failedFetches;
+  private int failuresWithoutProgress;
   private long saidNanos;
   private long progressed;
   private long progressedNanos;
@@ -106,11 +110,19 @@ final class CatchUp {
             disk);
   }
 
-  /** Whether others have executed more than this replica, so that it cannot judge the primary. */
+  /** Tells whether others have executed more than this replica. */
   boolean isBehind() {
     return fetcher.isPresent()
         || parts.promises().stable() > executor.sent()
         || peers.executedBy(parts.members().oneCorrect()) > executor.sent();
+  }
+
+  /**
+   * Tells whether the replica is behind, and may still hope to catch up. Only one correct member
+   * may be ahead, and have forgotten the batch. Then nobody can help, and only a new view does.
+   */
+  boolean isCatchingUp() {
+    return isBehind() && failuresWithoutProgress < MOST_FAILURES;
   }
 
   // ---- what this replica says
@@ -121,6 +133,7 @@ final class CatchUp {
     // A replica that has just learned that it is behind waits for batches first.
     if (executor.sent() != progressed || !isBehind()) {
       progressed = executor.sent();
+      failuresWithoutProgress = 0;
       progressedNanos = now;
     }
     boolean isStuck = isBehind() && now - progressedNanos > STUCK.toNanos();
@@ -326,6 +339,7 @@ final class CatchUp {
     fetcher = Optional.empty();
     fetching = 0;
     failedFetches++;
+    failuresWithoutProgress++;
     progressedNanos = parts.clock().nanos();
     stateMachine.tell(new StateMachine.Unstage());
   }

@@ -10,6 +10,7 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.heap.HeapAccount;
 import folkmoot.protocol.heap.Share;
+import folkmoot.protocol.pbft.PbftMessage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -51,6 +52,52 @@ class PbftMemoryTest {
 
     cluster.connectTheSlowNode(FAST);
     awaitAllKeys();
+  }
+
+  /**
+   * One correct member has executed a batch and forgotten it. The primary says that it has executed
+   * it, too, so the other two take themselves to be behind, and nobody gives them a state.
+   */
+  @Test
+  void aFaultyPrimaryIsReplacedAlthoughTwoMembersSeemToBeBehind() {
+    cluster.connectTheSlowNode(FAST);
+    cluster.run(Duration.ofSeconds(2));
+    ClientReply.Written first = (ClientReply.Written) askAll(List.of(put("first", 100))).get(0);
+    String primary = first.served().leaderId().orElseThrow();
+    List<String> backups = new ArrayList<>();
+    cluster.members().forEach(machine -> backups.add(machine.voter.nodeId()));
+    assertThat(backups.get(SLOW_NODE)).isNotEqualTo(primary);
+    backups.remove(primary);
+    for (int node = 0; node <= SLOW_NODE; node++) account(node, Share.PBFT_BATCHES).limitTo(1);
+    cluster.run(Duration.ofSeconds(1));
+    long next = first.at().index() + 1;
+    cluster.sendOnly(
+        (sender, draft) -> {
+          PbftMessage message = draft.message();
+          if (!sender.equals(primary)) return !(message instanceof PbftMessage.CommittedBatch);
+          if (message instanceof PbftMessage.Commit) return draft.nodeId().equals(backups.get(0));
+          if (message instanceof PbftMessage.Prepare proposal) return proposal.sequence() == next;
+          return seemsInnocent(message);
+        });
+    cluster.put("second", 100, isAcknowledged -> {});
+    // The absent member will refuse the batch for its age.
+    cluster.interruptTheSlowNode(Duration.ofSeconds(12));
+    cluster.sendOnly((sender, draft) -> !sender.equals(primary) || seemsInnocent(draft.message()));
+
+    cluster.runUntil(
+        "a write in a new view",
+        () -> {
+          cluster.put("third", 100, isAcknowledged -> {});
+          cluster.run(Duration.ofSeconds(1));
+          return cluster.slowNodeHas("third");
+        });
+    assertThat(cluster.slowNodeHas("second")).isTrue();
+  }
+
+  private static boolean seemsInnocent(PbftMessage message) {
+    return message instanceof PbftMessage.Status status
+        ? status.view() == 0 && !status.suspects()
+        : message instanceof PbftMessage.Request;
   }
 
   @Test

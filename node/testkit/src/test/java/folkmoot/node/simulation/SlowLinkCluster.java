@@ -11,6 +11,7 @@ import folkmoot.node.NodeRules;
 import folkmoot.node.catalog.Keyspaces;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.journal.JournalSettings;
+import folkmoot.node.pbft.Adversary;
 import folkmoot.node.raft.RaftEngine;
 import folkmoot.node.raft.RaftReplica;
 import folkmoot.node.raft.RaftSettings;
@@ -38,6 +39,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Props;
@@ -61,6 +63,7 @@ final class SlowLinkCluster extends SimulatedCluster {
   private final List<NarrowLink> toSlowNode = new ArrayList<>();
   private final Set<String> ledBySlowNode = new TreeSet<>();
   private boolean slowNodeAvoidsLeading = true;
+  private BiPredicate<String, Adversary.Draft> isSent = (sender, draft) -> true;
   private long mostBudgetUsed;
   private long mostCatchUpBytes;
 
@@ -140,6 +143,11 @@ final class SlowLinkCluster extends SimulatedCluster {
       }
 
       @Override
+      public Adversary adversary() {
+        return draft -> isSent.test(machine.voter.nodeId(), draft) ? List.of(draft) : List.of();
+      }
+
+      @Override
       public boolean avoidsLeading() {
         return slowNodeAvoidsLeading && machine.equals(slow());
       }
@@ -162,6 +170,11 @@ final class SlowLinkCluster extends SimulatedCluster {
 
   void setAvoidLeadingAtTheSlowNode(boolean avoids) {
     slowNodeAvoidsLeading = avoids;
+  }
+
+  /** Lets a test decide which of its own PBFT messages a node sends. */
+  void sendOnly(BiPredicate<String, Adversary.Draft> isSent) {
+    this.isSent = isSent;
   }
 
   int groupsLedByTheSlowNode() {
