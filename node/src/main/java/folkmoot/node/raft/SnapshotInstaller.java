@@ -63,11 +63,18 @@ final class SnapshotInstaller {
         hasFailed);
   }
 
-  /** Only a new copy of a moving group is slowed down: a voter is needed as soon as possible. */
+  /**
+   * Only a new copy of a moving group is slowed down: a voter is needed as soon as possible. A copy
+   * of the catalog could learn that it has become a voter only from the snapshot itself.
+   */
+  static boolean isSlowedDown(Keyspace.Group wanted, Voter self) {
+    return wanted.move().isPresent()
+        && !wanted.settled().contains(self)
+        && !wanted.id().equals(Keyspace.SYSTEM);
+  }
+
   private void adjustThrottle() {
-    Keyspace.Group wanted = replica.peers().wanted();
-    boolean throttles =
-        !isUrgent && wanted.move().isPresent() && !wanted.settled().contains(replica.self());
+    boolean throttles = !isUrgent && isSlowedDown(replica.peers().wanted(), replica.self());
     if (fetching.isEmpty() || throttles == isThrottled) return;
     isThrottled = throttles;
     fetching
