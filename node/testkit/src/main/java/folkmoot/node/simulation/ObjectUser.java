@@ -31,6 +31,9 @@ final class ObjectUser extends ClientLoop {
   private final boolean merges;
   private final int user;
 
+  /** The node that a redirect has named since the faults have ended. */
+  private Optional<String> member = Optional.empty();
+
   /**
    * @param merges false if the policy merges no fields; then it writes only its own key
    */
@@ -112,6 +115,12 @@ final class ObjectUser extends ClientLoop {
         });
   }
 
+  /** An operation needs two answers, and only one of five nodes may have a copy to give them. */
+  private int node() {
+    int any = anyNode();
+    return member.map(id -> cluster.members().indexOf(cluster.machines().member(id))).orElse(any);
+  }
+
   private void call(
       String verb,
       String key,
@@ -123,8 +132,10 @@ final class ObjectUser extends ClientLoop {
             verb, key, new TreeMap<>(parameters), body.getBytes(UTF_8), !body.isEmpty());
     send(
         new Request(
-            anyNode(), QuorumCluster.GROUP, call, world.viaGateway(), RequestOptions.of(PATIENCE)),
+            node(), QuorumCluster.GROUP, call, world.viaGateway(), RequestOptions.of(PATIENCE)),
         reply -> {
+          if (isFinishing && reply.orElse(null) instanceof ClientReply.NotLeader redirect)
+            member = redirect.served().leaderId();
           if (decided(reply).isEmpty()) world.counts().unknown++;
           else world.counts().answered++;
           then.accept(
