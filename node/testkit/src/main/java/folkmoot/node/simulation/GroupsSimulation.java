@@ -297,10 +297,19 @@ public final class GroupsSimulation extends SimulationDriver {
     if (plan.extra() == Extra.ALTER) awaitBalance(settled::unfinished);
     hosting.services().ifPresent(services -> await(services::unfinished));
     transactions.ifPresent(judge -> await(judge::unfinished));
+    // The first election of a keyspace that is still to be created is none without a cause.
+    if (!catalogUsers().isEmpty()) await(this::catalogUsers);
     settled.beginQuiet();
     go(QUIET);
     if (log.none()) settled.inspect(cluster.system());
     go(INSPECTION);
+  }
+
+  private List<String> catalogUsers() {
+    return unserved().stream()
+        .filter(CatalogClient.class::isInstance)
+        .map(Object::toString)
+        .toList();
   }
 
   /** Only the balance of the leaders gets more time on a seed whose nodes back off. */
