@@ -290,8 +290,7 @@ public final class Journal {
   /** Nothing is on its way to the disk. */
   private Behavior<Command> collecting() {
     return Behaviors.receive(Command.class)
-        .onMessage(
-            Open.class, open -> whenThereIsRoom(new OpenAgain(open.group()), () -> onOpen(open)))
+        .onMessage(Open.class, this::tryToOpen)
         .onMessage(OpenAgain.class, this::onOpenAgain)
         .onMessage(Read.class, read -> attempt(() -> onRead(read)))
         .onMessage(ListComplete.class, this::onListComplete)
@@ -313,8 +312,7 @@ public final class Journal {
   /** One batch is written and not yet durable; what comes now waits for the next one. */
   private Behavior<Command> syncing() {
     return Behaviors.receive(Command.class)
-        .onMessage(
-            Open.class, open -> whenThereIsRoom(new OpenAgain(open.group()), () -> onOpen(open)))
+        .onMessage(Open.class, this::tryToOpen)
         .onMessage(OpenAgain.class, this::onOpenAgain)
         .onMessage(Read.class, read -> attempt(() -> onRead(read)))
         .onMessage(ListComplete.class, this::onListComplete)
@@ -337,8 +335,7 @@ public final class Journal {
    */
   private Behavior<Command> stuck() {
     return Behaviors.receive(Command.class)
-        .onMessage(
-            Open.class, open -> whenThereIsRoom(new OpenAgain(open.group()), () -> onOpen(open)))
+        .onMessage(Open.class, this::tryToOpen)
         .onMessage(OpenAgain.class, this::onOpenAgain)
         .onMessage(Read.class, read -> attempt(() -> onRead(read)))
         .onMessage(ListComplete.class, this::onListComplete)
@@ -353,6 +350,10 @@ public final class Journal {
         // Sync is sent only when a batch is written.
         .onSignal(PostStop.class, stopped -> onPostStop())
         .build();
+  }
+
+  private Behavior<Command> tryToOpen(Open open) {
+    return whenThereIsRoom(new OpenAgain(open.group()), () -> onOpen(open));
   }
 
   private Behavior<Command> onOpen(Open open) throws IOException {
@@ -371,7 +372,7 @@ public final class Journal {
   /** A later replica may have opened the group meanwhile, or it may be deleted. */
   private Behavior<Command> onOpenAgain(OpenAgain again) {
     Open open = waitingOpens.get(again.group());
-    return open == null ? Behaviors.same() : whenThereIsRoom(again, () -> onOpen(open));
+    return open == null ? Behaviors.same() : tryToOpen(open);
   }
 
   private Behavior<Command> onScrub(Scrub scrub) throws IOException {

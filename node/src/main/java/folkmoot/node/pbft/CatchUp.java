@@ -118,8 +118,8 @@ final class CatchUp {
   }
 
   /**
-   * Tells whether the replica is behind, and may still hope to catch up. Only one correct member
-   * may be ahead, and have forgotten the batch. Then nobody can help, and only a new view does.
+   * Tells whether the replica is behind, and may still hope to catch up. If just one correct member
+   * is ahead, and has forgotten the batch, only a new view helps.
    */
   boolean isCatchingUp() {
     return isBehind() && failuresWithoutProgress < MOST_FAILURES;

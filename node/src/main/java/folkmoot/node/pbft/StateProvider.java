@@ -33,7 +33,10 @@ final class StateProvider {
   /** A receiver that asks for nothing for so long is forgotten. */
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  /** After the last chunk it only asks again for lost ones, after 8 s at the latest. */
+  /**
+   * After the last chunk, a receiver asks only for lost ones, within 8 s. If a starved one asks
+   * later than this, it gets no answer, and fetches the whole state from the next member.
+   */
   private static final Duration PATIENCE_AT_THE_END = Duration.ofSeconds(10);
 
   /** So many chunks are hashed at a time. In between, a later request can replace this one. */

@@ -29,6 +29,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  * @param redirect answers a request that another member must serve
  * @param partBytes most bytes of states that a member that catches up gets at once
  * @param unsynced counts the values of this replica that wait for the disk
+ * @param inbox counts the messages of other members that wait for this replica
  */
 record ReplicaDependencies(
     String group,
