@@ -1,6 +1,7 @@
 package folkmoot.pekko;
 
 import java.util.List;
+import java.util.OptionalLong;
 import org.apache.pekko.persistence.PersistentRepr;
 
 /**
@@ -17,6 +18,14 @@ interface CopiedJournal {
    * Tagged}.
    */
   List<PersistentRepr> read(String id, long from, int max);
+
+  /**
+   * Counts the events of one replay without bounds, as an entity asks for it. That checks the pages
+   * of {@link #read}. It is empty if entities read the same pages.
+   */
+  default OptionalLong recoveredEvents(String id) {
+    return OptionalLong.empty();
+  }
 
   /** Fails if an event is beyond the limits. */
   void requireFits(PersistentRepr event);

@@ -1,17 +1,17 @@
 package folkmoot.pekko;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.ActorRef;
-import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.DeleteMessagesFailure;
 import org.apache.pekko.persistence.JournalProtocol;
-import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.PersistentEnvelope;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.journal.Tagged;
@@ -27,37 +27,49 @@ record CopiedPlugin(PluginActor journal, BiFunction<String, Object, Set<String>>
   /** Marks the event that only keeps a number, and that is deleted at once. */
   static final String PLACEHOLDER = "folkmoot-copier";
 
-  /** Starts a journal. One with event adapters runs under another id, without them. */
-  static ActorRef withoutAdapters(ActorSystem system, String id) {
-    Config own = system.settings().config().getConfig(id);
-    String bindings = "event-adapter-bindings";
-    if (!own.hasPath(bindings) || own.getObject(bindings).isEmpty())
-      return Persistence.get(system).journalFor(id, ConfigFactory.empty());
-    String other = id + "-without-adapters";
-    return Persistence.get(system).journalFor(other, own.withoutPath(bindings).atPath(other));
-  }
-
-  private List<Object> replay(String id, long from, long to, int max) {
-    List<Object> replies =
-        journal.exchange(
+  /** Gives each event to {@code onEvent}, on another thread, and returns the highest number. */
+  private long replay(String id, long from, long to, long max, Consumer<PersistentRepr> onEvent) {
+    Object last =
+        journal.until(
             self -> new JournalProtocol.ReplayMessages(from, to, max, id, self),
-            all -> !(all.get(all.size() - 1) instanceof JournalProtocol.ReplayedMessage));
-    if (replies.get(replies.size() - 1) instanceof JournalProtocol.ReplayMessagesFailure failure)
+            reply -> {
+              if (!(reply instanceof JournalProtocol.ReplayedMessage event)) return true;
+              onEvent.accept(event.persistent());
+              return false;
+            });
+    if (last instanceof JournalProtocol.ReplayMessagesFailure failure)
       throw new CompletionException(failure.cause());
-    return replies;
+    return ((JournalProtocol.RecoverySuccess) last).highestSequenceNr();
   }
 
   @Override
   public long highest(String id) {
-    return ((JournalProtocol.RecoverySuccess) replay(id, 1, 0, 0).get(0)).highestSequenceNr();
+    return replay(id, 1, 0, 0, event -> {});
+  }
+
+  /**
+   * The plug-in for R2DBC takes the maximum as a span of numbers, so an empty page is not the end.
+   * The span doubles until it reaches an event, or the highest number.
+   */
+  @Override
+  public List<PersistentRepr> read(String id, long from, int max) {
+    List<PersistentRepr> page = new ArrayList<>();
+    Consumer<PersistentRepr> keepFirst =
+        event -> {
+          if (page.size() < max) page.add(event);
+        };
+    for (long next = from, span = max; ; next += span, span *= 2) {
+      long highest = replay(id, next, Long.MAX_VALUE, span, keepFirst);
+      if (!page.isEmpty() || highest - next < span)
+        return page.stream().map(this::withTags).toList();
+    }
   }
 
   @Override
-  public List<PersistentRepr> read(String id, long from, int max) {
-    List<Object> replies = replay(id, from, Long.MAX_VALUE, max);
-    return replies.subList(0, replies.size() - 1).stream()
-        .map(reply -> withTags(((JournalProtocol.ReplayedMessage) reply).persistent()))
-        .toList();
+  public OptionalLong recoveredEvents(String id) {
+    AtomicLong events = new AtomicLong();
+    replay(id, 1, Long.MAX_VALUE, Long.MAX_VALUE, event -> events.incrementAndGet());
+    return OptionalLong.of(events.get());
   }
 
   private PersistentRepr withTags(PersistentRepr event) {
@@ -78,7 +90,7 @@ record CopiedPlugin(PluginActor journal, BiFunction<String, Object, Set<String>>
             self ->
                 new JournalProtocol.WriteMessages(
                     CollectionConverters.asScala(writes).toList(), self, 1),
-            all -> all.size() > events.size())) {
+            events.size() + 1)) {
       if (reply instanceof JournalProtocol.WriteMessageRejected rejected)
         throw new CompletionException(rejected.cause());
       if (reply instanceof JournalProtocol.WriteMessageFailure failed)

@@ -145,7 +145,7 @@ final class CopyPlan {
 
   private CopiedJournal plugin(String id, BiFunction<String, Object, Set<String>> tagsOfEvent) {
     return new CopiedPlugin(
-        new PluginActor(system, CopiedPlugin.withoutAdapters(system, id)), tagsOfEvent);
+        new PluginActor(system, JournalWithoutAdapters.start(system, id)), tagsOfEvent);
   }
 
   private List<Job> snapshots() {

@@ -34,6 +34,7 @@ record EventCopy(
     private final long highest;
     private final Deque<PersistentRepr> page = new ArrayDeque<>();
     private long next = 1;
+    private long taken;
 
     Events(CopiedJournal journal, String id) {
       this.journal = journal;
@@ -58,7 +59,16 @@ record EventCopy(
       require(
           event.sequenceNr() >= next, "there are two events with the number " + event.sequenceNr());
       next = event.sequenceNr() + 1;
+      taken++;
       return event;
+    }
+
+    /** Fails unless an entity would recover as many events as were taken. */
+    void requireAllTaken(String side) {
+      long recovered = journal.recoveredEvents(id).orElse(taken);
+      require(
+          recovered == taken,
+          "the " + side + " replays " + recovered + " events at once, but " + taken + " in pages");
     }
   }
 
@@ -81,6 +91,8 @@ record EventCopy(
     }
     compareUpTo(found.highest, wanted, found, counter);
     for (; wanted.hasNext(); counter.accept(1)) target.requireFits(wanted.take());
+    // Otherwise the copy could delete events from the target that the source still has.
+    if (found.highest > 0) wanted.requireAllTaken("source");
   }
 
   @Override
@@ -113,6 +125,8 @@ record EventCopy(
     // The numbers of rejected events at the end are free again in other journals.
     boolean mayEndEarlier = !target.isFolkmoot() && wanted.hasNext();
     compareUpTo(Long.MAX_VALUE - 1, wanted, found, counter);
+    wanted.requireAllTaken("source");
+    found.requireAllTaken("target");
     require(
         found.highest == wanted.highest || (mayEndEarlier && found.highest < wanted.highest),
         "the highest number is "

@@ -1,7 +1,11 @@
 package folkmoot.pekko;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.typesafe.config.Config;
+import folkmoot.client.FolkmootException;
 import folkmoot.client.HeldLock;
+import java.net.URLEncoder;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -120,18 +124,37 @@ public final class FolkmootLease extends Lease {
                                 + " could not be renewed in time"))));
   }
 
+  /**
+   * Without a grant, it only tells whether the lease is free. An earlier process with the same
+   * owner name may still be running, so its lease ends with its TTL.
+   */
   @Override
   public CompletionStage<Boolean> release() {
     return turns
-        .take(
-            "",
-            () ->
-                grant == null
-                    ? CompletableFuture.<Void>completedFuture(null)
-                    : inTime(grant.lock.release()).thenRun(() -> grant = null))
-        .thenApply(released -> true)
+        .take("", () -> grant == null ? isFree() : releaseGrant())
         .exceptionallyCompose(
             failure -> CompletableFuture.failedFuture(failed("released", failure)));
+  }
+
+  private CompletableFuture<Boolean> releaseGrant() {
+    return inTime(grant.lock.release())
+        .thenApply(
+            released -> {
+              grant = null;
+              return true;
+            });
+  }
+
+  private CompletableFuture<Boolean> isFree() {
+    String name = URLEncoder.encode(settings.leaseName(), UTF_8).replace("+", "%20");
+    return inTime(Connections.of(system).client(config).call("GET", "/v1/locks/" + name, null))
+        .thenApply(holder -> false)
+        .exceptionallyCompose(
+            failure ->
+                Stages.cause(failure) instanceof FolkmootException refusal
+                        && refusal.code().equals("lock_not_held")
+                    ? CompletableFuture.completedFuture(true)
+                    : CompletableFuture.failedFuture(failure));
   }
 
   private <T> CompletableFuture<T> inTime(CompletableFuture<T> call) {

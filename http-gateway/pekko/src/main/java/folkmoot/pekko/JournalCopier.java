@@ -17,7 +17,7 @@ import org.apache.pekko.stream.javadsl.Source;
 
 /**
  * Copies events, last snapshots and durable states from one set of plug-ins to another. It checks
- * everything before it writes, compares at the end, and never changes the source. Run it again
+ * everything before it writes, compares at the end, and sends the source no write. Run it again
  * after an interruption. No entity may run meanwhile.
  *
  * <p>One thread describes a copy, and then calls {@link #run}.

@@ -10,56 +10,82 @@ import java.util.function.Predicate;
 import org.apache.pekko.actor.AbstractActorWithTimers;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ExtendedActorSystem;
-import org.apache.pekko.actor.PoisonPill;
 import org.apache.pekko.actor.Props;
+import org.apache.pekko.actor.Terminated;
 
 /** Sends requests to the actor of a journal or a snapshot store, as a persistent actor would. */
 record PluginActor(ExtendedActorSystem system, ActorRef plugin) {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
-  /** Returns the replies up to the last one, which {@code areAll} recognizes. */
-  List<Object> exchange(Function<ActorRef, Object> request, Predicate<List<Object>> areAll) {
-    CompletableFuture<List<Object>> replies = new CompletableFuture<>();
+  /** Returns the first reply that {@code isLast} accepts. It sees each one, on another thread. */
+  Object until(Function<ActorRef, Object> request, Predicate<Object> isLast) {
+    CompletableFuture<Object> last = new CompletableFuture<>();
     ActorRef collector =
         system.systemActorOf(
-            Props.create(Collector.class, () -> new Collector(areAll, replies)),
+            Props.create(Collector.class, () -> new Collector(plugin, isLast, last)),
             "copier-" + UUID.randomUUID());
     plugin.tell(request.apply(collector), collector);
-    return Stages.await(replies);
+    return Stages.await(last);
+  }
+
+  /** Returns this number of replies. */
+  List<Object> exchange(Function<ActorRef, Object> request, int count) {
+    List<Object> replies = new ArrayList<>();
+    until(request, reply -> replies.add(reply) && replies.size() == count);
+    return replies;
   }
 
   Object ask(Function<ActorRef, Object> request) {
-    return exchange(request, replies -> true).get(0);
+    return until(request, reply -> true);
   }
 
   private static final class Collector extends AbstractActorWithTimers {
-    private final Predicate<List<Object>> areAll;
-    private final CompletableFuture<List<Object>> result;
-    private final List<Object> replies = new ArrayList<>();
+    private enum Timer {
+      LOOK
+    }
 
-    Collector(Predicate<List<Object>> areAll, CompletableFuture<List<Object>> result) {
-      this.areAll = areAll;
+    private final Predicate<Object> isLast;
+    private final CompletableFuture<Object> result;
+    private boolean hasHeard;
+    private String problem = "the plug-in has not answered";
+
+    Collector(ActorRef plugin, Predicate<Object> isLast, CompletableFuture<Object> result) {
+      this.isLast = isLast;
       this.result = result;
+      getContext().watch(plugin);
       // A receive timeout would leave a cancelled timer behind for each reply.
-      getTimers().startSingleTimer(PATIENCE, PoisonPill.getInstance(), PATIENCE);
+      getTimers().startTimerWithFixedDelay(Timer.LOOK, Timer.LOOK, PATIENCE);
     }
 
     @Override
     public Receive createReceive() {
-      return receiveBuilder().matchAny(this::onReply).build();
+      return receiveBuilder()
+          .match(Terminated.class, this::onTerminated)
+          .matchEquals(Timer.LOOK, look -> onLook())
+          .matchAny(this::onReply)
+          .build();
+    }
+
+    private void onTerminated(Terminated plugin) {
+      problem = "the plug-in " + plugin.actor().path().name() + " has stopped; its log says why";
+      getContext().stop(getSelf());
+    }
+
+    private void onLook() {
+      if (!hasHeard) getContext().stop(getSelf());
+      hasHeard = false;
     }
 
     private void onReply(Object reply) {
-      replies.add(reply);
-      if (!areAll.test(replies)) return;
-      result.complete(replies);
+      hasHeard = true;
+      if (!isLast.test(reply)) return;
+      result.complete(reply);
       getContext().stop(getSelf());
     }
 
     @Override
     public void postStop() {
-      if (!result.isDone())
-        result.completeExceptionally(new IllegalStateException("the plug-in has not answered"));
+      if (!result.isDone()) result.completeExceptionally(new IllegalStateException(problem));
     }
   }
 }

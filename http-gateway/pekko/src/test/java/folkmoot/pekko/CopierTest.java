@@ -19,11 +19,15 @@ import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotProtocol;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
+import org.apache.pekko.persistence.journal.EventSeq;
+import org.apache.pekko.persistence.journal.ReadEventAdapter;
 import org.apache.pekko.persistence.journal.Tagged;
 import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
 @Tag("long")
@@ -38,6 +42,13 @@ class CopierTest {
           there = ${folkmoot.pekko} { keyspace = copier-there }
           back = ${folkmoot.pekko} { keyspace = copier-back }
           same = ${folkmoot.pekko}
+          spans { loses-pages = off, journal.class = folkmoot.pekko.SpanJournal }
+          lossy = ${spans} { loses-pages = on }
+          broken.journal = ${spans.journal}
+          adapted = ${spans} {
+            journal.event-adapters.hiding = "folkmoot.pekko.CopierTest$Hiding"
+            journal.event-adapter-bindings { "java.lang.String" = hiding }
+          }
           """);
 
   private static final String MEMORY = "pekko.persistence.journal.inmem";
@@ -127,6 +138,44 @@ class CopierTest {
             "\"snapshot\": the snapshot has 7 bytes")
         .doesNotContain("sound");
     assertThat(writer("strict.journal", "sound").replay(1)).containsExactly(0L);
+  }
+
+  public static final class Hiding implements ReadEventAdapter {
+    @Override
+    public EventSeq fromJournal(Object event, String manifest) {
+      return EventSeq.single("hidden");
+    }
+  }
+
+  private static JournalCopier copierOf(String block, String id) {
+    return JournalCopier.of(system, new Plugins(block + ".journal", "", ""), plugins("second"))
+        .ids(Source.single(id))
+        .tags((any, event) -> Set.of());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"spans, 301, 350", "spans, 101, 150", "spans, 5000, 5600", "adapted, 1, 3"})
+  void allEventsAreCopiedAsTheyAreStoredAndStayInASecondRun(String block, long first, long last) {
+    String id = first + "-" + last;
+    for (int run = 0; run < 2; run++)
+      assertThat(within(copierOf(block, id).run()).events()).isEqualTo(last - first + 1);
+
+    assertThat(writer("second.journal", id).replay(1000))
+        .hasSize((int) (last - first) + 2)
+        .startsWith("e" + first)
+        .endsWith("e" + last, last);
+  }
+
+  @Test
+  void aSourceWhosePagesLackEventsFailsTheCopy() {
+    assertThat(failure(copierOf("lossy", "1-7").run()))
+        .hasMessageContaining("the source replays 7 events at once, but 0 in pages");
+  }
+
+  @Test
+  void aPluginThatCannotStartFailsTheCopy() {
+    assertThat(failure(copierOf("broken", "1-8").run()))
+        .hasMessageContaining("broken.journal has stopped");
   }
 
   @Test

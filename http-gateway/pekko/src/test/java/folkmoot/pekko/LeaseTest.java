@@ -44,11 +44,22 @@ class LeaseTest {
     assertThat(within(ann.acquire())).as("the holder again").isTrue();
     assertThat(within(first)).isTrue();
     assertThat(within(bob.acquire())).isFalse();
-    assertThat(within(bob.release())).isTrue();
+    assertThat(within(bob.release())).as("while another owner holds it").isFalse();
     assertThat(List.of(ann.checkLease(), bob.checkLease())).containsExactly(true, false);
     assertThat(within(ann.release())).isTrue();
     assertThat(within(bob.acquire())).isTrue();
     assertThat(List.of(ann.checkLease(), bob.checkLease())).containsExactly(false, true);
+  }
+
+  @Test
+  void aNewProcessOfTheSameOwnerIsToldThatTheLeaseIsNotFree() {
+    var earlier =
+        within(Fixture.NODE.client().lock("a b+c", "ann", Fixture.PATIENCE)).orElseThrow();
+    Lease restarted = lease(system, "a b+c", "ann");
+
+    assertThat(within(restarted.release())).isFalse();
+    within(earlier.release());
+    assertThat(within(restarted.release())).isTrue();
   }
 
   /** A sixth of the TTL is left for the callback, so a slower machine needs a longer TTL. */
