@@ -71,7 +71,7 @@ paths:
     head:
       summary: Read a key without its value.
       operationId: headKey
-      responses: &heading
+      responses:
         "200": { description: There is one; its version is in the ETag. }
         "304": { $ref: "#/components/responses/NotModified" }
         "401": { description: The token is not valid. }
@@ -82,7 +82,7 @@ paths:
       summary: Set a key to any JSON value, stored byte by byte as it is in UTF-8.
       operationId: putKey
       parameters: [{ $ref: "#/components/parameters/prefer" }]
-      requestBody: &value
+      requestBody:
         required: true
         content: { application/json: { schema: {} } }
       responses:
@@ -161,12 +161,20 @@ paths:
     head:
       summary: Read a key without its value.
       operationId: headKeyOfKeyspace
-      responses: *heading
+      responses:
+        "200": { description: There is one; its version is in the ETag. }
+        "304": { $ref: "#/components/responses/NotModified" }
+        "401": { description: The token is not valid. }
+        "403": { description: The token may not read the keyspace. }
+        "404": { description: There is none. }
+        "412": { description: If-Match names another version. }
     put:
       summary: Set a key to any JSON value.
       operationId: putKeyOfKeyspace
       parameters: [{ $ref: "#/components/parameters/prefer" }]
-      requestBody: *value
+      requestBody:
+        required: true
+        content: { application/json: { schema: {} } }
       responses:
         "200": { $ref: "#/components/responses/WrittenOrCopied" }
         "400": { $ref: "#/components/responses/Refused" }
@@ -488,42 +496,9 @@ paths:
               type: object
               additionalProperties: false
               properties:
-                compare: &comparisons
-                  type: array
-                  items:
-                    type: object
-                    required: [key]
-                    additionalProperties: false
-                    description: With `version` or `value`; with `exists` and `absent` neither.
-                    properties:
-                      key: { type: string }
-                      op: { enum: [eq, ne, lt, le, gt, ge, exists, absent], default: eq }
-                      version: { type: integer, format: int64, minimum: 0 }
-                      value: { description: "With lt, le, gt and ge a number or a string." }
-                then: &steps
-                  type: array
-                  items:
-                    type: object
-                    minProperties: 1
-                    maxProperties: 1
-                    additionalProperties: false
-                    properties:
-                      put:
-                        type: object
-                        required: [key, value]
-                        properties: { key: { type: string }, value: {}, ttl: &ttlMillis { type: integer, format: int64, minimum: 1, maximum: 315360000000 } }
-                      extend:
-                        type: object
-                        description: The key lives for ttl milliseconds from now. Its value and version stay, and watchers see nothing.
-                        required: [key, ttl]
-                        properties: { key: { type: string }, ttl: *ttlMillis }
-                      increment:
-                        type: object
-                        required: [key]
-                        properties: { key: { type: string }, by: { type: integer, format: int64, default: 1 } }
-                      delete: { type: object, required: [key], properties: { key: { type: string } } }
-                      get: { type: object, required: [key], properties: { key: { type: string } } }
-                else: *steps
+                compare: { $ref: "#/components/schemas/Comparisons" }
+                then: { $ref: "#/components/schemas/Steps" }
+                else: { $ref: "#/components/schemas/Steps" }
       responses:
         "200":
           description: One of the lists is done.
@@ -1683,7 +1658,7 @@ paths:
                 type: object
                 required: [consumers, cursor]
                 properties:
-                  consumers: { type: array, items: { $ref: "#/components/schemas/Consumer" } }
+                  consumers: { type: array, items: { $ref: "#/components/schemas/StreamConsumer" } }
                   cursor: { type: [string, "null"] }
         default: { $ref: "#/components/responses/ServiceFailure" }
 
@@ -2003,7 +1978,9 @@ paths:
       tags: [services]
       parameters:
         - { name: change, in: query, schema: { type: string, maxLength: 2048 }, description: "JSON that replaces the change of the stream in the same write." }
-      requestBody: *value
+      requestBody:
+        required: true
+        content: { application/json: { schema: {} } }
       responses:
         "200": { $ref: "#/components/responses/Written" }
         default: { $ref: "#/components/responses/ServiceFailure" }
@@ -2166,7 +2143,7 @@ paths:
       responses:
         "200":
           description: "The position afterwards."
-          content: { application/json: { schema: { $ref: "#/components/schemas/Consumer" } } }
+          content: { application/json: { schema: { $ref: "#/components/schemas/StreamConsumer" } } }
         default: { $ref: "#/components/responses/ServiceFailure" }
     get:
       summary: Show the position of a consumer.
@@ -2175,7 +2152,7 @@ paths:
       responses:
         "200":
           description: "The position."
-          content: { application/json: { schema: { $ref: "#/components/schemas/Consumer" } } }
+          content: { application/json: { schema: { $ref: "#/components/schemas/StreamConsumer" } } }
         "404":
           description: "consumer_not_found"
           content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
@@ -2506,17 +2483,7 @@ components:
         X-Session-Token: { $ref: "#/components/headers/X-Session-Token" }
       content:
         application/json:
-          schema: &written
-            type: object
-            required: [success, key, leaderId, achievedQuorum, writeQuorum, version]
-            properties:
-              success: { const: true }
-              key: { type: string }
-              value: {}
-              leaderId: { type: [string, "null"] }
-              achievedQuorum: { const: true }
-              writeQuorum: { type: integer, format: int32 }
-              version: { type: integer, format: int64 }
+          schema: { $ref: "#/components/schemas/WriteResult" }
     WrittenOrCopied:
       description: As a write of `/key/{key}`; or, in a quorum keyspace, on the disk of as many copies as were asked for.
       headers:
@@ -2527,19 +2494,12 @@ components:
       content:
         application/json:
           schema:
-            anyOf: [*written, { $ref: "#/components/schemas/Copied" }]
+            anyOf: [{ $ref: "#/components/schemas/WriteResult" }, { $ref: "#/components/schemas/Copied" }]
     Deleted:
       description: There was one, and it is gone.
       content:
         application/json:
-          schema: &deleted
-            type: object
-            required: [success, key, leaderId, version]
-            properties:
-              success: { const: true }
-              key: { type: string }
-              leaderId: { type: [string, "null"] }
-              version: { type: integer, format: int64, description: Index of the entry that removed it. }
+          schema: { $ref: "#/components/schemas/DeleteResult" }
     DeletedOrCopied:
       description: >-
         There was one, and it is gone; or, in a quorum keyspace, the deletion is on the disk of as many copies as were asked for.
@@ -2549,7 +2509,7 @@ components:
         application/json:
           schema:
             anyOf:
-              - *deleted
+              - { $ref: "#/components/schemas/DeleteResult" }
               - { $ref: "#/components/schemas/Copied" }
               - type: object
                 description: In a CRDT keyspace.
@@ -3023,15 +2983,7 @@ components:
           description: >-
             A partition stops everything between nodes. Delay, throttle, loss and duplicate concern what the links carry, which is all
             of consensus, forwarding and Hello. Byzantine nodes lie to the others in PBFT keyspaces.
-        groups: &groups
-          type: array
-          maxItems: 64
-          items: { type: array, minItems: 1, items: { type: string } }
-          description: >-
-            Nodes by name, `n1` short for `node-1`. What goes from group to group is concerned. A node that no group names
-            speaks with all; but one group alone stands against all others, and without groups every two nodes are concerned
-            (a partition needs groups). Of byzantine - exactly one group, the nodes that lie. At most f of 3f + 1 nodes may
-            lie at a time.
+        groups: { $ref: "#/components/schemas/FaultGroups" }
         oneWay:
           type: boolean
           default: false
@@ -3048,18 +3000,14 @@ components:
           default: 0
           description: Of delay - most that is added by chance; the order is kept.
         bitsPerSecond: { type: integer, format: int64, minimum: 100000, maximum: 10000000000, description: Of throttle; needed there. }
-        mode: &mode
-          enum: [silent, equivocate, lie, delay]
-          description: >-
-            Of byzantine; needed there. The nodes send nothing, tell half of the members something else than the others, send
-            wrong results and digests, or send everything 500 ms late.
+        mode: { $ref: "#/components/schemas/FaultMode" }
     Fault:
       type: object
       required: [id, kind, groups, oneWay, durationSeconds, remainingSeconds]
       properties:
         id: { type: string }
         kind: { enum: [partition, delay, loss, duplicate, byzantine, throttle] }
-        groups: *groups
+        groups: { $ref: "#/components/schemas/FaultGroups" }
         oneWay: { type: boolean }
         durationSeconds: { type: number }
         remainingSeconds: { type: number, description: After so long this node ends it by itself. }
@@ -3067,7 +3015,7 @@ components:
         delayMs: { type: integer, format: int32 }
         jitterMs: { type: integer, format: int32 }
         bitsPerSecond: { type: integer, format: int64 }
-        mode: *mode
+        mode: { $ref: "#/components/schemas/FaultMode" }
     Name: { type: string, minLength: 1, maxLength: 200, description: "At most 200 bytes, without control characters." }
     StreamName: { type: string, minLength: 1, maxLength: 255, description: "At most 255 bytes, without control characters." }
     Success:
@@ -3097,6 +3045,7 @@ components:
         state: { description: "Any JSON value." }
         stateVersion: { type: integer, format: int32, description: "Of the code that has written it." }
         migratedVersion: { type: integer, format: int32, description: "Code below this version would misread the state. It is absent for version 1, and while no node with such code answers." }
+        hadIndex: { type: boolean, description: "The type has or had an index in this keyspace, which decides the meaning of a single migrate. It is absent for version 1." }
         version: { type: integer, format: int64 }
     EntityPage:
       type: object
@@ -3112,6 +3061,7 @@ components:
               state: { description: "Any JSON value." }
               stateVersion: { type: integer, format: int32 }
               migratedVersion: { type: integer, format: int32 }
+              hadIndex: { type: boolean }
               version: { type: integer, format: int64 }
         cursor: { type: [string, "null"] }
     EntityTypes:
@@ -3208,7 +3158,7 @@ components:
       required: [events]
       additionalProperties: false
       properties:
-        expectedVersion: { anyOf: [{ type: integer, format: int64, minimum: 0 }, { enum: [any, no_stream] }], default: any }
+        expectedVersion: { anyOf: [{ type: integer, format: int64, minimum: 0 }, { enum: [any, no_stream] }], description: "Absent means any." }
         firstVersion: { type: integer, format: int64, minimum: 1, maximum: 9007199254740992, description: "The version of the first event, in a stream that has never had one." }
         events: { type: array, minItems: 1, maxItems: 1000, items: { $ref: "#/components/schemas/NewEvent" } }
     NewEvent:
@@ -3260,7 +3210,7 @@ components:
       properties:
         position: { type: integer, format: int64, minimum: 0 }
         reset: { type: boolean, default: false, description: "Lets the position go back." }
-    Consumer:
+    StreamConsumer:
       type: object
       required: [name, position]
       properties:
@@ -3286,6 +3236,74 @@ components:
         timeoutMs: { type: integer, minimum: 1, maximum: 30000, default: 5000 }
         retries: { type: integer, minimum: 0, maximum: 100, default: 3 }
         keepResult: { type: boolean, default: false, description: "Of a call: stores its JSON answer of at most 8 KiB." }
+    Comparisons:
+      type: array
+      items:
+        type: object
+        required: [key]
+        additionalProperties: false
+        description: With `version` or `value`; with `exists` and `absent` neither.
+        properties:
+          key: { type: string }
+          op: { enum: [eq, ne, lt, le, gt, ge, exists, absent], default: eq }
+          version: { type: integer, format: int64, minimum: 0 }
+          value: { description: "With lt, le, gt and ge a number or a string." }
+    Steps:
+      type: array
+      items:
+        type: object
+        minProperties: 1
+        maxProperties: 1
+        additionalProperties: false
+        properties:
+          put:
+            type: object
+            required: [key, value]
+            properties: { key: { type: string }, value: {}, ttl: { type: integer, format: int64, minimum: 1, maximum: 315360000000 } }
+          extend:
+            type: object
+            description: The key lives for ttl milliseconds from now. Its value and version stay, and watchers see nothing.
+            required: [key, ttl]
+            properties: { key: { type: string }, ttl: { type: integer, format: int64, minimum: 1, maximum: 315360000000 } }
+          increment:
+            type: object
+            required: [key]
+            properties: { key: { type: string }, by: { type: integer, format: int64, default: 1 } }
+          delete: { type: object, required: [key], properties: { key: { type: string } } }
+          get: { type: object, required: [key], properties: { key: { type: string } } }
+    WriteResult:
+      type: object
+      required: [success, key, leaderId, achievedQuorum, writeQuorum, version]
+      properties:
+        success: { const: true }
+        key: { type: string }
+        value: {}
+        leaderId: { type: [string, "null"] }
+        achievedQuorum: { const: true }
+        writeQuorum: { type: integer, format: int32 }
+        version: { type: integer, format: int64 }
+    DeleteResult:
+      type: object
+      required: [success, key, leaderId, version]
+      properties:
+        success: { const: true }
+        key: { type: string }
+        leaderId: { type: [string, "null"] }
+        version: { type: integer, format: int64, description: Index of the entry that removed it. }
+    FaultGroups:
+      type: array
+      maxItems: 64
+      items: { type: array, minItems: 1, items: { type: string } }
+      description: >-
+        Nodes by name, `n1` short for `node-1`. What goes from group to group is concerned. A node that no group names
+        speaks with all; but one group alone stands against all others, and without groups every two nodes are concerned
+        (a partition needs groups). Of byzantine - exactly one group, the nodes that lie. At most f of 3f + 1 nodes may
+        lie at a time.
+    FaultMode:
+      enum: [silent, equivocate, lie, delay]
+      description: >-
+        Of byzantine; needed there. The nodes send nothing, tell half of the members something else than the others, send
+        wrong results and digests, or send everything 500 ms late.
     SagaTask:
       type: object
       minProperties: 1
@@ -3301,8 +3319,8 @@ components:
       additionalProperties: false
       properties:
         keyspace: { type: string }
-        compare: *comparisons
-        then: *steps
+        compare: { $ref: "#/components/schemas/Comparisons" }
+        then: { $ref: "#/components/schemas/Steps" }
     SagaCall:
       type: object
       required: [participant, path]

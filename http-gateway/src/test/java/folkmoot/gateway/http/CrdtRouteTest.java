@@ -131,7 +131,7 @@ class CrdtRouteTest {
         "{'type':'flag'}; invalid_operation; op: is missing",
         "{'type':'g_counter','op':'decrement','by':1}; no_such_operation; offered: increment",
         "{'type':'text','op':'set','value':'a'}; no_such_operation; offered: insert, delete",
-        "{'type':'flag','op':'enable','by':1}; invalid_operation; by: is of no use",
+        "{'type':'flag','op':'enable','by':2}; invalid_operation; by: is of no use",
         "{'type':'flag','op':'enable','colour':1}; invalid_operation; Unknown field",
         "{'type':'flag','type':'flag','op':'enable'}; invalid_operation; type: comes twice",
         "{'type':'g_counter','op':'increment','by':1.5}; invalid_operation; by: is a whole number",

@@ -78,7 +78,7 @@ public final class OrderRule {
     boolean chance = kind == FaultKind.LOSS || kind == FaultKind.DUPLICATE;
     requireFit("probability", order.probability().isPresent(), chance);
     requireFit("delayMs", order.delayMillis().isPresent(), kind == FaultKind.DELAY);
-    if (kind != FaultKind.DELAY) requireFit("jitterMs", order.jitterMillis().isPresent(), false);
+    if (kind != FaultKind.DELAY) requireFit("jitterMs", order.jitterMillis().orElse(0) != 0, false);
     requireMode(isByzantine);
     return new Fault(
         id,

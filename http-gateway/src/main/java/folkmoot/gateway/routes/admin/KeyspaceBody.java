@@ -14,6 +14,7 @@ import folkmoot.protocol.engine.quorum.QuorumStrategy;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -37,6 +38,11 @@ public final class KeyspaceBody {
           Partitioning.OPTION,
           KeyspaceContent.OPTION,
           QuorumStrategy.POLICY);
+
+  private static final Map<String, String> DEFAULTS =
+      Map.of(
+          Partitioning.OPTION, Partitioning.KEY.label(),
+          KeyspaceContent.OPTION, KeyspaceContent.KEYS.label());
 
   /** More than any cluster has. */
   private static final int MOST_COUNT = 999_999;
@@ -179,6 +185,11 @@ public final class KeyspaceBody {
   private SortedMap<String, String> options(EngineType type) throws BadRequest {
     SortedMap<String, String> options = new TreeMap<>(given);
     options.keySet().removeAll(FIELDS);
+    // Generated clients send the defaults of the schema with each strategy.
+    DEFAULTS.forEach(
+        (name, value) -> {
+          if (!type.options().contains(name)) options.remove(name, value);
+        });
     for (String name : options.keySet()) {
       if (!type.options().contains(name))
         throw wrong(name, "is not a setting of the strategy \"" + type.strategy() + "\"");

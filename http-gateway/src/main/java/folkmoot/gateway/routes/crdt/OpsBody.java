@@ -119,6 +119,8 @@ public final class OpsBody {
     List<String> known = List.of(ofUse);
     for (String name : given.keySet()) {
       if (name.equals("type") || name.equals("op") || known.contains(name)) continue;
+      // Generated clients send the default of the schema with each operation.
+      if (name.equals("by") && number("by") == 1) continue;
       String instead = known.isEmpty() ? "none is" : "only " + String.join(", ", known);
       throw wrong(name, String.format(Locale.ROOT, "is of no use to this operation; %s", instead));
     }

@@ -1,0 +1,48 @@
+package example;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import example.okhttp.ApiClient;
+import example.okhttp.api.DefaultApi;
+import example.okhttp.api.ServicesApi;
+import example.okhttp.model.CreateKeyspaceRequest;
+import example.okhttp.model.MergingType;
+import example.okhttp.model.NewEvent;
+import example.okhttp.model.NewEvents;
+import example.okhttp.model.UpdateMergingRequest;
+import folkmoot.embedded.EmbeddedNode;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The client that OpenAPI Generator makes with the default library calls a node. */
+class OkHttpClientTest {
+  private static final int TIMEOUT = 30_000;
+
+  @Test
+  void theNodeAcceptsItsRequestsAndItReadsTheAnswers(@TempDir Path folder) throws Exception {
+    try (EmbeddedNode node = EmbeddedNode.builder(folder).start()) {
+      node.ready().join();
+      String url = "http://127.0.0.1:" + node.httpPort();
+      ApiClient client = new ApiClient();
+      client.setBasePath(url);client.setReadTimeout(2 * TIMEOUT);
+      DefaultApi api = new DefaultApi(client);
+      ServicesApi services = new ServicesApi(client);
+
+      api.createKeyspace(new CreateKeyspaceRequest().name("users"), TIMEOUT);
+      api.putKeyOfKeyspace("users", "ann", Map.of("city", "Oslo"), null, null, null, null, null, null, null, null, TIMEOUT, null, null, null, null, null, null);
+      var ann = api.readKeyOfKeyspace("users", "ann", null, null, null, null, null, null, null, TIMEOUT, null, null, null, null, null, null);
+      assertTrue(ann.toString().contains("Oslo"), ann::toString);
+
+      api.createKeyspace(new CreateKeyspaceRequest().name("tags").strategy("crdt"), TIMEOUT);
+      var add = new UpdateMergingRequest().type(MergingType.OR_SET).op(UpdateMergingRequest.OpEnum.ADD).value("red");
+      assertEquals("ann", api.updateMerging("tags", "ann", add, null, TIMEOUT, null, null).getKey());
+
+      services.appendEvents("log", new NewEvents().addEventsItem(new NewEvent().type("Began").data(1)), null, TIMEOUT);
+      var page = services.readEvents("log", null, null, null, null, null, null, null, TIMEOUT);
+      assertEquals("Began", page.getEvents().get(0).getType());
+    }
+  }
+}
