@@ -50,6 +50,7 @@ public final class EmbeddedNode implements AutoCloseable {
 
   /** Begins to describe a node that keeps its data in this folder, which is created if need be. */
   public static Builder builder(Path dataDir) {
+    Clients.requireJackson();
     return new Builder(dataDir);
   }
 

@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
@@ -36,6 +38,46 @@ class ServerFilesTest {
     NodeSettings settings = DistributionFiles.settings(found);
     assertThat(settings.where().nodes()).isEqualTo(3);
     assertThat(settings.openNetwork()).isEqualTo(OpenNetwork.ALLOWED);
+  }
+
+  @Test
+  void theRecipeForAShellKeepsAValueWithSpaces() throws IOException, InterruptedException {
+    String file = Files.readString(FOLDER.resolve("etc/folkmoot.env"));
+    String line =
+        file.lines().filter(each -> each.endsWith("; bin/folkmoot")).findFirst().orElseThrow();
+    String recipe =
+        line.replaceFirst("^#(.*In a shell:)?", "").replace("bin/folkmoot", "printenv JAVA_OPTS");
+    Files.writeString(
+        Files.createDirectory(folder.resolve("etc")).resolve("folkmoot.env"),
+        file + "JAVA_OPTS=-Xms512m -Xmx512m\n");
+
+    assertThat(DistributionFiles.said("sh", "-c", "cd \"$0\"; " + recipe, folder.toString()))
+        .isEqualToIgnoringNewLines("-Xms512m -Xmx512m");
+  }
+
+  @Test
+  void theLatencyPanelsCountTheRoutesForData() throws IOException {
+    Matcher filters =
+        Pattern.compile("latency_seconds_bucket[^}]*route=~\\\\\"(.*?)\\\\\"")
+            .matcher(Files.readString(FOLDER.resolve("share/grafana.json")));
+
+    assertThat(filters.results().map(filter -> Pattern.compile(filter.group(1)).asMatchPredicate()))
+        .hasSize(2)
+        .allSatisfy(
+            counts ->
+                assertThat(counts)
+                    .accepts(
+                        "/key/{key}",
+                        "/v1/keyspaces/{keyspace}/keys/{key}/ops",
+                        "/v1/keyspaces/{keyspace}/bundles/writes",
+                        "/v1/keyspaces/{keyspace}/streams/{id}/events",
+                        "/v1/keyspaces/{keyspace}/entities/{type}/{id}/{command}",
+                        "/v1/streams/{id}/events")
+                    .rejects(
+                        "/v1/keyspaces",
+                        "/v1/keyspaces/{keyspace}",
+                        "/v1/keyspaces/{keyspace}/export",
+                        "/v1/keyspaces/{keyspace}/streams/{id}/subscribe"));
   }
 
   @Test

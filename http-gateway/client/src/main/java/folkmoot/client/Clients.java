@@ -22,6 +22,11 @@ public final class Clients {
     return DefaultClient.of(transport, new Threads(Optional.empty()), timeout, mapper);
   }
 
+  /** Throws an {@link IllegalStateException} if the class path has a Jackson that is too old. */
+  public static void requireJackson() {
+    JacksonVersion.require();
+  }
+
   /** Returns the exception of a call that has ended with this answer. */
   public static FolkmootException failure(Response answer) {
     FolkmootException failure = FolkmootException.of(answer);

@@ -145,6 +145,7 @@ public interface FolkmootClient extends AutoCloseable {
      *     be used
      */
     public FolkmootClient build() {
+      JacksonVersion.require();
       return build(new Threads(executor));
     }
 
