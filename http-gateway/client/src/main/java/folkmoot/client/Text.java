@@ -38,9 +38,19 @@ final class Text {
   }
 
   static String header(String name, String value) {
-    if (value.length() > 8192 || !isVisibleAscii(value))
+    if (!isVisibleAscii(value))
       throw FolkmootException.refused(
-          "invalid_call", name + " has at most 8192 visible ASCII characters", null);
+          "invalid_call", name + " may have only visible ASCII characters, and no space", null);
+    if (value.length() > 8192)
+      throw FolkmootException.refused(
+          "invalid_call",
+          name
+              + " has "
+              + value.length()
+              + " characters, and at most "
+              + (name.equals(Call.KEY_HEADER) ? 255 : 8192)
+              + " are allowed",
+          null);
     return value;
   }
 }

@@ -131,6 +131,8 @@ class TransactionsTest {
     refused(txn("{'then':[{'put':{'key':'a','value':%s}}]}".formatted(large)), 413, "too_large");
     refused(txn("{'then':[%s]}".formatted(get) + " ".repeat(2000)), 413, "too_large");
     refused(txn("{'then':[{'get':{'key':'!large-results'}}]}"), 413, "results_too_large");
+    assertThat(txn("{'then':[{'get':{'key':'!large-results'}}]}").body())
+        .contains("262144 bytes", "max-txn-result-bytes", "!large-results");
     refused(txn("{'then':[{'get':{'key':'%s'}}]}".formatted("k".repeat(513))), 400, "key_too_long");
   }
 

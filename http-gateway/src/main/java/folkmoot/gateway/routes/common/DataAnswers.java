@@ -110,6 +110,14 @@ public final class DataAnswers {
   }
 
   public HttpResponse transaction(RequestInfo request, Transaction asked, Answer answer) {
+    if (reply(answer) instanceof ClientReply.Undone undone
+        && undone.why() == ClientReply.Undone.Why.RESULTS_TOO_LARGE)
+      return undone(
+          request,
+          413,
+          TransactionResults.tooLarge(asked),
+          "results_too_large",
+          served(request, answer, undone));
     if (!(reply(answer) instanceof ClientReply.Ran ran)) return failure(request, answer);
     JsonWriter body = TransactionResults.written(asked, ran);
     List<HttpHeader> served =

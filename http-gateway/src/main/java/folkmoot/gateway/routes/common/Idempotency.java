@@ -4,7 +4,6 @@ import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.once.Digest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -87,16 +86,17 @@ public final class Idempotency {
   }
 
   private static void requireVisible(String text) throws BadRequest {
-    boolean visible =
-        !text.isEmpty()
-            && text.length() <= MAX_LENGTH
-            && text.chars().allMatch(c -> c > ' ' && c < 0x7f);
-    if (!visible)
+    if (text.isEmpty() || text.length() > MAX_LENGTH)
       throw BadRequest.bad(
-          String.format(
-              Locale.ROOT,
-              "Idempotency-Key must be 1 to %d visible ASCII characters, once",
-              MAX_LENGTH),
+          "Idempotency-Key has "
+              + text.length()
+              + " characters, and 1 to "
+              + MAX_LENGTH
+              + " are allowed",
+          "invalid_idempotency_key");
+    if (!text.chars().allMatch(c -> c > ' ' && c < 0x7f))
+      throw BadRequest.bad(
+          "Idempotency-Key may come only once, and have only visible ASCII characters without spaces",
           "invalid_idempotency_key");
   }
 

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Writes what a transaction came to: for each step an object that is named as the step is. */
 final class TransactionResults {
@@ -23,6 +24,22 @@ final class TransactionResults {
         .field("succeeded", ran.succeeded())
         .objects("results", results)
         .field("version", ran.version());
+  }
+
+  /** Names the limit and the first keys. A replica tells neither the branch nor the step. */
+  static String tooLarge(Transaction asked) {
+    List<String> keys =
+        Stream.concat(asked.then().stream(), asked.otherwise().stream())
+            .filter(Transaction.Step.Get.class::isInstance)
+            .map(step -> '"' + BadRequest.brief(step.key()) + '"')
+            .distinct()
+            .toList();
+    int named = Math.min(keys.size(), 3);
+    return "The values that a transaction reads may have "
+        + asked.mostResultBytes()
+        + " bytes together (gateway.max-txn-result-bytes), and this one gets "
+        + String.join(", ", keys.subList(0, named))
+        + (named < keys.size() ? " and " + (keys.size() - named) + " more keys" : "");
   }
 
   /** Writes what a batch across partitions came to. */

@@ -161,11 +161,18 @@ public final class MultiBody {
 
   private String ascii(String field, char least, int maxLength) throws IOException, BadRequest {
     String text = text(field);
-    boolean isAllowed = text.length() <= maxLength;
+    if (text.length() > maxLength)
+      throw invalid(
+          field
+              + " has "
+              + text.length()
+              + " characters, and at most "
+              + maxLength
+              + " are allowed");
     for (int i = 0; i < text.length(); i++)
-      isAllowed &= text.charAt(i) >= least && text.charAt(i) <= '~';
-    if (!isAllowed)
-      throw invalid(field + " has at most " + maxLength + " visible ASCII characters");
+      if (text.charAt(i) < least || text.charAt(i) > '~')
+        throw invalid(
+            field + " may have only visible ASCII characters, unlike its character " + (i + 1));
     return text;
   }
 
