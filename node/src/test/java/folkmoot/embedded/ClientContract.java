@@ -150,6 +150,7 @@ abstract class ClientContract {
   }
 
   @Test
+  @SuppressWarnings("deprecation") // Released programs call version().
   void aTransactionTakesOneBranch() {
     within(keys.increment("stock", 1));
     Txn sale =

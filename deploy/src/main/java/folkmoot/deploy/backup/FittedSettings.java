@@ -7,6 +7,7 @@ import folkmoot.deploy.terminal.Failure;
 import folkmoot.protocol.catalog.KeyspaceContent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -70,6 +71,23 @@ final class FittedSettings {
     return level.matches("[0-9]{1,9}")
         ? Integer.parseInt(level)
         : List.of("one", "two", "three").indexOf(level) + 1;
+  }
+
+  /** Gives {@code notes} a sentence for each setting in which a keyspace that exists differs. */
+  static void nameDifferences(
+      String name, ObjectNode stored, JsonNode existing, Consumer<String> notes) {
+    for (Map.Entry<String, JsonNode> setting : stored.properties()) {
+      String wanted = text(setting.getValue());
+      JsonNode found = existing.path(setting.getKey());
+      if (found.isMissingNode() || wanted.equals(text(found))) continue;
+      notes.accept(
+          "%s exists, and keeps %s=%s instead of %s as in the backup"
+              .formatted(name, setting.getKey(), text(found), wanted));
+    }
+  }
+
+  private static String text(JsonNode value) {
+    return value.isValueNode() ? value.asText() : value.toString();
   }
 
   /** Refuses a keyspace that exists with settings under which the records would not fit. */

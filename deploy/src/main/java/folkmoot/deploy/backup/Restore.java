@@ -100,6 +100,8 @@ public final class Restore implements AutoCloseable {
         (name, entry) -> {
           if (existing.containsKey(name)) {
             FittedSettings.requireCompatible(name, entry.settings(), existing.get(name));
+            FittedSettings.nameDifferences(
+                name, entry.settings(), existing.get(name), warnings::add);
             repartition(name, entry, existing.get(name));
             if (pauses.containsKey(name) && pauses.get(name).isReleasing()) loaded.add(name);
             else partitions(name).forEach(PartitionRestore::requireNothingElse);
@@ -196,6 +198,9 @@ public final class Restore implements AutoCloseable {
         hasNewVersions &= partition.renewVersions();
         partition.load(terminal).forEach(key -> tooLarge.add(name + ": " + Terminal.plain(key)));
       }
+      Manifest.Entry entry = keyspaces.get(name);
+      for (int number = 0; pauses.containsKey(name) && number < entry.partitions().size(); number++)
+        pauses.get(name).keepThatThereWereIndexes(number, file.records(entry, number));
       if (!hasNewVersions)
         warnings.add(
             name

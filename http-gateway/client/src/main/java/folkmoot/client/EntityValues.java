@@ -20,7 +20,12 @@ final class EntityValues {
     TypeJson mappers = TypeJson.of(type);
     String json = new Values(mappers.stored()).write(command);
     try {
-      mappers.requireFaithful(command, json.getBytes(StandardCharsets.UTF_8), command.getClass());
+      mappers
+          .requireFaithful(command, json.getBytes(StandardCharsets.UTF_8), command.getClass())
+          .ifPresent(
+              loss ->
+                  System.getLogger(EntityValues.class.getName())
+                      .log(System.Logger.Level.WARNING, "In a command of " + type + ", " + loss));
       return json;
     } catch (IOException unfit) {
       throw invalid("The command of " + type + " does not survive JSON", unfit);
@@ -49,7 +54,10 @@ final class EntityValues {
     if (stored > type.version() && found.number("migratedVersion") > type.version())
       throw invalid(unfit + ": a migration lies between them");
     try {
-      return TypeJson.state(type, stored, found.json("state").getBytes(StandardCharsets.UTF_8));
+      return TypeJson.state(
+          found.flag("hadIndex") ? type.afterIndex() : type,
+          stored,
+          found.json("state").getBytes(StandardCharsets.UTF_8));
     } catch (IOException unreadable) {
       throw invalid(unfit, unreadable);
     }

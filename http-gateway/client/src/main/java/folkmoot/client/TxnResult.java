@@ -26,8 +26,11 @@ public final class TxnResult {
 
   /**
    * Returns the version of all keys that it has written. That is 0 if its keys are in several
-   * partitions: see {@link #version(int)}.
+   * partitions.
+   *
+   * @deprecated Use {@link #version(int)}. A condition takes the version 0 for a missing key.
    */
+  @Deprecated
   public long version() {
     return answer.number("version");
   }

@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Describes a kind of entities. It is immutable. Commands, states and replies are stored as JSON.
@@ -106,7 +107,17 @@ public final class EntityType<C, S, R> {
   /** Returns this type at another version. Raise it whenever state, commands or replies change. */
   public EntityType<C, S, R> version(int version) {
     if (version < 1) throw new IllegalArgumentException("a version is 1 or more, not " + version);
-    return new EntityType<>(definition, migrations.at(version), options);
+    return new EntityType<>(definition, changed(() -> migrations.at(version)), options);
+  }
+
+  /** Puts the name of the type before the reason of a refusal. */
+  private Migrations changed(Supplier<Migrations> change) {
+    try {
+      return change.get();
+    } catch (IllegalArgumentException refused) {
+      throw new IllegalArgumentException(
+          "the entity type " + name() + " " + refused.getMessage(), refused);
+    }
   }
 
   public int version() {
@@ -114,14 +125,49 @@ public final class EntityType<C, S, R> {
   }
 
   /**
-   * Returns this type with a migration to the version that was last named, or else to the first one
-   * that will be. It gets the version and the JSON of an older state, and returns the JSON for its
-   * own version. Several migrations run one after the other, each on states below its version. A
-   * single one runs on all states below the version of the type, unless the type has an index.
+   * Returns this type with a migration, and at least at its version. The step runs on each state
+   * below that version, after the steps to lower versions. It gets the version and the JSON of the
+   * state, and returns the JSON for its own version.
+   *
+   * @throws IllegalArgumentException if the version is below 2, or has a step already
    */
+  public EntityType<C, S, R> migrateTo(int version, BiFunction<Integer, JsonNode, JsonNode> step) {
+    Objects.requireNonNull(step, "step");
+    return new EntityType<>(definition, changed(() -> migrations.to(version, step)), options);
+  }
+
+  /**
+   * Returns this type with a migration to the version that was last named, or else to the first one
+   * that will be.
+   *
+   * <p>A single step in a type that has never had an index runs on all states below the version of
+   * the type instead. So {@code version(2).migrate(step).version(3)} migrates the states of version
+   * 2 again. A node warns of such a type when it starts.
+   *
+   * @throws IllegalArgumentException if that version has a step already
+   * @deprecated Use {@link #migrateTo}, which has only one meaning.
+   */
+  @Deprecated
   public EntityType<C, S, R> migrate(BiFunction<Integer, JsonNode, JsonNode> migration) {
-    return new EntityType<>(
-        definition, migrations.with(Objects.requireNonNull(migration, "migration")), options);
+    Objects.requireNonNull(migration, "migration");
+    return new EntityType<>(definition, changed(() -> migrations.with(migration)), options);
+  }
+
+  /** Returns this type as it reads the states of a keyspace in which it has had an index. */
+  public EntityType<C, S, R> afterIndex() {
+    return migrations.doubtfulStep().orElse(0) > 1
+        ? new EntityType<>(definition, migrations.exact(), options)
+        : this;
+  }
+
+  /** Returns a warning if the meaning of {@link #migrate} in this type depends on an index. */
+  public Optional<String> doubtAboutMigration() {
+    int step = migrations.doubtfulStep().orElse(0);
+    if (step < 2) return Optional.empty();
+    return Optional.of(
+        ("The migration of %s runs on the states below version %s if the type has or had an index,"
+                + " and else below %s. Say which you mean: migrateTo(%2$s, step) or migrateTo(%3$s, step)")
+            .formatted(this, step, version()));
   }
 
   /** Returns all migrations as one function. */
@@ -154,7 +200,7 @@ public final class EntityType<C, S, R> {
       throw new IllegalArgumentException(this + " has more than " + MAX_INDEXES + " indexes");
     return new EntityType<>(
         definition,
-        migrations.exact(),
+        changed(() -> migrations.exact().checked()),
         new Options<S>(
             Collections.unmodifiableSortedMap(indexes),
             options.internal(),

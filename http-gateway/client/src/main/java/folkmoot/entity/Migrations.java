@@ -3,6 +3,7 @@ package folkmoot.entity;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 
@@ -11,7 +12,7 @@ final class Migrations {
   /** Stands for the version until one is named. */
   private static final int UNNAMED = 0;
 
-  static final Migrations NONE = new Migrations(UNNAMED, new TreeMap<>(), false);
+  static final Migrations NONE = new Migrations(UNNAMED, new TreeMap<>(), false, 0);
 
   private final int named;
 
@@ -20,39 +21,85 @@ final class Migrations {
 
   private final boolean isExact;
 
+  /** The highest version that a step has named itself, or 0. */
+  private final int highestTarget;
+
   private Migrations(
       int named,
       NavigableMap<Integer, BiFunction<Integer, JsonNode, JsonNode>> steps,
-      boolean isExact) {
+      boolean isExact,
+      int highestTarget) {
     this.isExact = isExact;
     this.named = named;
     this.steps = steps;
+    this.highestTarget = highestTarget;
   }
 
   int version() {
-    return Math.max(1, named);
+    return Math.max(1, Math.max(named, highestTarget));
   }
 
   Migrations at(int version) {
-    Migrations next = new Migrations(version, new TreeMap<>(steps), isExact);
-    if (steps.containsKey(UNNAMED)) next.steps.put(version, next.steps.remove(UNNAMED));
-    return next;
+    if (version < highestTarget)
+      throw new IllegalArgumentException(
+          "has a migration to version " + highestTarget + ", so it cannot be version " + version);
+    var next = new TreeMap<>(steps);
+    if (next.containsKey(UNNAMED)) add(next, version, next.remove(UNNAMED));
+    return new Migrations(version, next, isExact, highestTarget).checked();
   }
 
   Migrations with(BiFunction<Integer, JsonNode, JsonNode> step) {
-    Migrations next = new Migrations(named, new TreeMap<>(steps), isExact);
-    next.steps.put(named, step);
-    return next;
+    var next = new TreeMap<>(steps);
+    add(next, Math.max(named, highestTarget), step);
+    return new Migrations(named, next, isExact, highestTarget).checked();
+  }
+
+  Migrations to(int version, BiFunction<Integer, JsonNode, JsonNode> step) {
+    if (version < 2)
+      throw new IllegalArgumentException("can migrate to version 2 or more, not " + version);
+    var next = new TreeMap<>(steps);
+    add(next, version, step);
+    return new Migrations(named, next, true, Math.max(highestTarget, version)).checked();
   }
 
   /** Returns the same steps, of which a single one also runs only below its own version. */
   Migrations exact() {
-    return new Migrations(named, steps, true);
+    return new Migrations(named, steps, true, highestTarget);
+  }
+
+  private static void add(
+      Map<Integer, BiFunction<Integer, JsonNode, JsonNode>> steps,
+      int version,
+      BiFunction<Integer, JsonNode, JsonNode> step) {
+    if (steps.put(version, step) != null)
+      throw new IllegalArgumentException(
+          "has two migrations to "
+              + (version == UNNAMED ? "one version" : "version " + version)
+              + ": give each its own with migrateTo(version, step)");
+  }
+
+  /** Refuses a step that could never run. */
+  Migrations checked() {
+    if (version() > 1 && !isSingle() && !steps.headMap(1, true).isEmpty())
+      throw new IllegalArgumentException(
+          "has a migration to version 1, which never runs: use migrateTo(version, step)");
+    return this;
+  }
+
+  private boolean isSingle() {
+    return steps.size() == 1 && !isExact;
+  }
+
+  /** Returns the version of a single step whose meaning depends on an index. */
+  OptionalInt doubtfulStep() {
+    return steps.size() == 1 && highestTarget == 0 && steps.firstKey() < version() && version() > 1
+        ? OptionalInt.of(steps.firstKey())
+        : OptionalInt.empty();
   }
 
   /** Released programs have a single function with all steps, wherever they name their version. */
   private NavigableMap<Integer, BiFunction<Integer, JsonNode, JsonNode>> chain() {
-    return steps.size() == 1 && !isExact
+    return isSingle()
         ? new TreeMap<>(Map.of(version(), steps.firstEntry().getValue()))
         : steps.subMap(1, true, version(), true);
   }

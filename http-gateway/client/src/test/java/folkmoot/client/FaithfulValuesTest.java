@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import folkmoot.entity.Effect;
 import folkmoot.entity.EntityType;
 import folkmoot.entity.json.TypeJson;
@@ -17,6 +21,7 @@ import folkmoot.entity.json.UnfaithfulValue;
 import folkmoot.entity.json.ValueJson;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -40,12 +45,14 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A value comes back as it went in, or is refused with the path of the field. */
 class FaithfulValuesTest {
@@ -158,6 +165,52 @@ class FaithfulValuesTest {
 
   record Mixed(Stock stock, Tags tags, Optional<Step> step, Any any, List<Mixed> more) {}
 
+  record Ids(
+      @JsonFormat(shape = JsonFormat.Shape.STRING) long count,
+      @JsonSerialize(using = ToStringSerializer.class) BigDecimal price,
+      @JsonSerialize(contentUsing = ToStringSerializer.class) List<Long> others,
+      @JsonFormat(shape = JsonFormat.Shape.STRING) double ratio,
+      int plain) {}
+
+  @JsonDeserialize(builder = Built.Builder.class)
+  public static final class Built {
+    private final int count;
+
+    private Built(int count) {
+      this.count = count;
+    }
+
+    public int getCount() {
+      return count;
+    }
+
+    public boolean isEmpty() {
+      return count == 0;
+    }
+
+    public static final class Builder {
+      private int count;
+
+      public Builder withCount(int count) {
+        this.count = count;
+        return this;
+      }
+
+      public Built build() {
+        return new Built(count);
+      }
+    }
+  }
+
+  record Ranks(Map<String, Integer> ranks, List<String> page) {}
+
+  static final class Page extends ArrayList<String> {
+    private static final long serialVersionUID = 1;
+    int total = 7;
+  }
+
+  record Chain(Chain next) {}
+
   private static <T> T throughAnEntity(T value) throws IOException {
     byte[] json = TypeJson.DEFAULT.stored().writeValueAsBytes(value);
     TypeJson.DEFAULT.requireFaithful(value, json, value.getClass());
@@ -179,6 +232,9 @@ class FaithfulValuesTest {
         new Stock(
             Map.of(new Sku("a"), 1, new Sku("Sku[text=b]"), 2),
             Map.of(new Code("Code[text=c]"), 3)),
+        new Ids(Long.MAX_VALUE, new BigDecimal("1.50"), List.of(1L, 2L), Double.NaN, 1),
+        new Built(3),
+        new Tree(JsonNodeFactory.instance.objectNode().put("a", new BigDecimal("1.50"))),
         twice,
         cart,
         new Stock(lastUsed, Map.of()),
@@ -242,6 +298,83 @@ class FaithfulValuesTest {
       withoutEquals.add(animal);
     }
     assertThat(throughAnEntity(new Zoo(List.of(), withoutEquals)).unordered()).hasSize(20);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{\"plain\":\"1\"}", "{\"count\":\"1.5\"}", "{\"count\":\"1 2\"}"})
+  void otherStringsAreNoNumbers(String json) {
+    assertThatThrownBy(() -> TypeJson.DEFAULT.stored().readValue(json, Ids.class))
+        .isInstanceOf(JsonMappingException.class);
+  }
+
+  @Test
+  void aModuleMayWriteAllNumbersOfAClassAsStrings() throws IOException {
+    TypeJson mappers =
+        TypeJson.of(
+            EntityType.of("t", Any.class, Any.class, Any.class, new Any(null), (c, s, m) -> null)
+                .modules(
+                    new SimpleModule()
+                        .addSerializer(Integer.class, ToStringSerializer.instance)
+                        .addSerializer(int.class, ToStringSerializer.instance)));
+    Step step = new Step(2, List.of());
+    byte[] json = mappers.stored().writeValueAsBytes(step);
+
+    assertThat(json).asString(StandardCharsets.UTF_8).contains("\"2\"");
+    assertThat(mappers.requireFaithful(step, json, Step.class)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{\"at\":1798437600000}",
+        "{\"at\":\"1798437600000\"}",
+        "{\"zoned\":1798437600000.5}",
+        "{\"off\":-1798437600000}"
+      })
+  void aClientsNumberBeyondTheYear9999IsRefusedWithItsUnit(String json) throws IOException {
+    assertThatThrownBy(() -> TypeJson.DEFAULT.readerOfClients().readValue(json, Times.class))
+        .hasMessageContainingAll("9999", "seconds");
+    assertThat(TypeJson.DEFAULT.stored().readValue(json, Times.class)).isNotNull();
+  }
+
+  @Test
+  void aClientMaySendSecondsAndAnyTimeAsText() throws IOException {
+    String json = "{\"at\":1798437600,\"span\":90,\"day\":\"+10000-01-01\"}";
+    Times times = TypeJson.DEFAULT.readerOfClients().readValue(json, Times.class);
+
+    assertThat(times.at()).isEqualTo(Instant.parse("2026-12-28T06:00:00Z"));
+    assertThat(times.span()).isEqualTo(Duration.ofSeconds(90));
+  }
+
+  @Test
+  void aToleratedLossIsNamedOnce() throws IOException {
+    Ranks reversed = new Ranks(new TreeMap<>(Comparator.reverseOrder()), List.of());
+
+    assertThat(warningOf(reversed)).contains("Ranks.ranks comes back without its comparator");
+    assertThat(warningOf(reversed)).isEmpty();
+    assertThat(warningOf(new Ranks(new TreeMap<>(), new Page())))
+        .contains("Ranks.page comes back without its field total");
+  }
+
+  private static Optional<String> warningOf(Object value) throws IOException {
+    byte[] json = TypeJson.DEFAULT.stored().writeValueAsBytes(value);
+    return TypeJson.DEFAULT.requireFaithful(value, json, value.getClass());
+  }
+
+  @Test
+  void aValueThatIsTooDeepForTheStackIsRefusedByName() throws IOException {
+    Chain chain = null;
+    for (int depth = 0; depth < 995; depth++) chain = new Chain(chain);
+    Chain deep = chain;
+    byte[] json =
+        ("{\"next\":".repeat(995) + "null" + "}".repeat(995)).getBytes(StandardCharsets.UTF_8);
+    // This loads the classes, which an overflow would leave unusable.
+    throughAnEntity(new Chain(new Chain(null)));
+    FutureTask<Optional<String>> check =
+        new FutureTask<>(() -> TypeJson.DEFAULT.requireFaithful(deep, json, Chain.class));
+    new Thread(null, check, "small-stack", 64 << 10).start();
+
+    assertThatThrownBy(check::get).hasMessageContaining("Chain is nested too deeply");
   }
 
   @Test
@@ -343,7 +476,7 @@ class FaithfulValuesTest {
     Any numbers = new Any(List.of(12345678.0, -0.0, LONG_FRACTION));
     byte[] json = TypeJson.DEFAULT.stored().writeValueAsBytes(numbers);
     assertThat(TypeJson.state(type.version(2), 1, json)).isEqualTo(numbers);
-    assertThat(TypeJson.state(type.version(2).migrate((version, state) -> state), 1, json))
+    assertThat(TypeJson.state(type.migrateTo(2, (version, state) -> state), 1, json))
         .isEqualTo(numbers);
   }
 }

@@ -1,12 +1,16 @@
 package folkmoot.entity;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import java.util.List;
 import java.util.function.BiFunction;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("deprecation") // Released programs call migrate.
 class MigrationsTest {
   record Act() {}
 
@@ -53,7 +57,41 @@ class MigrationsTest {
   }
 
   @Test
-  void aSecondStepForOneVersionReplacesTheFirst() {
-    assertThat(from(1, TYPE.migrate(step("a")).version(2).migrate(step("b")))).isEqualTo("b1");
+  void aStepThatWouldBeDroppedIsRefusedByName() {
+    List<ThrowingCallable> types =
+        List.of(
+            () -> TYPE.migrate(step("a")).version(2).migrate(step("b")),
+            () -> TYPE.version(2).migrate(step("a")).migrate(step("b")),
+            () -> TYPE.migrate(step("a")).migrate(step("b")),
+            () -> TYPE.version(1).migrate(step("a")).version(2).migrate(step("b")),
+            () -> TYPE.version(1).migrate(step("a")).version(2).index("i", state -> state),
+            () -> TYPE.migrateTo(2, step("a")).migrate(step("b")),
+            () -> TYPE.migrateTo(2, step("a")).migrateTo(2, step("b")),
+            () -> TYPE.migrateTo(3, step("a")).version(2),
+            () -> TYPE.migrateTo(1, step("a")));
+    for (ThrowingCallable type : types)
+      assertThatThrownBy(type)
+          .isInstanceOf(IllegalArgumentException.class)
+          .hasMessageStartingWith("the entity type t ");
+  }
+
+  @Test
+  void aStepThatNamesItsVersionHasOneMeaningInAnyOrder() {
+    var single = TYPE.migrateTo(2, step("a")).version(3);
+    var two = TYPE.version(5).migrateTo(4, step("b")).migrateTo(2, step("a"));
+
+    assertThat(from(1, single) + from(2, single)).isEqualTo("a1");
+    assertThat(single.doubtAboutMigration()).isEmpty();
+    assertThat(from(1, two) + from(4, two)).isEqualTo("a1b2");
+    assertThat(TYPE.migrateTo(4, step("a")).version()).isEqualTo(4);
+  }
+
+  @Test
+  void aSingleStepBelowTheVersionIsInDoubt() {
+    var type = TYPE.version(2).migrate(step("a"));
+
+    assertThat(type.doubtAboutMigration()).isEmpty();
+    assertThat(type.version(3).doubtAboutMigration().orElseThrow()).contains("migrateTo(2, step)");
+    assertThat(from(2, type.version(3).afterIndex())).isEmpty();
   }
 }

@@ -10,9 +10,11 @@ import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.IndexKeys;
 import folkmoot.protocol.entity.IndexList;
 import folkmoot.protocol.entity.IndexRule;
+import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.entity.StoredEntity;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -78,7 +80,12 @@ public record EntityQuery(
    * The index must be complete before the scan, and its list unchanged after it: newer code may
    * take the name off, and a restore may begin.
    */
-  public void find(IndexRule rule, String index, String value, Consumer<Result> then) {
+  public void find(
+      IndexRule rule,
+      Collection<OfferedCode> code,
+      String index,
+      String value,
+      Consumer<Result> then) {
     String entries = IndexKeys.entries(type, index, value);
     ScanRange range =
         new ScanRange(entries, afterId.map(entries::concat), limit, mostBytes)
@@ -87,7 +94,7 @@ public record EntityQuery(
     readLists(
         then,
         before -> {
-          if (!isComplete(rule, index, before)) then.accept(incomplete(index, before));
+          if (!isComplete(rule, code, index, before)) then.accept(incomplete(index, before));
           else
             store.scan(
                 keyspace.groups(),
@@ -158,12 +165,14 @@ public record EntityQuery(
         .orElse(IndexList.NONE);
   }
 
-  private static boolean isComplete(IndexRule rule, String index, List<Key> keys) {
+  private static boolean isComplete(
+      IndexRule rule, Collection<OfferedCode> code, String index, List<Key> keys) {
     return IntStream.range(0, keys.size() / 2)
         .allMatch(
             partition ->
                 rule.isComplete(
-                    listOf(keys, partition), index, keys.get(2 * partition + 1).version()));
+                        listOf(keys, partition), index, keys.get(2 * partition + 1).version())
+                    && rule.isCurrent(listOf(keys, partition), code));
   }
 
   private static Incomplete incomplete(String index, List<Key> keys) {

@@ -230,7 +230,7 @@ final class ActiveEntity {
     EntityStore.Value listed = node.indexLists().getOrDefault(ofType, EntityStore.Value.ABSENT);
     IndexList list = Stored.read(() -> IndexList.decode(listed.bytes())).orElse(IndexList.NONE);
     EntityCode<?, ?, ?> code = host.code();
-    if (node.setup().rules().index().mayRun(list, code.indexes())) {
+    if (node.setup().rules().index().mayRun(list, code.offered())) {
       Turn.Basis basis =
           new Turn.Basis(entity, stored, known.orElseThrow().version(), listed.version());
       TurnBuilder builder =
@@ -245,15 +245,14 @@ final class ActiveEntity {
                   builder,
                   inputs,
                   take,
-                  list.names(),
+                  list.namesIfStored(listed.version()),
                   node.random().nextLong(),
                   result -> self.tell(new Ran(result))));
-    } else if (code.version() > list.version()) {
+    } else if (node.hosts().mayReplace(entity.type(), list)) {
       node.store()
           .write(
               group,
-              IndexRule.replace(
-                  entity.type(), listed.version(), list.within(code.version(), code.indexes())),
+              IndexRule.replace(entity.type(), listed.version(), list.within(code.offered())),
               reply -> self.tell(Signal.LIST_WRITTEN));
     } else {
       node.indexLists().remove(ofType);

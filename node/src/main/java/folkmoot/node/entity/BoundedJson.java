@@ -11,9 +11,13 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Writes a value as JSON, and stops at a limit, so that a huge value costs little. */
 final class BoundedJson extends OutputStream {
+  private static final Logger LOG = LoggerFactory.getLogger(BoundedJson.class);
+
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(64);
   private final int mostBytes;
   private boolean isTooLarge;
@@ -59,7 +63,9 @@ final class BoundedJson extends OutputStream {
     byte[] json = write(mappers.writerFor(as), value, mostBytes, what, type);
 
     try {
-      mappers.requireFaithful(value, json, as);
+      mappers
+          .requireFaithful(value, json, as)
+          .ifPresent(loss -> LOG.warn("in the entity type {}, {}", type.name(), loss));
       return json;
     } catch (UnfaithfulValue unfit) {
       LimitExceeded refusal =

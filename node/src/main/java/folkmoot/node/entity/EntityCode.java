@@ -3,8 +3,6 @@ package folkmoot.node.entity;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import folkmoot.entity.Effect;
 import folkmoot.entity.EntityType;
 import folkmoot.entity.json.EntityJson;
@@ -19,6 +17,7 @@ import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.IndexKeys;
 import folkmoot.protocol.entity.Message;
+import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.protocol.entity.Receipt;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.membership.TypeDetails;
@@ -52,7 +51,7 @@ public final class EntityCode<C, S, R> {
    *
    * @param seed of its random numbers
    * @param participants those that it may call
-   * @param indexes the names of those that are listed
+   * @param listed the names of the indexes; empty if the type has never had one in this partition
    */
   public record Invocation(
       StoredEntity stored,
@@ -60,9 +59,15 @@ public final class EntityCode<C, S, R> {
       long nowMillis,
       long seed,
       Set<String> participants,
-      Set<String> indexes) {}
+      Optional<Set<String>> listed) {
+    Set<String> indexes() {
+      return listed.orElse(Set.of());
+    }
+  }
 
   private final EntityType<C, S, R> type;
+  private final EntityType<C, S, R> afterIndex;
+  private final OfferedCode offered;
   private final AtomicLong loggedSecond = new AtomicLong();
 
   private volatile byte[] emptyState = new byte[0];
@@ -70,6 +75,8 @@ public final class EntityCode<C, S, R> {
   /** Takes a type that is known to be sound, and loads nothing of Jackson yet. */
   public EntityCode(EntityType<C, S, R> type) {
     this.type = type;
+    this.afterIndex = type.afterIndex();
+    this.offered = new OfferedCode(type.version(), Optional.of(details()));
   }
 
   /**
@@ -80,7 +87,8 @@ public final class EntityCode<C, S, R> {
   public static EntityCode<?, ?, ?> checked(EntityType<?, ?, ?> type) {
     EntityCode<?, ?, ?> code = new EntityCode<>(type);
     try {
-      code.state(StoredEntity.NONE);
+      code.state(StoredEntity.NONE, false);
+      type.doubtAboutMigration().ifPresent(LOG::warn);
       return code;
     } catch (IOException | RuntimeException unfit) {
       throw new IllegalArgumentException(
@@ -102,6 +110,10 @@ public final class EntityCode<C, S, R> {
 
   TypeDetails details() {
     return new TypeDetails(type.lastMigratedVersion(), List.copyOf(indexes()));
+  }
+
+  OfferedCode offered() {
+    return offered;
   }
 
   Set<String> indexes() {
@@ -128,7 +140,7 @@ public final class EntityCode<C, S, R> {
   SortedMap<String, String> indexValuesOf(StoredEntity stored, Set<String> names) {
     try {
       return stored.hasState() && !names.isEmpty()
-          ? indexValues(state(stored), names)
+          ? indexValues(state(stored, true), names)
           : new TreeMap<>();
     } catch (Throwable failed) {
       throw new LimitExceeded(brief(describe(failed)));
@@ -207,21 +219,21 @@ public final class EntityCode<C, S, R> {
                 () ->
                     new LimitExceeded(
                         "its commands are " + String.join(", ", type.commands().keySet())));
-    ObjectMapper mapper = TypeJson.of(type).stored();
+    TypeJson mappers = TypeJson.of(type);
     // A stored command may lack the fields that were added since.
     C command =
         message.version() == Message.FROM_CLIENT
-            ? mapper
-                .reader(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-                .readValue(message.body(), record)
-            : mapper.readValue(message.body(), record);
+            ? mappers.readerOfClients().readValue(message.body(), record)
+            : mappers.stored().readValue(message.body(), record);
     LimitExceeded.check(command != null, "a command is a JSON object");
     return command;
   }
 
   private Effects handle(Invocation invocation, CommandContext<C> context, C command)
       throws IOException {
-    Effect<S, R> effect = type.handler().handle(context, state(invocation.stored()), command);
+    Effect<S, R> effect =
+        type.handler()
+            .handle(context, state(invocation.stored(), invocation.listed().isPresent()), command);
     if (effect instanceof Effect.Persist<S, R> persist)
       return replied(
           invocation,
@@ -297,9 +309,10 @@ public final class EntityCode<C, S, R> {
         .orElse(effects);
   }
 
-  private S state(StoredEntity stored) throws IOException {
+  private S state(StoredEntity stored, boolean hasHadIndex) throws IOException {
     try {
-      if (stored.hasState()) return TypeJson.state(type, stored.version(), stored.state());
+      if (stored.hasState())
+        return TypeJson.state(hasHadIndex ? afterIndex : type, stored.version(), stored.state());
     } catch (JsonProcessingException unfit) {
       LimitExceeded refusal =
           new LimitExceeded(

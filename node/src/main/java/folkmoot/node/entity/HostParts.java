@@ -37,7 +37,7 @@ record HostParts(
   }
 
   /** Runs one command on a worker. */
-  HandlerRun run(StoredEntity stored, Message message, long seed, Set<String> indexes) {
+  HandlerRun run(StoredEntity stored, Message message, long seed, Optional<Set<String>> indexes) {
     EntityCode.Invocation invocation =
         new EntityCode.Invocation(
             stored, message, node.clock().wallMillis(), seed, node.setup().participants(), indexes);

@@ -6,6 +6,7 @@ import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.entity.HostRule;
+import folkmoot.protocol.entity.IndexList;
 import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.protocol.membership.TypeDetails;
 import java.time.Duration;
@@ -136,12 +137,31 @@ public final class HostTable {
    * A node that has just started waits for the others.
    */
   boolean isOfferedByAll(String type, int version, Set<String> indexes) {
-    return (clock.nanos() - startedNanos > presence.toNanos() || hasHeardAll())
+    return knowsWhoAnswers()
         && code(type).values().stream()
             .allMatch(
                 other ->
                     (other.version() >= version || other.version() == HostRule.STUCK)
                         && other.indexes().containsAll(indexes));
+  }
+
+  /**
+   * Tells whether this node may replace a list of indexes: its code is newer, or no node that
+   * answers has the code of the list any more.
+   */
+  boolean mayReplace(String type, IndexList list) {
+    return own.getOrDefault(type, HostRule.STUCK) > list.version()
+        || (knowsWhoAnswers()
+            && code(type).values().stream()
+                .noneMatch(
+                    other ->
+                        other.version() > list.version()
+                            || (other.version() == list.version()
+                                && other.indexes().containsAll(list.names()))));
+  }
+
+  private boolean knowsWhoAnswers() {
+    return clock.nanos() - startedNanos > presence.toNanos() || hasHeardAll();
   }
 
   /** Tells whether all nodes were heard, and none has the type. */

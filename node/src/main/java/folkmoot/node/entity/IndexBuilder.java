@@ -179,14 +179,24 @@ final class IndexBuilder {
     IndexList list =
         Stored.read(() -> IndexList.decode(values.get(0).bytes())).orElse(IndexList.NONE);
     Walk walk = new Walk(list, values.get(0).version(), values.get(1).version());
-    boolean hasAll = code.indexes().containsAll(list.names());
-    boolean lists =
+    boolean isOwn = node.setup().rules().index().mayRun(list, code.offered());
+    boolean isOfferedByAll =
+        node.hosts().isOfferedByAll(code.name(), code.version(), code.indexes());
+    // An index function may have changed with the version.
+    boolean isOutdated =
         !list.names().containsAll(code.indexes())
-            && (hasAll || code.version() > list.version())
-            && node.hosts().isOfferedByAll(code.name(), code.version(), code.indexes())
+            || (!list.names().isEmpty() && list.version() != code.version());
+    boolean lists =
+        isOutdated
+            && (isOwn || node.hosts().mayReplace(code.name(), list))
+            && isOfferedByAll
             && (node.format().isInUse() || node.format().obstacle().isEmpty());
-    if (EntityKeys.isPaused(values.get(1).bytes())
-        || !(lists || (hasAll && list.needsWalk(walk.pausedVersion())))) {
+    // Older code of an older release could store an entry of its own behind the walk.
+    boolean walks =
+        isOwn
+            && list.needsWalk(walk.pausedVersion())
+            && (isOfferedByAll || list.built().containsAll(list.names()));
+    if (EntityKeys.isPaused(values.get(1).bytes()) || !(lists || walks)) {
       node.unindexed().remove(subject);
       rest();
     } else if (!isFresh) look(true);
@@ -200,7 +210,7 @@ final class IndexBuilder {
     else
       write(
           IndexRule.replace(
-              code.name(), walk.listVersion(), list.with(code.version(), code.indexes())),
+              code.name(), walk.listVersion(), list.with(code.offered(), code.indexes())),
           () -> look(true));
   }
 

@@ -62,6 +62,9 @@ record IndexRun(
   private Optional<Turn> turnOf(ScanRange.Item item) {
     StoredEntity stored =
         Stored.read(() -> StoredEntity.decode(item.value())).orElse(StoredEntity.NONE);
+    // After a rollback, the entries of the states of newer code stay as that code has written them.
+    if (stored.version() > code.version() && stored.indexValues().keySet().equals(names))
+      return Optional.empty();
     LimitExceeded.check(
         stored.version() <= code.version(), "no node has version " + stored.version());
     SortedMap<String, String> values = code.indexValuesOf(stored, names);

@@ -47,7 +47,7 @@ final class JointRun {
   private final HostParts host;
   private final JointTurnBuilder builder;
   private final List<AskedBundle> bundles;
-  private final Set<String> indexes;
+  private final Optional<Set<String>> indexes;
   private final SplittableRandom seeds;
   private final Consumer<Overrun> overruns;
   private final Consumer<JointTurnBuilder.Built> then;
@@ -62,7 +62,7 @@ final class JointRun {
       HostParts host,
       JointTurnBuilder builder,
       List<AskedBundle> bundles,
-      Set<String> indexes,
+      Optional<Set<String>> indexes,
       Consumer<Overrun> overruns,
       Consumer<JointTurnBuilder.Built> then) {
     this.host = host;

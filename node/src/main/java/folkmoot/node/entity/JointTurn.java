@@ -205,7 +205,7 @@ final class JointTurn {
     EntityRules rules = node.setup().rules();
     IndexList list = Stored.read(() -> IndexList.decode(listed.bytes())).orElse(IndexList.NONE);
     Map<EntityId, EntityStore.Value> usable = new HashMap<>();
-    if (!wasCut && conflicts < MAX_RUNS && rules.index().mayRun(list, host.code().indexes())) {
+    if (!wasCut && conflicts < MAX_RUNS && rules.index().mayRun(list, host.code().offered())) {
       Iterator<EntityId> entities = take.entities().iterator();
       for (EntityStore.Value record : records) usable.put(entities.next(), record);
     }
@@ -226,7 +226,12 @@ final class JointTurn {
             target -> EntityKeys.streamTo(target, keyspace, take.group()));
     JointRun run =
         new JointRun(
-            host, builder, bundles, list.names(), overruns, built -> self.tell(new Ran(built)));
+            host,
+            builder,
+            bundles,
+            list.namesIfStored(listed.version()),
+            overruns,
+            built -> self.tell(new Ran(built)));
     if (usable.isEmpty()) {
       run.skip();
       return;

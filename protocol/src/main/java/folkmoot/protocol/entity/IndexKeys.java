@@ -32,9 +32,13 @@ public final class IndexKeys {
     return key.startsWith(ENTRIES);
   }
 
+  public static boolean isList(String key) {
+    return key.startsWith(list(""));
+  }
+
   /** Tells whether a key says how far indexes are built. A restore builds them again. */
   public static boolean isProgress(String key) {
-    return key.startsWith(list("")) || key.startsWith(walk(""));
+    return isList(key) || key.startsWith(walk(""));
   }
 
   /** Tells whether a text can be the value of an index. */

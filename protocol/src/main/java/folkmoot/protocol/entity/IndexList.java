@@ -3,6 +3,7 @@ package folkmoot.protocol.entity;
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -10,7 +11,7 @@ import java.util.TreeSet;
 /**
  * Names the indexes that every turn of a type must write in one partition.
  *
- * @param version of the code that has last added a name or taken one off
+ * @param version of the code that has last replaced the list
  * @param built the names whose entries are complete
  * @param isWalked true if a walk has seen all records since the names have changed
  * @param restoreVersion that of {@link EntityKeys#PAUSED} at the end of that walk. A restore
@@ -29,18 +30,31 @@ public record IndexList(
     built = Collections.unmodifiableSortedSet(new TreeSet<>(built));
   }
 
-  /** Returns the list with other names. The indexes that stay serve on. */
-  public IndexList with(int codeVersion, Set<String> others) {
-    SortedSet<String> stillBuilt = new TreeSet<>(built);
+  /**
+   * Tells whether some code would give each state the values that it has. A migration may change
+   * them, and older code cannot know whether newer code had one.
+   */
+  public boolean fits(OfferedCode code) {
+    return names.isEmpty() || (code.lastMigrated() <= version && version <= code.version());
+  }
+
+  /** Returns the list with other names. The indexes that stay serve on, if their values fit. */
+  public IndexList with(OfferedCode code, Set<String> others) {
+    SortedSet<String> stillBuilt = fits(code) ? new TreeSet<>(built) : new TreeSet<>();
     stillBuilt.retainAll(others);
-    return new IndexList(codeVersion, new TreeSet<>(others), stillBuilt, false, restoreVersion);
+    return new IndexList(code.version(), new TreeSet<>(others), stillBuilt, false, restoreVersion);
   }
 
   /** Returns the list without the names that some code lacks. */
-  public IndexList within(int codeVersion, Set<String> ofCode) {
+  public IndexList within(OfferedCode code) {
     SortedSet<String> common = new TreeSet<>(names);
-    common.retainAll(ofCode);
-    return with(codeVersion, common);
+    common.retainAll(code.indexes());
+    return with(code, common);
+  }
+
+  /** Returns nothing for the version 0 of a key that is absent. */
+  public Optional<Set<String>> namesIfStored(long keyVersion) {
+    return keyVersion == 0 ? Optional.empty() : Optional.of(names);
   }
 
   public boolean needsWalk(long pausedVersion) {

@@ -6,8 +6,9 @@ import folkmoot.protocol.data.Comparison;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Decides what makes an index complete and exact. The simulation breaks each of these decisions.
@@ -18,9 +19,9 @@ import java.util.Set;
 public interface IndexRule {
   IndexRule STANDARD = new IndexRule() {};
 
-  /** Code that lacks a listed index would store a state without its entry. */
-  default boolean mayRun(IndexList list, Set<String> ofCode) {
-    return ofCode.containsAll(list.names());
+  /** Other code would store a state without its entry, or with an entry of another meaning. */
+  default boolean mayRun(IndexList list, OfferedCode code) {
+    return code.indexes().containsAll(list.names()) && list.fits(code);
   }
 
   /** A host may not have seen that a name was listed. */
@@ -59,6 +60,15 @@ public interface IndexRule {
   /** Tells whether a partition has all entries of an index. */
   default boolean isComplete(IndexList list, String name, long pausedVersion) {
     return list.built().contains(name) && list.restoreVersion() == pausedVersion;
+  }
+
+  /** Tells whether the entries are of the states as the newest code reads them. */
+  default boolean isCurrent(IndexList list, Collection<OfferedCode> offered) {
+    return offered.stream()
+        .filter(code -> code.version() != HostRule.STUCK)
+        .max(Comparator.comparingInt(OfferedCode::version))
+        .map(list::fits)
+        .orElse(true);
   }
 
   /** Replaces the list, unless it has changed. */

@@ -17,6 +17,11 @@ public record OfferedCode(int version, Optional<TypeDetails> details) {
     return details.map(TypeDetails::indexes).orElse(List.of());
   }
 
+  /** Returns the version from which on no migration changes a state, or 1 if that is not known. */
+  public int lastMigrated() {
+    return details.map(TypeDetails::lastMigrated).orElse(1);
+  }
+
   /**
    * Returns the lowest version of code that may read a state. The node decides whose code is
    * nearest to the one that has stored it.

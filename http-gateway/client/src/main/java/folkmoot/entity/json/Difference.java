@@ -37,7 +37,12 @@ record Difference(String path, String what) {
   private static final String NO_COMPARATOR = "comes back without its comparator";
 
   static Optional<Difference> between(Object given, Object read) {
-    return Optional.ofNullable(new Search().compare(given, read));
+    return Optional.ofNullable(new Search(false).compare(given, read));
+  }
+
+  /** Also finds what released programs may lose: a comparator, or the fields of a collection. */
+  static Optional<Difference> evenIfTolerated(Object given, Object read) {
+    return Optional.ofNullable(new Search(true).compare(given, read));
   }
 
   private static Difference here(String what) {
@@ -72,6 +77,12 @@ record Difference(String path, String what) {
     /** Objects other than records may refer to their parents. */
     private Set<Object> visited;
 
+    private final boolean isStrict;
+
+    Search(boolean isStrict) {
+      this.isStrict = isStrict;
+    }
+
     @SuppressWarnings("ReferenceEquality") // It is a short cut.
     Difference compare(Object given, Object read) {
       if (given == read) return null;
@@ -88,6 +99,8 @@ record Difference(String path, String what) {
         return tree.equals(Search::compareScalars, other) ? null : ofValues(given, read);
       if (given instanceof Optional<?> some && read instanceof Optional<?> other)
         return compare(some.orElse(null), other.orElse(null));
+      Difference tolerated = isStrict ? lostByContainer(given, read) : null;
+      if (tolerated != null) return tolerated;
       if (given instanceof Map<?, ?> map && read instanceof Map<?, ?> other)
         return maps(map, other);
       if (given instanceof Collection<?> items && read instanceof Collection<?> other)
@@ -98,6 +111,23 @@ record Difference(String path, String what) {
       if (given.getClass() != read.getClass()) return ofClasses(given, read);
       if (visited == null) visited = Collections.newSetFromMap(new IdentityHashMap<>());
       return visited.add(given) ? objects(given, read) : null;
+    }
+
+    private Difference lostByContainer(Object given, Object read) {
+      if (!(given instanceof Map || given instanceof Collection)) return null;
+      if (!isNatural(comparatorOf(given)) && isNatural(comparatorOf(read)))
+        return here(NO_COMPARATOR);
+      if (!Shape.extendsAContainerOfTheJdk(given.getClass())) return null;
+      for (Field field : Shape.of(given.getClass()).fields())
+        if (given.getClass() != read.getClass()
+            || compare(valueOf(field, given), valueOf(field, read)) != null)
+          return here("comes back without its field " + field.getName());
+      return null;
+    }
+
+    private static Comparator<?> comparatorOf(Object container) {
+      if (container instanceof SortedMap<?, ?> map) return map.comparator();
+      return container instanceof SortedSet<?> set ? set.comparator() : null;
     }
 
     /** A tree does not keep the width of its numbers. */

@@ -44,6 +44,8 @@ public final class EntityJson {
   static JsonMapper.Builder strict() {
     return withoutCoercions(faithful())
         .addModule(new SimpleModule().addDeserializer(Class.class, new NoClasses()))
+        .addModule(new SimpleModule().setDeserializerModifier(new NumbersAsText()))
+        .addModule(new SimpleModule().setDeserializerModifier(new PlausibleTimes()))
         .polymorphicTypeValidator(BasicPolymorphicTypeValidator.builder().build())
         .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
         .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)

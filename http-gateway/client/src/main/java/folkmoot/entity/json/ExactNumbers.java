@@ -17,8 +17,8 @@ import java.math.BigDecimal;
 import java.util.List;
 
 /**
- * Reads a fraction in an {@code Object}, a {@code Number} or a {@code JsonNode} as a double, unless
- * that loses digits. Then it becomes a {@link BigDecimal}.
+ * Reads a fraction in an {@code Object} or a {@code Number} as a double, unless that loses digits.
+ * Then it becomes a {@link BigDecimal}. In a {@code JsonNode}, 1.50 also keeps its zero.
  */
 final class ExactNumbers extends SimpleModule {
   private static final long serialVersionUID = 1;
@@ -42,19 +42,6 @@ final class ExactNumbers extends SimpleModule {
     } catch (NumberFormatException beyondADouble) {
       return true;
     }
-  }
-
-  /** In a tree from this parser, 1.50 keeps its zero, and 1.0E7 stays a fraction. */
-  static JsonParser keepingEachFractionAsWritten(JsonParser parser) {
-    return new JsonParserDelegate(parser) {
-      @Override
-      public NumberTypeFP getNumberTypeFP() throws IOException {
-        String text = getText();
-        return text.equals(Double.toString(Double.parseDouble(text)))
-            ? NumberTypeFP.DOUBLE64
-            : NumberTypeFP.BIG_DECIMAL;
-      }
-    };
   }
 
   private static final class Numbers extends NumberDeserializers.NumberDeserializer {
@@ -87,7 +74,10 @@ final class ExactNumbers extends SimpleModule {
           new JsonParserDelegate(parser) {
             @Override
             public NumberTypeFP getNumberTypeFP() throws IOException {
-              return losesDigits(delegate) ? NumberTypeFP.BIG_DECIMAL : super.getNumberTypeFP();
+              String text = getText();
+              return text.equals(Double.toString(Double.parseDouble(text)))
+                  ? NumberTypeFP.DOUBLE64
+                  : NumberTypeFP.BIG_DECIMAL;
             }
           },
           context);

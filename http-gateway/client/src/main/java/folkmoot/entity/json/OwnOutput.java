@@ -11,7 +11,11 @@ import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
 import com.fasterxml.jackson.databind.deser.impl.SetterlessProperty;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Lets Jackson read two things that it writes by default, but would read wrongly or not at all.
@@ -25,14 +29,30 @@ final class OwnOutput extends BeanDeserializerModifier {
   public BeanDeserializerBuilder updateBuilder(
       DeserializationConfig config, BeanDescription bean, BeanDeserializerBuilder builder) {
     if (Shape.isOfTheJdk(bean.getBeanClass())) return builder;
+    if (builder.getAnySetter() != null) return builder;
+    if (builder.getBuildMethod() != null) return ofBuiltClass(builder);
     Shape shape = Shape.of(bean.getBeanClass());
-    if (builder.getAnySetter() != null || !shape.isReadWithoutGetters(bean)) return builder;
+    if (!shape.isReadWithoutGetters(bean)) return builder;
     for (BeanPropertyDefinition written : shape.description().findProperties()) {
       SettableBeanProperty read = builder.findProperty(written.getFullName());
       if (read != null && !(read instanceof SetterlessProperty)) continue;
       builder.removeProperty(written.getFullName());
       builder.addIgnorable(written.getName());
     }
+    return builder;
+  }
+
+  /** Jackson describes the user's builder here, but the class that it builds has the getters. */
+  private static BeanDeserializerBuilder ofBuiltClass(BeanDeserializerBuilder builder) {
+    Shape shape = Shape.of(builder.getBuildMethod().getRawReturnType());
+    Set<String> fields = shape.fields().stream().map(Field::getName).collect(Collectors.toSet());
+    Set<String> helpers = new HashSet<>();
+    for (BeanPropertyDefinition written : shape.description().findProperties()) {
+      if (builder.findProperty(written.getFullName()) != null)
+        fields.remove(written.getInternalName());
+      else helpers.add(written.getName());
+    }
+    if (fields.isEmpty()) helpers.forEach(builder::addIgnorable);
     return builder;
   }
 

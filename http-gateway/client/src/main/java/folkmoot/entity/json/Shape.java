@@ -59,6 +59,13 @@ final class Shape {
     return loader == null || loader.equals(ClassLoader.getPlatformClassLoader());
   }
 
+  /** The fields of a class that builds on an abstract container hold its elements. */
+  static boolean extendsAContainerOfTheJdk(Class<?> type) {
+    Class<?> base = type;
+    while (!isOfTheJdk(base)) base = base.getSuperclass();
+    return base != type && base != Object.class && !Modifier.isAbstract(base.getModifiers());
+  }
+
   private static boolean isPartOfTheValue(Field field) {
     return (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0
         && !field.isSynthetic()

@@ -1,11 +1,11 @@
 package folkmoot.entity.json;
 
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.Module;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import folkmoot.entity.EntityType;
 import java.io.IOException;
@@ -13,10 +13,15 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Holds the mappers of one type of entities. Types without modules and aliases share them. */
 public final class TypeJson {
+  private static final int MAX_WARNINGS = 1000;
+  private static final String TOO_DEEP = "is nested too deeply for the stack of a thread";
+
   public static final TypeJson DEFAULT = new TypeJson(List.of(), Map.of());
 
   private static final Map<EntityType<?, ?, ?>, TypeJson> OWN =
@@ -25,10 +30,13 @@ public final class TypeJson {
   private final ObjectMapper stored;
   private final ObjectMapper plain;
   private final ObjectMapper growing;
+  private final Set<String> warnings = ConcurrentHashMap.newKeySet();
 
   private TypeJson(List<Module> modules, Map<String, Class<?>> aliases) {
-    stored = EntityJson.strict().addModule(new SealedNames(aliases)).addModules(modules).build();
-    plain = EntityJson.strict().addModules(modules).build();
+    stored =
+        NumbersAsText.alsoOfModules(
+            EntityJson.strict().addModule(new SealedNames(aliases)).addModules(modules).build());
+    plain = NumbersAsText.alsoOfModules(EntityJson.strict().addModules(modules).build());
     growing = plain.copy().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
   }
 
@@ -41,6 +49,13 @@ public final class TypeJson {
   /** Returns the mapper of states and commands, which names the members of sealed types. */
   public ObjectMapper stored() {
     return stored;
+  }
+
+  /** Returns the reader of the commands of clients, which is stricter than that of stored ones. */
+  public ObjectReader readerOfClients() {
+    return stored
+        .reader(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+        .withAttribute(PlausibleTimes.class, true);
   }
 
   /** Returns the mapper of replies and of the bodies of calls, which other programs read. */
@@ -62,34 +77,47 @@ public final class TypeJson {
    * Reads the JSON of a value again, and compares the two.
    *
    * @param type as which the value will be read
+   * @return a warning, if this is the first value to lose something tolerable in some field
    * @throws UnfaithfulValue if it does not come back as it is
    */
-  public void requireFaithful(Object value, byte[] json, Class<?> type) throws IOException {
-    Object read;
+  public Optional<String> requireFaithful(Object value, byte[] json, Class<?> type)
+      throws IOException {
     try {
-      read = stored.readValue(json, type);
+      Object read = stored.readValue(json, type);
+      Optional<Difference> any = Difference.evenIfTolerated(value, read);
+      if (any.isEmpty()) return Optional.empty();
+      Optional<Difference> refused = Difference.between(value, read);
+      if (refused.isPresent()) throw new UnfaithfulValue(type, refused.get());
+      String field = type.getSimpleName() + any.get().path().replaceAll("\\[[^]]*]", "[]");
+      return Optional.of(field + " " + any.get().what())
+          .filter(warning -> warnings.size() < MAX_WARNINGS && warnings.add(warning));
     } catch (JsonMappingException unreadable) {
       throw new UnfaithfulValue(
           type,
           new Difference(
               EntityJson.pathOf(unreadable),
               "cannot be read again: " + unreadable.getOriginalMessage()));
+    } catch (StackOverflowError tooDeep) {
+      throw new UnfaithfulValue(type, new Difference("", TOO_DEEP));
     }
-    Optional<Difference> difference = Difference.between(value, read);
-    if (difference.isPresent()) throw new UnfaithfulValue(type, difference.get());
   }
 
   /** Reads a state that this version of the code or an older one has stored. */
   public static <S> S state(EntityType<?, S, ?> type, int storedVersion, byte[] json)
       throws IOException {
+    try {
+      return migrated(type, storedVersion, json);
+    } catch (StackOverflowError tooDeep) {
+      throw new UnfaithfulValue(type.stateClass(), new Difference("", TOO_DEEP));
+    }
+  }
+
+  private static <S> S migrated(EntityType<?, S, ?> type, int storedVersion, byte[] json)
+      throws IOException {
     ObjectMapper mapper = of(type).stored;
     if (storedVersion >= type.lastMigratedVersion())
       return mapper.readValue(json, type.stateClass());
-    JsonNode old;
-    try (JsonParser parser = ExactNumbers.keepingEachFractionAsWritten(mapper.createParser(json))) {
-      old = mapper.readValue(parser, JsonNode.class);
-    }
-
+    JsonNode old = mapper.readValue(json, JsonNode.class);
     JsonNode migrated;
     try {
       migrated = type.migration().apply(storedVersion, old);

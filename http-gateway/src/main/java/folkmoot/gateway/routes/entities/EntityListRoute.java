@@ -15,7 +15,9 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.IndexKeys;
 import folkmoot.protocol.entity.IndexRule;
+import folkmoot.protocol.entity.OfferedCode;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -25,7 +27,7 @@ import java.util.function.Consumer;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Lists the entities of a type: by a prefix of their ids, or by the value of an index. */
-record EntityListRoute(RouteDependencies shared, StepGate gate) {
+record EntityListRoute(RouteDependencies shared, StepGate gate, IndexHistory history) {
   CompletionStage<HttpResponse> serve(RequestInfo request, String type) throws BadRequest {
     ServiceQuery asked = new ServiceQuery(request.target().parameters());
     Optional<String> index = asked.text("index");
@@ -54,7 +56,14 @@ record EntityListRoute(RouteDependencies shared, StepGate gate) {
       throw BadRequest.notOffered(
           "The consistency " + level.label(), List.of("strong", "eventual"));
     if (index.isEmpty())
-      return run(request, query, level, "", then -> query.list(prefix, level, then));
+      return history.respond(
+          request,
+          query.keyspace().groups().get(0).id(),
+          type,
+          level,
+          query.options(),
+          hadIndex ->
+              run(request, query, level, "", hadIndex, then -> query.list(prefix, level, then)));
 
     String value =
         asked
@@ -80,7 +89,9 @@ record EntityListRoute(RouteDependencies shared, StepGate gate) {
                 query,
                 level,
                 index.get(),
-                then -> query.find(IndexRule.STANDARD, index.get(), value, then)));
+                true,
+                then ->
+                    query.find(IndexRule.STANDARD, offeredCode(type), index.get(), value, then)));
   }
 
   static String idPrefix(String text) throws BadRequest {
@@ -94,16 +105,22 @@ record EntityListRoute(RouteDependencies shared, StepGate gate) {
       EntityQuery query,
       ReadLevel level,
       String index,
+      boolean hadIndex,
       Consumer<Consumer<EntityQuery.Result>> start) {
     CompletableFuture<EntityQuery.Result> result = new CompletableFuture<>();
     start.accept(result::complete);
     return result.thenApplyAsync(
-        found -> response(request, query.type(), index, level, found),
+        found -> response(request, query.type(), index, hadIndex, level, found),
         shared.submitter().responders());
   }
 
   private HttpResponse response(
-      RequestInfo request, String type, String index, ReadLevel level, EntityQuery.Result result) {
+      RequestInfo request,
+      String type,
+      String index,
+      boolean hadIndex,
+      ReadLevel level,
+      EntityQuery.Result result) {
     if (result instanceof EntityQuery.Failed failed)
       return shared.answers().failure(request, failed.answer());
     if (result instanceof EntityQuery.Page page)
@@ -112,7 +129,7 @@ record EntityListRoute(RouteDependencies shared, StepGate gate) {
           .json(
               request,
               200,
-              StateAnswer.of(type, page, shared.behind().entityTypes().get()),
+              StateAnswer.of(type, page, hadIndex, shared.behind().entityTypes().get()),
               shared.answers().headersOf(page.scan(), level));
     if (!((EntityQuery.Incomplete) result).isListed() && !offeredIndexes(type).contains(index))
       return shared.responses().refusal(request, unknownIndex(type, index));
@@ -126,8 +143,12 @@ record EntityListRoute(RouteDependencies shared, StepGate gate) {
             Responses.header("Retry-After", "1"));
   }
 
+  private Collection<OfferedCode> offeredCode(String type) {
+    return shared.behind().entityTypes().get().getOrDefault(type, new TreeMap<>()).values();
+  }
+
   private List<String> offeredIndexes(String type) {
-    return shared.behind().entityTypes().get().getOrDefault(type, new TreeMap<>()).values().stream()
+    return offeredCode(type).stream()
         .flatMap(code -> code.indexes().stream())
         .distinct()
         .sorted()

@@ -36,10 +36,12 @@ import folkmoot.protocol.watch.ChangeEvent;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
@@ -55,6 +57,7 @@ public final class EntityRoute {
   private final RouteDependencies shared;
   private final ParkedRoute parked;
   private final EntityListRoute lists;
+  private final IndexHistory history;
   private final WatchRoute watches;
 
   /** The ids of this gateway's commands begin with it. */
@@ -63,7 +66,8 @@ public final class EntityRoute {
   private final AtomicLong ids = new AtomicLong();
 
   public EntityRoute(RouteDependencies shared, StepGate gate, WatchRoute watches) {
-    this.lists = new EntityListRoute(shared, gate);
+    this.history = new IndexHistory(shared);
+    this.lists = new EntityListRoute(shared, gate, history);
     this.watches = watches;
     this.shared = shared;
     this.parked = new ParkedRoute(shared);
@@ -98,10 +102,30 @@ public final class EntityRoute {
   public CompletionStage<HttpResponse> watch(RequestInfo request) throws BadRequest {
     String type = type(request.target().parameters().get("entityType"));
     EntityListRoute.idPrefix(request.target().parameters().getOrDefault("prefix", ""));
-    return watches.serve(request, EntityKeys.records(type), change -> shown(type, change));
+    String group = request.keyspace().orElseThrow().groups().get(0).id();
+    RequestOptions options =
+        shared
+            .submitter()
+            .options(request, new ServiceQuery(Map.of()).timeout(shared.settings().waits()));
+    return history.respond(
+        request,
+        group,
+        type,
+        ReadLevel.EVENTUAL,
+        options,
+        hadIndex -> watch(request, type, hadIndex));
   }
 
-  private WatchRoute.Shown shown(String type, ChangeEvent change) {
+  private CompletionStage<HttpResponse> watch(RequestInfo request, String type, boolean hadIndex) {
+    try {
+      return watches.serve(
+          request, EntityKeys.records(type), change -> shown(type, hadIndex, change));
+    } catch (BadRequest refused) {
+      return CompletableFuture.completedFuture(shared.responses().refusal(request, refused));
+    }
+  }
+
+  private WatchRoute.Shown shown(String type, boolean hadIndex, ChangeEvent change) {
     String id = change.key().substring(EntityKeys.records(type).length());
     long version = change.position().index();
     StoredEntity stored =
@@ -112,7 +136,10 @@ public final class EntityRoute {
     JsonWriter data =
         stored.hasState()
             ? StateAnswer.of(
-                type, new EntityQuery.Entity(id, stored, version), shared.behind().entityTypes())
+                type,
+                new EntityQuery.Entity(id, stored, version),
+                hadIndex,
+                shared.behind().entityTypes())
             : new JsonWriter(id.length() + 60).field("id", id).field("version", version);
     return new WatchRoute.Shown(kind, data.field("type", kind));
   }
@@ -216,15 +243,25 @@ public final class EntityRoute {
                         && answer.clientReply().orElse(null) instanceof ClientReply.Absent
                     ? shared.submitter().submit(group, scanOf(key), options)
                     : CompletableFuture.completedFuture(answer))
-        .thenApply(
+        .thenCompose(
             answer ->
                 shared
                     .answers()
                     .headersOfSuccess(request, answer)
                     .map(
                         served ->
-                            state(request, entity, answer.clientReply().orElseThrow(), served))
-                    .orElseGet(() -> shared.answers().failure(request, answer)));
+                            state(
+                                request,
+                                entity,
+                                answer.clientReply().orElseThrow(),
+                                served,
+                                then ->
+                                    history.respond(
+                                        request, group, entity.type(), level, options, then)))
+                    .orElseGet(
+                        () ->
+                            CompletableFuture.completedFuture(
+                                shared.answers().failure(request, answer))));
   }
 
   /** Only a scan tells up to which version a key was absent, and a watcher must know that. */
@@ -235,8 +272,17 @@ public final class EntityRoute {
         new ScanRange(key, Optional.empty(), 1, 1).within(only), ReadLevel.STRONG);
   }
 
-  private HttpResponse state(
-      RequestInfo request, EntityId entity, ClientReply reply, List<HttpHeader> served) {
+  /** Calls its argument with whether the type has had an index. */
+  private interface WithHistory {
+    CompletionStage<HttpResponse> respond(Function<Boolean, CompletionStage<HttpResponse>> then);
+  }
+
+  private CompletionStage<HttpResponse> state(
+      RequestInfo request,
+      EntityId entity,
+      ClientReply reply,
+      List<HttpHeader> served,
+      WithHistory withHistory) {
     Optional<ScanRange.Item> item = Optional.empty();
     JsonWriter absent = Responses.error("Entity not found", "entity_not_found");
     if (reply instanceof ClientReply.Found found) {
@@ -248,11 +294,19 @@ public final class EntityRoute {
     }
     StoredEntity stored =
         item.map(record -> StoredEntity.decode(record.value())).orElse(StoredEntity.NONE);
-    if (!stored.hasState()) return shared.responses().json(request, 404, absent, served);
-    JsonWriter state = StateAnswer.of(entity.type(), stored, shared.behind().entityTypes());
-    return shared
-        .responses()
-        .json(request, 200, state.field("version", item.orElseThrow().version()), served);
+    if (!stored.hasState())
+      return CompletableFuture.completedFuture(
+          shared.responses().json(request, 404, absent, served));
+    long version = item.orElseThrow().version();
+    Function<Boolean, CompletionStage<HttpResponse>> response =
+        hadIndex -> {
+          JsonWriter state =
+              StateAnswer.of(entity.type(), stored, hadIndex, shared.behind().entityTypes());
+          return CompletableFuture.completedFuture(
+              shared.responses().json(request, 200, state.field("version", version), served));
+        };
+    // Both meanings of a migration agree on the states of version 1.
+    return stored.version() > 1 ? withHistory.respond(response) : response.apply(false);
   }
 
   private CompletionStage<HttpResponse> types(RequestInfo request) throws BadRequest {

@@ -21,11 +21,13 @@ public final class StateAnswer {
   public static JsonWriter of(
       String type,
       StoredEntity stored,
+      boolean hadIndex,
       Supplier<SortedMap<String, SortedMap<String, OfferedCode>>> code) {
     JsonWriter answer =
         new JsonWriter(stored.state().length + 80)
             .raw("state", stored.state())
             .field("stateVersion", stored.version());
+    if (hadIndex && stored.version() > 1) answer.field("hadIndex", true);
     if (stored.version() > 1)
       Optional.ofNullable(code.get().get(type))
           .flatMap(nodes -> OfferedCode.migratedVersion(nodes.values(), stored.version()))
@@ -37,18 +39,22 @@ public final class StateAnswer {
   public static JsonWriter of(
       String type,
       EntityQuery.Entity entity,
+      boolean hadIndex,
       Supplier<SortedMap<String, SortedMap<String, OfferedCode>>> code) {
-    return of(type, entity.stored(), code)
+    return of(type, entity.stored(), hadIndex, code)
         .field("id", entity.id())
         .field("version", entity.version());
   }
 
   public static JsonWriter of(
-      String type, EntityQuery.Page page, SortedMap<String, SortedMap<String, OfferedCode>> code) {
+      String type,
+      EntityQuery.Page page,
+      boolean hadIndex,
+      SortedMap<String, SortedMap<String, OfferedCode>> code) {
     return new JsonWriter(1024)
         .objects(
             "entities",
-            page.entities().stream().map(entity -> of(type, entity, () -> code)).toList())
+            page.entities().stream().map(entity -> of(type, entity, hadIndex, () -> code)).toList())
         .field("cursor", page.lastId().map(Cursors::written).orElse(null));
   }
 }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -40,7 +41,16 @@ final class EntityQueries {
   }
 
   void find(String type, String index, String value, Consumer<EntityQuery.Result> then) {
-    new Pages(type, (query, result) -> query.find(nodes.indexRule(), index, value, result), then)
+    new Pages(
+            type,
+            (query, result) ->
+                query.find(
+                    nodes.indexRule(),
+                    nodes.offeredCode().getOrDefault(type, new TreeMap<>()).values(),
+                    index,
+                    value,
+                    result),
+            then)
         .next();
   }
 

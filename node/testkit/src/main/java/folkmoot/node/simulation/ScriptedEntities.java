@@ -14,6 +14,7 @@ import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.entity.EntityRules;
+import folkmoot.protocol.entity.IndexKeys;
 import folkmoot.protocol.entity.Parked;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.watch.ChangeEvent;
@@ -133,7 +134,8 @@ public final class ScriptedEntities implements AutoCloseable {
 
   private Response page(String type, EntityQuery.Result result) {
     if (result instanceof EntityQuery.Page page)
-      return response(200, StateAnswer.of(type, page, nodes.offeredCode()).toBytes());
+      return response(
+          200, StateAnswer.of(type, page, hadIndex(type), nodes.offeredCode()).toBytes());
     return result instanceof EntityQuery.Failed failed
         ? failure(new EntityCalls.Result(failed.answer(), false))
         : error(503, "index_building", "The index of " + type + " is not complete yet");
@@ -197,13 +199,21 @@ public final class ScriptedEntities implements AutoCloseable {
     }
   }
 
+  private boolean hadIndex(String type) {
+    String list = IndexKeys.list(type);
+    return nodes.storedInAll(list).stream().anyMatch(item -> item.key().equals(list));
+  }
+
   private boolean isBusy() {
     return openCalls > 0 || !nodes.unfinished().isEmpty();
   }
 
   private Response state(EntityId entity, StoredEntity stored) {
     return stored.hasState()
-        ? response(200, StateAnswer.of(entity.type(), stored, nodes::offeredCode).toBytes())
+        ? response(
+            200,
+            StateAnswer.of(entity.type(), stored, hadIndex(entity.type()), nodes::offeredCode)
+                .toBytes())
         : error(404, "entity_not_found", "Entity not found");
   }
 

@@ -78,10 +78,10 @@ final class SimulatedBank {
             (context, state, command) -> handle(type(version), context, state, command));
     for (int next = 2; next <= version; next++)
       type =
-          type.version(next)
-              .migrate(
-                  (stored, state) ->
-                      ((ObjectNode) state).put("migrations", state.path("migrations").asInt() + 1));
+          type.migrateTo(
+              next,
+              (stored, state) ->
+                  ((ObjectNode) state).put("migrations", state.path("migrations").asInt() + 1));
     String index = indexOf(version);
     return version == 1 ? type : type.index(index, state -> indexValue(index, state.balance()));
   }

@@ -16,6 +16,7 @@ import folkmoot.protocol.entity.IndexRule;
 import folkmoot.protocol.entity.Input;
 import folkmoot.protocol.entity.JointTurnRule;
 import folkmoot.protocol.entity.Message;
+import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.protocol.entity.Receipt;
 import folkmoot.protocol.entity.RelayRule;
 import folkmoot.protocol.entity.StoredEntity;
@@ -27,7 +28,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -271,7 +271,7 @@ class EntitySimulationTest {
         "older code adds a record behind the walk",
         new IndexRule() {
           @Override
-          public boolean mayRun(IndexList list, Set<String> ofCode) {
+          public boolean mayRun(IndexList list, OfferedCode code) {
             return true;
           }
         });

@@ -41,7 +41,7 @@ class EntityClusterTest {
               (context, state, act) ->
                   Effect.persist(new New(state.log() + act.what(), state.migrations()), "2"))
           .version(2)
-          .migrate((stored, state) -> ((ObjectNode) state).put("migrations", stored));
+          .migrateTo(2, (stored, state) -> ((ObjectNode) state).put("migrations", stored));
 
   private static Effect<Old, String> handle(EntityContext<Act> context, Old state, Act act) {
     switch (act.what()) {

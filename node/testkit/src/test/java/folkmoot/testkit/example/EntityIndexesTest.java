@@ -150,10 +150,6 @@ class EntityIndexesTest {
       assertThat(ids(cluster, cluster.find(BY_CITY, "city", "city 0"))).hasSize(100);
 
       upgradeAll(cluster, PLAIN);
-      assertThatThrownBy(() -> cluster.await(become(cluster, "new", new Open("city 0"))))
-          .hasMessageContaining("needs the indexes city");
-
-      upgradeAll(cluster, PLAIN.version(3));
       cluster.await(become(cluster, "new", new Open("city 0")));
       var again = PLAIN.version(4).index("city", EntityIndexesTest::city);
       upgradeAll(cluster, again);
@@ -211,7 +207,7 @@ class EntityIndexesTest {
       var renamed =
           PLAIN
               .version(2)
-              .migrate((version, state) -> ((ObjectNode) state).put("@type", "Posted"))
+              .migrateTo(2, (version, state) -> ((ObjectNode) state).put("@type", "Posted"))
               .alias("Posted", Shipped.class);
       assertThat(cluster.await(cluster.entity(renamed, "1").state()))
           .contains(new Shipped("Oslo", 2));

@@ -84,7 +84,7 @@ class EntityValuesTest {
           .version(2);
 
   private static final EntityType<Act, Long, Grown> CENTS =
-      SECOND.migrate((stored, euros) -> new LongNode(euros.asLong() * 100));
+      SECOND.migrateTo(2, (stored, euros) -> new LongNode(euros.asLong() * 100));
 
   private static Effect<Stock, Outcome> handle(EntityContext<Act> context, Stock state, Act act) {
     Map<Sku, Integer> counts = new HashMap<>(state.counts());
@@ -165,8 +165,8 @@ class EntityValuesTest {
   void aMigrationThatFailsIsNamed() {
     for (var broken :
         List.of(
-            SECOND.migrate((stored, euros) -> null),
-            SECOND.migrate((stored, euros) -> euros.required("cents"))))
+            SECOND.migrateTo(2, (stored, euros) -> null),
+            SECOND.migrateTo(2, (stored, euros) -> euros.required("cents"))))
       try (EntityCluster cluster = EntityCluster.of(1).types(EUROS).start()) {
         cluster.await(cluster.entity(EUROS, "ann").ask(new Act("add")));
         cluster.upgrade("node-1", broken);

@@ -1,0 +1,67 @@
+package folkmoot.gateway.routes.entities;
+
+import folkmoot.gateway.client.RequestOptions;
+import folkmoot.gateway.routes.common.RequestInfo;
+import folkmoot.gateway.routes.common.RouteDependencies;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.entity.IndexKeys;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/**
+ * Finds out whether a type has ever had an index in a keyspace. The client needs that to migrate a
+ * state as the host would. Any thread may use it.
+ */
+final class IndexHistory {
+  /** It takes two deployments to add an index and to remove it, which is far longer than this. */
+  private static final long RECHECK_NANOS = Duration.ofSeconds(1).toNanos();
+
+  private static final int MAX_TYPES = 4096;
+
+  private record Subject(String group, String type) {}
+
+  private record Known(boolean hadIndex, long nanos) {}
+
+  private final RouteDependencies shared;
+  private final Map<Subject, Known> known = new ConcurrentHashMap<>();
+
+  IndexHistory(RouteDependencies shared) {
+    this.shared = shared;
+  }
+
+  /** Returns the response of {@code then}, or the failure of the read. */
+  CompletionStage<HttpResponse> respond(
+      RequestInfo request,
+      String group,
+      String type,
+      ReadLevel level,
+      RequestOptions options,
+      Function<Boolean, CompletionStage<HttpResponse>> then) {
+    Subject subject = new Subject(group, type);
+    long now = System.nanoTime();
+    Known last = known.get(subject);
+    if (last != null && (last.hadIndex() || now - last.nanos() < RECHECK_NANOS))
+      return then.apply(last.hadIndex());
+    // The list is older than each state that depends on it, so the own copy of a weak read has it.
+    ReadLevel ofList = level == ReadLevel.STRONG ? level : ReadLevel.EVENTUAL;
+    return shared
+        .submitter()
+        .submit(group, new Operation.Read(IndexKeys.list(type), ofList, 0), options)
+        .thenCompose(
+            answer -> {
+              ClientReply reply = answer.clientReply().orElse(null);
+              if (!(reply instanceof ClientReply.Found || reply instanceof ClientReply.Absent))
+                return CompletableFuture.completedFuture(shared.answers().failure(request, answer));
+              if (known.size() >= MAX_TYPES) known.clear();
+              known.put(subject, new Known(reply instanceof ClientReply.Found, now));
+              return then.apply(reply instanceof ClientReply.Found);
+            });
+  }
+}
