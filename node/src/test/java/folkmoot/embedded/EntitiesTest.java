@@ -363,9 +363,12 @@ class EntitiesTest {
 
   @Test
   void commandsBeyondTheLimitLeaveRoomForTheirTransactions() {
+    // Commands with keys of their own travel in no bundle, so none gives its place back early.
     List<CompletableFuture<String>> asked =
         IntStream.range(0, 400)
-            .mapToObj(each -> bank.entity(TRICKS, "crowd" + each % 200).ask(new Act("wait")))
+            .mapToObj(
+                each ->
+                    bank.entity(TRICKS, "crowd" + each % 200).ask(new Act("wait"), "key" + each))
             .toList();
     try {
       Poll.until(
