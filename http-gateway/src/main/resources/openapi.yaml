@@ -51,6 +51,7 @@ paths:
       - $ref: "#/components/parameters/forward"
       - $ref: "#/components/parameters/idempotencyKey"
       - $ref: "#/components/parameters/attemptAge"
+      - $ref: "#/components/parameters/callStamp"
       - $ref: "#/components/parameters/ifMatch"
       - $ref: "#/components/parameters/ifNoneMatch"
     get:
@@ -127,6 +128,7 @@ paths:
       - $ref: "#/components/parameters/forward"
       - $ref: "#/components/parameters/idempotencyKey"
       - $ref: "#/components/parameters/attemptAge"
+      - $ref: "#/components/parameters/callStamp"
       - $ref: "#/components/parameters/ifMatch"
       - $ref: "#/components/parameters/ifNoneMatch"
       - name: X-Causal-Context
@@ -308,6 +310,7 @@ paths:
         - $ref: "#/components/parameters/w"
         - $ref: "#/components/parameters/idempotencyKey"
         - $ref: "#/components/parameters/attemptAge"
+        - $ref: "#/components/parameters/callStamp"
       responses:
         "200":
           description: Repeat the request, with a new Idempotency-Key, while `more` is true.
@@ -381,6 +384,7 @@ paths:
       - $ref: "#/components/parameters/forward"
       - $ref: "#/components/parameters/idempotencyKey"
       - $ref: "#/components/parameters/attemptAge"
+      - $ref: "#/components/parameters/callStamp"
     post:
       summary: >-
         Add to a key, by default 1. A key that is not there counts as 0; a whole number is one however it is written (1.0, 1e0),
@@ -478,6 +482,7 @@ paths:
       - $ref: "#/components/parameters/forward"
       - $ref: "#/components/parameters/idempotencyKey"
       - $ref: "#/components/parameters/attemptAge"
+      - $ref: "#/components/parameters/callStamp"
     post:
       summary: >-
         Do one list of steps if all comparisons hold, else the other; all or none, at one place in the order of all writes.
@@ -651,6 +656,7 @@ paths:
       - $ref: "#/components/parameters/forward"
       - $ref: "#/components/parameters/idempotencyKey"
       - $ref: "#/components/parameters/attemptAge"
+      - $ref: "#/components/parameters/callStamp"
     post:
       summary: Set several keys, all or none. At most 10 000 of them and 1 MiB in all, unless set otherwise.
       operationId: batch
@@ -808,6 +814,7 @@ paths:
       - $ref: "#/components/parameters/done"
       - { name: Idempotency-Key, in: header, required: true, schema: { type: string, minLength: 1, maxLength: 255 } }
       - $ref: "#/components/parameters/attemptAge"
+      - $ref: "#/components/parameters/callStamp"
     post:
       summary: Run up to 256 independent puts, deletes and increments.
       description: The body and the answer are binary. The section "Bundles" of docs/http-api.md has their fields.
@@ -835,6 +842,7 @@ paths:
       - $ref: "#/components/parameters/done"
       - { name: Idempotency-Key, in: header, required: true, schema: { type: string, minLength: 1, maxLength: 255 } }
       - $ref: "#/components/parameters/attemptAge"
+      - $ref: "#/components/parameters/callStamp"
     post:
       summary: Run up to 256 independent appends to streams.
       description: The body and the answer are binary. The section "Bundles" of docs/http-api.md has their fields.
@@ -862,6 +870,7 @@ paths:
       - $ref: "#/components/parameters/done"
       - { name: Idempotency-Key, in: header, required: true, schema: { type: string, minLength: 1, maxLength: 255 } }
       - $ref: "#/components/parameters/attemptAge"
+      - $ref: "#/components/parameters/callStamp"
     post:
       summary: Run up to 256 independent commands to entities.
       description: The body and the answer are binary. The section "Bundles" of docs/http-api.md has their fields.
@@ -955,6 +964,7 @@ paths:
         schema: { type: string, enum: [bulk] }
       - $ref: "#/components/parameters/idempotencyKey"
       - $ref: "#/components/parameters/attemptAge"
+      - $ref: "#/components/parameters/callStamp"
     post:
       summary: Write at most 1000 records of an export to a Raft or PBFT partition, all or none.
       operationId: importRecords
@@ -1963,6 +1973,7 @@ paths:
       - { $ref: "#/components/parameters/forward" }
       - { $ref: "#/components/parameters/idempotencyKey" }
       - { $ref: "#/components/parameters/attemptAge" }
+      - { $ref: "#/components/parameters/callStamp" }
       - { $ref: "#/components/parameters/ifMatch" }
       - { $ref: "#/components/parameters/ifNoneMatch" }
     get:
@@ -2048,6 +2059,7 @@ paths:
       - { $ref: "#/components/parameters/forward" }
       - { $ref: "#/components/parameters/idempotencyKey" }
       - { $ref: "#/components/parameters/attemptAge" }
+      - { $ref: "#/components/parameters/callStamp" }
     post:
       summary: Give a command to an entity.
       operationId: askEntity
@@ -2383,6 +2395,14 @@ components:
         forgotten since, the answer is 504 `idempotency_key_forgotten`, and this attempt is not applied. A first attempt
         that was held up in the cluster can get that answer, too.
       schema: { type: integer, format: int64, minimum: 0 }
+    callStamp:
+      name: X-Call-Stamp
+      in: header
+      description: >-
+        For a write with an `Idempotency-Key`: one time that all attempts of the call carry, in microseconds since 1970.
+        An attempt that could be applied a second time gets 409 `stamp_too_old`, and a time from the future
+        `stamp_too_new`. Both have the time of the partition in `logTime`, in milliseconds.
+      schema: { type: integer, format: int64, minimum: 1 }
     prefer:
       name: Prefer
       in: header
@@ -2662,7 +2682,7 @@ components:
             required: [error, code, outcome]
             properties:
               error: { type: string }
-              code: { enum: [not_an_integer, out_of_range, idempotency_key_reused, session_token_lost] }
+              code: { enum: [not_an_integer, out_of_range, stamp_too_old, stamp_too_new, idempotency_key_reused, session_token_lost] }
               outcome: { const: not_applied }
     Unauthorized:
       description: The token is missing, unknown or expired; nothing was applied.
@@ -2740,7 +2760,7 @@ components:
             required: [error, code, outcome]
             properties:
               error: { type: string }
-              code: { enum: [idempotency_key_reused, session_token_lost, not_an_integer, out_of_range, not_all_updated] }
+              code: { enum: [stamp_too_old, stamp_too_new, idempotency_key_reused, session_token_lost, not_an_integer, out_of_range, not_all_updated] }
               nodes: { type: array, items: { type: string } }
               outcome: { const: not_applied }
     Subscription:
@@ -2771,7 +2791,7 @@ components:
             required: [error, code, outcome]
             properties:
               error: { type: string }
-              code: { enum: [idempotency_key_reused, session_token_lost] }
+              code: { enum: [stamp_too_old, stamp_too_new, idempotency_key_reused, session_token_lost] }
               outcome: { const: not_applied }
     Refused:
       description: It cannot be met as asked, however often it is sent.

@@ -109,7 +109,7 @@ final class Flights {
     NextAction action =
         reply instanceof ClientReply.Unavailable refusal && keepsOutReaders(pending, refusal)
             ? new NextAction.Finish(new Answer.CannotServe(refusal.reason(), refusal.served()))
-            : policy.onReply(pending.journey(), reply, now);
+            : policy.onReply(pending.journey(), ages.forAllTries(reply, pending.journey()), now);
     take(action, pending.journey(), pending.client(), now);
     return true;
   }

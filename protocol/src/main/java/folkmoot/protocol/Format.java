@@ -76,7 +76,9 @@ public enum Format {
   /** A node confirms the frames that it has read. No stored data depends on it. */
   FLOW_CONTROL(18),
   /** A PBFT request ends the watch history of its group. Older members refuse such a request. */
-  PBFT_WITHOUT_HISTORY(18);
+  PBFT_WITHOUT_HISTORY(18),
+  /** Writes carry the stamps of their calls, and transactions have time windows. */
+  STAMPS(18);
 
   private final int level;
 

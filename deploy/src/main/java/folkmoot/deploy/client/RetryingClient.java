@@ -1,6 +1,7 @@
 package folkmoot.deploy.client;
 
 import folkmoot.client.transport.AnswerCheck;
+import folkmoot.client.transport.CallStamps;
 import folkmoot.client.transport.LongestWait;
 import folkmoot.deploy.client.ClusterClient.Reply;
 import folkmoot.deploy.cluster.ClusterNode;
@@ -8,6 +9,7 @@ import folkmoot.deploy.cluster.NodeProcess;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.protocol.once.Keyed;
+import folkmoot.protocol.once.Stamps;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,6 +30,13 @@ import java.util.UUID;
 public final class RetryingClient implements Closeable {
   private static final String KEY_HEADER = "Idempotency-Key";
   private static final String AGE_HEADER = "X-Attempt-Age";
+
+  /** It does not know the partition of a key. */
+  private static final String ANY_PARTITION = "";
+
+  /** So often a write takes a new stamp without a pause. */
+  private static final int QUICK_STAMPS = 3;
+
   private static final Duration CONNECT = Duration.ofSeconds(1);
 
   /** A node answers within 5 s (API.md); what takes longer has got lost. */
@@ -61,6 +70,7 @@ public final class RetryingClient implements Closeable {
   private final Duration patience;
   private final Retries retries;
   private final String keys;
+  private final CallStamps stamps = new CallStamps();
   private int current;
   private long shipments;
   private HttpConnection connection;
@@ -108,6 +118,10 @@ public final class RetryingClient implements Closeable {
               .isPresent();
     }
 
+    boolean refusesStamp() {
+      return hasCode(Stamps.TOO_OLD) || hasCode(Stamps.TOO_NEW);
+    }
+
     Duration retryAfter(int urls) {
       return answer.map(reply -> reply.answer().retryAfter(urls)).orElse(Duration.ZERO);
     }
@@ -120,19 +134,33 @@ public final class RetryingClient implements Closeable {
 
   /** The same with more headers. */
   public Delivery deliver(String method, String path, byte[] body, Map<String, String> more) {
-    return deliver(method, path, body, more, OptionalLong.empty());
+    return deliver(method, path, body, more, Optional.empty());
+  }
+
+  /** An attempt that has left at this time, with this stamp, and may have been applied. */
+  public record LostAttempt(long sentNanos, CallStamps.Stamp stamp) {}
+
+  /** Returns the stamp for a new write. */
+  public CallStamps.Stamp nextStamp() {
+    return stamps.next(() -> ANY_PARTITION);
   }
 
   private Delivery deliver(
-      String method, String path, byte[] body, Map<String, String> more, OptionalLong lostNanos) {
+      String method,
+      String path,
+      byte[] body,
+      Map<String, String> more,
+      Optional<LostAttempt> lost) {
     long began = System.nanoTime();
+    CallStamps.Stamp stamp = lost.map(LostAttempt::stamp).orElseGet(this::nextStamp);
+    int refusedStamps = 0;
     String key = keys + ++shipments;
     boolean isRead = method.equals("GET");
-    boolean perhapsApplied = lostNanos.isPresent();
+    boolean perhapsApplied = lost.isPresent();
     boolean takesAge = true;
     LongestWait<Attempt> waited = new LongestWait<>(began, patience);
     for (Duration rest = FIRST_REST; ; rest = longer(rest)) {
-      Map<String, String> headers = isRead ? more : headers(key, more);
+      Map<String, String> headers = isRead ? more : headers(key, stamp, more);
       boolean hasAge = perhapsApplied && takesAge && headers.containsKey(KEY_HEADER);
       Attempt attempt =
           attempt(
@@ -140,7 +168,9 @@ public final class RetryingClient implements Closeable {
               path,
               body,
               headers,
-              hasAge ? OptionalLong.of(lostNanos.orElse(began)) : OptionalLong.empty());
+              hasAge
+                  ? OptionalLong.of(lost.map(LostAttempt::sentNanos).orElse(began))
+                  : OptionalLong.empty());
       // Below format 9, the key alone must do.
       boolean refusesAge = hasAge && attempt.hasCode("not_all_updated");
       if (refusesAge) {
@@ -149,7 +179,15 @@ public final class RetryingClient implements Closeable {
       }
       if (takesKeys && isAboutKeys(attempt)) {
         takesKeys = false;
-        attempt = attempt(method, path, body, headers(key, more), OptionalLong.empty());
+        attempt = attempt(method, path, body, headers(key, stamp, more), OptionalLong.empty());
+      }
+      if (attempt.refusesStamp()) {
+        HttpAnswer refusal = attempt.answer().orElseThrow().answer();
+        long logMillis = refusal.json().path(CallStamps.LOG_TIME).asLong();
+        if (!stamp.onRefusal(ANY_PARTITION, refusal.code(), logMillis, perhapsApplied))
+          return undelivered(attempt, true);
+        if (!perhapsApplied && ++refusedStamps <= QUICK_STAMPS) continue;
+        attempt = new Attempt(attempt.answer(), ExitCode.UNAVAILABLE, attempt.reason());
       }
       if (attempt.hasCode(Keyed.FORGOTTEN) || attempt.hasCode(AnswerCheck.CODE))
         return undelivered(attempt, !isRead);
@@ -182,7 +220,12 @@ public final class RetryingClient implements Closeable {
    * another one. It returns after the pause that the answer asks for.
    */
   public Delivery once(String method, String path, byte[] body) {
-    Attempt attempt = attempt(method, path, body, Map.of(), OptionalLong.empty());
+    return once(method, path, body, Map.of());
+  }
+
+  /** Does the same with headers. */
+  public Delivery once(String method, String path, byte[] body, Map<String, String> headers) {
+    Attempt attempt = attempt(method, path, body, headers, OptionalLong.empty());
     if (attempt.answer().map(reply -> Verdict.isFailureOfProxy(reply.answer())).orElse(true))
       moveOn();
     Duration asked = attempt.retryAfter(nodes.size());
@@ -190,9 +233,12 @@ public final class RetryingClient implements Closeable {
     return new Delivery(attempt.answer(), attempt.code(), Optional.of(attempt.reason()));
   }
 
-  private Map<String, String> headers(String key, Map<String, String> more) {
+  private Map<String, String> headers(
+      String key, CallStamps.Stamp stamp, Map<String, String> more) {
     Map<String, String> headers = new TreeMap<>(more);
     if (takesKeys) headers.putIfAbsent(KEY_HEADER, key);
+    if (headers.containsKey(KEY_HEADER))
+      headers.put(CallStamps.HEADER, Long.toString(stamp.value()));
     return headers;
   }
 
@@ -249,18 +295,18 @@ public final class RetryingClient implements Closeable {
 
   /** The same with more headers. */
   public HttpAnswer insist(String method, String path, byte[] body, Map<String, String> more) {
-    return insist(method, path, body, more, OptionalLong.empty());
+    return insist(method, path, body, more, Optional.empty());
   }
 
-  /**
-   * Does the same for a write that may have been sent before, with the key in its headers.
-   *
-   * @param lostNanos when an attempt left whose outcome is unknown
-   */
+  /** Does the same for a write that may have been sent before, with the key in its headers. */
   public HttpAnswer insist(
-      String method, String path, byte[] body, Map<String, String> more, OptionalLong lostNanos) {
+      String method,
+      String path,
+      byte[] body,
+      Map<String, String> more,
+      Optional<LostAttempt> lost) {
     long began = System.nanoTime();
-    Delivery delivery = deliver(method, path, body, more, lostNanos);
+    Delivery delivery = deliver(method, path, body, more, lost);
     if (delivery.settled()) return delivery.last().orElseThrow().answer();
     if (System.nanoTime() - began < patience.toNanos())
       throw Failure.of(delivery.code(), delivery.reason().orElseThrow());

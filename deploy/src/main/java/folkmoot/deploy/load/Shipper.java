@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import folkmoot.client.transport.CallStamps;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.RetryingClient;
 import folkmoot.deploy.load.Batch.Shipment;
@@ -14,7 +15,8 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.UUID;
 
 /**
@@ -41,15 +43,24 @@ final class Shipper {
     BitSet acknowledged = new BitSet();
     BitSet uncertain = new BitSet();
     long began = System.nanoTime();
+    List<CallStamps.Stamp> stamps = parts.stream().map(part -> client.nextStamp()).toList();
     for (int first = 0; first + 1 < shipments.size(); first += MAX_LINES)
       sendTogether(
-          shipments, first, Math.min(first + MAX_LINES, shipments.size()), acknowledged, uncertain);
+          shipments,
+          stamps,
+          first,
+          Math.min(first + MAX_LINES, shipments.size()),
+          acknowledged,
+          uncertain);
     List<List<Line>> refused = new ArrayList<>();
     for (int id = acknowledged.nextClearBit(0);
         id < parts.size();
         id = acknowledged.nextClearBit(id + 1)) {
       Shipment alone = shipments.get(id);
-      OptionalLong lost = uncertain.get(id) ? OptionalLong.of(began) : OptionalLong.empty();
+      Optional<RetryingClient.LostAttempt> lost =
+          uncertain.get(id)
+              ? Optional.of(new RetryingClient.LostAttempt(began, stamps.get(id)))
+              : Optional.empty();
       if (!client.insist(alone.method(), alone.path(), alone.body(), headers(id), lost).ok())
         refused.add(parts.get(id));
     }
@@ -62,8 +73,14 @@ final class Shipper {
   }
 
   private void sendTogether(
-      List<Shipment> shipments, int first, int end, BitSet acknowledged, BitSet uncertain) {
+      List<Shipment> shipments,
+      List<CallStamps.Stamp> stamps,
+      int first,
+      int end,
+      BitSet acknowledged,
+      BitSet uncertain) {
     StringBuilder lines = new StringBuilder();
+    StringJoiner listed = new StringJoiner(",");
     for (int id = first; id < end; id++) {
       Shipment shipment = shipments.get(id);
       ObjectNode line =
@@ -74,9 +91,14 @@ final class Shipper {
               .put("body", new String(shipment.body(), StandardCharsets.UTF_8));
       headers(id).forEach(line.putObject("headers")::put);
       lines.append(line).append('\n');
+      listed.add(Long.toString(stamps.get(id).value()));
     }
     RetryingClient.Delivery delivery =
-        client.once("POST", "/v1/multi", lines.toString().getBytes(StandardCharsets.UTF_8));
+        client.once(
+            "POST",
+            "/v1/multi",
+            lines.toString().getBytes(StandardCharsets.UTF_8),
+            destination.takesBatches() ? Map.of(CallStamps.HEADER, listed.toString()) : Map.of());
     if (delivery.code() == ExitCode.UNKNOWN_OUTCOME && !destination.takesBatches())
       throw Failure.of(
           delivery.code(), "some lines may be written later: " + delivery.reason().orElseThrow());

@@ -1,6 +1,7 @@
 package folkmoot.client;
 
 import folkmoot.client.transport.AnswerCheck;
+import folkmoot.client.transport.CallStamps;
 import folkmoot.client.transport.LongestWait;
 import folkmoot.client.transport.Request;
 import folkmoot.client.transport.Response;
@@ -22,6 +23,9 @@ final class Attempts implements Cluster.Open {
 
   private static final long MAX_NODE_TIMEOUT_MILLIS = 30_000;
 
+  /** So often a call takes a new stamp without a pause. */
+  private static final int QUICK_STAMPS = 8;
+
   private final Cluster cluster;
   private final Call call;
   private final Duration limit;
@@ -34,6 +38,11 @@ final class Attempts implements Cluster.Open {
   private final LongestWait<FolkmootException> waited;
   private Call.Repeat repeat;
   private String key = "";
+
+  /** It is null for a call that is never repeated, or changes nothing. */
+  private CallStamps.Stamp stamp;
+
+  private int refusedStamps;
   private int node;
 
   /** An attempt has ended, and may have been applied. */
@@ -71,6 +80,8 @@ final class Attempts implements Cluster.Open {
       if (keyspace.refusesKeys()) repeat = Call.Repeat.NEVER;
       else key = cluster.newKey();
     }
+    if (repeat == Call.Repeat.WITH_KEY || repeat == Call.Repeat.FREELY)
+      stamp = cluster.stamps().next(() -> keyspace.nameOf(call.place()));
     node = cluster.nodes().choose(keyspace.leader(call.place()));
     if (cluster.begin(this)) attempt();
     return result;
@@ -111,10 +122,11 @@ final class Attempts implements Cluster.Open {
 
   private Request request(Duration patience) {
     Map<String, String> headers = call.headers();
-    if (repeat == Call.Repeat.WITH_KEY) {
+    if (stamp != null) {
       headers = new HashMap<>(headers);
+      headers.put(CallStamps.HEADER, Long.toString(stamp.value()));
       if (!key.isEmpty()) headers.put(Call.KEY_HEADER, key);
-      if (isUncertain)
+      if (isUncertain && repeat == Call.Repeat.WITH_KEY)
         headers.put(
             Call.AGE_HEADER, Long.toString(1 + (System.nanoTime() - beganNanos) / 1_000_000));
     }
@@ -181,13 +193,23 @@ final class Attempts implements Cluster.Open {
       keyspace.noteThatItRefusesKeys();
       repeat = Call.Repeat.NEVER;
       key = "";
+      stamp = null;
       isUncertain = false;
       attempt();
+    } else if (stamp != null && refusal.isOfStamp()) {
+      onStampRefused(refusal);
     } else if (refusal.mayPass()) {
       again(refusal.error(), backoff.next(response, cluster.nodes().count()));
     } else {
       fail(refusal.error());
     }
+  }
+
+  private void onStampRefused(Refusal refusal) {
+    if (!refusal.corrects(stamp, keyspace.nameOf(call.place()), isUncertain))
+      fail(FolkmootException.forgotten());
+    else if (!isUncertain && ++refusedStamps <= QUICK_STAMPS && left().toMillis() > 0) attempt();
+    else again(refusal.error(), backoff.next());
   }
 
   /** Treats an answer of this size as lost, if too many others wait for their callbacks. */

@@ -1,6 +1,7 @@
 package folkmoot.client;
 
 import folkmoot.client.transport.Bundle;
+import folkmoot.client.transport.CallStamps;
 import folkmoot.client.transport.LongestWait;
 import folkmoot.client.transport.Response;
 import folkmoot.client.transport.Transport;
@@ -20,7 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /**
- * Makes the attempts of one bundle. Each has the same calls and the same idempotency key, and names
+ * Makes the attempts of one bundle. Each has the same calls, idempotency key and stamp, and names
  * the calls that are done. A call that may have been applied never leaves its bundle.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Each callback goes on or ends the calls.
@@ -38,6 +39,7 @@ final class BundleAttempts implements Cluster.Open {
   private final Runnable onEnd;
   private final Partitions.Keyspace keyspace;
   private final String key;
+  private final CallStamps.Stamp stamp;
   private final Backoff backoff = new Backoff();
   private final BitSet done = new BitSet();
 
@@ -69,6 +71,7 @@ final class BundleAttempts implements Cluster.Open {
     this.onEnd = onEnd;
     this.keyspace = cluster.partitions().of(calls.get(0).place());
     this.key = to.kind() == Bundle.Kind.READS ? "" : cluster.newKey();
+    this.stamp = cluster.stamps().next(() -> keyspace.nameOf(calls.get(0).place()));
     this.lastFailures = new FolkmootException[calls.size()];
     this.node = to.node();
   }
@@ -112,7 +115,12 @@ final class BundleAttempts implements Cluster.Open {
     long age = uncertain.isEmpty() ? 0 : 1 + cluster.timeout().minus(left).toMillis();
     Bundle.Attempt attempt =
         new Bundle.Attempt(
-            bundle, key, age, Attempts.timeoutOfNode(patience), (BitSet) done.clone());
+            bundle,
+            key,
+            age,
+            key.isEmpty() ? 0 : stamp.value(),
+            Attempts.timeoutOfNode(patience),
+            (BitSet) done.clone());
     int number = ++attempts;
     int to = node;
     forEachOpen(unanswered::set);
@@ -178,7 +186,23 @@ final class BundleAttempts implements Cluster.Open {
     }
   }
 
+  /** Other calls of the bundle may be applied, so its stamp stays. */
+  private void onStampRefused(int at, Refusal refusal) {
+    boolean mayPass = refusal.corrects(stamp, keyspace.nameOf(calls.get(at).place()), true);
+    lastFailures[at] = mayPass ? refusal.error() : FolkmootException.forgotten();
+    if (!uncertain.get(at)) {
+      keyspace.pauseBundles(calls.get(at).place());
+      sendAlone(at);
+    } else if (!mayPass) {
+      fail(at);
+    }
+  }
+
   private void onRefusal(int at, Refusal refusal) {
+    if (refusal.isOfStamp()) {
+      onStampRefused(at, refusal);
+      return;
+    }
     if (refusal.isUncertain()) mayBeApplied(at);
     if (refusal.isRemembered()) uncertain.clear(at);
     lastFailures[at] = refusal.error();

@@ -3,6 +3,7 @@ package folkmoot.client;
 import folkmoot.client.transport.AnswerCheck;
 import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.BundleCodec;
+import folkmoot.client.transport.CallStamps;
 import folkmoot.client.transport.Request;
 import folkmoot.client.transport.Response;
 import folkmoot.client.transport.Transport;
@@ -51,6 +52,7 @@ final class BundleExchange {
     Map<String, String> headers = new HashMap<>();
     if (!attempt.key().isEmpty()) headers.put(Call.KEY_HEADER, attempt.key());
     if (attempt.ageMillis() > 0) headers.put(Call.AGE_HEADER, Long.toString(attempt.ageMillis()));
+    if (attempt.stamp() > 0) headers.put(CallStamps.HEADER, Long.toString(attempt.stamp()));
     return Request.binary(path, headers, BundleCodec.write(bundle.items()));
   }
 

@@ -37,6 +37,7 @@ final class BundleOffer {
             new Bundle(at.keyspace(), at.kind(), List.of()),
             cluster.newKey(),
             0,
+            0,
             Attempts.timeoutOfNode(patience),
             new BitSet());
     cluster.send(at.node(), empty, patience, none -> {}).thenAccept(this::onAnswer);

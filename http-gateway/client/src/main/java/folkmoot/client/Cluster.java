@@ -1,6 +1,7 @@
 package folkmoot.client;
 
 import folkmoot.client.transport.Bundle;
+import folkmoot.client.transport.CallStamps;
 import folkmoot.client.transport.Request;
 import folkmoot.client.transport.Response;
 import folkmoot.client.transport.Transport;
@@ -43,6 +44,7 @@ final class Cluster {
   private final Partitions partitions = new Partitions(this);
   private final Bundles bundles;
   private final Room room;
+  private final CallStamps stamps = new CallStamps();
   private final Set<Open> open = ConcurrentHashMap.newKeySet();
   private final Map<String, SharedWatch> sharedWatches = new ConcurrentHashMap<>();
   private final String keyPrefix = UUID.randomUUID() + "-";
@@ -76,6 +78,10 @@ final class Cluster {
 
   Bundles bundles() {
     return bundles;
+  }
+
+  CallStamps stamps() {
+    return stamps;
   }
 
   Room room() {

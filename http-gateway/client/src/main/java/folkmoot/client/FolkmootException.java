@@ -63,6 +63,16 @@ public final class FolkmootException extends RuntimeException {
     return refused("no_answer", "The call has waited behind others until its timeout", null);
   }
 
+  /** A stamp is too old, and an earlier attempt may have been applied. */
+  static FolkmootException forgotten() {
+    return new FolkmootException(
+        504,
+        "idempotency_key_forgotten",
+        "The partition may have forgotten an earlier attempt",
+        Outcome.UNKNOWN,
+        null);
+  }
+
   static FolkmootException noAnswer(Throwable cause) {
     return refused("no_answer", "No node has answered: " + cause, cause);
   }

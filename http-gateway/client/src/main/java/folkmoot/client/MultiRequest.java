@@ -2,6 +2,7 @@ package folkmoot.client;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
+import folkmoot.client.transport.CallStamps;
 import folkmoot.client.transport.Request;
 import folkmoot.client.transport.Response;
 import folkmoot.client.transport.Transport;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -100,7 +102,7 @@ final class MultiRequest {
 
   void send(Transport transport, int node, Threads threads) {
     CompletableFuture<Transport.Feed> opened =
-        transport.open(node, new Request("POST", "/v1/multi", Map.of(), body(), false));
+        transport.open(node, new Request("POST", "/v1/multi", stamps(), body(), false));
     opened.whenComplete(
         (feed, failure) -> {
           if (failure != null) end(failure);
@@ -141,7 +143,7 @@ final class MultiRequest {
   }
 
   private void onRefusal(Response refusal, Throwable failure) {
-    if (failure == null && (refusal.status() == 404 || refusal.status() == 413)) {
+    if (failure == null && List.of(404, 413, 431).contains(refusal.status())) {
       isRead.complete(null);
       onNoMulti.accept(openLines());
       end();
@@ -186,6 +188,16 @@ final class MultiRequest {
     if (hasEnded.compareAndSet(false, true)) onEnd.run();
   }
 
+  /** Released nodes refuse an unknown header in a line, so the request lists the stamps. */
+  private Map<String, String> stamps() {
+    StringJoiner listed = new StringJoiner(",");
+    for (int id = 0; id < lines.length(); id++)
+      listed.add(lines.get(id).request().headers().getOrDefault(CallStamps.HEADER, ""));
+    return listed.length() < lines.length()
+        ? Map.of()
+        : Map.of(CallStamps.HEADER, listed.toString());
+  }
+
   private String body() {
     StringWriter text =
         new StringWriter(openLines().stream().mapToInt(Line::chars).sum() + 64 * lines.length());
@@ -199,7 +211,8 @@ final class MultiRequest {
         if (!request.headers().isEmpty()) {
           json.writeObjectFieldStart("headers");
           for (Map.Entry<String, String> header : request.headers().entrySet())
-            json.writeStringField(header.getKey(), header.getValue());
+            if (!header.getKey().equals(CallStamps.HEADER))
+              json.writeStringField(header.getKey(), header.getValue());
           json.writeEndObject();
         }
         if (!request.body().isEmpty()) json.writeStringField("body", request.body());

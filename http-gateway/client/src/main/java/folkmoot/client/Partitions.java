@@ -64,6 +64,11 @@ final class Partitions {
       return Optional.of(Objects.requireNonNullElse(known.leaders().get(partition), ""));
     }
 
+    /** Returns a name for the partition of a place, as far as that is known. */
+    String nameOf(Optional<Call.Place> place) {
+      return place.map(Call.Place::keyspace).orElse("") + '/' + partition(layout, place);
+    }
+
     BundleOffer bundles(Bundle.Kind kind) {
       return offers.get(kind);
     }

@@ -1,5 +1,6 @@
 package folkmoot.client;
 
+import folkmoot.client.transport.CallStamps;
 import folkmoot.client.transport.Response;
 import java.util.Set;
 
@@ -27,6 +28,15 @@ record Refusal(Response response, FolkmootException error, Fields body) {
   boolean isUncertain() {
     String outcome = body.text("outcome");
     return outcome.isEmpty() ? response.status() >= 500 : outcome.equals("unknown");
+  }
+
+  boolean isOfStamp() {
+    return CallStamps.isRefusal(error.code());
+  }
+
+  /** Lets a stamp learn from this refusal of it, and tells whether another attempt can succeed. */
+  boolean corrects(CallStamps.Stamp stamp, String partition, boolean mayBeApplied) {
+    return stamp.onRefusal(partition, error.code(), body.number(CallStamps.LOG_TIME), mayBeApplied);
   }
 
   /** Tells whether it holds for all attempts with the same idempotency key. */

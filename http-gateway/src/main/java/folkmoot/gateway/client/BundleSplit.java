@@ -92,7 +92,8 @@ public final class BundleSplit {
         new IdempotencyKey(
             rule.name(ofBundle.name(), place.round(), place.deletes()),
             rule.request(ofBundle.request(), positions),
-            ofBundle.ageMillis());
+            ofBundle.ageMillis(),
+            ofBundle.stamp());
     return new BundlePart(
         place.group(), positions, new Operation.Bundle(writes, concern), Optional.of(key));
   }

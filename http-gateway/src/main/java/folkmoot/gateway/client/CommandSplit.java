@@ -42,7 +42,10 @@ public final class CommandSplit {
             if (sent.isEmpty()) continue;
             IdempotencyKey key =
                 new IdempotencyKey(
-                    BundleRule.STANDARD.name(ofBundle.name(), from, false), ofBundle.request());
+                    BundleRule.STANDARD.name(ofBundle.name(), from, false),
+                    ofBundle.request(),
+                    Optional.empty(),
+                    ofBundle.stamp());
             Operation.Ask ask =
                 to - from == 1
                     ? alone(host.type(), sent.get(0), key, firstSentMillis)

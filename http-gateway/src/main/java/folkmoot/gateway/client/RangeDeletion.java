@@ -10,6 +10,8 @@ import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.StepResult;
 import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.once.Keyed;
+import folkmoot.protocol.once.Stamps;
 import folkmoot.protocol.token.SessionToken;
 import java.util.List;
 import java.util.Optional;
@@ -117,8 +119,16 @@ public final class RangeDeletion {
       end(group, page.more() || (ran.firstLeader().isPresent() && !page.items().isEmpty()));
       return;
     }
+    String conflict =
+        answer.clientReply().orElse(null) instanceof ClientReply.Conflict told ? told.code() : "";
+    // The times of two partitions may be so far apart that no stamp fits both.
+    if (page.items().isEmpty() && conflict.equals(Stamps.TOO_OLD)) {
+      end(group, false);
+      return;
+    }
     boolean isUnknown =
-        answer instanceof Answer.Timeout
+        conflict.equals(Keyed.FORGOTTEN)
+            || answer instanceof Answer.Timeout
             || answer.clientReply().filter(reply -> !reply.nothingApplied()).isPresent();
     if (isUnknown || failure.isEmpty()) failure = Optional.of(answer);
     end(group, true);

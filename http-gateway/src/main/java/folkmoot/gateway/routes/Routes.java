@@ -45,6 +45,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 final class Routes {
   private final Responses responses;
   private final StepGate gate;
+  private final StampGate stamps;
   private final Duration defaultTimeout;
   private final Duration maxTimeout;
   private final MultiRoute multi;
@@ -82,6 +83,7 @@ final class Routes {
     this.keyspaces =
         new KeyspaceRoute(settings, catalog, gateway, responses, backends.keyspaces().types());
     this.gate = new StepGate(backends.keyspaces(), catalog, responses);
+    this.stamps = new StampGate(gate);
     this.multi = new MultiRoute(shared, pipeline, accounts::holdRequest);
     this.defaultTimeout = settings.waits().defaultTimeout();
     this.maxTimeout = settings.waits().maxTimeout();
@@ -122,6 +124,21 @@ final class Routes {
   /** Answers a request, or refuses it. */
   CompletionStage<HttpResponse> serve(RequestInfo request, Body body) throws BadRequest {
     body.requireArrived();
+    return hasStamp(request, body)
+        ? stamps.pass(request, passed -> serveWithAge(passed, body))
+        : serveWithAge(request, body);
+  }
+
+  /** The stamps of a multi request count when its lines are served. */
+  private static boolean hasStamp(RequestInfo request, Body body) throws BadRequest {
+    if (body instanceof Body.Calls calls) return calls.attempt().stamp() > 0;
+    return request.route() != Route.MULTI
+        && request.writes()
+        && Idempotency.stamp(request).isPresent();
+  }
+
+  private CompletionStage<HttpResponse> serveWithAge(RequestInfo request, Body body)
+      throws BadRequest {
     return Idempotency.attemptAge(request).isEmpty()
             || !request.writes()
             || !request.route().fitsInLine()

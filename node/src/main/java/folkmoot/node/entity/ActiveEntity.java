@@ -120,6 +120,9 @@ final class ActiveEntity {
   private SortedMap<Integer, Verdict> verdicts = new TreeMap<>();
   private boolean isUncertain;
 
+  /** The log time at which the commit of this turn was refused for a stamp. */
+  private Optional<Long> refusedAt = Optional.empty();
+
   private ActiveEntity(
       HostParts host, Mailbox.Address address, Consumer<Ended> onEnded, ActorRef<Command> self) {
     this.host = host;
@@ -170,6 +173,7 @@ final class ActiveEntity {
     take = next;
     verdicts = new TreeMap<>();
     isUncertain = false;
+    refusedAt = Optional.empty();
     if (node.keyspace(group).isEmpty()) end(new Verdict.Held(DROPPED));
     else if (take.task() == Task.LOOK_UP) check(Optional.empty());
     else if (known.isPresent()) begin();
@@ -319,7 +323,8 @@ final class ActiveEntity {
       host.meters().committed(List.of(turn));
       host.announce(group, List.of(turn), turn.transaction(), ran.get().results());
       decide(turn, ran.get().at());
-    } else if (ran.isPresent() || reply.isUncertain()) {
+    } else if (ran.isPresent() || reply.isUncertain() || reply.refusedAt().isPresent()) {
+      refusedAt = reply.refusedAt();
       isUncertain = reply.isUncertain();
       if (ran.isPresent()) host.meters().conflicts.add(1);
       check(Optional.of(turn).filter(any -> isUncertain));
@@ -384,7 +389,12 @@ final class ActiveEntity {
           value.version() == 0 ? new Verdict.Gone() : new Verdict.Held("The command was replaced"));
     }
     if (value.version() == 0)
-      return take.task() == Task.LOOK_UP ? Optional.of(new Verdict.Forgotten()) : Optional.empty();
+      return take.task() == Task.LOOK_UP
+          ? Optional.of(new Verdict.Forgotten())
+          : refusedAt.flatMap(
+              logTime ->
+                  Verdict.OutsideWindow.of(
+                      node.setup().rules().turn().window((Asked) input), logTime));
     return Optional.of(
         Stored.read(() -> Receipt.decode(value.bytes()))
             .<Verdict>map(receipt -> new Verdict.Decided(receipt, true, value.at()))

@@ -42,6 +42,13 @@ record EntityStore(StoreClient client) {
               || answer.clientReply().filter(reply -> !reply.nothingApplied()).isPresent());
     }
 
+    /** Returns the log time, if that was outside the window of the transaction. */
+    Optional<Long> refusedAt() {
+      return answer.clientReply().orElse(null) instanceof ClientReply.Conflict conflict
+          ? conflict.logTime()
+          : Optional.empty();
+    }
+
     String trouble() {
       return answer instanceof Answer.CannotServe cannot
           ? cannot.reason()

@@ -13,6 +13,7 @@ import folkmoot.protocol.entity.JointTurnBuilder;
 import folkmoot.protocol.entity.Receipt;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.entity.Turn;
+import folkmoot.protocol.entity.TurnRule;
 import folkmoot.protocol.token.Point;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -259,6 +260,7 @@ final class JointTurn {
   private Behavior<Command> onCommitted(
       JointTurnBuilder.Built built, EntityStore.Reply<ClientReply.Ran> reply) {
     Optional<ClientReply.Ran> ran = reply.value();
+    if (reply.refusedAt().isPresent()) return refuseStamps(reply.refusedAt().get());
     if (ran.isEmpty() && !reply.isUncertain()) return refuse(reply.trouble());
     if (ran.isPresent() && !ran.get().succeeded()) {
       host.meters().conflicts.add(1);
@@ -280,6 +282,19 @@ final class JointTurn {
     }
     open = open.subList(decided, open.size());
     return end();
+  }
+
+  /** Refuses the bundles whose stamps do not fit the log time, and runs the others again. */
+  private Behavior<Command> refuseStamps(long logTime) {
+    TurnRule rule = node.setup().rules().turn();
+    List<PendingBundle> fitting = new ArrayList<>();
+    for (PendingBundle bundle : open)
+      Verdict.OutsideWindow.of(rule.window(bundle.asked().whole()), logTime)
+          .ifPresentOrElse(
+              outside -> bundle.answer(id -> outside.refusal(id, served())),
+              () -> fitting.add(bundle));
+    open = fitting;
+    return open.isEmpty() ? end() : load(isFresh);
   }
 
   private void answer(PendingBundle bundle, byte[] answers, boolean isRepeated, Point at) {

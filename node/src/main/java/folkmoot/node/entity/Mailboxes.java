@@ -9,6 +9,7 @@ import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.entity.Receipt;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.once.Keyed;
+import folkmoot.protocol.once.Stamps;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -181,6 +182,13 @@ final class Mailboxes {
           id ->
               new ClientReply.Conflict(
                   id, EntityRefusals.NOT_ALL_UPDATED, needs.reason(), served(mailbox)));
+    } else if (verdict instanceof Verdict.OutsideWindow outside) {
+      boolean passesOn = node.setup().rules().turn().passesOnRefusal(pending.isUncertain);
+      pending.answer(
+          id -> {
+            ClientReply.Conflict refusal = outside.refusal(id, served(mailbox));
+            return passesOn ? refusal : Stamps.afterUnknownTry(refusal);
+          });
     } else if (!(verdict instanceof Verdict.Invalid invalid)) {
       pending.answer(id -> forgotten(id, served(mailbox)));
     } else if (node.hosts().hasNewer(code.name(), code.version())) {

@@ -1,7 +1,11 @@
 package folkmoot.node.entity;
 
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.data.TimeWindow;
 import folkmoot.protocol.entity.Receipt;
+import folkmoot.protocol.once.Stamps;
 import folkmoot.protocol.token.Point;
+import java.util.Optional;
 
 /** What a turn has found out about one of its inputs. */
 sealed interface Verdict {
@@ -26,6 +30,19 @@ sealed interface Verdict {
 
   /** It has no receipt, and is too old to run. */
   record Forgotten() implements Verdict {}
+
+  /** It has no receipt, and its stamp does not allow a commit at this log time. */
+  record OutsideWindow(boolean isTooNew, long logTime) implements Verdict {
+    static Optional<OutsideWindow> of(Optional<TimeWindow> window, long logTime) {
+      return window
+          .filter(times -> !times.contains(logTime))
+          .map(times -> new OutsideWindow(logTime < times.fromMillis(), logTime));
+    }
+
+    ClientReply.Conflict refusal(long requestId, ClientReply.Served served) {
+      return Stamps.refusal(requestId, isTooNew, logTime, served);
+    }
+  }
 
   /** The next turn must commit it as a failure, and must not run it. */
   record Failed(String error) implements Verdict {}

@@ -72,7 +72,7 @@ final class ReplyNumbering {
       return new ClientReply.Overloaded(id, it.limit(), it.retryAfterMillis(), it.share());
     }
     if (reply instanceof ClientReply.Conflict it) {
-      return new ClientReply.Conflict(id, it.code(), it.reason(), it.served());
+      return new ClientReply.Conflict(id, it.code(), it.reason(), it.served(), it.logTime());
     }
     if (reply instanceof ClientReply.SessionLost it) {
       return new ClientReply.SessionLost(id, it.served());

@@ -39,7 +39,8 @@ public record WriteCommands(
                         copies,
                         nodeId,
                         idempotencyKeys,
-                        key.ageMillis()));
+                        key.ageMillis(),
+                        key.stamp()));
     return new StoreCommand.Once(mark.turn(), keyed, change);
   }
 

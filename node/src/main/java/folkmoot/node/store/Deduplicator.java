@@ -2,8 +2,10 @@ package folkmoot.node.store;
 
 import folkmoot.node.store.StateStore.Change;
 import folkmoot.node.store.StateStore.Versioned;
+import folkmoot.protocol.hold.HoldCommand;
 import folkmoot.protocol.once.OnceRules;
 import folkmoot.protocol.once.Outcome;
+import folkmoot.protocol.store.Growth;
 import folkmoot.protocol.store.StateRules;
 import folkmoot.protocol.store.StoreCommand;
 import java.nio.ByteBuffer;
@@ -72,15 +74,24 @@ final class Deduplicator {
     Supplier<Outcome> change = () -> holds.apply(once.change(), entry, records);
     Supplier<Outcome> keyed =
         once.keyed()
-            .<Supplier<Outcome>>map(key -> () -> keys.apply(key, index, logTime, records, change))
+            .<Supplier<Outcome>>map(
+                key -> () -> keys.apply(key, checksStamp(once), index, logTime, records, change))
             .orElse(change);
     return once.turn().map(turn -> sessions.apply(turn, entry, logTime, keyed)).orElseGet(keyed);
+  }
+
+  private boolean checksStamp(StoreCommand.Once once) {
+    HoldCommand step =
+        Growth.bare(once) instanceof StoreCommand.Holding holding ? holding.command() : null;
+    return rules
+        .idempotency()
+        .checksStamp(step instanceof HoldCommand.Hold, step instanceof HoldCommand.Decide);
   }
 
   /** Writes what the batch has changed. */
   void save(StateBatch into) {
     sessions.save(into);
-    keys.trim();
+    keys.save(into);
     if (!timeUnsaved) return;
     byte[] time = ByteBuffer.allocate(Long.BYTES).putLong(logTime).array();
     into.set(RecordLayout.TIME, RecordLayout.value(timeIndex, time));

@@ -8,6 +8,7 @@ import folkmoot.protocol.once.IdempotencyRule;
 import folkmoot.protocol.once.Keyed;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.once.OutcomeCodec;
+import folkmoot.protocol.once.Stamps;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -22,7 +23,8 @@ import java.util.function.Supplier;
 /**
  * Keeps the first answer to each request with an idempotency key, in a record of its own. Only
  * entries with such a key remove older ones. Past their limit in bytes, the oldest large answers
- * are dropped before their keys.
+ * are dropped before their keys. One more record has the highest stamp of all dropped keys, which
+ * tells a late attempt from a new call.
  *
  * <p>The heap holds the order and the expiry of the keys, as far as the share of this group goes.
  * Beyond it, it holds only the oldest keys, and reads all records again when those are gone. The
@@ -30,10 +32,16 @@ import java.util.function.Supplier;
  */
 final class IdempotencyKeys {
   /** A key, and the entry that came with it first. */
-  private record Kept(long index, long untilMillis, Digest name) {}
+  private record Kept(long index, long untilMillis, long stamp, Digest name) {}
 
-  /** A request and its answer; {@code outcome} has the index of the entry as its version. */
-  private record Answered(Digest request, long untilMillis, Outcome outcome, Outcome.First first) {}
+  /**
+   * A request and its answer.
+   *
+   * @param stamp 0 if the request had none
+   * @param outcome has the index of the entry as its version
+   */
+  private record Answered(
+      Digest request, long untilMillis, long stamp, Outcome outcome, Outcome.First first) {}
 
   /** At least one key in so many stays in the heap. That bounds the records read per write. */
   private static final int READS_PER_KEY = 16;
@@ -47,11 +55,18 @@ final class IdempotencyKeys {
   /** The number of keys that are newer than all of {@link #oldestFirst}. */
   private int onDiskOnly;
 
+  private long highestDropped;
+  private long savedHighestDropped;
+
   IdempotencyKeys(IdempotencyRule rule, HoldRule holdRule, RecordStateStore store) {
     this.holdRule = holdRule;
     this.rule = rule;
     this.store = store;
     this.largeAnswers = new LargeAnswers(store);
+    store.each(
+        RecordLayout.HIGHEST_DROPPED_STAMP,
+        (key, stored) -> highestDropped = ByteBuffer.wrap(stored.value()).getLong());
+    savedHighestDropped = highestDropped;
     load(Map.of());
     trim();
   }
@@ -80,12 +95,25 @@ final class IdempotencyKeys {
   }
 
   private static Kept kept(byte[] key, Versioned stored) {
+    Answered answered = decode(stored);
     return new Kept(
-        stored.version(), decode(stored).untilMillis(), RecordLayout.idempotencyKeyName(key));
+        stored.version(),
+        answered.untilMillis(),
+        answered.stamp(),
+        RecordLayout.idempotencyKeyName(key));
+  }
+
+  /** Ends a batch. */
+  void save(StateBatch into) {
+    trim();
+    if (highestDropped == savedHighestDropped) return;
+    byte[] stamp = ByteBuffer.allocate(Long.BYTES).putLong(highestDropped).array();
+    into.set(RecordLayout.HIGHEST_DROPPED_STAMP, RecordLayout.value(0, stamp));
+    savedHighestDropped = highestDropped;
   }
 
   /** Leaves the keys beyond the share of this group to the disk. */
-  void trim() {
+  private void trim() {
     int most = Math.max(store.idempotencyKeysInHeap(), size() / READS_PER_KEY);
     if (oldestFirst.size() <= most) return;
     onDiskOnly += oldestFirst.size() - most;
@@ -107,7 +135,12 @@ final class IdempotencyKeys {
 
   /** Applies a change if its key is new, and says what it or the first one came to. */
   Outcome apply(
-      Keyed keyed, long index, long logTime, StateBatch records, Supplier<Outcome> change) {
+      Keyed keyed,
+      boolean checksStamp,
+      long index,
+      long logTime,
+      StateBatch records,
+      Supplier<Outcome> change) {
     while (size() > 0 && !rule.isRemembered(oldest(records).untilMillis(), logTime))
       forgetOldest(records);
     byte[] key = RecordLayout.idempotencyKey(keyed.name());
@@ -117,12 +150,19 @@ final class IdempotencyKeys {
       Answered first = known.get();
       return rule.repeated(first.outcome(), first.first(), first.request(), keyed.request(), index);
     }
+    // A key that is over may still wait behind others that were to be kept longer.
+    known.ifPresent(over -> highestDropped = rule.highestDropped(highestDropped, over.stamp()));
+    long stamp = keyed.stamp().orElse(0L);
+    if (checksStamp && keyed.stamp().isPresent()) {
+      boolean isTooNew = rule.isTooNew(stamp, logTime);
+      if (isTooNew || rule.isTooOld(stamp, highestDropped))
+        return Stamps.refused(isTooNew, index, logTime);
+    }
     if (keyed.ageMillis().isPresent()
         && rule.mayBeForgotten(keyed.ageMillis().get(), span(keyed, logTime, records)))
       return Outcome.refused(Outcome.Kind.KEY_FORGOTTEN, index);
     Outcome outcome = change.get();
     if (!holdRule.answersRequest(outcome.kind())) return outcome;
-    // Not at the head although it is over: keys before it were to be kept longer.
     if (known.isPresent()) {
       if (onDiskOnly > 0) load(records.changed());
       oldestFirst.removeIf(kept -> kept.name().equals(keyed.name()));
@@ -131,8 +171,8 @@ final class IdempotencyKeys {
     long until = logTime + keyed.keeping().millis();
     Outcome.First first = new Outcome.First(keyed.copies(), keyed.leader());
     if (onDiskOnly > 0) onDiskOnly++;
-    else oldestFirst.add(new Kept(index, until, keyed.name()));
-    byte[] record = encode(new Answered(keyed.request(), until, outcome, first));
+    else oldestFirst.add(new Kept(index, until, stamp, keyed.name()));
+    byte[] record = encode(new Answered(keyed.request(), until, stamp, outcome, first));
     records.set(key, record);
     long mostBytes = keyed.keeping().answerBytes();
     if (mostBytes > 0 && record.length >= LargeAnswers.LEAST_BYTES) {
@@ -152,7 +192,10 @@ final class IdempotencyKeys {
     Answered whole = decode(stored);
     Outcome forgotten = Outcome.refused(Outcome.Kind.KEY_FORGOTTEN, listed.index());
     records.set(
-        key, encode(new Answered(whole.request(), whole.untilMillis(), forgotten, whole.first())));
+        key,
+        encode(
+            new Answered(
+                whole.request(), whole.untilMillis(), whole.stamp(), forgotten, whole.first())));
   }
 
   /**
@@ -167,18 +210,21 @@ final class IdempotencyKeys {
 
   private void forgetOldest(StateBatch records) {
     records.remove(RecordLayout.idempotencyKey(oldest(records).name()));
-    long index = oldestFirst.remove().index();
-    while (largeAnswers.takeOldest(index, records).isPresent()) {
+    Kept dropped = oldestFirst.remove();
+    highestDropped = rule.highestDropped(highestDropped, dropped.stamp());
+    while (largeAnswers.takeOldest(dropped.index(), records).isPresent()) {
       // The list has nothing of keys that are forgotten.
     }
   }
 
   private static byte[] encode(Answered answered) {
     Outcome whole = answered.outcome().repeating(answered.first());
-    ByteBuffer into = ByteBuffer.allocate(Digest.BYTES + 9 + OutcomeCodec.mostBytes(whole));
+    ByteBuffer into =
+        ByteBuffer.allocate(Digest.BYTES + 9 + Long.BYTES + OutcomeCodec.mostBytes(whole));
     into.putLong(answered.request().high()).putLong(answered.request().low());
     VarInt.put(into, answered.untilMillis());
     OutcomeCodec.put(into, whole, whole.version());
+    if (answered.stamp() != 0) into.putLong(answered.stamp());
     return RecordLayout.value(whole.version(), Arrays.copyOf(into.array(), into.position()));
   }
 
@@ -189,6 +235,7 @@ final class IdempotencyKeys {
     Outcome whole = OutcomeCodec.get(from, stored.version());
     Outcome outcome =
         new Outcome(whole.kind(), whole.version(), whole.count(), whole.told(), Optional.empty());
-    return new Answered(request, until, outcome, whole.first().orElseThrow());
+    long stamp = from.hasRemaining() ? from.getLong() : 0;
+    return new Answered(request, until, stamp, outcome, whole.first().orElseThrow());
   }
 }

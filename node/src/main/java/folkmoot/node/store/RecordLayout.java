@@ -87,6 +87,9 @@ final class RecordLayout {
   /** In front of the name of an idempotency key. */
   static final byte[] IDEMPOTENCY_KEYS = {COMMANDS, 'k'};
 
+  /** The highest stamp of all idempotency keys that were dropped; none if no such key had one. */
+  static final byte[] HIGHEST_DROPPED_STAMP = {COMMANDS, 'd'};
+
   /** In front of the number of one of the {@link LargeAnswers}. */
   static final byte[] LARGE_ANSWERS = {COMMANDS, 'a'};
 

@@ -12,6 +12,7 @@ import folkmoot.protocol.data.Told;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.once.Outcome;
+import folkmoot.protocol.once.Stamps;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.stream.StreamEvent;
 import folkmoot.protocol.stream.StreamKeys;
@@ -35,6 +36,9 @@ final class TransactionRun {
   }
 
   Outcome run(Transaction transaction) {
+    long now = records.logTime();
+    if (transaction.window().filter(times -> !times.contains(now)).isPresent())
+      return Stamps.refused(now < transaction.window().get().fromMillis(), index, now);
     if (!transaction.then().isEmpty() && transaction.then().get(0) instanceof Step.Marker marker) {
       long present = records.marker(marker.key());
       if (present != marker.expected()) return skip(marker, present);

@@ -406,9 +406,22 @@ public sealed interface ClientReply
     public static final String TOO_LARGE = "too_large";
   }
 
-  /** What it asks contradicts what the keyspace remembers; nothing applied. */
-  record Conflict(long requestId, String code, String reason, Served served)
-      implements ClientReply {}
+  /**
+   * What it asks contradicts what the keyspace remembers; nothing applied.
+   *
+   * @param logTime of the partition, if the stamp of the call is refused
+   */
+  record Conflict(
+      long requestId,
+      String code,
+      String reason,
+      Served served,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> logTime)
+      implements ClientReply {
+    public Conflict(long requestId, String code, String reason, Served served) {
+      this(requestId, code, reason, served, Optional.empty());
+    }
+  }
 
   /**
    * The session that the write bears is not known, or it is a number that nobody awaits any more:

@@ -13,11 +13,18 @@ import java.util.Optional;
  * @param request of all that is asked: method, route, key and body
  * @param ageMillis of a repetition, or of an attempt that was held up: at most so long ago the
  *     first attempt was sent
+ * @param stamp the time that all attempts of the call carry, in microseconds since 1970
  */
 public record IdempotencyKey(
     Digest name,
     Digest request,
-    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> ageMillis) {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> ageMillis,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> stamp) {
+
+  public IdempotencyKey(Digest name, Digest request, Optional<Long> ageMillis) {
+    this(name, request, ageMillis, Optional.empty());
+  }
+
   public IdempotencyKey(Digest name, Digest request) {
     this(name, request, Optional.empty());
   }
@@ -33,6 +40,11 @@ public record IdempotencyKey(
 
   @Internal
   public IdempotencyKey aged(Optional<Long> millis) {
-    return millis.equals(ageMillis) ? this : new IdempotencyKey(name, request, millis);
+    return millis.equals(ageMillis) ? this : new IdempotencyKey(name, request, millis, stamp);
+  }
+
+  @Internal
+  public IdempotencyKey stamped(Optional<Long> time) {
+    return time.equals(stamp) ? this : new IdempotencyKey(name, request, ageMillis, time);
   }
 }

@@ -5,6 +5,7 @@ import folkmoot.protocol.data.Told;
 import folkmoot.protocol.hold.HoldReplies;
 import folkmoot.protocol.once.Keyed;
 import folkmoot.protocol.once.Outcome;
+import folkmoot.protocol.once.Stamps;
 import folkmoot.protocol.token.Point;
 import java.util.Optional;
 
@@ -70,18 +71,28 @@ public record OutcomeReplies(
               Keyed.FORGOTTEN,
               "The Idempotency-Key of the first attempt may have been forgotten",
               served);
+      case STAMP_TOO_OLD, STAMP_TOO_NEW ->
+          otherRequest
+              ? notAppliedForOther()
+              : Stamps.refusal(
+                  requestId,
+                  outcome.kind() == Outcome.Kind.STAMP_TOO_NEW,
+                  told(outcome).number(),
+                  served);
       case HELD -> new ClientReply.Unavailable(requestId, HoldReplies.KEY_HELD_REASON, served);
       case ABORTED ->
           new ClientReply.Conflict(
               requestId, HoldReplies.ABORTED, "The hold or the freeze has ended", served);
       case TOO_MANY_HOLDS -> new ClientReply.Overloaded(requestId, "open_transactions", 1000);
       case NO_SESSION, FORGOTTEN ->
-          otherRequest
-              // The session belongs to the other request; of this one nothing was appended.
-              ? new ClientReply.Unavailable(
-                  requestId, "The first request with this Idempotency-Key was not applied", served)
-              : new ClientReply.SessionLost(requestId, served);
+          otherRequest ? notAppliedForOther() : new ClientReply.SessionLost(requestId, served);
     };
+  }
+
+  /** The session and the stamp belong to the other request; of this one nothing was appended. */
+  private ClientReply notAppliedForOther() {
+    return new ClientReply.Unavailable(
+        requestId, "The first request with this Idempotency-Key was not applied", served);
   }
 
   /** Another request with the same key gets a repetition, even if the command was the first. */

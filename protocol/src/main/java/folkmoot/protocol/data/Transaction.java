@@ -1,10 +1,12 @@
 package folkmoot.protocol.data;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import folkmoot.protocol.Internal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -16,9 +18,14 @@ import java.util.stream.Stream;
  *
  * @param mostResultBytes most bytes of values that its steps may read; it stands here, and is no
  *     setting of the replicas, since two of them could differ
+ * @param window at another log time, it is refused and takes neither list of steps
  */
 public record Transaction(
-    List<Comparison> compare, List<Step> then, List<Step> otherwise, int mostResultBytes) {
+    List<Comparison> compare,
+    List<Step> then,
+    List<Step> otherwise,
+    int mostResultBytes,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<TimeWindow> window) {
 
   /** One of its steps. */
   @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
@@ -117,6 +124,17 @@ public record Transaction(
     compare = List.copyOf(compare);
     then = List.copyOf(then);
     otherwise = List.copyOf(otherwise);
+  }
+
+  /** Creates one that may run at any time. */
+  public Transaction(
+      List<Comparison> compare, List<Step> then, List<Step> otherwise, int mostResultBytes) {
+    this(compare, then, otherwise, mostResultBytes, Optional.empty());
+  }
+
+  @Internal
+  public Transaction within(Optional<TimeWindow> times) {
+    return new Transaction(compare, then, otherwise, mostResultBytes, times);
   }
 
   @Internal

@@ -2,6 +2,7 @@ package folkmoot.protocol.entity;
 
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.once.Digest;
+import folkmoot.protocol.once.Stamps;
 import java.util.Optional;
 
 /**
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param sorted its digest with all maps and sets in order, if the receipt must have that
  * @param rememberMillis how long its receipt lives
  * @param lastRunMillis after this time an earlier receipt may be gone, so it must not run
+ * @param stamp of its call; see {@link Stamps}
  */
 public record Asked(
     Message message,
@@ -19,7 +21,8 @@ public record Asked(
     Digest request,
     Optional<Digest> sorted,
     long rememberMillis,
-    long lastRunMillis)
+    long lastRunMillis,
+    Optional<Long> stamp)
     implements Input {
   /** The digest of a command without an idempotency key, and of a stored one. */
   public static final Digest NO_REQUEST = new Digest(0, 0);
@@ -33,10 +36,11 @@ public record Asked(
         ask.key().request(),
         Optional.empty(),
         ask.rememberMillis(),
-        ask.firstSentMillis() + ask.rememberMillis() / 2);
+        ask.firstSentMillis() + ask.rememberMillis() / 2,
+        ask.key().stamp());
   }
 
   public Asked withSorted(Optional<Digest> digest) {
-    return new Asked(message, key, request, digest, rememberMillis, lastRunMillis);
+    return new Asked(message, key, request, digest, rememberMillis, lastRunMillis, stamp);
   }
 }

@@ -36,7 +36,8 @@ public record AskedBundle(Asked whole, List<Entry> commands) {
               Asked.NO_REQUEST,
               Optional.empty(),
               whole.rememberMillis(),
-              whole.lastRunMillis());
+              whole.lastRunMillis(),
+              whole.stamp());
       commands.add(new Entry(each.position(), input));
     }
     return new AskedBundle(whole, commands);

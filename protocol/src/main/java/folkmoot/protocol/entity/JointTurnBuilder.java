@@ -1,6 +1,7 @@
 package folkmoot.protocol.entity;
 
 import folkmoot.protocol.data.Comparison;
+import folkmoot.protocol.data.TimeWindow;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import java.util.ArrayList;
@@ -109,15 +110,17 @@ public final class JointTurnBuilder {
     }
     appends.forEach((stream, events) -> steps.add(new Step.Append(stream, events)));
     List<byte[]> encoded = new ArrayList<>();
+    Optional<TimeWindow> window = Optional.empty();
     for (int index = 0; index < decided; index++) {
       Asked whole = bundles.get(index).whole();
       encoded.add(CommandBundle.encode(answers.get(index)));
       comparisons.addAll(rules.bundle().requiresNoReceipt(whole));
+      window = TimeWindow.both(window, rules.bundle().window(rules.turn(), whole));
       Receipt receipt =
           new Receipt(whole.request(), Receipt.REPLIED, encoded.get(index), Optional.empty());
       if (rules.bundle().keepsReceipt(answers.get(index).size()))
         steps.add(new Step.PutFor(whole.key(), receipt.encode(), whole.rememberMillis()));
     }
-    return new Built(built, encoded, new Transaction(comparisons, steps, List.of(), 0));
+    return new Built(built, encoded, new Transaction(comparisons, steps, List.of(), 0, window));
   }
 }

@@ -1,7 +1,9 @@
 package folkmoot.protocol.entity;
 
 import folkmoot.protocol.data.Comparison;
+import folkmoot.protocol.data.TimeWindow;
 import java.util.List;
+import java.util.Optional;
 
 /** Decides what makes a joint turn safe. The simulation breaks each of these decisions. */
 public interface JointTurnRule {
@@ -10,6 +12,11 @@ public interface JointTurnRule {
   /** Another attempt may have decided the bundle since its receipt was looked for. */
   default List<Comparison> requiresNoReceipt(Asked bundle) {
     return List.of(Comparison.of(bundle.key(), Comparison.Relation.ABSENT));
+  }
+
+  /** The receipt of a bundle expires as that of a command does. */
+  default Optional<TimeWindow> window(TurnRule ofTurns, Asked bundle) {
+    return ofTurns.window(bundle);
   }
 
   /** Without a receipt, a delayed attempt could take a command that the client has sent again. */

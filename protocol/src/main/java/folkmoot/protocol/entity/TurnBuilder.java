@@ -1,12 +1,14 @@
 package folkmoot.protocol.entity;
 
 import folkmoot.protocol.data.Comparison;
+import folkmoot.protocol.data.TimeWindow;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.stream.StreamEvent;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -36,6 +38,7 @@ public final class TurnBuilder {
   private final List<Turn.Taken> taken = new ArrayList<>();
   private final Set<String> changedTimers = new TreeSet<>();
   private StoredEntity present;
+  private Optional<TimeWindow> window = Optional.empty();
   private int bytes;
   private int events;
 
@@ -85,6 +88,7 @@ public final class TurnBuilder {
     if (!fits) return false;
     bytes += size(input.key());
     comparisons.addAll(rule.requires(input));
+    if (input instanceof Asked asked) window = TimeWindow.both(window, rule.window(asked));
     return true;
   }
 
@@ -214,7 +218,7 @@ public final class TurnBuilder {
         before,
         present,
         List.copyOf(taken),
-        new Transaction(comparisons, all, List.of(), 0),
+        new Transaction(comparisons, all, List.of(), 0, window),
         !all.stream().allMatch(Step.PutFor.class::isInstance));
   }
 }

@@ -1,7 +1,10 @@
 package folkmoot.protocol.entity;
 
 import folkmoot.protocol.data.Comparison;
+import folkmoot.protocol.data.TimeWindow;
+import folkmoot.protocol.once.Stamps;
 import java.util.List;
+import java.util.Optional;
 
 /** Decides what makes a turn safe. The simulation breaks each of these decisions. */
 public interface TurnRule {
@@ -38,6 +41,16 @@ public interface TurnRule {
         input instanceof Due due
             ? due.isThere()
             : Comparison.of(input.key(), Comparison.Relation.ABSENT));
+  }
+
+  /** Returns when a command may be committed: while no receipt of another attempt can be gone. */
+  default Optional<TimeWindow> window(Asked command) {
+    return command.stamp().map(stamp -> Stamps.window(stamp, command.rememberMillis()));
+  }
+
+  /** Tells whether a host passes on the refusal of a stamp, which says that nothing happened. */
+  default boolean passesOnRefusal(boolean earlierTurnMayBeCommitted) {
+    return !earlierTurnMayBeCommitted;
   }
 
   /** A commit that the partition refuses, as during a freeze, is no failure of the command. */

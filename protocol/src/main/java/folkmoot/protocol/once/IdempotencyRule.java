@@ -66,6 +66,36 @@ public interface IdempotencyRule {
         : ageMillis;
   }
 
+  /** Returns the highest stamp of all dropped keys, after one more is dropped. */
+  default long highestDropped(long before, long stamp) {
+    return Math.max(before, stamp);
+  }
+
+  /** Tells whether another attempt with this stamp may have been applied, and its key dropped. */
+  default boolean isTooOld(long stamp, long highestDropped) {
+    return stamp <= highestDropped;
+  }
+
+  /** Once its key is dropped, a stamp from the future would keep all other calls out. */
+  default boolean isTooNew(long stamp, long logTime) {
+    return Stamps.millis(stamp) > logTime;
+  }
+
+  /**
+   * Tells whether the stamp of an unknown key is checked.
+   *
+   * @param isHold the command is the hold at the home of a transaction across partitions
+   * @param isDecision it is the commit of one. Its hold has kept all other attempts out
+   */
+  default boolean checksStamp(boolean isHold, boolean isDecision) {
+    return !isDecision;
+  }
+
+  /** Tells whether a gateway passes on the refusal of a stamp, which says that nothing happened. */
+  default boolean passesOnRefusal(boolean earlierTryMayBeApplied) {
+    return !earlierTryMayBeApplied;
+  }
+
   /** Returns the rule that nodes follow. */
   static IdempotencyRule strict() {
     return new IdempotencyRule() {

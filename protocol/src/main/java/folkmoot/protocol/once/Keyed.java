@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param keeping how long the first answer is remembered
  * @param ageMillis of a repetition, or of an attempt that was held up: at most so long ago the
  *     first attempt was sent
+ * @param stamp of the call; see {@link Stamps}
  */
 public record Keyed(
     Digest name,
@@ -20,7 +21,8 @@ public record Keyed(
     int copies,
     String leader,
     Keeping keeping,
-    Optional<Long> ageMillis) {
+    Optional<Long> ageMillis,
+    Optional<Long> stamp) {
   /** The code of the conflict that answers a repetition which has come too late. */
   public static final String FORGOTTEN = "idempotency_key_forgotten";
 
@@ -29,6 +31,16 @@ public record Keyed(
 
   public Keyed(Digest name, Digest request, int copies, String leader, Keeping keeping) {
     this(name, request, copies, leader, keeping, Optional.empty());
+  }
+
+  public Keyed(
+      Digest name,
+      Digest request,
+      int copies,
+      String leader,
+      Keeping keeping,
+      Optional<Long> ageMillis) {
+    this(name, request, copies, leader, keeping, ageMillis, Optional.empty());
   }
 
   public Keyed {

@@ -52,7 +52,11 @@ public record Outcome(
     /** The partition has too many holds and decisions; nothing was applied. */
     TOO_MANY_HOLDS(16),
     /** A step of a transaction or a cut across partitions; told is its encoded answer. */
-    HOLD_REPLY(17, true);
+    HOLD_REPLY(17, true),
+    /** Another attempt with its stamp may have been applied and forgotten; told is the log time. */
+    STAMP_TOO_OLD(18, true),
+    /** Its stamp is later than the log time, which is told; nothing was applied. */
+    STAMP_TOO_NEW(19, true);
 
     private final byte code;
     private final boolean tells;
@@ -75,6 +79,8 @@ public record Outcome(
     public boolean isOwn() {
       return this != KEY_REUSED
           && this != KEY_FORGOTTEN
+          && this != STAMP_TOO_OLD
+          && this != STAMP_TOO_NEW
           && this != NO_SESSION
           && this != FORGOTTEN
           && !mayBeTriedAgain();

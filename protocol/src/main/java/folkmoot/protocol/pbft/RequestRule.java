@@ -40,13 +40,17 @@ public interface RequestRule {
   static boolean isKnownAt(int level, Request request) {
     if (EndOfHistory.is(request)) return EndOfHistory.isAllowedAt(level);
     return level >= Format.BYTES_OF_STORED_ANSWERS.level()
-        || request.operations().stream().noneMatch(RequestRule::limitsAnswers);
+        || request.operations().stream().noneMatch(RequestRule::limitsAnswersOrHasStamp);
   }
 
-  private static boolean limitsAnswers(ClientOperation operation) {
+  private static boolean limitsAnswersOrHasStamp(ClientOperation operation) {
     return operation instanceof ClientOperation.Write write
         && decode(write).orElse(null) instanceof StoreCommand.Once once
-        && once.keyed().filter(key -> key.keeping().answerBytes() > 0).isPresent();
+        && (once.keyed()
+                .filter(key -> key.keeping().answerBytes() > 0 || key.stamp().isPresent())
+                .isPresent()
+            || (once.change() instanceof StoreCommand.Transact all
+                && all.transaction().window().isPresent()));
   }
 
   private static RequestRule withAppends(int mostEvents) {

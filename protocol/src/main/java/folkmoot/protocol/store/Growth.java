@@ -39,7 +39,8 @@ public final class Growth {
     return bare(command) instanceof StoreCommand.Put put ? Optional.of(put) : Optional.empty();
   }
 
-  static StoreCommand bare(StoreCommand command) {
+  /** Returns what a command does, without its marks and conditions. */
+  public static StoreCommand bare(StoreCommand command) {
     if (command instanceof StoreCommand.Once once) return bare(once.change());
     if (command instanceof StoreCommand.After after) return bare(after.change());
     return command instanceof StoreCommand.When when ? when.change() : command;

@@ -1,6 +1,7 @@
 package folkmoot.protocol.store;
 
 import folkmoot.protocol.VarInt;
+import folkmoot.protocol.data.TimeWindow;
 import folkmoot.protocol.hold.HoldCommand;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.once.Keeping;
@@ -55,11 +56,13 @@ public final class StoreCommandCodec {
   private static final byte BUNDLE = 21;
   private static final byte KEEP_HISTORY_WITHOUT_EVENTS = 22;
   private static final byte HOLDING = 23;
+  private static final byte TRANSACT_IN_WINDOW = 24;
 
   private static final int HAS_TURN = 1;
   private static final int HAS_KEY = 2;
   private static final int HAS_AGE = 4;
   private static final int HAS_ANSWER_BYTES = 8;
+  private static final int HAS_STAMP = 16;
 
   private StoreCommandCodec() {}
 
@@ -120,7 +123,8 @@ public final class StoreCommandCodec {
       return Long.BYTES;
     if (command instanceof StoreCommand.Increment add) return 12 + utf8Length(add.key());
     if (command instanceof StoreCommand.Transact all)
-      return TransactionCodec.size(all.transaction());
+      return TransactionCodec.size(all.transaction())
+          + (all.transaction().window().isPresent() ? 2 * Long.BYTES : 0);
     if (command instanceof StoreCommand.Holding holding)
       return 4 + HoldCommandCodec.encode(holding.command()).length;
     if (command instanceof StoreCommand.KeepHistory keep)
@@ -151,6 +155,7 @@ public final class StoreCommandCodec {
         + utf8Length(keyed.leader())
         + size(keyed.keeping())
         + keyed.ageMillis().map(VarInt::size).orElse(0)
+        + (keyed.stamp().isPresent() ? Long.BYTES : 0)
         + (keyed.keeping().answerBytes() > 0 ? VarInt.size(keyed.keeping().answerBytes()) : 0);
   }
 
@@ -196,7 +201,10 @@ public final class StoreCommandCodec {
     } else if (command instanceof StoreCommand.Rebase rebase) {
       into.put(REBASE).putLong(rebase.base());
     } else if (command instanceof StoreCommand.Transact all) {
-      TransactionCodec.write(all.transaction(), into.put(TRANSACT));
+      Optional<TimeWindow> window = all.transaction().window();
+      TransactionCodec.write(
+          all.transaction(), into.put(window.isEmpty() ? TRANSACT : TRANSACT_IN_WINDOW));
+      window.ifPresent(times -> into.putLong(times.fromMillis()).putLong(times.untilMillis()));
     } else if (command instanceof StoreCommand.Holding holding) {
       block(into.put(HOLDING), HoldCommandCodec.encode(holding.command()));
     } else if (command instanceof StoreCommand.KeepHistory keep) {
@@ -235,9 +243,10 @@ public final class StoreCommandCodec {
     int bears = (once.turn().isPresent() ? HAS_TURN : 0) | (once.keyed().isPresent() ? HAS_KEY : 0);
     Optional<Long> age = once.keyed().flatMap(Keyed::ageMillis);
     long answerBytes = once.keyed().map(keyed -> keyed.keeping().answerBytes()).orElse(0L);
-    into.put(
-        (byte)
-            (bears | (age.isPresent() ? HAS_AGE : 0) | (answerBytes > 0 ? HAS_ANSWER_BYTES : 0)));
+    if (age.isPresent()) bears |= HAS_AGE;
+    if (answerBytes > 0) bears |= HAS_ANSWER_BYTES;
+    if (once.keyed().flatMap(Keyed::stamp).isPresent()) bears |= HAS_STAMP;
+    into.put((byte) bears);
     if (once.turn().isPresent()) {
       Turn turn = once.turn().get();
       VarInt.put(into, turn.session());
@@ -253,6 +262,7 @@ public final class StoreCommandCodec {
       write(keyed.keeping(), into);
       if (answerBytes > 0) VarInt.put(into, answerBytes);
       age.ifPresent(millis -> VarInt.put(into, millis));
+      keyed.stamp().ifPresent(into::putLong);
     }
     write(once.change(), into);
   }
@@ -341,6 +351,10 @@ public final class StoreCommandCodec {
       case REBASE -> new StoreCommand.Rebase(from.getLong());
       case INCREMENT -> new StoreCommand.Increment(text(from), from.getLong());
       case TRANSACT -> new StoreCommand.Transact(TransactionCodec.read(from));
+      case TRANSACT_IN_WINDOW ->
+          new StoreCommand.Transact(
+              TransactionCodec.read(from)
+                  .within(Optional.of(new TimeWindow(from.getLong(), from.getLong()))));
       case HOLDING -> new StoreCommand.Holding(HoldCommandCodec.decode(block(from)));
       default -> throw new IllegalArgumentException("unknown kind of store command: " + kind);
     };
@@ -365,7 +379,7 @@ public final class StoreCommandCodec {
   private static StoreCommand.Once readOnce(ByteBuffer from) {
     byte bears = from.get();
     if (bears < 1
-        || bears > (HAS_TURN | HAS_KEY | HAS_AGE | HAS_ANSWER_BYTES)
+        || bears > (HAS_TURN | HAS_KEY | HAS_AGE | HAS_ANSWER_BYTES | HAS_STAMP)
         || ((bears & HAS_KEY) == 0 && bears != HAS_TURN)) {
       throw new IllegalArgumentException("unknown marks of a store command: " + bears);
     }
@@ -394,7 +408,8 @@ public final class StoreCommandCodec {
             VarInt.getInt(from),
             VarInt.get(from),
             (bears & HAS_ANSWER_BYTES) != 0 ? VarInt.get(from) : 0),
-        (bears & HAS_AGE) != 0 ? Optional.of(VarInt.get(from)) : Optional.empty());
+        (bears & HAS_AGE) != 0 ? Optional.of(VarInt.get(from)) : Optional.empty(),
+        (bears & HAS_STAMP) != 0 ? Optional.of(from.getLong()) : Optional.empty());
   }
 
   private static Keeping readKeeping(ByteBuffer from) {

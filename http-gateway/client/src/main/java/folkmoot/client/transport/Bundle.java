@@ -76,10 +76,11 @@ public record Bundle(String keyspace, Kind kind, List<Item> items) {
    *
    * @param key the idempotency key, which is the same for all attempts; empty for reads
    * @param ageMillis since the first attempt, if one may have been applied; else 0
+   * @param stamp is the same for all attempts, too; 0 for none
    * @param done the positions of the calls that need no answer any more
    */
   public record Attempt(
-      Bundle bundle, String key, long ageMillis, long timeoutMillis, BitSet done) {}
+      Bundle bundle, String key, long ageMillis, long stamp, long timeoutMillis, BitSet done) {}
 
   /**
    * The answer to one call.

@@ -95,7 +95,8 @@ public record ImportRoute(PartitionRequest request) {
     return request.after(
         request.submit(
             write(records, now, isBulk),
-            Idempotency.of(request.info(), "import", "", body),
+            Idempotency.withStamp(
+                Idempotency.of(request.info(), "import", "", body), request.info()),
             request.timeout()),
         answer -> {
           ClientReply reply = PartitionRequest.reply(answer);

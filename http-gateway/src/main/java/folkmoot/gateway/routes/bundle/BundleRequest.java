@@ -49,7 +49,12 @@ record BundleRequest(
         attempt.bundle().kind() == Bundle.Kind.READS
             ? Optional.empty()
             : Optional.of(
-                Idempotency.ofBundle(attempt.key(), new byte[0], attempt.ageMillis(), millis)),
+                Idempotency.ofBundle(
+                    attempt.key(),
+                    new byte[0],
+                    attempt.ageMillis(),
+                    millis,
+                    Optional.of(attempt.stamp()).filter(stamp -> stamp > 0))),
         attempt.ageMillis());
   }
 
@@ -77,7 +82,11 @@ record BundleRequest(
             ? Optional.empty()
             : Optional.of(
                 Idempotency.ofBundle(
-                    request.idempotencyKey().orElse(""), bytes, ageMillis, timeout.toMillis())),
+                    request.idempotencyKey().orElse(""),
+                    bytes,
+                    ageMillis,
+                    timeout.toMillis(),
+                    Idempotency.stamp(request))),
         ageMillis);
   }
 

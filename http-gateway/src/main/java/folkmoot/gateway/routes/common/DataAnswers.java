@@ -285,6 +285,7 @@ public final class DataAnswers {
           served(request, answer, conflict.served()));
     JsonWriter body =
         Responses.error(conflict.reason(), conflict.code()).field("outcome", Responses.NOT_APPLIED);
+    conflict.logTime().ifPresent(millis -> body.field("logTime", millis));
     return responses.json(request, 409, body, served(request, answer, conflict.served()));
   }
 

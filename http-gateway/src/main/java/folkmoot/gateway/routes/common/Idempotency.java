@@ -20,6 +20,8 @@ public final class Idempotency {
 
   private static final Pattern AGE = Pattern.compile("[0-9]{1,12}");
 
+  private static final Pattern STAMP = Pattern.compile("[1-9][0-9]{0,17}");
+
   private Idempotency() {}
 
   /**
@@ -57,25 +59,46 @@ public final class Idempotency {
     return age.map(Long::parseLong);
   }
 
-  /** Adds the age of a repetition. Its timeout stands for the delays that no node can see. */
-  static Optional<IdempotencyKey> withAge(
+  /** Returns the stamp of the call, if the request has one. */
+  public static Optional<Long> stamp(RequestInfo request) throws BadRequest {
+    Optional<String> stamp = request.headers().apply("x-call-stamp");
+    if (stamp.isPresent() && !STAMP.matcher(stamp.get()).matches())
+      throw BadRequest.bad(
+          "X-Call-Stamp must be the microseconds since 1970: a whole number above 0, of at most 18 digits",
+          "invalid_header");
+    return stamp.map(Long::parseLong);
+  }
+
+  /** Adds the stamp of the request to its key. */
+  public static Optional<IdempotencyKey> withStamp(
+      Optional<IdempotencyKey> key, RequestInfo request) throws BadRequest {
+    return key.isEmpty() ? key : Optional.of(key.get().stamped(stamp(request)));
+  }
+
+  /**
+   * Adds the stamp, and the age of a repetition. Its timeout stands for the delays that no node can
+   * see.
+   */
+  static Optional<IdempotencyKey> withTimes(
       Optional<IdempotencyKey> key, RequestInfo request, Duration timeout) throws BadRequest {
     // Only routes that may be lines have passed the gate of the level.
     Optional<Long> age =
         attemptAge(request)
             .filter(any -> request.route().fitsInLine())
             .map(millis -> millis + timeout.toMillis());
-    return key.map(first -> first.aged(age));
+    return withStamp(key, request).map(first -> first.aged(age));
   }
 
   /** Returns the key of a bundle. Its level is above that of ages, so its age always counts. */
   public static IdempotencyKey ofBundle(
-      String text, byte[] body, long ageMillis, long timeoutMillis) throws BadRequest {
+      String text, byte[] body, long ageMillis, long timeoutMillis, Optional<Long> stamp)
+      throws BadRequest {
     requireVisible(text);
     return new IdempotencyKey(
         Digest.of(utf8(text)),
         Digest.of(body),
-        ageMillis == 0 ? Optional.empty() : Optional.of(ageMillis + timeoutMillis));
+        ageMillis == 0 ? Optional.empty() : Optional.of(ageMillis + timeoutMillis),
+        stamp);
   }
 
   /** Refuses one where there is nothing to repeat. */

@@ -39,7 +39,7 @@ public record StoreCalls(
         request,
         write,
         options(request, asked.timeout())
-            .withKey(Idempotency.withAge(key, request, asked.timeout()))
+            .withKey(Idempotency.withTimes(key, request, asked.timeout()))
             .withDefaultConcern(asked.concern().isEmpty()));
   }
 
@@ -64,7 +64,7 @@ public record StoreCalls(
     CompletableFuture<RangeDeletion.Result> result = new CompletableFuture<>();
     RequestOptions options =
         options(request, asked.timeout().dividedBy(2))
-            .withKey(Idempotency.withAge(key, request, asked.timeout()))
+            .withKey(Idempotency.withTimes(key, request, asked.timeout()))
             .withDefaultConcern(asked.concern().isEmpty());
     new RangeDeletion(store, concern, options, result::complete)
         .start(request.keyspace().orElseThrow(), prefix, bounds);

@@ -183,7 +183,8 @@ public final class EntityRoute {
     query.allow("remember");
     byte[] json = command(command, body, shared.settings().limits());
 
-    Optional<IdempotencyKey> given = Idempotency.of(request, "entities", command, json);
+    Optional<IdempotencyKey> given =
+        Idempotency.withStamp(Idempotency.of(request, "entities", command, json), request);
     long remember =
         query.number(
             "remember",

@@ -1,5 +1,6 @@
 package folkmoot.gateway.routes.multi;
 
+import folkmoot.client.transport.CallStamps;
 import folkmoot.gateway.routes.common.AnswerParts;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
@@ -70,7 +71,8 @@ public final class MultiRoute {
       throw BadRequest.bad(
           "Idempotency-Key, X-Causal-Context and conditions belong into the headers of each line",
           "invalid_header");
-    List<MultiBody.Line> lines = MultiBody.parse(body.bytes(MultiBody.MAX_BYTES, "Request"));
+    List<MultiBody.Line> lines =
+        withStamps(request, MultiBody.parse(body.bytes(MultiBody.MAX_BYTES, "Request")));
     HttpRequest sender = sender(request);
     long beganNanos = System.nanoTime();
     MultiRun run =
@@ -88,6 +90,31 @@ public final class MultiRoute {
           run.countWaitingLines(admission);
           return shared.responses().streamed(request, answers(run), served);
         });
+  }
+
+  /** Released nodes refuse an unknown header in a line, so the outer request lists the stamps. */
+  private static List<MultiBody.Line> withStamps(RequestInfo outer, List<MultiBody.Line> lines)
+      throws BadRequest {
+    Optional<String> listed = outer.headers().apply("x-call-stamp");
+    if (listed.isEmpty()) return lines;
+    String[] stamps = listed.get().split(",", -1);
+    if (stamps.length != lines.size())
+      throw BadRequest.bad(
+          "X-Call-Stamp has "
+              + stamps.length
+              + " places between its commas, and needs one for each of the "
+              + lines.size()
+              + " lines",
+          "invalid_header");
+    for (int at = 0; at < stamps.length; at++) {
+      if (stamps[at].isBlank()) continue;
+      MultiBody.Line line = lines.get(at);
+      List<HttpHeader> headers = new ArrayList<>(line.headers());
+      headers.add(new PlainHeader(CallStamps.HEADER, stamps[at].strip()));
+      lines.set(
+          at, new MultiBody.Line(line.id(), line.method(), line.path(), headers, line.body()));
+    }
+    return lines;
   }
 
   /** Returns an empty request with all that says who asks. */

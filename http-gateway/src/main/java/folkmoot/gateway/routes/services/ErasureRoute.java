@@ -45,7 +45,7 @@ record ErasureRoute(GatewaySettings.Scans scans, Counter erasures) {
         Format.ERASURES.level(),
         allowed ->
             request.write(
-                ErasureRule.STANDARD.begin(stream),
+                request.once(ErasureRule.STANDARD.begin(stream), ErasureRule.QUARANTINE),
                 Optional.empty(),
                 marked -> new Run(request, stream).deletePage(Optional.empty())));
   }

@@ -90,7 +90,7 @@ final class SagaRoute {
             now,
             now + asked.deadlineMillis());
     return request.write(
-        SagaStore.STANDARD.create(Saga.begin(header), asked.steps()),
+        request.once(SagaStore.STANDARD.create(Saga.begin(header), asked.steps()), SagaStore.KEPT),
         Optional.empty(),
         ran -> {
           JsonWriter created = new JsonWriter(50).field("id", id);

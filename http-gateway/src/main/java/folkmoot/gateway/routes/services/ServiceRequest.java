@@ -6,6 +6,7 @@ import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Continuation;
+import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.JsonFields;
 import folkmoot.gateway.routes.common.Parameters;
 import folkmoot.gateway.routes.common.RequestInfo;
@@ -13,6 +14,7 @@ import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.ServiceQuery;
 import folkmoot.gateway.routes.common.StepGate;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
@@ -23,6 +25,7 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.once.Stamps;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -162,6 +165,17 @@ final class ServiceRequest {
 
   RequestOptions options() throws BadRequest {
     return shared.submitter().options(info, timeout);
+  }
+
+  /**
+   * Keeps late attempts from running a transaction that needs no idempotency key, because its own
+   * effect keeps other attempts out for so long.
+   */
+  Transaction once(Transaction transaction, Duration kept) throws BadRequest {
+    return transaction.within(
+        Idempotency.stamp(info)
+            .filter(any -> gate.keyspaces().level() >= Format.STAMPS.level())
+            .map(stamp -> Stamps.window(stamp, kept.toMillis())));
   }
 
   /** Runs a transaction, and awaits a majority. */

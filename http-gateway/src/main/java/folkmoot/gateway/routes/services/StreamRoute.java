@@ -66,7 +66,10 @@ final class StreamRoute {
         Math.max(append.level(), StreamFormat.levelOf(stream)),
         allowed ->
             request.write(
-                append.to(stream),
+                // An expected version comes again only after an erasure.
+                request.info().idempotencyKey().isEmpty()
+                    ? request.once(append.to(stream), ErasureRule.QUARANTINE)
+                    : append.to(stream),
                 Idempotency.of(request.info(), "events", stream, append.text()),
                 ran ->
                     ran.succeeded()

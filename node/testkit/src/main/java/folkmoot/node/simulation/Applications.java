@@ -5,6 +5,7 @@ import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.once.Keeping;
 import folkmoot.protocol.once.Keyed;
 import folkmoot.protocol.once.Outcome;
+import folkmoot.protocol.once.Stamps;
 import folkmoot.protocol.once.Turn;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.Voter;
@@ -48,6 +49,7 @@ final class Applications {
   private final TreeMap<Long, Long> keyedEntries = new TreeMap<>();
 
   private long nowMillis;
+  private long highestStamp;
 
   /**
    * @param committed the entries that somebody has held to be committed; grows
@@ -164,6 +166,23 @@ final class Applications {
   private void judge(Keyed keyed, LogEntry entry, Outcome outcome) {
     Answered known = byName.get(keyed.name().toString());
     boolean effect = hadEffect(entry.index());
+    if (outcome.kind() == Outcome.Kind.STAMP_TOO_OLD
+        || outcome.kind() == Outcome.Kind.STAMP_TOO_NEW) {
+      log.check(
+          !mustBeRemembered(keyed, known) && mayBeRefused(keyed.stamp().orElseThrow(), outcome),
+          "stamp: %s comes to %s without a cause",
+          entry,
+          outcome);
+      return;
+    }
+    // No simulated client gives one key to two calls with stamps.
+    log.check(
+        !effect
+            || known == null
+            || keyed.stamp().isEmpty()
+            || outcome.kind() == Outcome.Kind.HOLD_REPLY,
+        "once: %s has a stamp, and is applied again",
+        entry);
     if (outcome.kind() == Outcome.Kind.KEY_FORGOTTEN) {
       log.check(
           mayBeForgotten(keyed, known), "thesis §6.3: the key of %s must be remembered", entry);
@@ -208,11 +227,22 @@ final class Applications {
           since);
     }
     if (!effect) return;
+    highestStamp = Math.max(highestStamp, keyed.stamp().orElse(0L));
+    log.check(
+        Stamps.millis(highestStamp) <= nowMillis,
+        "stamp: %s is applied with a stamp from the future, which will keep other calls out",
+        entry);
     keyedEntries.put(entry.index(), nowMillis);
     byName.put(
         keyed.name().toString(),
         new Answered(
             keyed.request(), entry.index(), nowMillis + keyed.keeping().millis(), outcome, keyed));
+  }
+
+  private boolean mayBeRefused(long stamp, Outcome refusal) {
+    return refusal.kind() == Outcome.Kind.STAMP_TOO_NEW
+        ? Stamps.millis(stamp) > nowMillis
+        : stamp <= highestStamp;
   }
 
   private int keysSince(Answered known) {

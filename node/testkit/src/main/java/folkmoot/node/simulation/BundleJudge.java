@@ -2,12 +2,15 @@ package folkmoot.node.simulation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import folkmoot.client.transport.CallStamps;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.BundlePart;
 import folkmoot.gateway.client.BundleRule;
 import folkmoot.gateway.client.BundleSplit;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.client.StoreClient;
+import folkmoot.protocol.Format;
+import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.client.CatalogRequest;
@@ -48,19 +51,26 @@ final class BundleJudge {
 
   private final ServicesWorld world;
   private final BundleRule rule;
+  private final Optional<LateCalls> late;
   private long bundles;
 
-  BundleJudge(ServicesWorld world, BundleRule rule) {
+  BundleJudge(ServicesWorld world, BundleRule rule, Optional<LateCalls> late) {
+    this.late = late;
     this.world = world;
     this.rule = rule;
   }
 
   /** Creates the keyspace, and then starts the users. */
   void begin() {
-    if (world.catalogs().latest().find(KEYSPACE).isPresent()) {
-      for (int user = 0; user < 3; user++) next();
+    Catalog catalog = world.catalogs().latest();
+    boolean lacksFormat = late.isPresent() && catalog.level() < Format.STAMPS.level();
+    if (catalog.find(KEYSPACE).isPresent() && !lacksFormat) {
+      for (int user = 0; user < 3; user++) next(late.map(LateCalls::newClient));
       return;
     }
+    if (catalog.find(KEYSPACE).isPresent())
+      world.tellCatalog(
+          new CatalogRequest.RaiseLevel(Format.STAMPS.level(), TIMEOUT, world.system().nobody()));
     KeyspaceSettings settings =
         new KeyspaceSettings(
             RaftStrategy.RAFT.strategy(), KeyspaceSettings.USUAL, 2, new TreeSet<>());
@@ -69,8 +79,8 @@ final class BundleJudge {
     world.within(300, this::begin);
   }
 
-  private void next() {
-    if (!world.isHealed()) world.within(60, () -> new Run(++bundles).attempt());
+  private void next(Optional<CallStamps> stamps) {
+    if (!world.isHealed()) world.within(60, () -> new Run(++bundles, stamps).attempt());
   }
 
   /** Gives the parts to any node, and goes on when all are answered or the node is silent. */
@@ -82,7 +92,8 @@ final class BundleJudge {
         world
             .anyNode()
             .map(node -> node.actors.client)
-            .filter(client -> client.keyspaces().find(KEYSPACE).isPresent());
+            .filter(client -> client.keyspaces().find(KEYSPACE).isPresent())
+            .filter(client -> late.isEmpty() || LateCalls.knowsStamps(client));
     if (store.isEmpty()) {
       world.within(50, () -> submit(split, onAnswer, then));
       return;
@@ -97,9 +108,20 @@ final class BundleJudge {
             onAnswer.accept(part, answer);
             if (open.isEmpty()) world.within(20, then);
           };
-      part.submit(store.get(), OPTIONS, answer -> once.accept(Optional.of(answer)));
+      if (part.key().isPresent()
+          && late.isPresent()
+          && late.get().holdsBack(() -> submitLate(part))) once.accept(Optional.empty());
+      else part.submit(store.get(), OPTIONS, answer -> once.accept(Optional.of(answer)));
       world.after(TIMEOUT.plusMillis(200), () -> once.accept(Optional.empty()));
     }
+  }
+
+  private void submitLate(BundlePart part) {
+    world
+        .anyNode()
+        .map(node -> node.actors.client)
+        .filter(LateCalls::knowsStamps)
+        .ifPresent(store -> part.submit(store, OPTIONS, unheard -> {}));
   }
 
   /** One call, with what its user knows of it. */
@@ -119,11 +141,15 @@ final class BundleJudge {
   /** One bundle, from its first attempt to the read of its keys. */
   private final class Run {
     private final long number;
+    private final Optional<CallStamps> stamps;
+    private final Optional<CallStamps.Stamp> stamp;
     private final long beganMillis = world.nowMillis();
     private final List<Call> calls = new ArrayList<>();
     private boolean wasRefusedInPart;
 
-    Run(long number) {
+    Run(long number, Optional<CallStamps> stamps) {
+      this.stamps = stamps;
+      this.stamp = stamps.map(all -> all.next(() -> KEYSPACE));
       this.number = number;
       for (int position = 0; position < CALLS; position++) calls.add(draw(position));
     }
@@ -170,7 +196,8 @@ final class BundleJudge {
           Optional.of(1 + world.nowMillis() - beganMillis + TIMEOUT.toMillis())
               .filter(any -> calls.stream().anyMatch(call -> call.isUncertain));
       Digest name = Digest.of(counter(0).getBytes(UTF_8));
-      return split.writes(new IdempotencyKey(name, name, age), MAJORITY);
+      return split.writes(
+          new IdempotencyKey(name, name, age, stamp.map(CallStamps.Stamp::value)), MAJORITY);
     }
 
     private void onWritten(BundlePart part, Optional<Answer> sent) {
@@ -182,13 +209,21 @@ final class BundleJudge {
         world.log().check(false, "bundle %d: calls get the outcomes of others", number);
         return;
       }
-      if (whole instanceof ClientReply.Conflict conflict)
+      Optional<ClientReply.Conflict> refusal = answer.flatMap(LateCalls::refusal);
+      if (refusal.isPresent()) {
+        // The client would send these calls alone, so they must stay unapplied if they seem so.
+        world.count(refusal.get().code());
+        stamp
+            .orElseThrow()
+            .onRefusal(KEYSPACE, refusal.get().code(), refusal.get().logTime().orElseThrow(), true);
+      } else if (whole instanceof ClientReply.Conflict conflict)
         world
             .log()
             .check(
                 wasRefusedInPart || conflict.code().equals(Keyed.FORGOTTEN),
-                "bundle %d: an entry does not match its idempotency key",
-                number);
+                "bundle %d: an entry does not match its idempotency key: %s",
+                number,
+                conflict.code());
       if (whole instanceof ClientReply.Ran ran && ran.firstLeader().isPresent())
         world.count("bundle_repeated");
       for (int at = 0; at < positions.length; at++) {
@@ -224,7 +259,7 @@ final class BundleJudge {
           },
           () -> {
             values.forEach(this::judge);
-            next();
+            next(stamps);
           });
     }
 

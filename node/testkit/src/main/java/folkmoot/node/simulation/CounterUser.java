@@ -2,6 +2,7 @@ package folkmoot.node.simulation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import folkmoot.client.transport.CallStamps;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.BundlePart;
 import folkmoot.gateway.client.RequestOptions;
@@ -40,12 +41,17 @@ final class CounterUser {
   /** Names the version that an increment has given to a counter. */
   record Written(String counter, long sum, long version) {}
 
+  /** The user keeps one time for all partitions. */
+  private static final String KEYSPACE = "";
+
   private final CrossWorld cross;
   private final ServicesWorld world;
   private final List<String> counters;
   private final CounterOrder order;
   private final Set<Written> versions;
   private final String user;
+  private final Optional<LateCalls> late;
+  private final Optional<CallStamps> stamps;
   private final Map<String, Long> lastSeen = new TreeMap<>();
   private long requests;
   private boolean isDone;
@@ -56,7 +62,10 @@ final class CounterUser {
       List<String> counters,
       CounterOrder order,
       Set<Written> versions,
-      String user) {
+      String user,
+      Optional<LateCalls> late) {
+    this.late = late;
+    this.stamps = late.map(LateCalls::newClient);
     this.cross = cross;
     this.world = world;
     this.counters = counters;
@@ -311,6 +320,7 @@ final class CounterUser {
       Consumer<Answer.Replied> onAnswer) {
     Digest name = Digest.of((user + "#" + ++requests).getBytes(UTF_8));
     long beganMillis = world.nowMillis();
+    Optional<CallStamps.Stamp> stamp = stamps.map(all -> all.next(() -> KEYSPACE));
     new Runnable() {
       private boolean isUncertain;
 
@@ -320,19 +330,32 @@ final class CounterUser {
             Optional.of(1 + world.nowMillis() - beganMillis).filter(any -> isUncertain);
         Duration timeout =
             world.chance().nextBoolean() ? CrossWorld.TIMEOUT : Duration.ofMillis(250);
-        send.accept(
-            RequestOptions.of(timeout).withKey(Optional.of(new IdempotencyKey(name, name, age))),
-            this::onAttempt);
+        IdempotencyKey key =
+            new IdempotencyKey(name, name, age, stamp.map(CallStamps.Stamp::value));
+        RequestOptions options = RequestOptions.of(timeout).withKey(Optional.of(key));
+        if (late.isPresent() && late.get().holdsBack(() -> send.accept(options, unheard -> {})))
+          onAttempt(new Answer.Timeout());
+        else send.accept(options, this::onAttempt);
       }
 
       private void onAttempt(Answer answer) {
         ClientReply reply = answer.clientReply().orElse(null);
         boolean isAnswer = reply instanceof ClientReply.Ran || reply instanceof ClientReply.Counted;
-        if (reply instanceof ClientReply.Conflict conflict) {
+        Optional<ClientReply.Conflict> refusal = LateCalls.refusal(answer);
+        refusal.ifPresent(
+            told -> {
+              world.count(told.code());
+              stamp
+                  .orElseThrow()
+                  .onRefusal(KEYSPACE, told.code(), told.logTime().orElseThrow(), isUncertain);
+            });
+        if (refusal.isPresent() && !isUncertain) {
+          world.within(5, this);
+        } else if (reply instanceof ClientReply.Conflict conflict) {
           world
               .log()
               .check(
-                  conflict.code().equals(Keyed.FORGOTTEN),
+                  refusal.isPresent() || conflict.code().equals(Keyed.FORGOTTEN),
                   "transactions: %s is told %s",
                   user,
                   reply);

@@ -17,14 +17,16 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Lets the users of a keyspace with several partitions ask any node that has the format of holds.
+ * Lets the users of a keyspace with several partitions ask any node that has the format that they
+ * need.
  */
 record CrossWorld(
     Machines.World around,
     SimulatedCluster cluster,
     Random chance,
     Keyspace keyspace,
-    HoldRules rules) {
+    HoldRules rules,
+    Format format) {
   static final Duration TIMEOUT = Duration.ofSeconds(2);
   static final RequestOptions OPTIONS = RequestOptions.of(TIMEOUT);
   static final WriteConcern MAJORITY = new WriteConcern.Majority();
@@ -46,7 +48,7 @@ record CrossWorld(
             .node(cluster.members().get(chance.nextInt(cluster.members().size())))
             .map(node -> node.actors.client)
             .filter(client -> client.keyspaces().find(keyspace.name()).isPresent())
-            .filter(client -> client.keyspaces().level() >= Format.ACROSS_PARTITIONS.level());
+            .filter(client -> client.keyspaces().level() >= format.level());
     if (store.isEmpty()) {
       within(50, () -> ask(patience, call, then));
       return;

@@ -1,5 +1,6 @@
 package folkmoot.node.simulation;
 
+import folkmoot.client.transport.CallStamps;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.BundlePart;
 import folkmoot.gateway.client.CommandSplit;
@@ -23,8 +24,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Asks simulated nodes as the Java client does: any of them, again and again, with one key. */
 final class EntityCalls {
@@ -34,6 +36,8 @@ final class EntityCalls {
   private final EntityNodes nodes;
   private final Random chance;
   private long numbers;
+  private Optional<CallStamps> stamps = Optional.empty();
+  private Predicate<Runnable> holdsBack = attempt -> false;
 
   EntityCalls(EntityNodes nodes) {
     this.nodes = nodes;
@@ -47,6 +51,12 @@ final class EntityCalls {
    * @param isUncertain true if an attempt may have been applied, and none was told so
    */
   record Result(Answer last, boolean isUncertain) {}
+
+  /** From now on calls have stamps. The proxy returns true if it delivers an attempt later. */
+  void stampWith(CallStamps source, Predicate<Runnable> proxy) {
+    stamps = Optional.of(source);
+    holdsBack = proxy;
+  }
 
   /** Runs a command, and tells the judge how it has ended. */
   void ask(
@@ -68,15 +78,15 @@ final class EntityCalls {
     long invoked = nowNanos();
     new Attempts(
             entity,
-            machine ->
+            (firstSentMillis, stamp) ->
                 new Operation.Ask(
                     entity.type(),
                     entity.id(),
                     command,
                     body,
-                    key,
+                    key.stamped(stamp),
                     remember,
-                    firstSent(machine, invoked)),
+                    firstSentMillis),
             result -> {
               tell(
                   command + " of " + entity,
@@ -114,7 +124,8 @@ final class EntityCalls {
       Attempts attempts =
           new Attempts(
               calls.get(part.positions()[0]).entity(),
-              machine -> split.parts(key, firstSent(machine, invoked)).get(index).operation(),
+              (firstSentMillis, stamp) ->
+                  split.parts(key.stamped(stamp), firstSentMillis).get(index).operation(),
               result -> {
                 for (int position : part.positions())
                   onBundled(part, position, calls.get(position), invoked, result, count);
@@ -189,12 +200,11 @@ final class EntityCalls {
             key, invokedNanos, nowNanos(), answer, answer.isPresent() || result.isUncertain()));
   }
 
-  private long firstSent(SimulatedMachine machine, long invokedNanos) {
-    return machine.wallMillis() - (nowNanos() - invokedNanos) / 1_000_000;
-  }
-
   void read(EntityId entity, ReadLevel level, Consumer<Result> then) {
-    new Attempts(entity, machine -> new Operation.Read(EntityKeys.record(entity), level, 0), then)
+    new Attempts(
+            entity,
+            (firstSentMillis, stamp) -> new Operation.Read(EntityKeys.record(entity), level, 0),
+            then)
         .next();
   }
 
@@ -204,35 +214,45 @@ final class EntityCalls {
 
   private final class Attempts {
     private final EntityId entity;
-    private final Function<SimulatedMachine, Operation> operation;
+    private final BiFunction<Long, Optional<Long>, Operation> operation;
     private final Consumer<Result> then;
     private final long beganNanos = nowNanos();
+    private final Optional<CallStamps.Stamp> stamp;
     private int number;
     private boolean isUncertain;
 
     Attempts(
-        EntityId entity, Function<SimulatedMachine, Operation> operation, Consumer<Result> then) {
+        EntityId entity,
+        BiFunction<Long, Optional<Long>, Operation> operation,
+        Consumer<Result> then) {
       this.entity = entity;
       this.operation = operation;
       this.then = then;
+      this.stamp = stamps.map(all -> all.next(() -> nodes.groupOf(entity)));
     }
 
     /** Sends one more attempt after some time, whose answer nobody hears. */
     void duplicate(int delayMillis) {
       isUncertain = true;
-      nodes.world.after(delayMillis, () -> send(-1));
+      nodes.world.after(delayMillis, () -> send(-1, ageMillis()));
     }
 
     void next() {
-      send(number);
+      long ageMillis = ageMillis();
+      if (holdsBack.test(() -> send(-1, ageMillis))) onAnswer(number, new Answer.Timeout());
+      else send(number, ageMillis);
     }
 
-    private void send(int attempt) {
+    private long ageMillis() {
+      return (nowNanos() - beganNanos) / 1_000_000;
+    }
+
+    private void send(int attempt, long ageMillis) {
       SimulatedMachine machine = nodes.members().get(chance.nextInt(nodes.members().size()));
       Optional<NodeActors> node = nodes.node(machine).map(running -> running.actors);
       Optional<Keyspace> keyspace =
           node.flatMap(actors -> actors.keyspaces.find(EntityNodes.KEYSPACE));
-      if (keyspace.isEmpty()) {
+      if (keyspace.isEmpty() || (stamp.isPresent() && !LateCalls.knowsStamps(node.get().client))) {
         nodes.world.after(1, () -> onAnswer(attempt, new Answer.Stopped()));
         return;
       }
@@ -240,7 +260,7 @@ final class EntityCalls {
           .client
           .submit(
               keyspace.get().groupOf(entity.toString()).id(),
-              operation.apply(machine),
+              operation.apply(machine.wallMillis() - ageMillis, stamp.map(CallStamps.Stamp::value)),
               RequestOptions.of(ATTEMPT),
               answer -> nodes.world.after(1, () -> onAnswer(attempt, answer)));
       nodes.world.after(
@@ -256,6 +276,16 @@ final class EntityCalls {
               || (reply instanceof ClientReply.Conflict conflict
                   && conflict.code().equals(Keyed.FORGOTTEN));
       boolean mayPass = reply == null || reply instanceof ClientReply.Overloaded;
+      Optional<ClientReply.Conflict> refusal = LateCalls.refusal(answer);
+      if (refusal.isPresent()) {
+        ClientReply.Conflict told = refusal.get();
+        nodes.machines().count(told.code());
+        mayPass =
+            stamp
+                .orElseThrow()
+                .onRefusal(
+                    nodes.groupOf(entity), told.code(), told.logTime().orElseThrow(), isUncertain);
+      }
       if (mayPass && nowNanos() - beganNanos < PATIENCE_NANOS)
         nodes.world.after(20 + chance.nextInt(200), this::next);
       else then.accept(new Result(answer, isUncertain));

@@ -70,7 +70,8 @@ final class EntityJudge {
     this.log = log;
   }
 
-  EntityObserver observerAt(SimulatedMachine machine) {
+  /** Returns the observer of a host. It runs {@code beforeCommit} for each transaction. */
+  EntityObserver observerAt(SimulatedMachine machine, Runnable beforeCommit) {
     return new EntityObserver() {
       @Override
       public void ran(EntityCode<?, ?, ?> code, EntityCode.Invocation invocation, Effects effects) {
@@ -95,7 +96,8 @@ final class EntityJudge {
           steps.add(new Step.Put(WITNESSES + proposed.size(), new byte[] {'0'}));
           proposed.add(new Proposed(turn, machine.wallMillis(), nowNanos.getAsLong()));
         }
-        return new Transaction(transaction.compare(), steps, List.of(), 0);
+        beforeCommit.run();
+        return new Transaction(transaction.compare(), steps, List.of(), 0, transaction.window());
       }
     };
   }
@@ -221,12 +223,13 @@ final class EntityJudge {
   }
 
   private void judgeCommand(String name, List<Told> asks, List<Commit> commits) {
-    // A key that is used again much later is a new command.
+    // A key that is used again much later is a new command. No call with a stamp does that.
     for (int index = 1; index < commits.size(); index++) {
       Asked earlier = commits.get(index - 1).asked();
       log.check(
-          commits.get(index).asked().lastRunMillis() - earlier.lastRunMillis()
-              > earlier.rememberMillis() / 2,
+          earlier.stamp().isEmpty()
+              && commits.get(index).asked().lastRunMillis() - earlier.lastRunMillis()
+                  > earlier.rememberMillis() / 2,
           "once: the command %s was committed twice",
           name);
     }

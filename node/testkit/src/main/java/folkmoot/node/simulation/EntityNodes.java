@@ -4,11 +4,13 @@ import folkmoot.gateway.ParticipantSettings;
 import folkmoot.gateway.outgoing.ParticipantClient;
 import folkmoot.node.Engines;
 import folkmoot.node.NodeRules;
+import folkmoot.node.catalog.Keyspaces;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.entity.Entities;
 import folkmoot.node.entity.EntityCode;
 import folkmoot.node.entity.Workers;
 import folkmoot.node.store.StateStore;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.call.CallRequest;
 import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.call.Participants;
@@ -25,7 +27,6 @@ import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.entity.IndexRule;
 import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.protocol.entity.Parked;
-import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.stream.StreamEvent;
 import folkmoot.protocol.stream.StreamKeys;
@@ -70,7 +71,8 @@ final class EntityNodes extends SimulatedCluster {
   final EntityJudge judge;
   private final Parts parts;
   private boolean delaysJobs;
-  private HoldRules holds = HoldRules.STANDARD;
+  private Optional<LateCalls> late = Optional.empty();
+  private NodeRules rules = NodeRules.STANDARD;
   private Optional<Keyspace> created = Optional.empty();
   private final SortedMap<String, List<EntityCode<?, ?, ?>>> installed = new TreeMap<>();
 
@@ -85,9 +87,32 @@ final class EntityNodes extends SimulatedCluster {
     delaysJobs = true;
   }
 
-  /** Sets the rules of cuts, before the nodes start. */
-  void use(HoldRules rules) {
-    holds = rules;
+  /** From now on, some commits come late. */
+  void delaySomeCommits(LateCalls calls) {
+    late = Optional.of(calls);
+  }
+
+  /** Raises the format, while all nodes run. */
+  void raiseFormat(Format format) {
+    for (int attempt = 0; attempt < 50 && !allKnow(format) && world.findings().none(); attempt++) {
+      running(members().get(0))
+          .actors
+          .tellCatalog(
+              new Keyspaces.Asked(
+                  new CatalogRequest.RaiseLevel(
+                      format.level(), Duration.ofSeconds(1), system().nobody())));
+      world.time().runUntil(world.time().nowNanos() + 200_000_000L, world.findings()::none);
+    }
+  }
+
+  private boolean allKnow(Format format) {
+    return members().stream()
+        .allMatch(machine -> running(machine).actors.keyspaces.level() >= format.level());
+  }
+
+  /** Sets the rules of cuts and of gateways, before the nodes start. */
+  void use(NodeRules ofNodes) {
+    rules = ofNodes;
   }
 
   private Workers delaying(Random chance) {
@@ -116,8 +141,7 @@ final class EntityNodes extends SimulatedCluster {
 
   @Override
   SimulatedEnvironment environment(SimulatedMachine running) {
-    return new SimulatedEnvironment(
-        running, world, NodeRules.STANDARD.with(holds), parts.frames()) {
+    return new SimulatedEnvironment(running, world, rules, parts.frames()) {
       @Override
       List<Engine> engines(Engines factory) {
         return List.of(factory.raft(), factory.pbft());
@@ -132,7 +156,8 @@ final class EntityNodes extends SimulatedCluster {
                 parts.participants().keySet(),
                 parts.maxBacklog(),
                 parts.rules(),
-                judge.observerAt(machine)));
+                judge.observerAt(
+                    machine, () -> late.ifPresent(calls -> calls.mayDelayCommit(machine)))));
       }
 
       @Override

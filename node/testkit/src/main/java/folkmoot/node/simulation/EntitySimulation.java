@@ -5,11 +5,10 @@ import folkmoot.gateway.client.EntityQuery;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.outgoing.AnswerRule;
 import folkmoot.gateway.services.ServiceClient;
-import folkmoot.node.catalog.Keyspaces;
+import folkmoot.node.NodeRules;
 import folkmoot.node.entity.EntityCode;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.call.CallResult;
-import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.data.Comparison;
 import folkmoot.protocol.data.Counters;
@@ -113,7 +112,7 @@ public final class EntitySimulation extends SimulationDriver {
     nodes = new EntityNodes(world, machines, parts);
     nodes.delaySomeJobs();
     holdRules = plan.holds();
-    nodes.use(holdRules);
+    nodes.use(NodeRules.STANDARD.with(holdRules));
     takesCuts = plan.takesCuts() && partitions > 1;
     if (lacksCode) nodes.install(nodes.members().get(0), List.of());
     calls = new EntityCalls(nodes);
@@ -167,6 +166,14 @@ public final class EntitySimulation extends SimulationDriver {
 
   @Override
   void disturb() {
+    if (LateCalls.isDrawn(lots)) {
+      LateCalls late = new LateCalls(world, nodes.machines());
+      nodes.raiseFormat(Format.STAMPS);
+      nodes.delaySomeCommits(late);
+      calls.stampWith(late.newClient(), late::holdsBack);
+      // A timer that has fired would seem early after a jump back.
+      late.beginJumps(false);
+    }
     for (int client = 1; client <= 5; client++)
       start(new Customer("customer-" + client, !isPbft && client > 3));
     start(new Finder());
@@ -185,18 +192,15 @@ public final class EntitySimulation extends SimulationDriver {
   }
 
   private void startCuts() {
-    Duration timeout = Duration.ofSeconds(1);
-    nodes
-        .node(0)
-        .ifPresent(
-            node ->
-                node.actors.tellCatalog(
-                    new Keyspaces.Asked(
-                        new CatalogRequest.RaiseLevel(
-                            Format.ACROSS_PARTITIONS.level(), timeout, nodes.system().nobody()))));
-    go(Duration.ofMillis(200));
+    nodes.raiseFormat(Format.ACROSS_PARTITIONS);
     CrossWorld cross =
-        new CrossWorld(world, nodes, lots.of("cuts", 0), nodes.keyspace().orElseThrow(), holdRules);
+        new CrossWorld(
+            world,
+            nodes,
+            lots.of("cuts", 0),
+            nodes.keyspace().orElseThrow(),
+            holdRules,
+            Format.ACROSS_PARTITIONS);
     new CutUser(
             cross,
             new SlowCuts(cross),

@@ -8,6 +8,7 @@ import folkmoot.protocol.catalog.CatalogRule;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.hold.HoldRules;
+import folkmoot.protocol.once.Keeping;
 import folkmoot.protocol.placement.RemovalRule;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.MembershipRules;
@@ -157,6 +158,7 @@ public final class GroupsSimulation extends SimulationDriver {
   private final GroupsWorld groups;
   private final GroupsSettled settled;
   private final Optional<SimulatedOperator.Scene> scene;
+  private final Optional<LateCalls> late;
   private Optional<TransactionJudge> transactions = Optional.empty();
   private Optional<SimulatedOperator> operator = Optional.empty();
 
@@ -203,6 +205,10 @@ public final class GroupsSimulation extends SimulationDriver {
             RaftCluster.withDrawnBackOff(rules, lots),
             Optional.of(hosting));
     faults = new RaftFaults(world, cluster, conditions, Selection.ALL, RaftFault::strike);
+    late =
+        hasLateCalls(lots, plan)
+            ? Optional.of(new LateCalls(world, cluster.machines()))
+            : Optional.empty();
     groups = new GroupsWorld(world, conditions, invariants, scene);
     settled = new GroupsSettled(log, cluster, invariants, catalogs);
   }
@@ -248,8 +254,10 @@ public final class GroupsSimulation extends SimulationDriver {
     if (plan.extra() == Extra.BUNDLES)
       new BundleJudge(
               new ServicesWorld(world, cluster, catalogs, invariants, lots.of("bundles", 0)),
-              plan.bundles())
+              plan.bundles(),
+              late)
           .begin();
+    late.ifPresent(calls -> calls.beginJumps(true));
     go(plan.faulty());
   }
 
@@ -257,7 +265,7 @@ public final class GroupsSimulation extends SimulationDriver {
   private TransactionJudge startTransactions() {
     ServicesWorld services =
         new ServicesWorld(world, cluster, catalogs, invariants, lots.of("transactions", 0));
-    TransactionJudge judge = new TransactionJudge(services, plan.holds(), faults::onStep);
+    TransactionJudge judge = new TransactionJudge(services, plan.holds(), faults::onStep, late);
     Optional<CalmScenes.Scene> calmScene = CalmScenes.draw(lots.of("calm scene", 0));
     judge.aimFaults(calmScene.isEmpty());
     judge.begin();
@@ -399,7 +407,19 @@ public final class GroupsSimulation extends SimulationDriver {
             plan.journal());
     Conditions drawn = Conditions.draw(seededRandom, alike);
     boolean holdsLittle = plan.changesNodes() && seededRandom.of("held log", 0).nextInt(3) == 0;
+    if (hasLateCalls(seededRandom, plan)) {
+      RaftSettings.Memory memory = drawn.memory();
+      Keeping threeKeys = new Keeping(3, memory.idempotencyKeys().millis());
+      return drawn.with(
+          drawn.snapshots(),
+          new RaftSettings.Memory(threeKeys, memory.sessions(), memory.history()));
+    }
     return holdsLittle ? drawn.with(LITTLE_LOG) : drawn;
+  }
+
+  private static boolean hasLateCalls(SeededRandom seededRandom, Plan plan) {
+    return (plan.extra() == Extra.BUNDLES || plan.extra() == Extra.TRANSACTIONS)
+        && LateCalls.isDrawn(seededRandom);
   }
 
   /** Counts the acknowledged writes that are not in the committed logs. */

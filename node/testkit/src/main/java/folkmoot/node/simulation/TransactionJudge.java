@@ -63,6 +63,7 @@ final class TransactionJudge {
   private final ServicesWorld world;
   private final HoldRules rules;
   private final Consumer<Voter> hit;
+  private final Optional<LateCalls> late;
   private final CounterOrder order = new CounterOrder();
   private final Set<CounterUser.Written> versions = new LinkedHashSet<>();
   private final List<CounterUser> users = new ArrayList<>();
@@ -78,7 +79,9 @@ final class TransactionJudge {
   /**
    * @param hit may crash a node or cut it off
    */
-  TransactionJudge(ServicesWorld world, HoldRules rules, Consumer<Voter> hit) {
+  TransactionJudge(
+      ServicesWorld world, HoldRules rules, Consumer<Voter> hit, Optional<LateCalls> late) {
+    this.late = late;
     this.rules = rules;
     this.world = world;
     this.hit = hit;
@@ -87,7 +90,7 @@ final class TransactionJudge {
   /** Creates the keyspace, raises the format, and then starts the users. */
   void begin() {
     Catalog catalog = world.catalogs().latest();
-    if (catalog.find(KEYSPACE).isPresent() && catalog.level() >= Format.ACROSS_PARTITIONS.level()) {
+    if (catalog.find(KEYSPACE).isPresent() && catalog.level() >= format().level()) {
       start(catalog.find(KEYSPACE).get());
       return;
     }
@@ -99,8 +102,12 @@ final class TransactionJudge {
             ? new CatalogRequest.Create(
                 KEYSPACE, settings, CrossWorld.TIMEOUT, world.system().nobody())
             : new CatalogRequest.RaiseLevel(
-                Format.ACROSS_PARTITIONS.level(), CrossWorld.TIMEOUT, world.system().nobody()));
+                format().level(), CrossWorld.TIMEOUT, world.system().nobody()));
     world.within(100, this::begin);
+  }
+
+  private Format format() {
+    return late.isPresent() ? Format.STAMPS : Format.ACROSS_PARTITIONS;
   }
 
   /** Sets whether nodes are hit after commands. */
@@ -114,11 +121,12 @@ final class TransactionJudge {
   }
 
   private void start(Keyspace keyspace) {
-    cross = new CrossWorld(world.around(), world.cluster(), world.chance(), keyspace, rules);
+    cross =
+        new CrossWorld(world.around(), world.cluster(), world.chance(), keyspace, rules, format());
     for (int counter = 0; counter < 2 * PARTITIONS; counter++)
       counters.add(cross.keyIn(counter % PARTITIONS, "c" + counter + "-"));
     for (int user = 0; user < USERS; user++)
-      users.add(new CounterUser(world, cross, counters, order, versions, "user " + user));
+      users.add(new CounterUser(world, cross, counters, order, versions, "user " + user, late));
     users.forEach(CounterUser::next);
     new CutUser(cross, UnaryOperator.identity(), this::onCut).next();
     lease();

@@ -33,7 +33,13 @@ class BundleSimulationTest {
         .allSatisfy(
             report -> assertThat(report.violations()).as("seed %d", report.seed()).isEmpty());
     assertThat(reports.stream().flatMap(report -> report.faults().keySet().stream()))
-        .contains("crash", "bundle_repeated", "bundle_judged");
+        .contains(
+            "crash",
+            "bundle_repeated",
+            "bundle_judged",
+            "late_attempt",
+            "clock_jump",
+            "stamp_too_old");
     assertThat(GroupsSimulation.run(1, PLAN)).as("the same seed").isEqualTo(reports.get(0));
   }
 

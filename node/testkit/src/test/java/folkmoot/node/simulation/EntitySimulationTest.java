@@ -70,6 +70,9 @@ class EntitySimulationTest {
             "bundled",
             "bundled_repeated",
             "left_out",
+            "late_attempt",
+            "late_commit",
+            "clock_jump",
             "cut_read");
     assertThat(run(1)).as("the same seed").isEqualTo(reports.get(0));
   }

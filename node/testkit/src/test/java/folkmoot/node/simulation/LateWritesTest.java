@@ -3,10 +3,8 @@ package folkmoot.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.simulation.LateWrites.Story;
-import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.once.IdempotencyRule;
 import folkmoot.protocol.once.Keeping;
-import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.raft.RaftRules;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,20 +16,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** An attempt that comes after its idempotency key was dropped is not applied again. */
 @Tag("long")
 class LateWritesTest {
-  /** Each mutant overrides one decision. */
-  private static class Sound implements IdempotencyRule {
-    @Override
-    public boolean isRemembered(long untilMillis, long logTime) {
-      return IdempotencyRule.strict().isRemembered(untilMillis, logTime);
-    }
-
-    @Override
-    public Outcome repeated(
-        Outcome first, Outcome.First answer, Digest known, Digest asked, long index) {
-      return IdempotencyRule.strict().repeated(first, answer, known, asked, index);
-    }
-  }
-
   @ParameterizedTest
   @EnumSource
   void theIncrementCountsOnce(Story story) {
@@ -48,7 +32,7 @@ class LateWritesTest {
         hunt(
             Story.FIRST_ATTEMPT_IN_A_PAUSED_NODE,
             "a first attempt never gets an age",
-            new Sound() {
+            new SoundIdempotencyRule() {
               @Override
               public Optional<Long> age(Optional<Long> ageMillis, long waitedMillis) {
                 return ageMillis.map(age -> age + waitedMillis);
@@ -57,7 +41,7 @@ class LateWritesTest {
         hunt(
             Story.REPETITION_IN_A_PAUSED_NODE,
             "a node forgets that it stood still",
-            new Sound() {
+            new SoundIdempotencyRule() {
               @Override
               public long heldNanos(long hereNanos, long linkNanos) {
                 return linkNanos;
@@ -66,7 +50,7 @@ class LateWritesTest {
         hunt(
             Story.FIRST_ATTEMPT_ON_A_SILENT_LINK,
             "a leader forgets that a link was silent",
-            new Sound() {
+            new SoundIdempotencyRule() {
               @Override
               public long heldNanos(long hereNanos, long linkNanos) {
                 return hereNanos;
@@ -75,7 +59,7 @@ class LateWritesTest {
         hunt(
             Story.CLOCK_JUMPS,
             "a leader does not count the entries since the first attempt",
-            new Sound() {
+            new SoundIdempotencyRule() {
               @Override
               public long ageInLog(long ageMillis, long entries, long logMillis, Keeping keeping) {
                 return super.ageInLog(ageMillis, 0, logMillis, keeping);
@@ -84,7 +68,7 @@ class LateWritesTest {
         hunt(
             Story.CLOCK_JUMPS_BEYOND_THE_LIFETIME,
             "a leader overlooks that log time has jumped",
-            new Sound() {
+            new SoundIdempotencyRule() {
               @Override
               public long ageInLog(long ageMillis, long entries, long logMillis, Keeping keeping) {
                 return super.ageInLog(ageMillis, entries, 0, keeping);

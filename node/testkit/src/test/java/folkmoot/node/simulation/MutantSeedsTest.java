@@ -35,6 +35,7 @@ class MutantSeedsTest {
             BundleSimulationTest.hunts(),
             TransactionSimulationTest.hunts(),
             LateWritesTest.hunts(),
+            StampSimulationTest.hunts(),
             EntitySimulationTest.hunts())
         .flatMap(all -> all)
         .toList();

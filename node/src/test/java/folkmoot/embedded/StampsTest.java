@@ -1,0 +1,205 @@
+package folkmoot.embedded;
+
+import static folkmoot.embedded.Nodes.within;
+import static folkmoot.node.Poll.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import folkmoot.client.FolkmootClient;
+import folkmoot.client.KeyspaceClient;
+import folkmoot.node.Poll;
+import folkmoot.protocol.Format;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Late attempts and wrong stamps come to a node that remembers three idempotency keys. */
+@Tag("slow")
+@Tag("long")
+class StampsTest {
+  private static final long HOUR_MICROS = 3_600_000_000L;
+
+  private static EmbeddedNode node;
+
+  @BeforeAll
+  static void start(@TempDir Path folder) {
+    node =
+        Nodes.builder(folder, "folkmoot.raft.idempotency-keys = 3").entities(Accounts.TYPE).start();
+    within(node.ready());
+    within(node.client().createKeyspace("bank", Map.of("content", "entities")));
+    within(node.client().createKeyspace("events", Map.of("content", "streams")));
+    within(node.client().createKeyspace("wide", Map.of("partitions", 2)));
+  }
+
+  @AfterAll
+  static void stop() {
+    node.close();
+  }
+
+  private static KeyspaceClient create(String name) {
+    within(node.client().createKeyspace(name, Map.of()));
+    return node.client().keyspace(name);
+  }
+
+  private static void fillTable(KeyspaceClient keyspace) {
+    for (int key = 0; key < 20; key++) within(keyspace.put("other" + key, key));
+  }
+
+  private static long count(KeyspaceClient keyspace, String key) {
+    return within(keyspace.get(key, Long.class)).map(found -> found.value()).orElse(0L);
+  }
+
+  private static String send(String request, String body, String... headers) {
+    String[] words = request.split(" ", -1);
+    HttpResponse<String> response =
+        Nodes.send(node, words[0], words[1], body.replace('\'', '"'), headers);
+    return response.statusCode() + " " + response.body().replace('"', '\'');
+  }
+
+  private static String stamp(long aheadMicros) {
+    return Long.toString(System.currentTimeMillis() * 1000 + aheadMicros);
+  }
+
+  @Test
+  void aFirstAttemptThatComesAfterItsRetryIsNotApplied() throws IOException {
+    KeyspaceClient local = create("late");
+    try (DelayingProxy proxy = new DelayingProxy(node.httpPort());
+        FolkmootClient client = FolkmootClient.builder(proxy.url()).timeout(PATIENCE).build()) {
+      assertThat(within(client.keyspace("late").increment("count", 1))).isOne();
+      fillTable(local);
+      List<String> answers = proxy.deliver();
+      assertThat(count(local, "count")).isOne();
+      assertThat(answers).singleElement().asString().contains("stamp_too_old", "not_applied");
+    }
+  }
+
+  @Test
+  void aLateTransactionAcrossPartitionsIsNotApplied() throws IOException {
+    KeyspaceClient local = node.client().keyspace("wide");
+    try (DelayingProxy proxy = new DelayingProxy(node.httpPort());
+        FolkmootClient client = FolkmootClient.builder(proxy.url()).timeout(PATIENCE).build()) {
+      String steps =
+          IntStream.range(0, 8)
+              .mapToObj(key -> "{\"increment\":{\"key\":\"k" + key + "\",\"by\":1}}")
+              .collect(Collectors.joining(","));
+      within(client.call("POST", "/v1/keyspaces/wide/txn", "{\"then\":[" + steps + "]}"));
+      fillTable(local);
+      assertThat(proxy.deliver()).singleElement().asString().contains("stamp_too_old");
+      for (int key = 0; key < 8; key++) assertThat(count(local, "k" + key)).isOne();
+    }
+  }
+
+  @Test
+  void lateLinesAndBundlesAreNotApplied() throws IOException {
+    KeyspaceClient local = create("joined");
+    try (DelayingProxy proxy = new DelayingProxy(node.httpPort());
+        FolkmootClient client = FolkmootClient.builder(proxy.url()).timeout(PATIENCE).build()) {
+      AtomicInteger keys = new AtomicInteger();
+      Poll.until(
+          "a multi request and a bundle",
+          () -> {
+            IntStream.range(0, 50)
+                .mapToObj(
+                    each -> client.keyspace("joined").increment("k" + keys.getAndIncrement(), 1))
+                .toList()
+                .forEach(sum -> within(sum.handle((value, failure) -> value)));
+            return proxy
+                .keptPaths()
+                .containsAll(List.of("/v1/multi", "/v1/keyspaces/joined/bundles/writes"));
+          });
+      fillTable(local);
+      proxy.deliver();
+      assertThat(Collector.all(local.scan("k", Long.class)))
+          .isNotEmpty()
+          .allMatch(key -> key.value() == 1);
+    }
+  }
+
+  @Test
+  void manyCallersAllSucceed() {
+    KeyspaceClient local = create("busy");
+    try (FolkmootClient client =
+        FolkmootClient.builder(Nodes.url(node.httpPort())).timeout(PATIENCE).build()) {
+      IntStream.range(0, 500)
+          .mapToObj(each -> client.keyspace("busy").increment("count", 1))
+          .toList()
+          .forEach(Nodes::within);
+    }
+    assertThat(count(local, "count")).isEqualTo(500);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+      PUT /key/a | 1 | key
+      POST /v1/keyspaces/bank/entities/account/a/Deposit | {'amount':1} | key
+      POST /v1/keyspaces/events/streams/s/events | {'expectedVersion':0,'events':[{'type':'t','data':1}]} |
+      DELETE /v1/keyspaces/events/streams/gone | `` |
+      POST /v1/sagas | {'name':'s','steps':[{'name':'a','action':{'txn':{'keyspace':'default','then':[{'put':{'key':'s','value':1}}]}}}]} | key
+      """)
+  void aWrongStampIsRefusedWithTheTimeOfThePartition(String request, String body, String key) {
+    fillTable(node.client().keyspace("default"));
+    Function<String, String> attempt =
+        stamp ->
+            key == null
+                ? send(request, body, "X-Call-Stamp", stamp)
+                : send(request, body, "X-Call-Stamp", stamp, "Idempotency-Key", key);
+    assertThat(attempt.apply(stamp(HOUR_MICROS)))
+        .startsWith("409 ")
+        .contains("stamp_too_new", "not_applied");
+    String old = attempt.apply(stamp(-200 * HOUR_MICROS));
+    assertThat(old).startsWith("409 ").contains("stamp_too_old", "not_applied");
+    assertThat(attempt.apply(old.replaceAll("(?s).*'logTime':(\\d+).*", "$1999"))).startsWith("20");
+  }
+
+  @Test
+  void aMalformedStampIsRefused() {
+    assertThat(send("PUT /key/bad", "1", "Idempotency-Key", "k", "X-Call-Stamp", "-1"))
+        .startsWith("400 ")
+        .contains("X-Call-Stamp must be the microseconds");
+    assertThat(
+            send(
+                "POST /v1/multi",
+                "{'id':1,'method':'PUT','path':'/key/bad','body':'1'}",
+                "X-Call-Stamp",
+                "1,2"))
+        .startsWith("400 ")
+        .contains("has 2 places", "1 lines");
+    assertThat(send("GET /key/bad", "")).startsWith("404 ");
+  }
+
+  @Test
+  void aHeldFormatDropsTheStampAndServes(@TempDir Path folder) {
+    try (EmbeddedNode held =
+        Nodes.ready(folder, "folkmoot.max-format = " + (Format.STAMPS.level() - 1))) {
+      assertThat(
+              Nodes.send(
+                      held,
+                      "PUT",
+                      "/key/a",
+                      "1",
+                      "Idempotency-Key",
+                      "k",
+                      "X-Call-Stamp",
+                      stamp(HOUR_MICROS))
+                  .statusCode())
+          .isEqualTo(200);
+      assertThat(within(held.client().keyspace("default").increment("count", 1))).isOne();
+    }
+  }
+}
