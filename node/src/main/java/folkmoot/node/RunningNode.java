@@ -20,6 +20,7 @@ import folkmoot.node.plugin.Plugins;
 import folkmoot.node.settings.NodeSettings;
 import folkmoot.node.settings.Resources;
 import folkmoot.node.settings.TlsSettings;
+import folkmoot.node.settings.UnusedSettings;
 import folkmoot.node.time.Clock;
 import folkmoot.node.time.PreciseTimer;
 import folkmoot.node.tls.NodeTls;
@@ -145,6 +146,7 @@ public final class RunningNode {
             new GatewaySettings.Identity(
                 settings.where().nodeId(), settings.region(), settings.datacenter(), exposure));
     gateway.access().ifPresent(access -> AccessFile.requireUsable(access.file()));
+    UnusedSettings.of(config).forEach(LOG::warn);
     requireFree(gateway.address().host(), gateway.address().port());
     requireFree(settings.where().bindHost(), settings.where().remotePort());
     PrometheusMeters meters = new PrometheusMeters();

@@ -75,7 +75,7 @@ final class ConfigurationPage {
         """
         # Configuration
 
-        A node reads its settings when it starts. Set a key by its environment variable, by a system property such as `-Dfolkmoot.http-port=4001`, or in an `application.conf`. All keys begin with `folkmoot.`. An old name of a key still works; if both names are set, the new one wins. A value that is not allowed stops the node with one line that says what is. Some ranges depend on other keys; they are shown for the default values.
+        A node reads its settings when it starts. Set a key by its environment variable, by a system property such as `-Dfolkmoot.http-port=4001`, or in an `application.conf`. All keys begin with `folkmoot.`. An old name of a key still works; if both names are set, the new one wins. A value that is not allowed stops the node with one line that says what is. A key that is unknown, or has no effect with the other settings, gets a warning in the log. Some ranges depend on other keys; they are shown for the default values.
 
         For a local cluster, `moot up` sets the addresses, and `MOOT_NODE_OPTS` passes on system properties ([command line](cli.md)).
 

@@ -1,0 +1,56 @@
+package folkmoot.node.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigResolveOptions;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class UnusedSettingsTest {
+  private static List<String> warnings(String settings) {
+    return UnusedSettings.of(
+        ConfigFactory.parseString("folkmoot {" + settings + "}")
+            .withFallback(ConfigFactory.parseResources("reference.conf"))
+            .resolve(ConfigResolveOptions.noSystem()));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          raft.hartbeat-interval = 1s                       | raft.hartbeat-interval    | no such setting
+          participant.pay.headers.Key = hidden              | participant.pay.headers.Key | no such setting
+          watch { patience = 1s, idle-client-timeout = 2s } | watch.patience            | watch.idle-client-timeout
+          gateway.port = 4001                               | gateway.port              | http-port
+          peers = a, join = b                               | peers                     | JOIN
+          tls.peer-name = a                                 | tls.peer-name             | tls.dir
+          gateway.client-burst = 5                          | gateway.client-burst      | gateway.client-rate
+          monitor { enabled = false, slow-reads = 1s }      | monitor.slow-reads        | monitor.enabled
+          """)
+  void aSettingWithoutEffectIsNamed(String settings, String key, String reason) {
+    assertThat(warnings(settings))
+        .singleElement()
+        .asString()
+        .startsWith("folkmoot." + key + " has no effect: ")
+        .contains(reason)
+        .doesNotContain("hidden");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "peers = a, tls { dir = a, peer-name = b }, monitor { enabled = \"true\", slow-reads = 1s }",
+        "engines.pow.bits = 1, participants.pay.url = a, pekko.urls.0 = a",
+        "raft { disk-patience = 2s, log-spare-entries = 1, log-held-bytes = 1 }",
+        "watch { patience = 1s, held-bytes = 1 }, crdt { open-texts = 1, notice-interval = 1s }",
+        "gateway { read-patience = 2s, write-patience = 2s }"
+      })
+  void settingsThatAreUsedGetNoWarning(String settings) {
+    assertThat(warnings(settings)).isEmpty();
+  }
+}
