@@ -1,6 +1,7 @@
 package folkmoot.gateway;
 
 import com.typesafe.config.Config;
+import folkmoot.client.transport.Urls;
 import folkmoot.protocol.client.QuorumSize;
 import folkmoot.protocol.lock.QueueRule;
 import java.nio.file.Path;
@@ -195,7 +196,16 @@ public record GatewaySettings(
     for (String origin : block.texts("write-origins"))
       write.add(
           WebOrigin.parse(origin)
-              .orElseThrow(() -> block.refusal("write-origins", origin, allowed)));
+              .orElseThrow(
+                  () ->
+                      block.refusal(
+                          "write-origins",
+                          Urls.withoutSecret(origin),
+                          allowed
+                              + ", but "
+                              + (origin.endsWith("/")
+                                  ? "it ends with /"
+                                  : Urls.fault(origin, Set.of())))));
     return new Origins(hosts, write);
   }
 

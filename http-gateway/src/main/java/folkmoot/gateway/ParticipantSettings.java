@@ -4,12 +4,16 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
+import folkmoot.client.transport.Urls;
+import folkmoot.protocol.TextRule;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -22,7 +26,8 @@ import java.util.TreeMap;
 public record ParticipantSettings(
     String name, URI url, int maxInFlight, SortedMap<String, String> headers) {
   private static final String PATH = "folkmoot.participants";
-  private static final String NAME = "[A-Za-z0-9_-]{1,64}";
+  private static final TextRule NAME = new TextRule("[A-Za-z0-9_-]", "[A-Za-z0-9_-]", 64);
+  private static final TextRule HEADER = new TextRule("[ -~]", "[ -~]", 8192);
   private static final String NAMES =
       "a block whose names have 1 to 64 letters, digits, '_' and '-'";
   private static final List<String> KEYS = List.of("url", "max-in-flight", "headers");
@@ -60,27 +65,33 @@ public record ParticipantSettings(
     String path = PATH + "." + name;
     String allowed = "a block with the keys " + String.join(", ", KEYS);
     ConfigObject block = block(root, path, allowed);
-    if (!KEYS.containsAll(block.keySet())) throw refusal(path, allowed);
+    for (String key : block.keySet())
+      if (!KEYS.contains(key)) throw refusal(path, allowed + ", but it has the key " + key);
     return new ParticipantSettings(
         name,
-        url(text(block.get("url")))
-            .orElseThrow(
-                () ->
-                    refusal(
-                        path + ".url",
-                        "http:// or https:// with a host, and optionally a port and a path; put credentials into headers")),
+        url(text(block.get("url")), path + ".url"),
         block.containsKey("max-in-flight")
             ? new SettingsReader(root, path).integer("max-in-flight", 1, 256)
             : DEFAULT_IN_FLIGHT,
         headers(root, path + ".headers"));
   }
 
-  private static Optional<URI> url(String text) {
+  private static URI url(String text, String path) {
+    String allowed =
+        "http:// or https:// with a host, and optionally a port and a path (put credentials into headers), but ";
+    URI url =
+        parse(text)
+            .orElseThrow(() -> refusal(path, allowed + Urls.fault(text, Set.of(Urls.Part.PATH))));
+    if ((url.getPath() + "/").matches(".*/\\.{0,2}/.*"))
+      throw refusal(path, allowed + "its path has //, /./ or /../");
+    return url;
+  }
+
+  private static Optional<URI> parse(String text) {
     try {
       return Optional.of(new URI(text.replaceFirst("/$", "")))
           .filter(url -> text.matches("https?://[!-~&&[^@?#]]+") && url.getHost() != null)
-          .filter(url -> url.getPort() != 0 && url.getPort() <= 65535)
-          .filter(url -> !(url.getPath() + "/").matches(".*/\\.{0,2}/.*"));
+          .filter(url -> url.getPort() != 0 && url.getPort() <= 65535);
     } catch (URISyntaxException malformed) {
       return Optional.empty();
     }
@@ -95,8 +106,14 @@ public record ParticipantSettings(
                 throw refusal(
                     path + "." + name, "any header but " + String.join(", ", RESERVED_HEADERS));
               String text = text(value).strip();
-              if (!text.matches("[ -~]{1,8192}"))
-                throw refusal(path + "." + name, "one line of 1 to 8192 ASCII characters");
+              Optional<String> fault = HEADER.fault(text);
+              if (fault.isPresent())
+                throw refusal(
+                    path + "." + name,
+                    "one line of 1 to 8192 ASCII characters, but it "
+                        + (value instanceof Collection || value instanceof ConfigObject
+                            ? "is no text"
+                            : fault.get()));
               headers.put(name, text);
             });
     return Collections.unmodifiableSortedMap(headers);
@@ -104,9 +121,13 @@ public record ParticipantSettings(
 
   private static ConfigObject block(Config root, String path, String allowed) {
     if (!root.hasPath(path)) return ConfigFactory.empty().root();
-    if (root.getValue(path) instanceof ConfigObject block
-        && block.keySet().stream().allMatch(key -> key.matches(NAME))) return block;
-    throw refusal(path, allowed);
+    if (!(root.getValue(path) instanceof ConfigObject block))
+      throw refusal(path, allowed + ", but it is no block");
+    for (String key : block.keySet()) {
+      Optional<String> fault = NAME.fault(key);
+      if (fault.isPresent()) throw refusal(path, allowed + ", but a name " + fault.get());
+    }
+    return block;
   }
 
   /** Returns the empty text for anything but a single value. */

@@ -56,4 +56,24 @@ class ParticipantSettingsTest {
         .hasMessageNotContaining("hidden")
         .hasNoCause();
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          pay {}                                            | it is empty
+          pay.uri = a                                       | the key uri
+          pay.url = `pay.example`                           | does not begin with http:// or https://
+          pay.url = `http://me:pw@a`                        | a user name or password
+          pay.url = `http://a?b`                            | a query
+          pay.url = `http://a:70000`                        | its port
+          pay.url = `http://pay_service`                    | its host
+          pay.url = `http://a/b/..`                         | its path
+          pay { url = `http://a`, headers.`A B` = c }       | a space as character 2
+          pay { url = `http://a`, headers.Key = `a\\nb` }   | a line break as character 2
+          """)
+  void anErrorNamesThePartThatIsWrong(String block, String words) {
+    assertThatThrownBy(() -> read(block)).hasMessageContaining(words);
+  }
 }

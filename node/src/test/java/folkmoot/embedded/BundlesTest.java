@@ -149,7 +149,7 @@ class BundlesTest {
           parts/bundles/writes          | k | -1  | 400 | Call 1: it is cut short
           parts/bundles/writes          | k | 20000 | 413 | too_large
           parts/bundles/writes          | '' | 1  | 400 | invalid_idempotency_key
-          parts/bundles/writes?done=01  | k | 1   | 400 | done must be
+          parts/bundles/writes?done=01  | k | 1   | 400 | for every call
           parts/bundles/writes?w=1      | k | 1   | 400 | unknown_parameter
           parts/bundles/reads           | '' | 1  | 400 | a bundle of reads has no verb 2
           parts/bundles/appends         | k | 1   | 400 | holds keys

@@ -133,10 +133,10 @@ class MultiRouteTest {
           """
       [1]                                                                   | a JSON object
       {'id':1,'method':'GET'                                                | no valid JSON
-      {'id':1,'method':'GET'}                                               | are needed
+      {'id':1,'method':'GET'}                                               | path is missing
       {'id':0,'method':'GET','path':'/key/a'}                               | comes twice
       {'id':1.5,'method':'GET','path':'/key/a'}                             | whole number
-      {'id':1,'id':2,'method':'GET','path':'/key/a'}                        | each once
+      {'id':1,'id':2,'method':'GET','path':'/key/a'}                        | twice
       {'id':1,'method':'HEAD','path':'/key/a'}                              | method is
       {'id':1,'method':'GET','path':'key'}                                  | begins with /
       {'id':1,'method':'GET','path':'/key/ä b'}                             | visible ASCII

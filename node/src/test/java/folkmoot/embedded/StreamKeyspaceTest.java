@@ -115,6 +115,16 @@ class StreamKeyspaceTest {
   }
 
   @Test
+  void theLimitOfAKeyAtAStreamIsTheTrueOne() {
+    assertThat(send("PUT ~/streams/z/keys/" + "k".repeat(508), "1").statusCode()).isEqualTo(200);
+    for (int length : List.of(509, 513))
+      assertThat(send("PUT ~/streams/z/keys/" + "k".repeat(length), "1").body())
+          .contains("key_too_long", "at most 508 bytes");
+    assertThat(send("PUT ~/streams/a/keys/b?change=" + "1".repeat(2049), "1").body())
+        .contains("change has 2049 bytes");
+  }
+
+  @Test
   void aKeyBelongsToItsStream() {
     EventStream stream = shop.stream("with/keys");
     long version = within(stream.put("ж/1", 1, WriteOptions.ifAbsent()));

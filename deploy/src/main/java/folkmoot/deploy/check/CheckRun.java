@@ -8,6 +8,7 @@ import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.cluster.Home;
 import folkmoot.deploy.cluster.Installation;
 import folkmoot.deploy.terminal.Failure;
+import folkmoot.deploy.terminal.FileProblem;
 import folkmoot.deploy.terminal.Terminal;
 import folkmoot.protocol.checker.History;
 import folkmoot.protocol.checker.Operation;
@@ -174,7 +175,7 @@ public final class CheckRun {
    * @throws Failure if the file cannot be read as a history
    */
   public CheckReport judge(Path file) throws IOException {
-    if (!Files.isReadable(file)) throw Failure.usage(file + " cannot be read");
+    FileProblem.requireReadable(file);
     String name = file.getFileName().toString();
     if (!name.endsWith(".jsonl") && !name.endsWith(".edn")) {
       throw Failure.usage(file + ": the name of a history ends in .jsonl or .edn");

@@ -7,6 +7,7 @@ import folkmoot.deploy.cluster.Endpoint;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.FileProblem;
 import folkmoot.deploy.text.TextEncoding;
+import folkmoot.protocol.TextRule;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,6 +19,7 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
@@ -28,6 +30,8 @@ import javax.net.ssl.TrustManagerFactory;
  * changes.
  */
 public final class CredentialFiles {
+  private static final TextRule TOKEN = new TextRule("[!-~]", "[!-~]", 4096);
+
   private static final int MOST_BYTES = 1 << 20;
 
   /** By the text of the authorities. Connections of one factory resume each other's sessions. */
@@ -55,8 +59,13 @@ public final class CredentialFiles {
     if (credentials.token().isEmpty()) return "";
     Path file = credentials.token().get();
     String token = text("token", file).strip();
-    if (!token.matches("[!-~]{1,4096}"))
-      throw new IOException("the token file " + file + " must contain one token and nothing else");
+    Optional<String> fault = TOKEN.fault(token);
+    if (fault.isPresent())
+      throw new IOException(
+          "the token file "
+              + file
+              + " must contain one token and nothing else, of at most 4096 characters, but it "
+              + fault.get());
     return "Authorization: Bearer " + token + "\r\n";
   }
 

@@ -69,11 +69,10 @@ final class BackupCommand extends BackupFileCommand {
   private Path destination() throws IOException {
     Path path = Path.of(file).toAbsolutePath();
     if (Files.isRegularFile(path)) return path.toRealPath();
-    if (Files.exists(path) || !Files.isDirectory(path.getParent()))
-      throw Failure.usage(
-          "'"
-              + file
-              + "': a plain file in a folder that exists is allowed, or - for standard output");
+    if (Files.exists(path))
+      throw Failure.usage("'" + file + "' is not a plain file: name one, or - for standard output");
+    if (!Files.isDirectory(path.getParent()))
+      throw Failure.usage("'" + file + "': there is no folder " + path.getParent());
     return path;
   }
 

@@ -76,7 +76,10 @@ final class CertsCommand extends MootCommand {
       List<String> hosts =
           Arrays.stream(node.split(",", -1)).map(CertsCommand::host).distinct().toList();
       String name = hosts.get(0).replaceAll("[*:]", "_");
-      if (name.matches("ca\\.(crt|key)") || plan.put(folder.resolve(name), hosts) != null)
+      if (name.matches("ca\\.(crt|key)"))
+        throw Failure.usage(
+            folder.resolve(name) + " is a file of the CA: begin the node with another host");
+      if (plan.put(folder.resolve(name), hosts) != null)
         throw Failure.usage(
             folder.resolve(name)
                 + " would be written twice: begin each node with a host of its own");

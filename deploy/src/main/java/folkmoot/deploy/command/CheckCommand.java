@@ -188,7 +188,10 @@ final class CheckCommand extends MootCommand {
       if (isNamed || checked.hasEntities()) {
         if (out != null || !levels.isEmpty())
           throw Failure.usage(
-              "--out, --levels: not with a keyspace of entities, and only with the workload keys");
+              (out != null ? "--out" : "--levels")
+                  + (isNamed
+                      ? ": only with the workload keys"
+                      : ": not with a keyspace of entities"));
         JudgedClients judged =
             isNamed
                 ? JudgedClients.of(workloadName, cluster.nodes(), workload)

@@ -29,7 +29,7 @@ public final class Commands {
       Map.of("increment", "incr", "keyspace", "ks");
 
   /** Options that got a clearer name, with the old one, which still works. */
-  private static final Map<String, String> OLD_OPTIONS =
+  static final Map<String, String> OLD_OPTIONS =
       Map.of(
           "--fault-interval", "--calm",
           "--fault-duration", "--trouble",
@@ -140,6 +140,7 @@ public final class Commands {
     line.setExecutionStrategy(
         parsed -> {
           requireNamesInLists(parsed);
+          UnusedOptions.of(parsed).forEach(terminal::complain);
           return new CommandLine.RunLast().execute(parsed);
         });
     line.setParameterExceptionHandler(

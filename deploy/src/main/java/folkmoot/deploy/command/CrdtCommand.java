@@ -66,14 +66,16 @@ final class CrdtCommand extends KeyspaceCommand {
   }
 
   private ExitCode get(Terminal terminal) {
-    if (words.size() != 3 || written != null) throw Failure.usage(FORM + " [--r R]");
+    if (written != null) throw Failure.usage("--w is for updates: " + FORM + " [--r R]");
+    if (words.size() != 3) throw Failure.usage(FORM + " [--r R]");
     String path = KeyPath.ofKeyspace(words.get(1), words.get(2));
     if (read != null) path += "?" + KeyPath.query("r", read);
     return told(client().read(path), false, terminal);
   }
 
   private ExitCode update(Terminal terminal) {
-    if (words.size() < 4 || read != null) throw Failure.usage(FORM);
+    if (read != null) throw Failure.usage("--r is for crdt get: " + FORM);
+    if (words.size() < 4) throw Failure.usage(FORM);
     ObjectNode body =
         CrdtWords.body(
             words.get(2),

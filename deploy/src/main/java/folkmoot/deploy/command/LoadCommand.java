@@ -11,6 +11,7 @@ import folkmoot.deploy.load.Destination;
 import folkmoot.deploy.load.FileLoad;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
+import folkmoot.deploy.terminal.FileProblem;
 import folkmoot.deploy.terminal.Terminal;
 import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.catalog.Partitioning;
@@ -79,9 +80,7 @@ final class LoadCommand extends MootCommand {
     requireBetween("--connections", connections, 1, 1000);
     requireBetween("--batch", batchLines, 1, 10_000);
     requireBetween("--retry-for", patienceSeconds, 1, 86_400);
-    if (!file.equals("-") && !Files.isReadable(Path.of(file))) {
-      throw Failure.usage(file + " cannot be read");
-    }
+    if (!file.equals("-")) FileProblem.requireReadable(Path.of(file));
     if (!file.equals("-") && Files.isDirectory(Path.of(file)))
       throw Failure.usage(file + " is a folder: name a file of JSON lines");
 

@@ -73,7 +73,8 @@ final class RestoreCommand extends BackupFileCommand {
   private BackupFile open() throws IOException {
     if (!file.equals("-")) {
       Path path = Path.of(file);
-      if (Files.isRegularFile(path) && Files.isReadable(path)) return BackupFile.open(path, file);
+      FileProblem.requireReadable(path);
+      if (Files.isRegularFile(path)) return BackupFile.open(path, file);
       throw Failure.usage(
           "'" + file + "' cannot be read: a plain file is allowed, or - for standard input");
     }

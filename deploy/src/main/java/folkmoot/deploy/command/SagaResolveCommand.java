@@ -46,8 +46,11 @@ final class SagaResolveCommand extends SagaSubcommand {
 
   @Override
   ExitCode run(Terminal terminal) {
-    if ((id == null) == (name == null) || "".equals(name))
-      throw Failure.usage("resolve needs either the id of a saga or --name NAME");
+    if ("".equals(name)) throw Failure.usage("--name is empty");
+    if ((id == null) == (name == null))
+      throw Failure.usage(
+          "resolve needs either the id of a saga or --name NAME"
+              + (id == null ? "" : ", not both"));
     if (!List.of("retry", "done").contains(how))
       throw Failure.usage("--as: retry or done is allowed");
     if (note == null && how.equals("done"))

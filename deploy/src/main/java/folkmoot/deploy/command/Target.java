@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Option;
 
 /**
@@ -79,7 +80,9 @@ final class Target {
                           source()
                               + " "
                               + Terminal.plain(Urls.withoutSecret(urls))
-                              + ": http://HOST:PORT or https://HOST:PORT is allowed, or several with commas"));
+                              + ": http://HOST:PORT or https://HOST:PORT is allowed, or several with commas, but "
+                              + (urls.contains(",") ? "in URL " + (nodes.size() + 1) + ", " : "")
+                              + Urls.fault(each.strip(), Set.of())));
       CredentialFiles.check(endpoint);
       nodes.add(ClusterNode.remote(each.strip(), endpoint));
     }

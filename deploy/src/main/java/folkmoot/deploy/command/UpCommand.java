@@ -206,8 +206,12 @@ final class UpCommand extends MootCommand {
     return Cluster.plan(token, placement, nodes, port, surroundings.home().folder());
   }
 
-  private static void requirePorts(int first, int count) {
-    requireBetween("--port-base", first, 1, Ports.LAST - Cluster.REMOTE_OFFSET - count + 1);
+  private void requirePorts(int first, int count) {
+    requireBetween(
+        firstPort == null ? "MOOT_PORT" : "--port-base",
+        first,
+        1,
+        Ports.LAST - Cluster.REMOTE_OFFSET - count + 1);
   }
 
   private Optional<Integer> wantedPort() {

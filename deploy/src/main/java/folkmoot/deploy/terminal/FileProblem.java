@@ -5,8 +5,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /** What is wrong with a file or folder, in words. */
@@ -34,5 +36,14 @@ public final class FileProblem {
     return cause instanceof FileSystemException refused
         ? Optional.of(Failure.unavailable(refused.getFile() + ": " + reason(refused)))
         : Optional.empty();
+  }
+
+  /** Refuses a file of the command line that cannot be read, and says why. */
+  public static void requireReadable(Path file) {
+    if (Files.isReadable(file)) return;
+    throw Failure.usage(
+        file
+            + " cannot be read: "
+            + (Files.notExists(file) ? "no such file" : "permission denied"));
   }
 }

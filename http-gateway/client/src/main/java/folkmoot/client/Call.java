@@ -70,15 +70,7 @@ record Call(
     if (!METHODS.contains(upper))
       throw FolkmootException.refused(
           "invalid_call", "The method is " + method + ": allowed are " + METHODS, null);
-    try {
-      if (!path.startsWith("/")
-          || !Text.isVisibleAscii(path)
-          || new URI("http://node" + path).getRawFragment() != null)
-        throw new URISyntaxException(path, "it needs a slash first, and escapes");
-    } catch (URISyntaxException malformed) {
-      throw FolkmootException.refused(
-          "invalid_call", "The path is not valid: " + malformed.getMessage(), malformed);
-    }
+    requirePath(path);
     Repeat ofWrite = TAKES_KEY.matcher(path).lookingAt() ? Repeat.WITH_KEY : Repeat.NEVER;
     return new Call(
         upper,
@@ -115,5 +107,24 @@ record Call(
   /** A lock may wait, and a very long path would spoil the other lines. */
   boolean fitsInLine() {
     return place.isPresent() && !path.startsWith("/v1/locks/") && path.length() < 8192;
+  }
+
+  private static void requirePath(String path) {
+    if (!path.startsWith("/")) throw invalidPath("it must begin with /");
+    Optional<String> fault = Text.invisibleCharacter(path);
+    if (fault.isPresent()) throw invalidPath(fault.get() + ", and needs a percent-escape");
+    String base = "http://node";
+    int unescaped;
+    try {
+      unescaped = new URI(base + path).getRawFragment() == null ? -1 : path.indexOf('#');
+    } catch (URISyntaxException malformed) {
+      unescaped = Math.max(0, malformed.getIndex() - base.length());
+    }
+    if (unescaped >= 0)
+      throw invalidPath("character " + (unescaped + 1) + " needs a percent-escape");
+  }
+
+  private static FolkmootException invalidPath(String fault) {
+    return FolkmootException.refused("invalid_call", "The path is not valid: " + fault, null);
   }
 }

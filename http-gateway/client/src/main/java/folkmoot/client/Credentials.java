@@ -29,8 +29,10 @@ final class Credentials {
   static String checkedToken(String text) {
     // Some editors begin a file with a byte order mark.
     String token = text.replace("\uFEFF", "").strip();
-    if (!Text.isVisibleAscii(token))
-      throw new IllegalArgumentException("a token has only visible ASCII characters");
+    Optional<String> fault = Text.invisibleCharacter(token);
+    if (fault.isPresent())
+      throw new IllegalArgumentException(
+          "a token has only visible ASCII characters, but its " + fault.get());
     return token;
   }
 

@@ -74,7 +74,8 @@ final class HttpNodes implements Transport {
   private static IllegalArgumentException notAllowed(String url) {
     return new IllegalArgumentException(
         Urls.withoutSecret(url)
-            + " is not allowed: a node is http://HOST:PORT or https://HOST:PORT");
+            + " is not allowed: a node is http://HOST:PORT or https://HOST:PORT, but "
+            + Urls.fault(url.strip(), Set.of(Urls.Part.values())));
   }
 
   @Override

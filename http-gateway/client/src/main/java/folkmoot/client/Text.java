@@ -2,6 +2,7 @@ package folkmoot.client;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.Optional;
 
 /** Puts the text of users into paths and headers, or refuses what would not arrive unchanged. */
 final class Text {
@@ -28,19 +29,29 @@ final class Text {
     for (int i = 0; i < text.length(); i++) {
       if (Character.isSurrogate(text.charAt(i)) && Character.isBmpCodePoint(text.codePointAt(i++)))
         throw FolkmootException.refused(
-            "invalid_call", "The text has half of a surrogate pair", null);
+            "invalid_call", "The text has half of a surrogate pair as character " + i, null);
     }
     return text;
   }
 
-  static boolean isVisibleAscii(String text) {
-    return text.chars().allMatch(each -> each > ' ' && each <= '~');
+  /** Names the first character that is not visible ASCII, and repeats nothing of the text. */
+  static Optional<String> invisibleCharacter(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      char each = text.charAt(i);
+      if (each <= ' ' || each > '~')
+        return Optional.of(
+            "character " + (i + 1) + (each == ' ' ? " is a space" : " is not visible ASCII"));
+    }
+    return Optional.empty();
   }
 
   static String header(String name, String value) {
-    if (!isVisibleAscii(value))
+    Optional<String> fault = invisibleCharacter(value);
+    if (fault.isPresent())
       throw FolkmootException.refused(
-          "invalid_call", name + " may have only visible ASCII characters, and no space", null);
+          "invalid_call",
+          name + " may have only visible ASCII characters, but its " + fault.get(),
+          null);
     if (value.length() > 8192)
       throw FolkmootException.refused(
           "invalid_call",

@@ -50,9 +50,16 @@ public final class BackupLine {
     byte[] value = fields.remove("value");
     byte[] base64 = fields.remove("base64");
     byte[] expiry = fields.remove("expiresAt");
-    if (key == null || (value == null) == (base64 == null) || !fields.isEmpty())
+    if (!fields.isEmpty())
       throw new IllegalArgumentException(
-          "a record has key, value or base64, and may have type and expiresAt");
+          "a record has the unknown field \""
+              + fields.keySet().iterator().next()
+              + "\"; allowed: key, value, base64, type, expiresAt");
+    if (key == null) throw new IllegalArgumentException("a record needs a key");
+    if (value == null && base64 == null)
+      throw new IllegalArgumentException("a record needs value or base64");
+    if (value != null && base64 != null)
+      throw new IllegalArgumentException("a record has value or base64, not both");
     long expiresAt = expiry == null ? 0 : Counters.decode(expiry);
     if (expiry != null && expiresAt == 0)
       throw new IllegalArgumentException("expiresAt must be milliseconds since 1970");

@@ -1,10 +1,12 @@
 package folkmoot.gateway.outgoing;
 
+import folkmoot.protocol.TextRule;
 import folkmoot.protocol.data.JsonValue;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Keeps the path of a call below the URL of its participant, however a server decodes it. */
@@ -12,7 +14,7 @@ public final class PathRule {
   public static final int MAX_LENGTH = 1024;
 
   /** Some servers drop what follows a semicolon in a segment, so it is not among these. */
-  private static final Pattern CHARACTERS = Pattern.compile("[A-Za-z0-9/._~:@,=+%-]*");
+  private static final Pattern FORBIDDEN = Pattern.compile("[^A-Za-z0-9/._~:@,=+%-]");
 
   private static final Pattern BROKEN_ESCAPE = Pattern.compile("%(?!\\p{XDigit}{2})");
   private static final Pattern FORBIDDEN_ESCAPE =
@@ -22,16 +24,30 @@ public final class PathRule {
 
   /** Returns why a path is not allowed. The text does not repeat the path. */
   public static Optional<String> objection(String path) {
-    if (!path.startsWith("/") || path.length() > MAX_LENGTH)
-      return Optional.of("a path begins with / and has at most " + MAX_LENGTH + " characters");
-    if (!CHARACTERS.matcher(path).matches() || BROKEN_ESCAPE.matcher(path).find())
+    if (!path.startsWith("/")) return Optional.of("a path must begin with /");
+    if (path.length() > MAX_LENGTH)
       return Optional.of(
-          "a path has only ASCII letters, digits, / . _ - ~ : @ , = + and escapes such as %20");
-    if (path.contains("//") || path.contains("..") || (path + "/").contains("/./"))
-      return Optional.of("a path has no //, no .. and no segment that is only a dot");
-    if (FORBIDDEN_ESCAPE.matcher(path).find() || URI.create(path).getPath().contains("\uFFFD"))
+          "it has " + path.length() + " characters, and at most " + MAX_LENGTH + " are allowed");
+    Matcher character = FORBIDDEN.matcher(path);
+    if (character.find())
       return Optional.of(
-          "escapes in a path are UTF-8, and stand for no control character and none of / \\ . % ; ? #");
+          "it "
+              + TextRule.faultAt(path, character.start())
+              + ", and a path has only ASCII letters, digits, / . _ - ~ : @ , = + and escapes such as %20");
+    if (BROKEN_ESCAPE.matcher(path).find())
+      return Optional.of("it has a % without two hexadecimal digits");
+    if (path.contains("//")) return Optional.of("a path has no //");
+    if (path.contains("..")) return Optional.of("a path has no ..");
+    if ((path + "/").contains("/./"))
+      return Optional.of("a path has no segment that is only a dot");
+    Matcher escape = FORBIDDEN_ESCAPE.matcher(path);
+    if (escape.find())
+      return Optional.of(
+          "it has the escape "
+              + escape.group()
+              + ", and escapes stand for no control character and none of / \\ . % ; ? #");
+    if (URI.create(path).getPath().contains("\uFFFD"))
+      return Optional.of("its escapes are not UTF-8");
     return Optional.empty();
   }
 

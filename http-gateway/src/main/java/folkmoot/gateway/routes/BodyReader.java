@@ -76,7 +76,7 @@ final class BodyReader {
     GatewaySettings.Server server = settings.server();
     long announced = request.entity().getContentLengthOption().orElse(0);
     boolean hopeless = announced > Math.max(most, server.maxDiscardedBytes());
-    if (hopeless) return CompletableFuture.completedFuture(new Body.TooLarge());
+    if (hopeless) return CompletableFuture.completedFuture(new Body.TooLarge(most));
     BodySink sink =
         new BodySink(
             most,

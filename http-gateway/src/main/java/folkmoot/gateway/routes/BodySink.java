@@ -82,13 +82,14 @@ final class BodySink
 
             @Override
             public void onUpstreamFinish() {
-              verdict.complete(seen <= limit ? new Body.Whole(whole()) : new Body.TooLarge());
+              verdict.complete(seen <= limit ? new Body.Whole(whole()) : new Body.TooLarge(limit));
               completeStage();
             }
 
             @Override
             public void onUpstreamFailure(Throwable failure) {
-              verdict.complete(isChunkTooLarge(failure) ? new Body.TooLarge() : new Body.Broken());
+              verdict.complete(
+                  isChunkTooLarge(failure) ? new Body.TooLarge(limit) : new Body.Broken());
               completeStage();
             }
           });
@@ -102,7 +103,7 @@ final class BodySink
 
     @Override
     public void onTimer(Object key) {
-      verdict.complete(seen <= limit ? new Body.TooSlow() : new Body.TooLarge());
+      verdict.complete(seen <= limit ? new Body.TooSlow() : new Body.TooLarge(limit));
     }
 
     @Override
@@ -128,7 +129,7 @@ final class BodySink
       onPiece.run();
       if (seen + piece.size() <= limit) keep(piece);
       seen += piece.size();
-      if (seen > discardLimit && seen > limit) verdict.complete(new Body.TooLarge());
+      if (seen > discardLimit && seen > limit) verdict.complete(new Body.TooLarge(limit));
       if (!verdict.isDone()) pull(in);
     }
   }

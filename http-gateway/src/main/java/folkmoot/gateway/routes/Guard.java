@@ -70,15 +70,25 @@ final class Guard {
   }
 
   private static String token(HttpRequest head, Clearance clearance) throws BadRequest {
-    String value = null;
-    for (HttpHeader header : head.getHeaders())
-      if (header.is("authorization")) value = value == null ? header.value().strip() : "";
-    if (value != null && value.regionMatches(true, 0, SCHEME, 0, SCHEME.length()))
+    String value = "";
+    int count = 0;
+    for (HttpHeader header : head.getHeaders()) {
+      if (!header.is("authorization")) continue;
+      value = header.value().strip();
+      count++;
+    }
+    if (count == 1 && value.regionMatches(true, 0, SCHEME, 0, SCHEME.length()))
       return value.substring(SCHEME.length()).strip();
+    String fault =
+        switch (count) {
+          case 0 -> "";
+          case 1 -> ". This one does not begin with Bearer and a token";
+          default -> ". This request has " + count;
+        };
     throw clearance.refuse(
         AccessRefusal.MISSING_TOKEN,
         BadRequest.unauthorized(
-            "A token is needed: send one header Authorization: Bearer TOKEN", CHALLENGE));
+            "A token is needed: send one header Authorization: Bearer TOKEN" + fault, CHALLENGE));
   }
 
   private void authenticate(String hash, Clearance clearance) throws BadRequest {

@@ -124,7 +124,8 @@ public final class RequestPipeline {
       guard.admit(request, exchange);
       if (!route.fitsInLine() && request.getAttribute(InnerRequests.IS_LINE).isPresent())
         throw BadRequest.bad(
-            "A line of /v1/multi needs a route about data that neither streams nor waits",
+            "A line of /v1/multi needs a route about data that neither streams nor waits, unlike "
+                + route.template(),
             "not_offered");
     } catch (BadRequest refusal) {
       HttpResponse response = answered(exchange, began, responses.refusal(exchange, refusal));

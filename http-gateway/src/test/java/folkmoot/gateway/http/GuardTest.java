@@ -80,6 +80,10 @@ class GuardTest {
                 .get("/status", AUTHORIZATION, "Bearer c", AUTHORIZATION, "Bearer t")
                 .statusCode())
         .isEqualTo(401);
+    assertThat(server.get("/status", AUTHORIZATION, "Bearer c", AUTHORIZATION, "Bearer t").body())
+        .contains("This request has 2");
+    assertThat(server.get("/status", AUTHORIZATION, "c").body())
+        .contains("does not begin with Bearer");
     assertThat(server.get("/status?access_token=c").statusCode()).isEqualTo(401);
   }
 

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -252,5 +255,122 @@ class RefusalsTest {
     String small =
         "{\"updates\":{\"big\":\"" + "x".repeat(900) + "\",\"too\":\"" + "x".repeat(900) + "\"}}";
     assertThat(door.send("POST", "/v1/keyspaces/default/batch", small).statusCode()).isEqualTo(200);
+  }
+
+  /** Single quotes stand for double ones, and a number in angle brackets for so many letters. */
+  private static String expanded(String text) {
+    return Pattern.compile("<(\\d+)>")
+        .matcher(text.replace('\'', '"').replace("~", "/v1/keyspaces/default").replace("\\n", "\n"))
+        .replaceAll(count -> "k".repeat(Integer.parseInt(count.group(1))));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          PUT /key/<513> 1 | key_too_long | this one has 513
+          GET ~/keys?from=<513> | key_too_long | The parameter from
+          GET ~/watch?prefix=<513> | key_too_long | The parameter prefix
+          GET ~/keys?prefix=b&cursor=AWE | invalid_cursor | another prefix
+          GET ~/keys?to=%C0%80 | bad_percent_escape | The parameter to
+          GET /key/a?region=eu%2Fwest | invalid_region | '/' as character 3
+          GET /key/a?region=-eu | invalid_region | '-' as character 1
+          GET /key/a?region=<65> | invalid_region | has 65 characters
+          GET /v1/locks/<201> | invalid_name | has 201 bytes
+          GET /v1/locks/a%09b | invalid_name | a control character as character 2
+          PUT /v1/locks/a {'owner':'','ttlMs':1} | invalid_lock | owner is empty
+          PUT /v1/locks/a {'owner':'a','ttl':1} | invalid_lock | unknown field 'ttl'
+          PUT /v1/locks/a {'owner':'a','owner':'a'} | invalid_lock | 'owner' twice
+          POST /v1/streams/s/events {'events':[]} | invalid_events | events is empty
+          POST /v1/streams/s/events {'events':{}} | invalid_events | events must be a list
+          POST ~/batch {'update':{}} | invalid_batch | unknown field 'update'
+          POST ~/batch {'updates':[]} | invalid_batch | updates must be an object
+          POST ~/batch {'updates':{'a':1,'b':'<1000>'}} | too_large | The key 'b'
+          POST ~/batch {'updates':{'a':1,'a':2}} | duplicate_key | The key 'a'
+          POST ~/batch {'updates':{'a':1,'':2}} | empty_key | Update 2
+          POST ~/txn {'than':[]} | invalid_transaction | unknown field 'than'
+          POST ~/txn {'else':{}} | invalid_transaction | else must be a list
+          POST ~/txn {'then':[{'get':{'key':'a'}},{'put':{'key':'a'}}]} | invalid_step | then[1]: put needs the field value
+          POST ~/txn {'then':[{'extend':{'key':'a'}}]} | invalid_step | extend needs the field ttl
+          POST ~/txn {'then':[{'get':{'key':1}}]} | invalid_step | key must be a string
+          POST ~/txn {'then':[{'get':{'key':'a','ttl':1}}]} | invalid_step | get has the unknown field 'ttl'
+          POST ~/txn {'then':[{}]} | invalid_step | has 0
+          POST ~/txn {'else':[{'put':{'key':'a','value':'<1000>'}}]} | too_large | else[0]
+          POST ~/txn {'compare':[{'op':'exists'}]} | invalid_compare | compare[0]: A comparison needs the field key
+          POST ~/txn {'compare':[{'key':'a'}]} | invalid_compare | eq needs version or value
+          POST ~/txn {'compare':[{'key':'a','op':'absent','value':1}]} | invalid_compare | absent takes neither
+          POST ~/txn {'compare':[{'key':'a','version':1,'value':1}]} | invalid_compare | not both
+          POST ~/keys/a/increment {'add':1} | invalid_increment | unknown field 'add'
+          POST ~/keys/a/increment {'by':1.5} | invalid_increment | by must be a whole number
+          POST /v1/keyspaces {'name':'a','replica':1} | invalid_keyspace | field 'replica'
+          PATCH ~ {'replica':1} | invalid_keyspace | field 'replica'
+          POST /v1/keyspaces {'name':'a.b'} | invalid_keyspace | '.' as character 2
+          POST /v1/keyspaces {'name':'<64>'} | invalid_keyspace | has 64 characters
+          POST /v1/cluster/nodes {'id':'a'} | invalid_node | unknown field 'id'
+          POST /v1/cluster/nodes {'nodeId':4} | invalid_node | nodeId must be a string
+          PUT /v1/cluster/nodes/a/disk {'disk':'a'} | invalid_disk | unknown field 'disk'
+          POST /v1/cluster/recovery {'lost':[],'preview':1} | invalid_node | preview must be true or false
+          POST /v1/advise {'dataType':'a','untrustedNodes':1} | invalid_needs | untrustedNodes must be true or false
+          GET /v1/forecast?cut=nobody | invalid_cut | no node 'nobody'
+          POST /v1/multi {'id':1,'url':'/'} | invalid_multi | unknown field 'url'
+          POST /v1/multi {'id':1,'id':1} | invalid_multi | 'id' twice
+          POST /v1/multi {'id':1,'path':'/'} | invalid_multi | method is missing
+          POST /v1/multi {'headers':{'Accept':'a'}} | invalid_multi | 'Accept'
+          POST /v1/multi {'body':'<2000>'} | too_large | at most 2000 bytes
+          POST ~/import?versions=old | invalid_parameter | The parameter versions must be new
+          POST ~/import?versions=new&mode=bulk | invalid_parameter | versions=new takes no mode
+          POST ~/import?partition=0 {'key':'a','value':1}\\n{'key':'b'} | invalid_record | Record 2: Invalid records: a record needs value or base64
+          POST ~/import?partition=0 {'key':'a','value':1,'ttl':1} | invalid_record | unknown field 'ttl'
+          POST /v1/sagas {'name':'a','steps':[{'name':'a','action':{'call':{'participant':'p','path':'a'}}}]} | invalid_saga | must begin with /
+          POST /v1/sagas {'name':'a','steps':[{'name':'a','action':{'call':{'participant':'p','path':'/a?b'}}}]} | invalid_saga | '?' as character 3
+          POST /v1/sagas {'name':'a','steps':[{'name':'a','action':{'call':{'participant':'p','path':'/a%2F'}}}]} | invalid_saga | the escape %2F
+          POST /v1/sagas {'name':'a','steps':[{'name':'a','action':{'call':{'participant':'p','path':'/','inputs':{'1st':'/a'}}}}]} | invalid_saga | '1st'
+          """)
+  void aRefusalNamesThePartThatIsWrong(String request, String code, String words) {
+    String[] parts = (expanded(request) + " ").split(" ", 3);
+    HttpResponse<String> response = door.send(parts[0], parts[1], parts[2].strip());
+    assertThat(json(response).path("error").asText().replace('"', '\'')).contains(words);
+    assertThat(json(response).path("code").asText()).isEqualTo(code);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          PUT  | /key/a    | Idempotency-Key | a;a   | Idempotency-Key comes twice
+          PUT  | /key/a    | Idempotency-Key | a b   | a space as character 2
+          PUT  | /key/a    | X-Session-Token | a;a   | X-Session-Token comes twice
+          PUT  | /key/a    | If-Match        | 7     | character 1 is no opening quote
+          PUT  | /key/a    | If-Match        | "7    | closing quote
+          POST | /v1/multi | If-Match        | "7"   | If-Match belongs
+          """)
+  void aRefusalNamesWhatIsWrongWithAHeader(
+      String method, String path, String name, String values, String words) {
+    List<String> headers = new ArrayList<>();
+    for (String value : values.split(";", -1)) headers.addAll(List.of(name, value));
+    HttpResponse<String> response = door.send(method, path, "1", headers.toArray(String[]::new));
+    assertThat(response.statusCode()).isEqualTo(400);
+    assertThat(json(response).path("error").asText()).contains(words);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          PUT    | consistency=strong&ttl=9000 | 299 - "No effect on PUT: consistency"
+          GET    | consistency=strong&ttl=9000 | 299 - "No effect on GET: ttl"
+          DELETE | w=1&ttl=9000                | 299 - "No effect on DELETE: ttl"
+          PUT    | w=1&ttl=9000&timeout=9000   |
+          """)
+  void aParameterWithoutEffectIsNamedInAWarning(String method, String query, String warning) {
+    door.put("/key/warned", "1");
+    HttpResponse<String> response =
+        door.send(method, "/key/warned?" + query, method.equals("PUT") ? "1" : "");
+    assertThat(response.statusCode()).isEqualTo(200);
+    assertThat(response.headers().firstValue("Warning").orElse(null)).isEqualTo(warning);
   }
 }

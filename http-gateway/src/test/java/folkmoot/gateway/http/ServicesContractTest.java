@@ -190,8 +190,7 @@ class ServicesContractTest {
         saga(split.replace("]", ",{'delete':{'key':'b'}},{'delete':{'key':'c'}}]"), split),
         "needs keys of one partition");
     refused(
-        saga(TXN, TXN.replace("then", "else")),
-        "steps[0].compensation.txn must be an object with only");
+        saga(TXN, TXN.replace("then", "else")), "steps[0].compensation.txn has the unknown field");
     refused(saga(TXN.replace("delete", "get"), TXN), "must have no get");
     refused(saga(TXN.replace("default", "likes"), TXN), "a crdt keyspace does not");
     refused(saga(TXN.replace("default", "_services"), TXN), "must not be internal");

@@ -4,6 +4,7 @@ import folkmoot.entity.Answer;
 import folkmoot.entity.EntityContext;
 import folkmoot.entity.EntityType;
 import folkmoot.gateway.outgoing.PathRule;
+import folkmoot.protocol.TextRule;
 import folkmoot.protocol.entity.Attachment;
 import folkmoot.protocol.entity.Call;
 import folkmoot.protocol.entity.Effects;
@@ -122,8 +123,9 @@ final class CommandContext<C> implements EntityContext<C> {
   public void call(
       String participant, String path, Object body, Duration deadline, C onSuccess, C onFailure) {
     LimitExceeded.check(
-        deadline.compareTo(Duration.ZERO) > 0 && deadline.compareTo(LONGEST_DELAY) <= 0,
-        "The deadline of a call is above zero and within 100 years");
+        deadline.compareTo(Duration.ZERO) > 0, "The deadline of a call is above zero");
+    LimitExceeded.check(
+        deadline.compareTo(LONGEST_DELAY) <= 0, "The deadline of a call is within 100 years");
     addCall(participant, path, body, deadline.plusNanos(999_999).toMillis(), onSuccess, onFailure);
   }
 
@@ -198,8 +200,15 @@ final class CommandContext<C> implements EntityContext<C> {
   }
 
   private static void requireName(String name, String what) {
-    LimitExceeded.check(
-        name != null && EntityLimits.isName(name),
-        what + " has 1 to " + EntityLimits.ID_BYTES + " bytes and no control characters");
+    Optional<String> fault =
+        name == null ? Optional.of("is null") : TextRule.faultOfLine(name, EntityLimits.ID_BYTES);
+    if (fault.isPresent())
+      throw new LimitExceeded(
+          what
+              + " "
+              + fault.get()
+              + ": allowed are 1 to "
+              + EntityLimits.ID_BYTES
+              + " bytes and no control characters");
   }
 }

@@ -93,15 +93,21 @@ final class Admission {
   }
 
   static void requireObject(KeyRequest asked) throws KeyRequest.Refused {
-    if (asked.value().isPresent()
-        && JsonValue.canonicalFields(asked.value().get())
-            .filter(fields -> fields.size() <= FieldRule.MAX_FIELDS)
-            .isEmpty())
+    if (asked.value().isEmpty()) return;
+    int fields =
+        JsonValue.canonicalFields(asked.value().get())
+            .orElseThrow(
+                () ->
+                    new KeyRequest.Refused(
+                        "invalid_value", "A value of this keyspace must be a JSON object"))
+            .size();
+    if (fields > FieldRule.MAX_FIELDS)
       throw new KeyRequest.Refused(
           "invalid_value",
-          "A value of this keyspace must be a JSON object with at most "
+          "A value of this keyspace has at most "
               + FieldRule.MAX_FIELDS
-              + " fields");
+              + " fields, and this one has "
+              + fields);
   }
 
   /**
@@ -114,11 +120,13 @@ final class Admission {
     SortedMap<String, byte[]> before =
         changed.before().map(state -> ((KeyState.Fields) state).shown()).orElseGet(TreeMap::new);
     int most = asked.context().isPresent() ? FieldRule.MAX_MERGED_FIELDS : FieldRule.MAX_FIELDS;
-    if (shown.size() > Math.max(most, before.size())
-        || bytes(shown) > Math.max(MOST_SIBLING_BYTES, bytes(before)))
+    if (shown.size() > Math.max(most, before.size()))
       throw new KeyRequest.Refused(
           "invalid_value",
-          "The object would have more than " + most + " fields or 4 MiB: remove some fields first");
+          "The object would have more than " + most + " fields: remove some fields first");
+    if (bytes(shown) > Math.max(MOST_SIBLING_BYTES, bytes(before)))
+      throw new KeyRequest.Refused(
+          "invalid_value", "The object would have more than 4 MiB: remove some fields first");
   }
 
   /** Refuses a field that no put could carry: a backup splits an object only between fields. */

@@ -94,6 +94,8 @@ public record NodeAddresses(
   static NodeAddresses read(Config folkmoot, Machine machine) {
     Setting join = Setting.of(folkmoot, "join", "JOIN");
     Setting peersSetting = join.isGiven() ? join : Setting.of(folkmoot, "peers", "PEERS");
+    if (peersSetting.text().contains("@"))
+      throw peersSetting.withoutSecret().refused("an address has no user name or password");
     boolean tls = TlsSettings.folder(folkmoot).isGiven();
     if (!tls && peersSetting.text().contains("https://"))
       throw peersSetting.refused("https:// needs TLS_DIR");

@@ -1,7 +1,9 @@
 package folkmoot.node.settings;
 
+import folkmoot.client.transport.Urls;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -39,7 +41,8 @@ public record Peer(Optional<String> id, String host, int httpPort, int remotePor
                   Locale.ROOT,
                   "'%s' is none of http://host:port, host:port and id=host:port, each with /remotePort or",
                   entry)
-              + " without");
+              + " without: "
+              + fault(entry));
     }
     int httpPort = port(matcher.group("port"), entry, peers);
     String remote = matcher.group("remote");
@@ -48,6 +51,12 @@ public record Peer(Optional<String> id, String host, int httpPort, int remotePor
         host(matcher.group("host"), entry, peers),
         httpPort,
         remote == null ? derived(httpPort, entry, peers) : port(remote, entry, peers));
+  }
+
+  private static String fault(String entry) {
+    String address = entry.substring(entry.indexOf('=') + 1);
+    if (address.matches("(https?://)?(\\[[^\\]]*]|[^:/]+):?/?")) return "it has no port";
+    return Urls.fault(address.contains("://") ? address : "http://" + address, Set.of());
   }
 
   private static String host(String host, String entry, Setting peers) {
@@ -66,7 +75,10 @@ public record Peer(Optional<String> id, String host, int httpPort, int remotePor
 
   private static String id(String id, String entry, Setting peers) {
     if (Setting.isName(id)) return id;
-    throw peers.refused(String.format(Locale.ROOT, "'%s' has no proper node id before '='", entry));
+    throw peers.refused(
+        String.format(Locale.ROOT, "'%s' has no proper node id before '='", entry)
+            + ": "
+            + Setting.NAMES);
   }
 
   private static int port(String digits, String entry, Setting peers) {

@@ -3,6 +3,7 @@ package folkmoot.node.settings;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigValueFactory;
+import folkmoot.client.transport.Urls;
 import folkmoot.gateway.RenamedKey;
 import java.time.Duration;
 import java.util.Locale;
@@ -11,6 +12,9 @@ import java.util.regex.Pattern;
 
 /** One key of the {@code folkmoot} block: reads it, and refuses what is not allowed. */
 final class Setting {
+  static final String NAMES =
+      "allowed are letters, digits, '.', '_' and '-', at most 64, beginning with a letter or a digit";
+
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
   private final String title;
@@ -55,9 +59,7 @@ final class Setting {
 
   String name() {
     if (isName(text)) return text;
-    throw refused(
-        "allowed are letters, digits, '.', '_' and '-', at most 64, beginning with a letter or a"
-            + " digit");
+    throw refused(NAMES);
   }
 
   /** Not given is no. */
@@ -186,5 +188,10 @@ final class Setting {
     return duration.toMillis() % 1000 == 0
         ? duration.toSeconds() + "s"
         : duration.toMillis() + "ms";
+  }
+
+  /** Returns the setting as a refusal may show it, if it holds URLs. */
+  Setting withoutSecret() {
+    return new Setting(title, Urls.withoutSecret(text));
   }
 }

@@ -68,20 +68,25 @@ class WhereaboutsTest {
     String forms =
         "is none of http://host:port, host:port and id=host:port, each with /remotePort or without";
     return Stream.of(
-        Arguments.of("n2", "'n2' " + forms),
-        Arguments.of("n2:", "'n2:' " + forms),
+        Arguments.of("n2", "'n2' " + forms + ": it has no port"),
+        Arguments.of("n2:", "'n2:' " + forms + ": it has no port"),
+        Arguments.of(
+            "ftp://n2:1", "'ftp://n2:1' " + forms + ": it does not begin with http:// or https://"),
         Arguments.of("https://n2:4002", "https:// needs TLS_DIR"),
         Arguments.of("n 2:4002", isNoHost("n 2")),
         Arguments.of("folkmoot_node_1:4002", isNoHost("folkmoot_node_1")),
         Arguments.of("0.0.0.0:4002", "'0.0.0.0:4002' names no node: it means all interfaces"),
-        Arguments.of("n2:4002/a", "'n2:4002/a' " + forms),
-        Arguments.of("n2:4002;n3:4003", "'n2:4002;n3:4003' " + forms),
+        Arguments.of("n2:4002/a", "'n2:4002/a' " + forms + ": it has a path"),
+        Arguments.of(
+            "n2:4002;n3:4003",
+            "'n2:4002;n3:4003' " + forms + ": its port is not a number from 1 to 65535"),
         Arguments.of("n2:0", "'n2:0' has a port that is not from 1 to 65535"),
         Arguments.of("n2:65536", "'n2:65536' has a port that is not from 1 to 65535"),
         Arguments.of("n2:4002/70000", "'n2:4002/70000' has a port that is not from 1 to 65535"),
         Arguments.of("n2:60000", "'n2:60000' needs /remotePort, as port + 10000 is above 65535"),
-        Arguments.of("=n2:4002", "'=n2:4002' has no proper node id before '='"),
-        Arguments.of("a b=n2:4002", "'a b=n2:4002' has no proper node id before '='"),
+        Arguments.of("=n2:4002", "'=n2:4002' has no proper node id before '=': " + Setting.NAMES),
+        Arguments.of(
+            "a b=n2:4002", "'a b=n2:4002' has no proper node id before '=': " + Setting.NAMES),
         Arguments.of("n2:4002,n3:4003,N2:4002", "n2:14002 is named twice"),
         Arguments.of("x=n2:4002,x=n3:4003", "node id x is given twice"),
         Arguments.of(
@@ -176,5 +181,12 @@ class WhereaboutsTest {
         .hasMessage(
             "NODE_ID (folkmoot.node-id) = \"\" is refused: a node with PEERS needs a name of its"
                 + " own");
+  }
+
+  @Test
+  void aPasswordInAnAddressIsNotRepeated() {
+    assertThatThrownBy(() -> node("http://me:hidden@n2:4002"))
+        .hasMessageContaining("no user name or password")
+        .hasMessageNotContaining("hidden");
   }
 }

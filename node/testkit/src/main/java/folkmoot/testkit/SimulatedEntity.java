@@ -43,7 +43,11 @@ record SimulatedEntity<C, S, R>(ScriptedEntities cluster, EntityType<C, S, R> ty
       else
         onAnswer.accept(
             new Response(
-                413, Map.of(), "{\"error\":\"Command too large\",\"code\":\"too_large\"}"));
+                413,
+                Map.of(),
+                "{\"error\":\"Command too large: at most "
+                    + EntityLimits.MESSAGE_BYTES
+                    + " bytes\",\"code\":\"too_large\"}"));
     } catch (FolkmootException unfit) {
       reply.completeExceptionally(unfit);
     }

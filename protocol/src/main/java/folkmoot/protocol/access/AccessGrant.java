@@ -1,5 +1,6 @@
 package folkmoot.protocol.access;
 
+import folkmoot.protocol.TextRule;
 import folkmoot.protocol.catalog.Keyspace;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -26,7 +27,7 @@ public record AccessGrant(
   /** Stands for an empty list of keyspaces. */
   public static final String NONE = "-";
 
-  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}");
+  private static final TextRule NAME = new TextRule("[A-Za-z0-9]", "[A-Za-z0-9._@-]", 64);
   private static final Pattern KEYSPACE =
       Pattern.compile("\\*|" + Keyspace.SERVICES + "|[a-z][a-z0-9_-]{0,62}\\*?");
   private static final Pattern HASH = Pattern.compile("[0-9a-fA-F]{64}");
@@ -42,16 +43,22 @@ public record AccessGrant(
    */
   public static AccessGrant of(
       String name, String role, String keyspaces, String hash, Optional<String> until) {
-    if (!NAME.matcher(name).matches() || name.startsWith(AccessTokens.PREFIX))
+    if (name.startsWith(AccessTokens.PREFIX))
       throw new IllegalArgumentException(
-          "the name must have 1 to 64 ASCII letters, digits, '.', '_', '@' and '-', and begin with"
-              + " a letter or digit, but not with "
-              + AccessTokens.PREFIX);
+          "the name must not begin with " + AccessTokens.PREFIX + ", as a token does");
+    Optional<String> fault = NAME.fault(name);
+    if (fault.isPresent())
+      throw new IllegalArgumentException(
+          "the name must have 1 to 64 ASCII letters, digits, '.', '_', '@' and '-', and begin with a letter or digit, but it "
+              + fault.get());
     List<String> patterns = keyspaces.equals(NONE) ? List.of() : List.of(keyspaces.split(",", -1));
-    if (!patterns.stream().allMatch(KEYSPACE.asMatchPredicate()))
-      throw new IllegalArgumentException(
-          "the keyspaces must be names such as orders, orders*, _services or *, with commas and no"
-              + " spaces between, or - for none");
+    for (int i = 0; i < patterns.size(); i++)
+      if (!KEYSPACE.matcher(patterns.get(i)).matches())
+        throw new IllegalArgumentException(
+            "the keyspaces must be names such as orders, orders*, _services or *, with commas and no"
+                + " spaces between, or - for none, but number "
+                + (i + 1)
+                + " is not");
     if (!HASH.matcher(hash).matches())
       throw new IllegalArgumentException(
           "the hash must be the SHA-256 of the token as 64 hexadecimal digits, not the token");
@@ -67,7 +74,8 @@ public record AccessGrant(
     String[] fields = line.split("\\s+");
     if (fields.length < 4 || fields.length > 5)
       throw new IllegalArgumentException(
-          "a line must have the fields NAME ROLE KEYSPACES SHA256 [UNTIL], as moot token prints it");
+          "a line must have the fields NAME ROLE KEYSPACES SHA256 [UNTIL], as moot token prints it, but this one has "
+              + fields.length);
     return of(
         fields[0],
         fields[1],

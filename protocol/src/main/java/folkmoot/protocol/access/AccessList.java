@@ -42,10 +42,11 @@ public final class AccessList {
   private static void add(AccessGrant grant, Map<String, List<AccessGrant>> grants) {
     List<AccessGrant> ofToken = grants.computeIfAbsent(grant.hash(), first -> new ArrayList<>());
     ofToken.add(grant);
-    if (!grant.name().equals(ofToken.get(0).name())
-        || !grant.until().equals(ofToken.get(0).until()))
-      throw new IllegalArgumentException(
-          "all lines of one token must have the same name and expiry");
+    String rule = "all lines of one token must have the same name and expiry, but this one has ";
+    if (!grant.name().equals(ofToken.get(0).name()))
+      throw new IllegalArgumentException(rule + "another name");
+    if (!grant.until().equals(ofToken.get(0).until()))
+      throw new IllegalArgumentException(rule + "another expiry");
   }
 
   /**

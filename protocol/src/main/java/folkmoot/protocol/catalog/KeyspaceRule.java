@@ -1,5 +1,6 @@
 package folkmoot.protocol.catalog;
 
+import folkmoot.protocol.TextRule;
 import folkmoot.protocol.raft.Voter;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,23 +8,24 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 
 /** What all keyspaces have in common, whatever their strategy: names, members, the hash ring. */
 public final class KeyspaceRule {
   /** Most groups of one keyspace. */
   public static final int MAX_PARTITIONS = 256;
 
-  private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_-]{0,62}");
+  private static final TextRule NAME = new TextRule("[a-z]", "[a-z0-9_-]", 63);
 
   private KeyspaceRule() {}
 
   /** What is wrong with a name, if anything is. */
   public static Optional<InvalidSetting> checkName(String name) {
-    if (!NAME.matcher(name).matches()) {
+    Optional<String> fault = NAME.fault(name);
+    if (fault.isPresent()) {
       return invalid(
           "name",
-          "is a lower-case letter, then at most 62 of lower-case letters, digits, \"_\", \"-\"");
+          "is a lower-case letter, then at most 62 of lower-case letters, digits, \"_\", \"-\", but this one "
+              + fault.get());
     }
     return name.equals(Keyspace.SYSTEM)
         ? invalid("name", "\"system\" is the catalog's own")

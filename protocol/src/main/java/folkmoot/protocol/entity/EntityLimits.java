@@ -1,6 +1,6 @@
 package folkmoot.protocol.entity;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import folkmoot.protocol.TextRule;
 
 /** Holds the limits above which a command fails. */
 public final class EntityLimits {
@@ -37,12 +37,6 @@ public final class EntityLimits {
 
   /** Tells whether a text can be an id or the name of a timer. */
   public static boolean isName(String text) {
-    return !text.isEmpty()
-        && text.getBytes(UTF_8).length <= ID_BYTES
-        && text.codePoints()
-            .noneMatch(
-                point ->
-                    Character.isISOControl(point)
-                        || Character.getType(point) == Character.SURROGATE);
+    return TextRule.faultOfLine(text, ID_BYTES).isEmpty();
   }
 }

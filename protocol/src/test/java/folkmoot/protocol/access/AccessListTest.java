@@ -84,6 +84,11 @@ class AccessListTest {
         "a read x, y HASH | the keyspaces",
         "a read *x HASH | the keyspaces",
         "b read * HASH | same name",
+        "a/b read * HASH | '/' as character 2",
+        "a read x,Y HASH | number 2",
+        "a read * | this one has 3",
+        "b read * HASH | another name",
+        "a read * HASH 2030-01-01 | another expiry",
         "a read * HASH 2030-01-01 | same name and expiry"
       })
   void aWrongLineIsNamedAndNotRepeated(String line, String words) {

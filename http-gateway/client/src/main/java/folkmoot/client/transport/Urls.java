@@ -1,11 +1,72 @@
 package folkmoot.client.transport;
 
-/** Keeps the passwords of URLs out of messages. */
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Says what is wrong with a URL, and keeps its secrets out of messages. */
 public final class Urls {
+  private static final Pattern PARTS =
+      Pattern.compile(
+          "(?s)https?://(?<user>[^/?#]*@)?(?<host>\\[[^\\]]*]|[^:/?#]*)(?::(?<port>[^/?#]*))?"
+              + "(?<path>/[^?#]*)?(?<query>\\?[^#]*)?(?<fragment>#.*)?");
+  private static final Pattern UNESCAPED =
+      Pattern.compile("[^!-~]|[\"<>\\\\^`{|}]|%(?!\\p{XDigit}{2})");
+
+  /** A part that only some URLs may have. */
+  public enum Part {
+    USER,
+    PATH
+  }
+
   private Urls() {}
 
-  /** Hides all before the last {@code @}, since a malformed password may have any character. */
+  /**
+   * Hides the query, and all before the last {@code @}, since a malformed password may have any
+   * character.
+   */
   public static String withoutSecret(String text) {
-    return text.replaceFirst("(?s)^(https?://)?.*@", "$1***@");
+    return text.replaceFirst("(?s)^(https?://)?.*@", "$1***@").replaceFirst("(?s)\\?.+", "?***");
+  }
+
+  /** Names the first wrong part of a URL that was refused, and repeats nothing of it. */
+  public static String fault(String url, Set<Part> allowed) {
+    if (url.isEmpty()) return "it is empty";
+    Matcher parts = PARTS.matcher(url);
+    if (!parts.matches()) return "it does not begin with http:// or https://";
+    if (url.matches("(?s).*[,; ]https?://.*")) return "it has several URLs";
+    if (parts.group("user") != null && !allowed.contains(Part.USER))
+      return "it has a user name or password";
+    if (parts.group("host").isEmpty()) return "it has no host";
+    if (parts.group("port") != null && !isPort(parts.group("port")))
+      return url.indexOf('@', parts.end("port")) < 0
+          ? "its port is not a number from 1 to 65535"
+          : "its user name or password has a /, ? or #";
+    if (parts.group("query") != null) return "it has a query";
+    if (parts.group("fragment") != null) return "it has a fragment";
+    if (parts.group("path") != null
+        && !parts.group("path").equals("/")
+        && !allowed.contains(Part.PATH)) return "it has a path";
+    if (!isHost(parts.group("host")))
+      return "its host is neither an IP address nor a name of letters, digits, '-' and '.'";
+    Matcher unescaped = UNESCAPED.matcher(url);
+    return unescaped.find()
+        ? "its character " + unescaped.end() + " needs a percent-escape"
+        : "it has an @, [ or ] that needs a percent-escape";
+  }
+
+  private static boolean isPort(String text) {
+    int port = text.matches("[0-9]{1,5}") ? Integer.parseInt(text) : 0;
+    return port >= 1 && port <= 65_535;
+  }
+
+  private static boolean isHost(String text) {
+    try {
+      return new URI("http://" + text).getHost() != null;
+    } catch (URISyntaxException malformed) {
+      return false;
+    }
   }
 }

@@ -32,8 +32,12 @@ public final class DiskBody {
     try {
       JsonReader.requireValue(text, maxDepth);
       DiskBody body = new DiskBody(text, maxDepth);
-      BadRequest shape = wrong("is all there is in the body, once, or the body is empty");
-      new ObjectBody(body.reader).fields(List.of(FIELD), body::take, shape);
+
+      new ObjectBody(body.reader)
+          .fields(
+              List.of(FIELD),
+              body::take,
+              fault -> BadRequest.bad("The body " + fault, "invalid_disk"));
       return body.diskId;
     } catch (InvalidJson invalid) {
       throw BadRequest.invalidJson(invalid);

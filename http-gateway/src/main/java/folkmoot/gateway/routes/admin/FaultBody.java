@@ -68,7 +68,7 @@ public final class FaultBody {
     do {
       String name = reader.string();
       if (!FIELDS.contains(name))
-        throw BadRequest.unknown("field " + brief(name), "invalid_fault", FIELDS);
+        throw BadRequest.unknown("field " + BadRequest.quoted(name), "invalid_fault", FIELDS);
       reader.require(':');
       int start = reader.offset();
       reader.skipValue();
@@ -76,10 +76,6 @@ public final class FaultBody {
       if (fields.put(name, value) != null) throw wrong(name, "it comes twice");
     } while (reader.skipIf(','));
     return fields;
-  }
-
-  private static String brief(String name) {
-    return '"' + BadRequest.brief(name) + '"';
   }
 
   private FaultOrder order() throws BadRequest, InvalidJson {

@@ -30,6 +30,8 @@ public final class KeyspaceBody {
   private static final List<String> FIELDS =
       List.of("name", "strategy", "replicas", "partitions", "members", "w");
 
+  private static final List<String> CHANGEABLE = List.of("replicas", "members", "w", "r");
+
   private static final List<String> PERMANENT =
       List.of(
           "name",
@@ -138,11 +140,7 @@ public final class KeyspaceBody {
   private Wanted wanted() throws BadRequest {
     // The strategy goes first: without its plug-in, its options are unknown too.
     EngineType type = type();
-    if (!given.keySet().stream().allMatch(name -> FIELDS.contains(name) || isOption(name)))
-      throw BadRequest.unknown(
-          "field",
-          "invalid_keyspace",
-          Stream.concat(FIELDS.stream(), type.options().stream()).toList());
+    requireKnown(Stream.concat(FIELDS.stream(), type.options().stream()).toList());
     if (!given.containsKey("name")) throw wrong("name", "is missing");
     KeyspaceSettings settings =
         new KeyspaceSettings(
@@ -161,10 +159,11 @@ public final class KeyspaceBody {
         throw wrong(
             field,
             "cannot change: create another keyspace, and fill it with `moot restore` or `moot load`");
-    if (given.isEmpty()
-        || !given.keySet().stream().allMatch(name -> FIELDS.contains(name) || isOption(name)))
+    requireKnown(CHANGEABLE);
+    if (given.isEmpty())
       throw BadRequest.bad(
-          "A change has one or more of these fields: replicas, members, w, r", "invalid_keyspace");
+          "A change has one or more of these fields: " + String.join(", ", CHANGEABLE),
+          "invalid_keyspace");
     SortedMap<String, String> options = new TreeMap<>(given);
     options.keySet().removeAll(FIELDS);
     return new KeyspaceChange(
@@ -172,6 +171,12 @@ public final class KeyspaceBody {
         given.containsKey("members") ? Optional.of(members) : Optional.empty(),
         concern(),
         options);
+  }
+
+  private void requireKnown(List<String> offered) throws BadRequest {
+    for (String name : given.keySet())
+      if (!FIELDS.contains(name) && !isOption(name))
+        throw BadRequest.unknown("field " + BadRequest.quoted(name), "invalid_keyspace", offered);
   }
 
   private EngineType type() throws BadRequest {

@@ -13,11 +13,7 @@ public final class NodeBody {
   private NodeBody() {}
 
   public static String parse(byte[] text, int maxDepth) throws BadRequest {
-    BadRequest invalid =
-        BadRequest.bad(
-            "The body must name a node and nothing else, as in {\"nodeId\":\"node-4\"}",
-            "invalid_node");
-    if (text.length == 0) throw invalid;
+    if (text.length == 0) throw invalid("The body is empty");
     NodeBody body = new NodeBody();
     try {
       JsonReader.requireValue(text, maxDepth);
@@ -26,14 +22,19 @@ public final class NodeBody {
           .fields(
               List.of("nodeId"),
               field -> {
-                if (text[reader.offset()] != '"') throw invalid;
+                if (text[reader.offset()] != '"') throw invalid("nodeId must be a string");
                 body.nodeId = reader.string();
               },
-              invalid);
+              fault -> invalid("The body " + fault));
     } catch (InvalidJson malformed) {
       throw BadRequest.invalidJson(malformed);
     }
-    if (body.nodeId.isEmpty()) throw invalid;
+    if (body.nodeId.isEmpty()) throw invalid("nodeId is missing or empty");
     return body.nodeId;
+  }
+
+  private static BadRequest invalid(String fault) {
+    return BadRequest.bad(
+        fault + ". The body must name a node, as in {\"nodeId\":\"node-4\"}", "invalid_node");
   }
 }

@@ -11,10 +11,7 @@ import java.util.TreeSet;
 /** Reads a request to recover from a lost majority. */
 final class RecoveryBody {
   private final SortedSet<String> lost = new TreeSet<>();
-  private final BadRequest invalid =
-      BadRequest.bad(
-          "The body must list the lost nodes, as in {\"lost\":[\"node-2\",\"node-3\"],\"preview\":true}",
-          "invalid_node");
+
   private final byte[] text;
   private final JsonReader reader;
   private boolean hasLost;
@@ -23,14 +20,15 @@ final class RecoveryBody {
   RecoveryBody(byte[] text, int maxDepth) throws BadRequest {
     this.text = text;
     this.reader = new JsonReader(text, maxDepth);
-    if (text.length == 0) throw invalid;
+    if (text.length == 0) throw invalid("The body is empty");
     try {
       JsonReader.requireValue(text, maxDepth);
-      new ObjectBody(reader).fields(List.of("lost", "preview"), this::read, invalid);
+      new ObjectBody(reader)
+          .fields(List.of("lost", "preview"), this::read, fault -> invalid("The body " + fault));
     } catch (InvalidJson malformed) {
       throw BadRequest.invalidJson(malformed);
     }
-    if (!hasLost) throw invalid;
+    if (!hasLost) throw invalid("lost is missing");
   }
 
   SortedSet<String> lost() {
@@ -47,14 +45,23 @@ final class RecoveryBody {
       new ObjectBody(reader)
           .items(
               number -> {
-                if (text[reader.offset()] != '"') throw invalid;
+                if (text[reader.offset()] != '"')
+                  throw invalid("lost[" + number + "] must be a string");
                 lost.add(reader.string());
               },
-              invalid);
+              invalid("lost must be a list"));
     } else {
       isPreview = text[reader.offset()] == 't';
-      if (!isPreview && text[reader.offset()] != 'f') throw invalid;
+      if (!isPreview && text[reader.offset()] != 'f')
+        throw invalid("preview must be true or false");
       reader.skipValue();
     }
+  }
+
+  private static BadRequest invalid(String fault) {
+    return BadRequest.bad(
+        fault
+            + ". The body must list the lost nodes, as in {\"lost\":[\"node-2\",\"node-3\"],\"preview\":true}",
+        "invalid_node");
   }
 }

@@ -115,13 +115,13 @@ public final class BackupRoutes {
 
   private CompletionStage<HttpResponse> renewVersions(
       RequestInfo request, ServiceQuery query, byte[] lines) throws BadRequest {
-    if (!query.text("versions").orElseThrow().equals("new")
-        || lines.length > 0
-        || query.text("mode").isPresent()
-        || name(request).equals(Keyspace.SERVICES))
-      throw BadRequest.bad(
-          "The parameter versions must be new, and needs an empty body, no mode, and a keyspace of users",
-          "invalid_parameter");
+    if (!query.text("versions").orElseThrow().equals("new"))
+      throw BadRequest.bad("The parameter versions must be new", "invalid_parameter");
+    if (lines.length > 0) throw BadRequest.bad("versions=new takes no body", "invalid_parameter");
+    if (query.text("mode").isPresent())
+      throw BadRequest.bad("versions=new takes no mode", "invalid_parameter");
+    if (name(request).equals(Keyspace.SERVICES))
+      throw BadRequest.bad("versions=new is not for " + Keyspace.SERVICES, "invalid_parameter");
     return withKeyspace(
         request,
         keyspace ->

@@ -144,23 +144,35 @@ public record ImportRoute(PartitionRequest request) {
     long bytes = 0;
     try {
       for (byte[] line : BackupLine.split(body, MAX_RECORDS)) {
-        BackupRecord record = BackupLine.read(line);
-        check(record);
+        BackupRecord record = record(line, records.size() + 1);
         records.add(record);
         bytes += record.key().getBytes(UTF_8).length + record.value().length;
       }
-    } catch (InvalidJson | IllegalArgumentException malformed) {
-      throw invalid(malformed.getMessage());
+    } catch (IllegalArgumentException tooMany) {
+      throw invalid(tooMany.getMessage());
     }
     if (bytes > MAX_ENTRY_BYTES) throw BadRequest.tooLarge("Keys and values", MAX_ENTRY_BYTES);
     return records;
   }
 
+  private BackupRecord record(byte[] line, int number) throws BadRequest {
+    try {
+      BackupRecord record = BackupLine.read(line);
+      check(record);
+      return record;
+    } catch (InvalidJson | IllegalArgumentException malformed) {
+      throw invalid(malformed.getMessage()).in("Record " + number);
+    } catch (BadRequest refusal) {
+      throw refusal.in("Record " + number);
+    }
+  }
+
   private void check(BackupRecord record) throws BadRequest, InvalidJson {
     String key = Keys.require(record.key());
     if (record.isMarker()) {
-      if (record.expiresAt() == 0 || Counters.decode(record.value()) == 0)
-        throw invalid("a marker needs a number and expiresAt");
+      if (record.expiresAt() == 0) throw invalid("a marker needs expiresAt");
+      if (Counters.decode(record.value()) == 0)
+        throw invalid("a marker needs a number as its value");
     } else if (!record.type().isEmpty()) {
       throw invalid("the only type is " + BackupRecord.MARKER);
     } else if (request.keyspace().name().equals(Keyspace.SERVICES)) {

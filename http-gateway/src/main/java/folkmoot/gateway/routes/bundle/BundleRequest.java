@@ -83,12 +83,14 @@ record BundleRequest(
 
   private static BitSet done(String text, int calls) throws BadRequest {
     if (text == null) return new BitSet();
-    if (DONE.matcher(text).matches()) {
-      BitSet done = BitSet.valueOf(HexFormat.of().parseHex(text));
-      if (done.length() <= calls && done.cardinality() < calls) return done;
-    }
-    throw BadRequest.bad(
-        "done must be hexadecimal bytes with a bit for some, but not all calls of the bundle",
-        "invalid_bundle");
+    if (!DONE.matcher(text).matches())
+      throw BadRequest.bad("done must be 1 to 32 bytes in hexadecimal digits", "invalid_bundle");
+    BitSet done = BitSet.valueOf(HexFormat.of().parseHex(text));
+    if (done.length() > calls)
+      throw BadRequest.bad(
+          "done has a bit for call " + done.length() + " of " + calls, "invalid_bundle");
+    if (done.cardinality() == calls)
+      throw BadRequest.bad("done has a bit for every call of the bundle", "invalid_bundle");
+    return done;
   }
 }

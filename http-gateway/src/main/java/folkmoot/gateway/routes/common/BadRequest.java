@@ -106,7 +106,14 @@ public final class BadRequest extends Exception {
 
   /** As much of what a client has sent as an error may repeat. */
   public static String brief(String sent) {
-    return sent.substring(0, Math.min(MOST_REPEATED, sent.length()));
+    int end = Math.min(MOST_REPEATED, sent.length());
+    boolean splitsPair = end < sent.length() && Character.isLowSurrogate(sent.charAt(end));
+    return sent.substring(0, splitsPair ? end - 1 : end);
+  }
+
+  /** Returns the start of a client's text in quotes. */
+  public static String quoted(String sent) {
+    return '"' + brief(sent) + '"';
   }
 
   public static BadRequest tooLarge(String what, int limit) {
@@ -114,6 +121,17 @@ public final class BadRequest extends Exception {
         413,
         String.format(Locale.ROOT, "%s too large: at most %d bytes", what, limit),
         "too_large");
+  }
+
+  /** Returns the same refusal for a part of the request, such as one step of a transaction. */
+  public BadRequest in(String part) {
+    return new BadRequest(
+        status,
+        part + ": " + getMessage(),
+        code,
+        header.orElse(null),
+        detail.orElse(null),
+        offered);
   }
 
   /** Adds that the request may be sent again without its idempotency key. */

@@ -12,8 +12,8 @@ public sealed interface Body {
   /** A bundle of the embedded client, which takes its results as they are. */
   record Calls(Bundle.Attempt attempt, Consumer<Bundle.Results> onResults) implements Body {}
 
-  /** More than any route takes. */
-  record TooLarge() implements Body {}
+  /** More than the node reads for this route. */
+  record TooLarge(int limit) implements Body {}
 
   /** Not all of it within the time for it. */
   record TooSlow() implements Body {}
@@ -56,7 +56,8 @@ public sealed interface Body {
    */
   default byte[] bytes(int limit, String what) throws BadRequest {
     if (this instanceof Whole whole && whole.bytes().length <= limit) return whole.bytes();
-    throw BadRequest.tooLarge(what, limit);
+    throw BadRequest.tooLarge(
+        what, this instanceof TooLarge more ? Math.min(limit, more.limit()) : limit);
   }
 
   /** Refuses what did not arrive properly, whatever the route. */

@@ -8,7 +8,7 @@ import org.apache.pekko.http.javadsl.model.HttpHeader;
 public final class CommonHeaders {
   private static final String EXPOSED =
       "ETag, Retry-After, Idempotent-Replay, X-Request-Id, X-Served-By, X-Leader-Id, X-Effective-Consistency,"
-          + " X-Consistency-Scope, X-Session-Token, X-Causal-Context, X-Staleness-Ms, X-Served-Region";
+          + " X-Consistency-Scope, X-Session-Token, X-Causal-Context, X-Staleness-Ms, X-Served-Region, Warning";
 
   private final List<HttpHeader> always;
   private final List<HttpHeader> preflight;

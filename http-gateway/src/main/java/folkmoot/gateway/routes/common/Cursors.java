@@ -39,4 +39,8 @@ public final class Cursors {
   public static BadRequest refused() {
     return BadRequest.bad("cursor is not one that this scan has told", "invalid_cursor");
   }
+
+  public static BadRequest ofAnotherPrefix() {
+    return BadRequest.bad("cursor belongs to a scan with another prefix", "invalid_cursor");
+  }
 }

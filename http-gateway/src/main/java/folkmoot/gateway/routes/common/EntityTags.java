@@ -1,5 +1,6 @@
 package folkmoot.gateway.routes.common;
 
+import folkmoot.protocol.TextRule;
 import folkmoot.protocol.data.Precondition.Tags;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -46,23 +47,24 @@ public final class EntityTags {
         skipSpace();
       }
       if (at == text.length()) break;
-      if (text.charAt(at) != ',') throw malformed();
+      if (text.charAt(at) != ',') throw malformed("character " + (at + 1) + " is no comma");
       at++;
     }
-    if (tags == 0) throw malformed();
+    if (tags == 0) throw malformed("it has no tag");
     return new Tags(false, versions);
   }
 
   private void tag() throws BadRequest {
     boolean weak = text.startsWith("W/", at);
     if (weak) at += 2;
-    if (at == text.length() || text.charAt(at) != '"') throw malformed();
+    if (at == text.length() || text.charAt(at) != '"')
+      throw malformed("character " + (at + 1) + " is no opening quote");
     int begin = ++at;
     while (at < text.length() && text.charAt(at) != '"') {
       char c = text.charAt(at++);
-      if (c <= ' ' || c == 0x7f) throw malformed();
+      if (c <= ' ' || c == 0x7f) throw malformed("it " + TextRule.faultAt(text, at - 1));
     }
-    if (at == text.length()) throw malformed();
+    if (at == text.length()) throw malformed("the closing quote is missing");
     String opaque = text.substring(begin, at++);
     if (isVersion(opaque) && (weakToo || !weak)) versions.add(Long.parseLong(opaque));
   }
@@ -79,8 +81,9 @@ public final class EntityTags {
     while (at < text.length() && (text.charAt(at) == ' ' || text.charAt(at) == '\t')) at++;
   }
 
-  private BadRequest malformed() {
+  private BadRequest malformed(String fault) {
     return BadRequest.bad(
-        header + " must be * or a list of entity tags, such as \"7\"", "invalid_header");
+        header + " must be * or a list of entity tags, such as \"7\", but " + fault,
+        "invalid_header");
   }
 }

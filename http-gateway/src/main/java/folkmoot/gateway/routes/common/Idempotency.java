@@ -1,5 +1,6 @@
 package folkmoot.gateway.routes.common;
 
+import folkmoot.protocol.TextRule;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.once.Digest;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +18,8 @@ import java.util.regex.Pattern;
 public final class Idempotency {
   /** Characters of the header, which are ASCII. */
   static final int MAX_LENGTH = 255;
+
+  private static final TextRule KEY = new TextRule("[!-~]", "[!-~]", MAX_LENGTH);
 
   private static final Pattern AGE = Pattern.compile("[0-9]{1,12}");
 
@@ -86,17 +89,16 @@ public final class Idempotency {
   }
 
   private static void requireVisible(String text) throws BadRequest {
-    if (text.isEmpty() || text.length() > MAX_LENGTH)
+    if (text.equals(RequestInfo.TWICE))
+      throw BadRequest.bad("Idempotency-Key comes twice", "invalid_idempotency_key");
+    Optional<String> fault = KEY.fault(text);
+    if (fault.isPresent())
       throw BadRequest.bad(
-          "Idempotency-Key has "
-              + text.length()
-              + " characters, and 1 to "
+          "Idempotency-Key "
+              + fault.get()
+              + ": allowed are 1 to "
               + MAX_LENGTH
-              + " are allowed",
-          "invalid_idempotency_key");
-    if (!text.chars().allMatch(c -> c > ' ' && c < 0x7f))
-      throw BadRequest.bad(
-          "Idempotency-Key may come only once, and have only visible ASCII characters without spaces",
+              + " visible ASCII characters",
           "invalid_idempotency_key");
   }
 

@@ -32,12 +32,7 @@ public final class JsonFields {
     try {
       if (path.isEmpty()) JsonReader.requireValue(text, maxDepth);
       new ObjectBody(reader)
-          .fields(
-              List.of(known),
-              name -> values.put(name, next(reader, text)),
-              wrong(
-                  "must be an object with only these fields, each once: "
-                      + String.join(", ", known)));
+          .fields(List.of(known), name -> values.put(name, next(reader, text)), this::wrong);
     } catch (InvalidJson invalid) {
       throw BadRequest.invalidJson(invalid);
     }
@@ -120,7 +115,7 @@ public final class JsonFields {
       new ObjectBody(reader)
           .items(
               at -> {
-                if (at >= most) throw shape;
+                if (at >= most) throw wrong(name, "has more than " + most + " objects");
                 items.add(
                     new JsonFields(
                         next(reader, text), pathOf(name) + "[" + at + "]", code, maxDepth, known));
@@ -129,7 +124,7 @@ public final class JsonFields {
     } catch (InvalidJson invalid) {
       throw BadRequest.invalidJson(invalid);
     }
-    if (items.isEmpty()) throw shape;
+    if (items.isEmpty()) throw wrong(name, "is empty, and must have 1 to " + most + " objects");
     return items;
   }
 

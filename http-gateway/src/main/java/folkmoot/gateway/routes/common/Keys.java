@@ -13,11 +13,31 @@ public final class Keys {
   private Keys() {}
 
   public static String require(String key) throws BadRequest {
+    return requireWithin(key, MAX_BYTES);
+  }
+
+  /** Checks a key or a prefix that a parameter gives. */
+  public static String requireIn(String parameter, String key) throws BadRequest {
+    try {
+      return require(key);
+    } catch (BadRequest refusal) {
+      throw refusal.in("The parameter " + parameter);
+    }
+  }
+
+  /** Returns the key as it is stored behind a prefix, which takes some of its room. */
+  public static String requireBehind(String prefix, String key) throws BadRequest {
+    if (prefix.isEmpty()) return require(key);
+    return prefix + requireWithin(key, MAX_BYTES - prefix.getBytes(StandardCharsets.UTF_8).length);
+  }
+
+  private static String requireWithin(String key, int mostBytes) throws BadRequest {
     if (key.isEmpty()) throw BadRequest.bad("Empty key", "empty_key");
-    boolean mayBeLong = key.length() > MAX_BYTES / 3;
-    if (mayBeLong && key.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES)
-      throw BadRequest.bad("Key too long: at most " + MAX_BYTES + " bytes", "key_too_long");
-    return key;
+    if (key.length() <= mostBytes / 3) return key;
+    int bytes = key.getBytes(StandardCharsets.UTF_8).length;
+    if (bytes <= mostBytes) return key;
+    throw BadRequest.bad(
+        "Key too long: at most " + mostBytes + " bytes, and this one has " + bytes, "key_too_long");
   }
 
   /**

@@ -1,6 +1,7 @@
 package folkmoot.gateway.routes.common;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import folkmoot.protocol.TextRule;
+import java.util.Optional;
 
 /** Checks the names and short texts that users give to the services. */
 public final class Names {
@@ -11,11 +12,16 @@ public final class Names {
 
   public static String require(String text, int mostBytes, String what, String code)
       throws BadRequest {
-    if (text.isEmpty()
-        || text.getBytes(UTF_8).length > mostBytes
-        || text.chars().anyMatch(Character::isISOControl))
+    Optional<String> fault = TextRule.faultOfLine(text, mostBytes);
+    if (fault.isPresent())
       throw BadRequest.bad(
-          what + " must have 1 to " + mostBytes + " bytes and no control characters", code);
+          what
+              + " "
+              + fault.get()
+              + ": allowed are 1 to "
+              + mostBytes
+              + " bytes and no control characters",
+          code);
     return text;
   }
 

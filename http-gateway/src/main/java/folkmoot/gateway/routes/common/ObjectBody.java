@@ -5,6 +5,7 @@ import folkmoot.gateway.json.JsonReader;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /** Goes over the fields of objects and the items of lists in a text that is valid JSON. */
 public final class ObjectBody {
@@ -24,20 +25,29 @@ public final class ObjectBody {
    * Goes over an object.
    *
    * @param known the fields it may have, each once
-   * @param otherwise what is said if it is no such object
+   * @param wrong makes the refusal from a predicate such as "must be an object"
    */
-  public void fields(List<String> known, Taker<String> field, BadRequest otherwise)
+  public void fields(List<String> known, Taker<String> field, Function<String, BadRequest> wrong)
       throws BadRequest, InvalidJson {
-    if (!reader.skipIf('{')) throw otherwise;
+    if (!reader.skipIf('{')) throw wrong.apply("must be an object");
     if (reader.skipIf('}')) return;
     SortedSet<String> seen = new TreeSet<>();
     do {
       String name = reader.string();
-      if (!known.contains(name) || !seen.add(name)) throw otherwise;
+      if (!known.contains(name)) throw wrong.apply(unknownField(name, known));
+      if (!seen.add(name)) throw wrong.apply("has the field " + BadRequest.quoted(name) + " twice");
       reader.require(':');
       field.take(name);
     } while (reader.skipIf(','));
     reader.require('}');
+  }
+
+  /** Returns the predicate for an object with a field that it must not have. */
+  public static String unknownField(String name, List<String> known) {
+    return "has the unknown field "
+        + BadRequest.quoted(name)
+        + "; allowed: "
+        + String.join(", ", known);
   }
 
   /** Goes over a list; each item is told its number. */

@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /**
  * What the query of a request about keys asks for. Every parameter is checked on every method, also
@@ -91,6 +93,26 @@ public record Parameters(
   /** How stale a read at this level may be. */
   public Optional<Bound> bound(ReadLevel of) throws BadRequest {
     return Bounds.of(of, maxStalenessMillis, maxLag);
+  }
+
+  /**
+   * Names the parameters that a method on a key does not use. They are not refused, since programs
+   * send one query with all methods.
+   */
+  public HttpResponse withWarning(String method, HttpResponse response) {
+    StringJoiner unused = new StringJoiner(", ");
+    if (method.equals("GET")) {
+      if (concern.isPresent()) unused.add("w");
+    } else {
+      if (level.isPresent()) unused.add("consistency");
+      if (maxStalenessMillis.isPresent()) unused.add("max_staleness");
+      if (maxLag.isPresent()) unused.add("max_lag");
+      if (region.isPresent()) unused.add("region");
+    }
+    if (ttlMillis.isPresent() && !method.equals("PUT")) unused.add("ttl");
+    if (unused.length() == 0) return response;
+    return response.addHeader(
+        Responses.header("Warning", "299 - \"No effect on " + method + ": " + unused + '"'));
   }
 
   /** Refuses every parameter. */

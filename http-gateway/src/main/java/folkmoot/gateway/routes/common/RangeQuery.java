@@ -34,6 +34,6 @@ public final class RangeQuery {
 
   private static Optional<String> key(Target target, String name) throws BadRequest {
     String value = target.parameters().getOrDefault(name, "");
-    return value.isEmpty() ? Optional.empty() : Optional.of(Keys.require(value));
+    return value.isEmpty() ? Optional.empty() : Optional.of(Keys.requireIn(name, value));
   }
 }

@@ -3,6 +3,7 @@ package folkmoot.gateway.routes.common;
 import static folkmoot.gateway.routes.common.Responses.header;
 
 import folkmoot.gateway.KeyspaceCache;
+import folkmoot.protocol.TextRule;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -20,13 +21,15 @@ public record Regions(KeyspaceCache directory) {
   /** Of the region of each node that served. */
   static final String HEADER = "X-Served-Region";
 
-  private static final String FORM = "[A-Za-z0-9][A-Za-z0-9._-]{0,63}";
+  private static final TextRule NAME = new TextRule("[A-Za-z0-9]", "[A-Za-z0-9._-]", 64);
 
   static String parse(String text) throws BadRequest {
-    if (text.matches(FORM)) return text;
+    Optional<String> fault = NAME.fault(text);
+    if (fault.isEmpty()) return text;
     throw BadRequest.bad(
         "region must be letters, digits, '.', '_' and '-', at most 64, beginning with a letter or"
-            + " a digit",
+            + " a digit, but it "
+            + fault.get(),
         "invalid_region");
   }
 

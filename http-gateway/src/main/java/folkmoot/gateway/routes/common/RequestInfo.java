@@ -24,8 +24,8 @@ import org.apache.pekko.http.javadsl.model.headers.RawRequestURI;
  * @param requestId echoed or made
  * @param notOffered the first header that only some keyspaces take
  * @param forward the value of {@code X-Forward}
- * @param idempotencyKey the value of {@code Idempotency-Key}; empty text if it comes twice
- * @param sessionToken the value of {@code X-Session-Token}; empty text if it comes twice
+ * @param idempotencyKey the value of {@code Idempotency-Key}, or {@link #TWICE}
+ * @param sessionToken the value of {@code X-Session-Token}, or {@link #TWICE}
  * @param conditions the values of {@code If-Match} and {@code If-None-Match}
  * @param lastEventId the value of {@code Last-Event-ID}
  * @param form how its body is written
@@ -54,6 +54,9 @@ public record RequestInfo(
     Function<String, Optional<String>> headers,
     BooleanSupplier isClosed,
     Optional<Keyspace> keyspace) {
+  /** Stands for a header that comes twice. No header can have this value. */
+  static final String TWICE = "\n";
+
   /** The server gives each request this attribute. */
   public static final AttributeKey<BooleanSupplier> IS_CLOSED =
       AttributeKey.create("is-closed", BooleanSupplier.class);
@@ -89,9 +92,9 @@ public record RequestInfo(
         case TraceParent.HEADER -> trace = TraceParent.parse(header.value());
         case "x-forward" -> forward = Optional.of(header.value());
         case "idempotency-key" ->
-            idempotencyKey = Optional.of(idempotencyKey.isPresent() ? "" : header.value());
+            idempotencyKey = Optional.of(idempotencyKey.isPresent() ? TWICE : header.value());
         case "x-session-token" ->
-            sessionToken = Optional.of(sessionToken.isPresent() ? "" : header.value());
+            sessionToken = Optional.of(sessionToken.isPresent() ? TWICE : header.value());
         case "if-match" -> conditions = conditions.match(header.value());
         case "last-event-id" -> lastEventId = Optional.of(header.value());
         case "content-encoding" -> {

@@ -61,7 +61,7 @@ public record ScanQuery(
         default -> timeout = Parameters.timeout(value, settings.waits().maxTimeout());
       }
     }
-    if (after.isPresent() && !after.get().startsWith(prefix)) throw Cursors.refused();
+    if (after.isPresent() && !after.get().startsWith(prefix)) throw Cursors.ofAnotherPrefix();
     ScanRange range =
         new ScanRange(prefix, after, limit, limits.maxBytes())
             .within(RangeQuery.bounds(target, ExportKind.SNAPSHOT));

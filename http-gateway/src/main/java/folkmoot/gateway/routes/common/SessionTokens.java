@@ -19,6 +19,8 @@ public final class SessionTokens {
   /** What the client of a request has seen; nothing if it bears no token. */
   SessionToken of(RequestInfo request) throws BadRequest {
     if (request.sessionToken().isEmpty()) return SessionToken.EMPTY;
+    if (request.sessionToken().get().equals(RequestInfo.TWICE))
+      throw BadRequest.bad(HEADER + " comes twice", "invalid_session_token");
     SessionTokenSigner seal =
         keyspaces
             .seal()

@@ -43,10 +43,18 @@ public record Target(String path, String query) {
       if (pair.isEmpty()) continue;
       int equals = pair.indexOf('=');
       String name = PercentDecoding.decode(equals < 0 ? pair : pair.substring(0, equals));
-      String value = equals < 0 ? "" : PercentDecoding.decode(pair.substring(equals + 1));
+      String value = equals < 0 ? "" : value(name, pair.substring(equals + 1));
       if (parameters.put(name, value) != null)
         throw BadRequest.bad("Parameter \"" + name + "\" comes twice", "duplicate_parameter");
     }
     return parameters;
+  }
+
+  private static String value(String name, String raw) throws BadRequest {
+    try {
+      return PercentDecoding.decode(raw);
+    } catch (BadRequest refusal) {
+      throw refusal.in("The parameter " + BadRequest.brief(name));
+    }
   }
 }

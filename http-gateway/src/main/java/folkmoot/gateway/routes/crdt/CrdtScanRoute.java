@@ -100,7 +100,7 @@ final class CrdtScanRoute {
         default -> timeout = Parameters.timeout(value, settings.waits().maxTimeout());
       }
     }
-    if (after.isPresent() && !after.get().startsWith(prefix)) throw Cursors.refused();
+    if (after.isPresent() && !after.get().startsWith(prefix)) throw Cursors.ofAnotherPrefix();
     return new Query(
         new ScanRange(prefix, after, limit, limits.maxBytes())
             .within(RangeQuery.bounds(target, ExportKind.CRDT)),

@@ -70,7 +70,8 @@ public final class OpsBody {
     if (reader.skipIf('}')) return;
     do {
       String name = reader.string();
-      if (!FIELDS.contains(name)) throw BadRequest.unknown("field", CODE, FIELDS);
+      if (!FIELDS.contains(name))
+        throw BadRequest.unknown("field " + BadRequest.quoted(name), CODE, FIELDS);
       reader.require(':');
       int start = reader.offset();
       reader.skipValue();
@@ -143,8 +144,10 @@ public final class OpsBody {
 
   private String name(String field) throws BadRequest, InvalidJson {
     String name = string(field);
-    if (name.isEmpty() || name.getBytes(StandardCharsets.UTF_8).length > MOST_NAME)
-      throw wrong(field, String.format(Locale.ROOT, "is 1 to %d bytes long", MOST_NAME));
+    int bytes = name.getBytes(StandardCharsets.UTF_8).length;
+    if (bytes < 1 || bytes > MOST_NAME)
+      throw wrong(
+          field, String.format(Locale.ROOT, "is 1 to %d bytes long, not %d", MOST_NAME, bytes));
     return name;
   }
 

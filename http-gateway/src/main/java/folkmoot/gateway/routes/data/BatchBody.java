@@ -5,7 +5,9 @@ import folkmoot.gateway.json.InvalidJson;
 import folkmoot.gateway.json.JsonReader;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Keys;
+import folkmoot.gateway.routes.common.ObjectBody;
 import java.util.Arrays;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -39,33 +41,45 @@ public final class BatchBody {
 
   /** The text is valid JSON: what fails from here on is its shape. */
   private SortedMap<String, byte[]> read() throws BadRequest, InvalidJson {
-    boolean named = reader.skipIf('{') && !reader.skipIf('}') && reader.string().equals("updates");
-    if (!named || !reader.skipIf(':') || !reader.skipIf('{')) throw shape();
+    new ObjectBody(reader)
+        .fields(List.of("updates"), name -> updates(), fault -> invalid("The body " + fault));
+    if (updates.isEmpty()) throw invalid("updates is missing");
+    return updates;
+  }
+
+  private void updates() throws BadRequest, InvalidJson {
+    if (!reader.skipIf('{')) throw invalid("updates must be an object");
     if (reader.skipIf('}')) throw BadRequest.bad("A batch needs an update", "empty_batch");
     do {
       update();
     } while (reader.skipIf(','));
     reader.require('}');
-    if (!reader.skipIf('}')) throw shape();
-    return updates;
   }
 
   private void update() throws BadRequest, InvalidJson {
-    String key = Keys.require(reader.string());
+    String key = reader.string();
+    try {
+      Keys.require(key);
+    } catch (BadRequest refusal) {
+      throw refusal.in("Update " + (updates.size() + 1));
+    }
     reader.require(':');
     int start = reader.offset();
     reader.skipValue();
     byte[] value = Arrays.copyOfRange(text, start, reader.offset());
     if (value.length > limits.maxValueBytes())
-      throw BadRequest.tooLarge("Value", limits.maxValueBytes());
+      throw BadRequest.tooLarge("Value", limits.maxValueBytes())
+          .in("The key " + BadRequest.quoted(key));
     if (updates.put(key, value) != null)
-      throw BadRequest.bad("A key comes twice in the batch", "duplicate_key");
+      throw BadRequest.bad(
+          "The key " + BadRequest.quoted(key) + " comes twice in the batch", "duplicate_key");
     if (updates.size() > limits.maxBatchEntries())
       throw BadRequest.bad(
           "Too many updates: at most " + limits.maxBatchEntries(), "too_many_updates");
   }
 
-  private static BadRequest shape() {
-    return BadRequest.bad("A batch is {\"updates\":{key:value}} and nothing else", "invalid_batch");
+  private static BadRequest invalid(String fault) {
+    return BadRequest.bad(
+        fault + ". A batch is {\"updates\":{key:value}} and nothing else", "invalid_batch");
   }
 }

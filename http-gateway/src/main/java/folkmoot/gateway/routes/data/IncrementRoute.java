@@ -8,6 +8,7 @@ import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.DataAnswers;
 import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.Keys;
+import folkmoot.gateway.routes.common.ObjectBody;
 import folkmoot.gateway.routes.common.Parameters;
 import folkmoot.gateway.routes.common.PercentDecoding;
 import folkmoot.gateway.routes.common.RequestInfo;
@@ -16,6 +17,7 @@ import folkmoot.gateway.routes.common.StoreCalls;
 import folkmoot.gateway.routes.common.WholeNumber;
 import folkmoot.protocol.client.Operation;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
@@ -66,20 +68,24 @@ public final class IncrementRoute {
 
   /** The text is valid JSON: what fails from here on is its shape. */
   private static long read(byte[] text, JsonReader reader) throws BadRequest, InvalidJson {
-    if (!reader.skipIf('{')) throw shape();
-    if (reader.skipIf('}')) return 1;
-    if (!reader.string().equals("by")) throw shape();
-    reader.require(':');
-    int start = reader.offset();
-    reader.skipValue();
-    String number = new String(text, start, reader.offset() - start, StandardCharsets.UTF_8);
-    if (!reader.skipIf('}')) throw shape();
-    return WholeNumber.of(number).orElseThrow(IncrementRoute::shape);
+    long[] by = {1};
+    new ObjectBody(reader)
+        .fields(
+            List.of("by"),
+            name -> {
+              int start = reader.offset();
+              reader.skipValue();
+              String number =
+                  new String(text, start, reader.offset() - start, StandardCharsets.UTF_8);
+              by[0] =
+                  WholeNumber.of(number)
+                      .orElseThrow(() -> invalid("by must be a whole number of 64 bits"));
+            },
+            fault -> invalid("The body " + fault));
+    return by[0];
   }
 
-  private static BadRequest shape() {
-    return BadRequest.bad(
-        "An increment is {\"by\":n} with a whole number of 64 bits, or nothing",
-        "invalid_increment");
+  private static BadRequest invalid(String fault) {
+    return BadRequest.bad(fault + ". An increment is {\"by\":n}, or nothing", "invalid_increment");
   }
 }

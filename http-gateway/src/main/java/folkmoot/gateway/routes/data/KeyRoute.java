@@ -59,8 +59,8 @@ public final class KeyRoute {
 
   private CompletionStage<HttpResponse> read(
       RequestInfo request, String prefix, String rawKey, ReadLevel defaultLevel) throws BadRequest {
-    String key = Keys.require(PercentDecoding.decode(rawKey));
-    String stored = stored(prefix, key);
+    String key = PercentDecoding.decode(rawKey);
+    String stored = Keys.requireBehind(prefix, key);
     Parameters asked = parameters(request);
     Idempotency.requireNone(request);
     ReadLevel level = asked.level().orElse(defaultLevel);
@@ -71,14 +71,16 @@ public final class KeyRoute {
             new Operation.Read(stored, level, 0, asked.bound(level)),
             asked.region(),
             asked.timeout())
-        .thenApply(answer -> answers.read(request, key, level, condition, answer))
+        .thenApply(
+            answer ->
+                asked.withWarning("GET", answers.read(request, key, level, condition, answer)))
         .thenApply(response -> gateway.regions().told(asked.region(), response));
   }
 
   private CompletionStage<HttpResponse> put(
       RequestInfo request, String prefix, String rawKey, Body body) throws BadRequest {
-    String key = Keys.require(PercentDecoding.decode(rawKey));
-    String stored = stored(prefix, key);
+    String key = PercentDecoding.decode(rawKey);
+    String stored = Keys.requireBehind(prefix, key);
     Parameters asked = parameters(request);
     byte[] value = value(body, settings.limits());
     Operation.Single put =
@@ -91,7 +93,7 @@ public final class KeyRoute {
             conditional(request, put),
             asked,
             Idempotency.of(request, routeOfPut(asked), stored, value))
-        .thenApply(answer -> answers.put(request, key, value, answer));
+        .thenApply(answer -> asked.withWarning("PUT", answers.put(request, key, value, answer)));
   }
 
   /** Names a put for its idempotency key. Another lifetime makes it another request. */
@@ -101,8 +103,8 @@ public final class KeyRoute {
 
   private CompletionStage<HttpResponse> delete(RequestInfo request, String prefix, String rawKey)
       throws BadRequest {
-    String key = Keys.require(PercentDecoding.decode(rawKey));
-    String stored = stored(prefix, key);
+    String key = PercentDecoding.decode(rawKey);
+    String stored = Keys.requireBehind(prefix, key);
     Parameters asked = parameters(request);
     Operation.Delete delete = new Operation.Delete(stored, concern(request, asked));
     return gateway
@@ -111,11 +113,7 @@ public final class KeyRoute {
             conditional(request, delete),
             asked,
             Idempotency.of(request, ROUTE, stored, new byte[0]))
-        .thenApply(answer -> answers.delete(request, key, answer));
-  }
-
-  private static String stored(String prefix, String key) throws BadRequest {
-    return prefix.isEmpty() ? key : Keys.require(prefix + key);
+        .thenApply(answer -> asked.withWarning("DELETE", answers.delete(request, key, answer)));
   }
 
   private static Operation.Write conditional(RequestInfo request, Operation.Single write)

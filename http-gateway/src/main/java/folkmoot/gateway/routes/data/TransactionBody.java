@@ -19,11 +19,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 
 /** Reads {@code {"compare":[…],"then":[…],"else":[…]}}; values stay the bytes they are. */
 public final class TransactionBody {
   private static final List<String> RELATIONS =
       Arrays.stream(Relation.values()).map(Relation::label).toList();
+  private static final List<String> STEPS = List.of("put", "delete", "get", "extend", "increment");
 
   private final byte[] text;
   private final JsonReader reader;
@@ -57,18 +59,28 @@ public final class TransactionBody {
   /** The text is valid JSON: what fails from here on is its shape. */
   private Transaction read() throws BadRequest, InvalidJson {
     reader.skipSpace();
-    objects.fields(List.of("compare", "then", "else"), this::part, shape());
+    objects.fields(
+        List.of("compare", "then", "else"),
+        this::part,
+        fault -> badTransaction("A transaction " + fault));
     if (then.isEmpty() && otherwise.isEmpty())
       throw BadRequest.bad("A transaction needs a step", "empty_transaction");
     return new Transaction(compare, then, otherwise, limits.transactions().maxResultBytes());
   }
 
   private void part(String name) throws BadRequest, InvalidJson {
-    switch (name) {
-      case "compare" ->
-          objects.items(number -> comparison(number, limits.transactions().maxCompares()), shape());
-      case "then" -> objects.items(number -> step(number, then), shape());
-      default -> objects.items(number -> step(number, otherwise), shape());
+    objects.items(number -> item(name, number), badTransaction(name + " must be a list"));
+  }
+
+  private void item(String part, int number) throws BadRequest, InvalidJson {
+    try {
+      switch (part) {
+        case "compare" -> comparison(number, limits.transactions().maxCompares());
+        case "then" -> step(number, then);
+        default -> step(number, otherwise);
+      }
+    } catch (BadRequest refusal) {
+      throw refusal.in(part + "[" + number + "]");
     }
   }
 
@@ -89,18 +101,31 @@ public final class TransactionBody {
       throw BadRequest.bad("Too many comparisons: at most " + most, "too_many_compares");
     Asked asked = new Asked();
     objects.fields(
-        List.of("key", "op", "version", "value"), name -> field(name, asked), badCompare());
-    String key = Keys.require(asked.key.orElseThrow(TransactionBody::badCompare));
-    int operands = (asked.version.isPresent() ? 1 : 0) + (asked.value.isPresent() ? 1 : 0);
-    if (operands != (asked.relation.needsOperand() ? 1 : 0)) throw badCompare();
+        List.of("key", "op", "version", "value"),
+        name -> field(name, asked),
+        fault -> badCompare("A comparison " + fault));
+    String key =
+        Keys.require(asked.key.orElseThrow(() -> badCompare("A comparison needs the field key")));
+    requireOperand(asked);
     if (asked.relation.needsOrder() && asked.value.isPresent()) requireOrder(asked.value.get());
     compare.add(new Comparison(key, asked.relation, asked.version, asked.value));
   }
 
+  private static void requireOperand(Asked asked) throws BadRequest {
+    boolean hasOperand = asked.version.isPresent() || asked.value.isPresent();
+    if (hasOperand != asked.relation.needsOperand())
+      throw badCompare(
+          "The op "
+              + asked.relation.label()
+              + (hasOperand ? " takes neither version nor value" : " needs version or value"));
+    if (asked.version.isPresent() && asked.value.isPresent())
+      throw badCompare("A comparison has version or value, not both");
+  }
+
   private void field(String name, Asked asked) throws BadRequest, InvalidJson {
     switch (name) {
-      case "key" -> asked.key = Optional.of(string(badCompare()));
-      case "op" -> asked.relation = relation(string(badCompare()));
+      case "key" -> asked.key = Optional.of(string(name, TransactionBody::badCompare));
+      case "op" -> asked.relation = relation(string(name, TransactionBody::badCompare));
       case "version" -> asked.version = Optional.of(version());
       default -> asked.value = Optional.of(value());
     }
@@ -131,11 +156,11 @@ public final class TransactionBody {
     int most = limits.transactions().maxSteps();
     if (number >= most) throw BadRequest.bad("Too many steps: at most " + most, "too_many_steps");
     int before = into.size();
-    objects.fields(
-        List.of("put", "delete", "get", "extend", "increment"),
-        kind -> into.add(stepOf(kind)),
-        badStep());
-    if (into.size() != before + 1) throw badStep();
+    objects.fields(STEPS, kind -> into.add(stepOf(kind)), fault -> badStep("A step " + fault));
+    int kinds = into.size() - before;
+    if (kinds != 1)
+      throw badStep(
+          "A step has one of " + String.join(", ", STEPS) + ", and this one has " + kinds);
   }
 
   private Step stepOf(String kind) throws BadRequest, InvalidJson {
@@ -151,7 +176,7 @@ public final class TransactionBody {
         fields,
         name -> {
           switch (name) {
-            case "key" -> asked.key = Optional.of(string(badStep()));
+            case "key" -> asked.key = Optional.of(string(name, TransactionBody::badStep));
             case "ttl" -> asked.ttl = Optional.of(Parameters.ttl(number().orElse(0)));
             case "by" ->
                 asked.by =
@@ -163,16 +188,16 @@ public final class TransactionBody {
             default -> asked.value = Optional.of(value());
           }
         },
-        badStep());
-    String key = Keys.require(asked.key.orElseThrow(TransactionBody::badStep));
+        fault -> badStep(kind + " " + fault));
+    String key = Keys.require(asked.key.orElseThrow(() -> missing(kind, "key")));
     return switch (kind) {
       case "put" -> {
-        byte[] value = asked.value.orElseThrow(TransactionBody::badStep);
+        byte[] value = asked.value.orElseThrow(() -> missing(kind, "value"));
         yield asked.ttl.isPresent()
             ? new Step.PutFor(key, value, asked.ttl.get())
             : new Step.Put(key, value);
       }
-      case "extend" -> new Step.Extend(key, asked.ttl.orElseThrow(TransactionBody::badStep));
+      case "extend" -> new Step.Extend(key, asked.ttl.orElseThrow(() -> missing(kind, "ttl")));
       case "increment" -> new Step.Increment(key, asked.by);
       case "delete" -> new Step.Delete(key);
       default -> new Step.Get(key);
@@ -181,8 +206,9 @@ public final class TransactionBody {
 
   // ---- values
 
-  private String string(BadRequest otherwise) throws BadRequest, InvalidJson {
-    if (text[reader.offset()] != '"') throw otherwise;
+  private String string(String name, Function<String, BadRequest> wrong)
+      throws BadRequest, InvalidJson {
+    if (text[reader.offset()] != '"') throw wrong.apply(name + " must be a string");
     return reader.string();
   }
 
@@ -205,22 +231,19 @@ public final class TransactionBody {
 
   // ---- refusals
 
-  private static BadRequest shape() {
-    return BadRequest.bad(
-        "A transaction is {\"compare\":[…],\"then\":[…],\"else\":[…]} and nothing else",
-        "invalid_transaction");
+  private static BadRequest badTransaction(String fault) {
+    return BadRequest.bad(fault, "invalid_transaction");
   }
 
-  private static BadRequest badCompare() {
-    return BadRequest.bad(
-        "A comparison is {\"key\",\"op\",\"version\" or \"value\"}; exists and absent have neither",
-        "invalid_compare");
+  private static BadRequest badCompare(String fault) {
+    return BadRequest.bad(fault, "invalid_compare");
   }
 
-  private static BadRequest badStep() {
-    return BadRequest.bad(
-        "A step is {\"put\":{\"key\",\"value\"}} with an optional \"ttl\", {\"delete\":{\"key\"}},"
-            + " {\"get\":{\"key\"}}, {\"extend\":{\"key\",\"ttl\"}} or {\"increment\":{\"key\",\"by\"}}",
-        "invalid_step");
+  private static BadRequest badStep(String fault) {
+    return BadRequest.bad(fault, "invalid_step");
+  }
+
+  private static BadRequest missing(String kind, String field) {
+    return badStep(kind + " needs the field " + field);
   }
 }

@@ -44,7 +44,7 @@ record WatchQuery(String prefix, Optional<WatchId> seen, Duration timeout) {
       Parameters.requireKnown(parameter.getKey(), KNOWN);
       String value = parameter.getValue();
       switch (parameter.getKey()) {
-        case "prefix" -> prefix = value.isEmpty() ? value : Keys.require(value);
+        case "prefix" -> prefix = value.isEmpty() ? value : Keys.requireIn("prefix", value);
         case "from" -> from = Optional.of(from(value, groups, ids));
         default -> timeout = Parameters.timeout(value, settings.waits().maxTimeout());
       }
@@ -70,7 +70,7 @@ record WatchQuery(String prefix, Optional<WatchId> seen, Duration timeout) {
       if (!MERGING.contains(name))
         throw BadRequest.unknown("parameter \"" + name + "\"", "unknown_parameter", MERGING);
       String value = parameter.getValue();
-      if (name.equals("prefix")) prefix = value.isEmpty() ? value : Keys.require(value);
+      if (name.equals("prefix")) prefix = value.isEmpty() ? value : Keys.requireIn("prefix", value);
       else timeout = Parameters.timeout(value, settings.waits().maxTimeout());
     }
     return new WatchQuery(prefix, Optional.empty(), timeout);

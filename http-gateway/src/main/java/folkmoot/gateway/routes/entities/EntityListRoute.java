@@ -38,8 +38,8 @@ record EntityListRoute(RouteDependencies shared, StepGate gate, IndexHistory his
         asked.text("cursor").isPresent()
             ? Optional.of(Cursors.read(asked.text("cursor").get()))
             : Optional.empty();
-    if (after.filter(id -> !id.startsWith(prefix) || !EntityLimits.isName(id)).isPresent())
-      throw Cursors.refused();
+    if (after.isPresent() && !EntityLimits.isName(after.get())) throw Cursors.refused();
+    if (after.isPresent() && !after.get().startsWith(prefix)) throw Cursors.ofAnotherPrefix();
     GatewaySettings.Scans scans = shared.settings().limits().scans();
     Duration timeout = asked.timeout(shared.settings().waits());
     EntityQuery query =
@@ -68,14 +68,12 @@ record EntityListRoute(RouteDependencies shared, StepGate gate, IndexHistory his
     String value =
         asked
             .text("value")
-            .filter(IndexKeys::isValue)
             .orElseThrow(
-                () ->
-                    BadRequest.bad(
-                        "An index needs the parameter value, of at most "
-                            + EntityLimits.INDEX_VALUE_BYTES
-                            + " bytes",
-                        "invalid_parameter"));
+                () -> BadRequest.bad("An index needs the parameter value", "invalid_parameter"));
+    if (!IndexKeys.isValue(value))
+      throw BadRequest.bad(
+          "The parameter value is too long: at most " + EntityLimits.INDEX_VALUE_BYTES + " bytes",
+          "invalid_parameter");
     if (!index.get().matches("[A-Za-z0-9-]{1,64}")) throw unknownIndex(type, index.get());
     // Without that format the index is never built, and waiting for it would not help.
     int format = offeredIndexes(type).contains(index.get()) ? Format.ASK_AND_INDEX.level() : 0;

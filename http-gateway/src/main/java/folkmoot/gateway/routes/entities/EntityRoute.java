@@ -19,6 +19,7 @@ import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.ServiceQuery;
 import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.gateway.routes.data.WatchRoute;
+import folkmoot.protocol.TextRule;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
@@ -42,7 +43,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -51,7 +51,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 public final class EntityRoute {
   private static final List<String> OF_READS =
       List.of("consistency", "timeout", "max_staleness", "max_lag", "region");
-  private static final Pattern TYPE = Pattern.compile("[a-z0-9-]{1,64}");
+  private static final TextRule TYPE = new TextRule("[a-z0-9-]", "[a-z0-9-]", 64);
   private static final byte[] NO_FIELDS = {'{', '}'};
 
   private final RouteDependencies shared;
@@ -145,10 +145,12 @@ public final class EntityRoute {
   }
 
   private static String type(String type) throws BadRequest {
-    if (!TYPE.matcher(type).matches())
+    Optional<String> fault = TYPE.fault(type);
+    if (fault.isPresent())
       throw new BadRequest(
           404,
-          "No node has this entity type: a name is 1 to 64 of a-z, 0-9 and -",
+          "No node has this entity type: a name is 1 to 64 of a-z, 0-9 and -, but this one "
+              + fault.get(),
           EntityRefusals.UNKNOWN_TYPE);
     return type;
   }

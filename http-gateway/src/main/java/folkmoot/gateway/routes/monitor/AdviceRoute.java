@@ -88,10 +88,7 @@ public final class AdviceRoute {
   }
 
   private Needs needs(byte[] text) throws BadRequest {
-    BadRequest shape =
-        BadRequest.bad(
-            "The body must be an object with the string dataType; it may have the booleans writesDuringPartition and untrustedNodes",
-            "invalid_needs");
+
     SortedMap<String, String> fields = new TreeMap<>();
     try {
       JsonReader.requireValue(text, maxJsonDepth);
@@ -101,12 +98,14 @@ public final class AdviceRoute {
               List.of(DATA_TYPE, PARTITION, UNTRUSTED),
               name -> {
                 byte first = text[reader.offset()];
-                if (name.equals(DATA_TYPE) ? first != '"' : first != 't' && first != 'f')
-                  throw shape;
+                boolean isText = name.equals(DATA_TYPE);
+                if (isText && first != '"') throw invalid(name + " must be a string");
+                if (!isText && first != 't' && first != 'f')
+                  throw invalid(name + " must be true or false");
                 if (first != '"') reader.skipValue();
                 fields.put(name, first == '"' ? reader.string() : Boolean.toString(first == 't'));
               },
-              shape);
+              fault -> invalid("The body " + fault));
     } catch (InvalidJson invalid) {
       throw BadRequest.invalidJson(invalid);
     }
@@ -118,5 +117,9 @@ public final class AdviceRoute {
         type,
         Boolean.parseBoolean(fields.get(PARTITION)),
         Boolean.parseBoolean(fields.get(UNTRUSTED)));
+  }
+
+  private static BadRequest invalid(String fault) {
+    return BadRequest.bad(fault, "invalid_needs");
   }
 }

@@ -82,9 +82,13 @@ public final class MonitorRoutes {
       String given = name.strip();
       cut.add(nodes.contains(given) ? given : given.replaceFirst("^n(?=[0-9]+$)", "node-"));
     }
-    if (nodes.containsAll(cut) && cut.size() < nodes.size()) return cut;
+    Optional<String> unknown = cut.stream().filter(name -> !nodes.contains(name)).findFirst();
+    if (unknown.isEmpty() && cut.size() < nodes.size()) return cut;
     throw BadRequest.bad(
-        "cut must name some but not all of these nodes, with commas between: "
+        unknown
+                .map(name -> "There is no node " + BadRequest.quoted(name))
+                .orElse("These are all nodes")
+            + ": cut must name some but not all of these nodes, with commas between: "
             + String.join(", ", nodes),
         "invalid_cut");
   }

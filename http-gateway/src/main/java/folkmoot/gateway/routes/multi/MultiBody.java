@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.ObjectBody;
 import folkmoot.gateway.routes.common.PlainHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -43,6 +44,7 @@ public final class MultiBody {
           HttpMethods.POST,
           HttpMethods.PATCH,
           HttpMethods.DELETE);
+  private static final List<String> FIELDS = List.of("id", "method", "path", "headers", "body");
 
   /** Those that say who asks are taken from the outer request. */
   private static final List<String> HEADERS =
@@ -89,7 +91,7 @@ public final class MultiBody {
         lines.add(line);
       }
     } catch (JsonProcessingException malformed) {
-      throw invalid("this is no valid JSON");
+      throw invalid("this is no valid JSON at column " + parser.currentLocation().getColumnNr());
     }
     if (lines.isEmpty()) throw invalid("a request needs at least one line");
     return lines;
@@ -109,10 +111,13 @@ public final class MultiBody {
       else if (name.equals("path") && path == null) path = ascii("path", '!', MAX_PATH);
       else if (name.equals("headers") && headers == null) headers = headers();
       else if (name.equals("body") && body == null) body = body();
-      else throw invalid("allowed are id, method, path, headers and body, each once");
+      else if (FIELDS.contains(name))
+        throw invalid("it has the field " + BadRequest.quoted(name) + " twice");
+      else throw invalid("it " + ObjectBody.unknownField(name, FIELDS));
     }
-    if (id == null || method == null || path == null)
-      throw invalid("id, method and path are needed");
+    if (id == null) throw invalid("id is missing");
+    if (method == null) throw invalid("method is missing");
+    if (path == null) throw invalid("path is missing");
     if (!path.startsWith("/")) throw invalid("path begins with /");
     return new Line(
         id, method, path, headers == null ? List.of() : headers, body == null ? "" : body);
@@ -146,7 +151,11 @@ public final class MultiBody {
 
   private String headerName(String given) throws BadRequest {
     for (String name : HEADERS) if (name.equalsIgnoreCase(given)) return name;
-    throw invalid("allowed are the headers " + String.join(", ", HEADERS));
+    throw invalid(
+        "allowed are the headers "
+            + String.join(", ", HEADERS)
+            + ", and not "
+            + BadRequest.quoted(given));
   }
 
   private String body() throws IOException, BadRequest {

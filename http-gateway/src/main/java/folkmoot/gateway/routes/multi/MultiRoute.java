@@ -64,12 +64,10 @@ public final class MultiRoute {
     if (!request.method().equals("POST")) throw BadRequest.method(Route.MULTI.methods());
     if (!request.target().query().isEmpty())
       throw BadRequest.bad("Parameters belong into the path of each line", "unknown_parameter");
-    if (request.idempotencyKey().isPresent()
-        || !request.conditions().areNone()
-        || request.notOffered().isPresent())
-      throw BadRequest.bad(
-          "Idempotency-Key, X-Causal-Context and conditions belong into the headers of each line",
-          "invalid_header");
+    if (request.idempotencyKey().isPresent()) throw misplaced("Idempotency-Key");
+    if (request.conditions().ifMatch().isPresent()) throw misplaced("If-Match");
+    if (request.conditions().ifNoneMatch().isPresent()) throw misplaced("If-None-Match");
+    if (request.notOffered().isPresent()) throw misplaced(request.notOffered().get());
     List<MultiBody.Line> lines = MultiBody.parse(body.bytes(MultiBody.MAX_BYTES, "Request"));
     HttpRequest sender = sender(request);
     long beganNanos = System.nanoTime();
@@ -144,5 +142,9 @@ public final class MultiRoute {
         Source.unfoldAsync(
             run, same -> run.next().thenApply(next -> next.map(bytes -> Pair.create(run, bytes))));
     return HttpEntities.create(LINES, AnswerParts.stream(shared.system(), lines, run::close));
+  }
+
+  private static BadRequest misplaced(String header) {
+    return BadRequest.bad(header + " belongs into the headers of each line", "invalid_header");
   }
 }

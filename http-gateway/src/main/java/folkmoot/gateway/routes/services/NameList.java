@@ -31,7 +31,7 @@ record NameList(String prefix, Optional<String> after, int limit, int mostBytes)
         query.text("cursor").isEmpty()
             ? Optional.empty()
             : Optional.of(Cursors.read(query.text("cursor").get()));
-    if (after.filter(name -> !name.startsWith(prefix)).isPresent()) throw Cursors.refused();
+    if (after.filter(name -> !name.startsWith(prefix)).isPresent()) throw Cursors.ofAnotherPrefix();
     return new NameList(prefix, after, query.limit(scans), scans.maxBytes());
   }
 

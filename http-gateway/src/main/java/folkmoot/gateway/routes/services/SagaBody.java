@@ -82,7 +82,10 @@ record SagaBody(GatewaySettings settings, KeyspaceCache keyspaces, Clearance cle
                     new SagaInputs(kept, Optional.of(name).filter(own -> keepsResult))))
             : Optional.empty();
     if (compensation.isPresent() && !group(action).equals(group(compensation.get())))
-      throw step.wrong("must have two calls, or two transactions on one partition of one keyspace");
+      throw step.wrong(
+          group(action).isPresent() == group(compensation.get()).isPresent()
+              ? "must have both transactions on one partition of one keyspace"
+              : "must have two calls, or two transactions, as action and compensation");
     return new SagaStep(
         name,
         action,
@@ -157,9 +160,10 @@ record SagaBody(GatewaySettings settings, KeyspaceCache keyspaces, Clearance cle
                     BadRequest.bad(
                         "There is no keyspace \"" + name + "\": create it first",
                         UNKNOWN_KEYSPACE));
-    if (KeyspaceContent.of(keyspace.settings()) != KeyspaceContent.KEYS)
+    KeyspaceContent content = KeyspaceContent.of(keyspace.settings());
+    if (content != KeyspaceContent.KEYS)
       throw BadRequest.bad(
-          "The keyspace \"" + name + "\" holds streams: a step needs one with keys",
+          "The keyspace \"" + name + "\" holds " + content.label() + ": a step needs one with keys",
           "internal_keyspace");
     EngineType type = new Offers(keyspaces.types()).type(keyspace);
     if (!type.features().contains(Feature.TRANSACTION))

@@ -3,8 +3,8 @@ package folkmoot.gateway.routes.services;
 import folkmoot.gateway.json.JsonParts;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.JsonFields;
+import folkmoot.protocol.TextRule;
 import folkmoot.protocol.data.JsonPointer;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,20 +19,20 @@ import java.util.TreeMap;
  */
 record SagaInputs(List<String> earlier, Optional<String> own) {
   private static final int MAX_INPUTS = 32;
+  private static final TextRule NAME = new TextRule("[A-Za-z_]", "[A-Za-z0-9_-]", 64);
 
   SortedMap<String, String> read(JsonFields call) throws BadRequest {
     SortedMap<String, String> inputs = new TreeMap<>();
     if (!call.has("inputs")) return inputs;
     Set<String> names = fieldsOf(call, "inputs");
-    if (names.size() > MAX_INPUTS
-        || !names.stream().allMatch(name -> name.matches("[A-Za-z_][A-Za-z0-9_-]{0,63}")))
-      throw call.wrong(
-          "inputs",
-          "must have at most "
-              + MAX_INPUTS
-              + " names, each of 1 to 64 ASCII letters, digits, _ and -");
-    if (call.has("body") && !Collections.disjoint(fieldsOf(call, "body"), names))
-      throw call.wrong("body", "must have no field with the name of an input");
+    if (names.size() > MAX_INPUTS)
+      throw call.wrong("inputs", "must have at most " + MAX_INPUTS + " names");
+    for (String name : names) requireName(call, name);
+    if (call.has("body"))
+      for (String field : fieldsOf(call, "body"))
+        if (names.contains(field))
+          throw call.wrong(
+              "body", "must have no field with the name of an input, but has " + field);
     JsonFields pointers = call.object("inputs", names.toArray(String[]::new));
     for (String name : names) {
       String text = pointers.string(name);
@@ -51,6 +51,17 @@ record SagaInputs(List<String> earlier, Optional<String> own) {
       inputs.put(name, text);
     }
     return inputs;
+  }
+
+  private static void requireName(JsonFields call, String name) throws BadRequest {
+    Optional<String> fault = NAME.fault(name);
+    if (fault.isPresent())
+      throw call.wrong(
+          "inputs",
+          "must have names of 1 to 64 ASCII letters, digits, _ and -, which begin with a letter or _, but "
+              + BadRequest.quoted(name)
+              + " "
+              + fault.get());
   }
 
   private static Set<String> fieldsOf(JsonFields call, String name) throws BadRequest {

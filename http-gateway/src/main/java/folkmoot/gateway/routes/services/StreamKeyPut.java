@@ -74,24 +74,29 @@ final class StreamKeyPut {
     this.shared = shared;
     this.request = request;
     this.stream = stream;
-    this.key = Keys.require(PercentDecoding.decode(rawKey));
-    this.stored = Keys.require(StreamKeys.keysAt(stream) + key);
+    this.key = PercentDecoding.decode(rawKey);
+    this.stored = Keys.requireBehind(StreamKeys.keysAt(stream), key);
     this.asked = Parameters.of(request.target(), PARAMETERS, shared.settings().waits());
     this.value = KeyRoute.value(body, shared.settings().limits());
     this.condition = request.conditions().parsed();
     this.change = Optional.ofNullable(request.target().parameters().get(CHANGE));
-    if (change.isPresent() && !isAllowed(change.get().getBytes(UTF_8)))
-      throw BadRequest.bad(
-          "The parameter change must be JSON of at most " + MAX_CHANGE_BYTES + " bytes",
-          "invalid_parameter");
+    if (change.isPresent()) requireChange(change.get().getBytes(UTF_8));
   }
 
-  private boolean isAllowed(byte[] json) {
+  private void requireChange(byte[] json) throws BadRequest {
+    if (json.length > MAX_CHANGE_BYTES)
+      throw BadRequest.bad(
+          "The parameter change has "
+              + json.length
+              + " bytes, and at most "
+              + MAX_CHANGE_BYTES
+              + " are allowed",
+          "invalid_parameter");
     try {
       JsonReader.requireValue(json, shared.settings().limits().maxJsonDepth());
-      return json.length <= MAX_CHANGE_BYTES;
     } catch (InvalidJson invalid) {
-      return false;
+      throw BadRequest.bad(
+          "The parameter change must be JSON: " + invalid.getMessage(), "invalid_parameter");
     }
   }
 
@@ -198,7 +203,8 @@ final class StreamKeyPut {
   }
 
   private CompletionStage<HttpResponse> response(Answer answer) {
-    return CompletableFuture.completedFuture(shared.answers().put(request, key, value, answer));
+    return CompletableFuture.completedFuture(
+        asked.withWarning("PUT", shared.answers().put(request, key, value, answer)));
   }
 
   /** Goes on with the present version of the key, which is 0 if it is absent. */

@@ -26,7 +26,7 @@ final class StreamList {
     ServiceQuery query = request.query();
     query.allow("prefix", "after", "key", "cursor", "limit");
     Optional<String> key = query.text("key");
-    if (key.isPresent()) Keys.require(key.get());
+    if (key.isPresent()) Keys.requireIn("key", key.get());
     String base = key.isEmpty() ? StreamKeys.version("") : StreamKeys.KEYS;
     String prefix = base + name(query, "prefix");
     Optional<String> cursor = query.text("cursor");
@@ -35,7 +35,7 @@ final class StreamList {
         cursor.isPresent()
             ? Cursors.read(cursor.get())
             : base + StreamKeys.changesOf(name(query, "after"));
-    if (cursor.isPresent() && !after.startsWith(prefix)) throw Cursors.refused();
+    if (cursor.isPresent() && !after.startsWith(prefix)) throw Cursors.ofAnotherPrefix();
     ScanRange range =
         new ScanRange(prefix, Optional.empty(), query.limit(scans), scans.maxBytes())
             .within(
