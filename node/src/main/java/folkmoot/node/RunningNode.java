@@ -146,7 +146,6 @@ public final class RunningNode {
             new GatewaySettings.Identity(
                 settings.where().nodeId(), settings.region(), settings.datacenter(), exposure));
     gateway.access().ifPresent(access -> AccessFile.requireUsable(access.file()));
-    UnusedSettings.of(config).forEach(LOG::warn);
     requireFree(gateway.address().host(), gateway.address().port());
     requireFree(settings.where().bindHost(), settings.where().remotePort());
     PrometheusMeters meters = new PrometheusMeters();
@@ -163,6 +162,7 @@ public final class RunningNode {
           DataDirectory.open(
               settings.dataDir(), settings.where().nodeId(), resources.store(), meters);
       isAccepted = true;
+      UnusedSettings.of(config).forEach(LOG::warn);
       LOG.info(
           "the node has {}, {}",
           resources,
