@@ -20,6 +20,7 @@ import folkmoot.node.plugin.Plugins;
 import folkmoot.node.settings.NodeSettings;
 import folkmoot.node.settings.Resources;
 import folkmoot.node.settings.TlsSettings;
+import folkmoot.node.settings.UnusedSettings;
 import folkmoot.node.time.Clock;
 import folkmoot.node.time.PreciseTimer;
 import folkmoot.node.tls.NodeTls;
@@ -161,6 +162,7 @@ public final class RunningNode {
           DataDirectory.open(
               settings.dataDir(), settings.where().nodeId(), resources.store(), meters);
       isAccepted = true;
+      UnusedSettings.of(config).forEach(LOG::warn);
       LOG.info(
           "the node has {}, {}",
           resources,
