@@ -3063,6 +3063,8 @@ components:
               migratedVersion: { type: integer, format: int32 }
               hadIndex: { type: boolean }
               version: { type: integer, format: int64 }
+        typeVersion: { type: integer, format: int32, description: "Of the code that has computed the values of the index. It is absent without an index, and while no node with the type answers." }
+        migratedVersion: { type: integer, format: int32, description: "Code below this version would compute other values." }
         cursor: { type: [string, "null"] }
     EntityTypes:
       type: object

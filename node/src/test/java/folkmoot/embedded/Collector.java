@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /** Subscribes to a publisher, and asks for one item at a time. */
-final class Collector<T> implements Flow.Subscriber<T>, AutoCloseable {
+public final class Collector<T> implements Flow.Subscriber<T>, AutoCloseable {
   private final BlockingQueue<T> items = new LinkedBlockingQueue<>();
   private final CompletableFuture<Void> end = new CompletableFuture<>();
   private Flow.Subscription subscription;
@@ -21,7 +21,7 @@ final class Collector<T> implements Flow.Subscriber<T>, AutoCloseable {
     publisher.subscribe(this);
   }
 
-  static <T> List<T> all(Flow.Publisher<T> publisher) {
+  public static <T> List<T> all(Flow.Publisher<T> publisher) {
     Collector<T> collector = new Collector<>(publisher);
     collector.ended().join();
     return new ArrayList<>(collector.items);

@@ -18,11 +18,6 @@ import java.util.stream.IntStream;
  * @param checksum of the backup
  */
 record EntityPause(ClusterAccess cluster, String keyspace, int partitions, String checksum) {
-  /** The hosts build the indexes again after a restore, so their progress is no content. */
-  static boolean isContent(BackupRecord record) {
-    return !record.key().equals(EntityKeys.PAUSED) && !IndexKeys.isProgress(record.key());
-  }
-
   /**
    * Tells whether an interrupted restore of this backup has loaded all, and has begun to release.
    */

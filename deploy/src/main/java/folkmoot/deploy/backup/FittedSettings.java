@@ -5,8 +5,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.protocol.catalog.KeyspaceContent;
+import folkmoot.protocol.catalog.Partitioning;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -76,13 +78,23 @@ final class FittedSettings {
   /** Gives {@code notes} a sentence for each setting in which a keyspace that exists differs. */
   static void nameDifferences(
       String name, ObjectNode stored, JsonNode existing, Consumer<String> notes) {
-    for (Map.Entry<String, JsonNode> setting : stored.properties()) {
+    // A backup has only the settings that were chosen.
+    ObjectNode all = stored.deepCopy();
+    all.putIfAbsent(Partitioning.OPTION, all.textNode(Partitioning.KEY.label()));
+    if (all.path("strategy").asText().equals("raft"))
+      all.putIfAbsent("w", all.textNode("majority"));
+    for (Map.Entry<String, JsonNode> setting : all.properties()) {
       String wanted = text(setting.getValue());
       JsonNode found = existing.path(setting.getKey());
       if (found.isMissingNode() || wanted.equals(text(found))) continue;
       notes.accept(
-          "%s exists, and keeps %s=%s instead of %s as in the backup"
-              .formatted(name, setting.getKey(), text(found), wanted));
+          String.format(
+              Locale.ROOT,
+              "%s exists, and keeps %s=%s instead of %s as in the backup",
+              name,
+              setting.getKey(),
+              text(found),
+              wanted));
     }
   }
 

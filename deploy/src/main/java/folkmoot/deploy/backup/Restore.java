@@ -10,6 +10,7 @@ import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.catalog.Partitioning;
+import folkmoot.protocol.entity.EntityKeys;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -193,14 +194,15 @@ public final class Restore implements AutoCloseable {
       if (loaded.contains(name)) continue;
       if (toCreate.containsKey(name)) cluster.create(name, toCreate.remove(name));
       if (pauses.containsKey(name)) pauses.get(name).pause();
+      Manifest.Entry entry = keyspaces.get(name);
+      // A state can be read as soon as it is loaded, and its meaning may depend on this.
+      for (int number = 0; pauses.containsKey(name) && number < entry.partitions().size(); number++)
+        pauses.get(name).keepThatThereWereIndexes(number, file.records(entry, number));
       boolean hasNewVersions = true;
       for (PartitionRestore partition : partitions(name)) {
         hasNewVersions &= partition.renewVersions();
         partition.load(terminal).forEach(key -> tooLarge.add(name + ": " + Terminal.plain(key)));
       }
-      Manifest.Entry entry = keyspaces.get(name);
-      for (int number = 0; pauses.containsKey(name) && number < entry.partitions().size(); number++)
-        pauses.get(name).keepThatThereWereIndexes(number, file.records(entry, number));
       if (!hasNewVersions)
         warnings.add(
             name
@@ -213,7 +215,7 @@ public final class Restore implements AutoCloseable {
     Manifest.Entry entry = keyspaces.get(name);
     Repartitioned sorted = repartitioned.get(name);
     Predicate<BackupRecord> isContent =
-        pauses.containsKey(name) ? EntityPause::isContent : record -> true;
+        record -> !pauses.containsKey(name) || EntityKeys.isRestored(record.key());
     return IntStream.range(0, sorted == null ? entry.partitions().size() : sorted.partitions())
         .mapToObj(
             partition ->

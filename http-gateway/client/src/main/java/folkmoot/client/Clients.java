@@ -54,7 +54,7 @@ public final class Clients {
 
   /** Reads the answer that has a page of entities. */
   public static <S> List<Versioned<S>> entities(EntityType<?, S, ?> type, Response answer) {
-    return Fields.of(answer.body()).objects("entities").stream()
+    return EntityValues.checkedPage(type, Fields.of(answer.body())).objects("entities").stream()
         .map(item -> EntityValues.versioned(type, item, ""))
         .toList();
   }

@@ -7,6 +7,7 @@ import folkmoot.entity.json.SealedTypes;
 import folkmoot.entity.json.TypeJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 
 /**
  * Writes commands and reads the answers of entities. The nodes read these values, too, so the
@@ -61,6 +62,20 @@ final class EntityValues {
     } catch (IOException unreadable) {
       throw invalid(unfit, unreadable);
     }
+  }
+
+  /** Refuses the page of an index whose values are not of the states as this code reads them. */
+  static Fields checkedPage(EntityType<?, ?, ?> type, Fields page) {
+    if (page.has("typeVersion")
+        && (page.number("migratedVersion") > type.version()
+            || type.afterIndex().lastMigratedVersion() > page.number("typeVersion")))
+      throw invalid(
+          String.format(
+              Locale.ROOT,
+              "The index of version %s does not fit %s: a migration lies between them",
+              page.number("typeVersion"),
+              type));
+    return page;
   }
 
   /** Reads an entity of a list or of a watch. A failure names its id, and the change. */

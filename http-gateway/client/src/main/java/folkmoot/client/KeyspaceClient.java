@@ -209,13 +209,13 @@ public final class KeyspaceClient {
   }
 
   private Pages<Fields> pages(Supplier<Call> first, String field) {
-    return calls.pages(
-        first,
-        field,
-        page ->
-            Optional.of(page.text("cursor"))
-                .filter(cursor -> !cursor.isEmpty())
-                .map(cursor -> first.get().withParameter("cursor", Text.escaped(cursor))));
+    return calls.pages(first, field, page -> following(first, page));
+  }
+
+  private static Optional<Call> following(Supplier<Call> first, Fields page) {
+    return Optional.of(page.text("cursor"))
+        .filter(cursor -> !cursor.isEmpty())
+        .map(cursor -> first.get().withParameter("cursor", Text.escaped(cursor)));
   }
 
   /**
@@ -414,7 +414,10 @@ public final class KeyspaceClient {
                         "GET", path() + "/entities/" + type.name(), "", place(Optional.empty())))
                 .withParameter("limit", PAGE_KEYS);
     return calls.publish(
-        () -> pages(first, "entities"), item -> EntityValues.versioned(type, item, ""));
+        () ->
+            calls.pages(
+                first, "entities", page -> following(first, EntityValues.checkedPage(type, page))),
+        item -> EntityValues.versioned(type, item, ""));
   }
 
   /**

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.Module;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -49,6 +50,9 @@ public final class EntityType<C, S, R> {
   private final Definition<C, S, R> definition;
   private final Options<S> options;
   private final Migrations migrations;
+
+  /** It is kept, since each instance of a type with modules or aliases gets mappers of its own. */
+  private volatile EntityType<C, S, R> afterIndex;
 
   private EntityType(Definition<C, S, R> definition, Migrations migrations, Options<S> options) {
     this.definition = definition;
@@ -155,19 +159,32 @@ public final class EntityType<C, S, R> {
 
   /** Returns this type as it reads the states of a keyspace in which it has had an index. */
   public EntityType<C, S, R> afterIndex() {
-    return migrations.doubtfulStep().orElse(0) > 1
-        ? new EntityType<>(definition, migrations.exact(), options)
-        : this;
+    if (migrations.doubtfulStep().orElse(0) < 2) return this;
+    if (afterIndex == null) afterIndex = new EntityType<>(definition, migrations.exact(), options);
+    return afterIndex;
   }
 
-  /** Returns a warning if the meaning of {@link #migrate} in this type depends on an index. */
+  /**
+   * Returns a warning if the meaning of {@link #migrate} in this type depends on an index.
+   *
+   * @throws IllegalArgumentException if its step never runs, because the type names no version
+   */
   public Optional<String> doubtAboutMigration() {
+    if (migrations.lacksVersion())
+      throw new IllegalArgumentException(
+          "the entity type "
+              + name()
+              + " has a migration, but no version, so it never runs: use migrateTo(version, step)");
     int step = migrations.doubtfulStep().orElse(0);
     if (step < 2) return Optional.empty();
     return Optional.of(
-        ("The migration of %s runs on the states below version %s if the type has or had an index,"
-                + " and else below %s. Say which you mean: migrateTo(%2$s, step) or migrateTo(%3$s, step)")
-            .formatted(this, step, version()));
+        String.format(
+            Locale.ROOT,
+            "The migration of %s runs on the states below version %s if the type has or had an index,"
+                + " and else below %s. Say which you mean: migrateTo(%2$s, step) or migrateTo(%3$s, step)",
+            this,
+            step,
+            version()));
   }
 
   /** Returns all migrations as one function. */

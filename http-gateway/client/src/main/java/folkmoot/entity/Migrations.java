@@ -40,11 +40,9 @@ final class Migrations {
   }
 
   Migrations at(int version) {
-    if (version < highestTarget)
-      throw new IllegalArgumentException(
-          "has a migration to version " + highestTarget + ", so it cannot be version " + version);
     var next = new TreeMap<>(steps);
     if (next.containsKey(UNNAMED)) add(next, version, next.remove(UNNAMED));
+    if (version < highestTarget) throw aboveVersion(highestTarget, version);
     return new Migrations(version, next, isExact, highestTarget).checked();
   }
 
@@ -83,7 +81,18 @@ final class Migrations {
     if (version() > 1 && !isSingle() && !steps.headMap(1, true).isEmpty())
       throw new IllegalArgumentException(
           "has a migration to version 1, which never runs: use migrateTo(version, step)");
+    if (!isSingle() && steps.higherKey(version()) != null)
+      throw aboveVersion(steps.lastKey(), version());
     return this;
+  }
+
+  private static IllegalArgumentException aboveVersion(int step, int version) {
+    return new IllegalArgumentException(
+        "has a migration to version " + step + ", so it cannot be version " + version);
+  }
+
+  boolean lacksVersion() {
+    return steps.containsKey(UNNAMED);
   }
 
   private boolean isSingle() {
@@ -113,6 +122,7 @@ final class Migrations {
     JsonNode state = stored;
     for (var step : chain().tailMap(Math.min(storedVersion, version()), false).entrySet()) {
       state = step.getValue().apply(version, state);
+      if (state == null || state.isNull() || state.isMissingNode()) break;
       version = step.getKey();
     }
     return state;

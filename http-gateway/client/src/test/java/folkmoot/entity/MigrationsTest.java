@@ -1,10 +1,19 @@
 package folkmoot.entity;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import folkmoot.entity.json.TypeJson;
+import java.time.Year;
 import java.util.List;
 import java.util.function.BiFunction;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -68,6 +77,8 @@ class MigrationsTest {
             () -> TYPE.migrateTo(2, step("a")).migrate(step("b")),
             () -> TYPE.migrateTo(2, step("a")).migrateTo(2, step("b")),
             () -> TYPE.migrateTo(3, step("a")).version(2),
+            () -> TYPE.version(2).migrate(step("a")).version(4).migrate(step("b")).version(3),
+            () -> TYPE.version(3).migrate(step("a")).version(2).index("i", state -> state),
             () -> TYPE.migrateTo(1, step("a")));
     for (ThrowingCallable type : types)
       assertThatThrownBy(type)
@@ -93,5 +104,32 @@ class MigrationsTest {
     assertThat(type.doubtAboutMigration()).isEmpty();
     assertThat(type.version(3).doubtAboutMigration().orElseThrow()).contains("migrateTo(2, step)");
     assertThat(from(2, type.version(3).afterIndex())).isEmpty();
+  }
+
+  @Test
+  void aStepThatReturnsNoStateFailsAlsoBeforeAnother() {
+    for (JsonNode nothing : new JsonNode[] {null, NullNode.instance, MissingNode.getInstance()}) {
+      var type =
+          TYPE.migrateTo(2, (version, state) -> nothing)
+              .migrateTo(3, (version, state) -> new TextNode("was " + state));
+      assertThatThrownBy(() -> TypeJson.state(type, 1, "\"a\"".getBytes(UTF_8)))
+          .hasMessageContaining("returned no state");
+    }
+  }
+
+  @Test
+  void aModuleThatJacksonWouldSkipIsRefusedByName() {
+    SimpleModule text =
+        new SimpleModule("own").addSerializer(Long.class, ToStringSerializer.instance);
+    SimpleModule dates =
+        new JavaTimeModule().addSerializer(Year.class, ToStringSerializer.instance);
+
+    assertThatThrownBy(() -> TypeJson.of(TYPE.modules(new SimpleModule("own")).modules(text)))
+        .hasMessageContaining("the module own");
+    assertThatThrownBy(() -> TypeJson.of(TYPE.modules(dates)))
+        .hasMessageContaining("the module jackson-datatype-jsr310");
+    assertThat(TypeJson.of(TYPE.modules(text, text, new JavaTimeModule(), new Jdk8Module())))
+        .as("nothing is lost")
+        .isNotNull();
   }
 }

@@ -2,6 +2,7 @@ package folkmoot.pekko;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import folkmoot.client.EventStream;
 import folkmoot.client.FolkmootClient;
 import folkmoot.client.FolkmootException;
@@ -15,6 +16,7 @@ import java.util.concurrent.Flow;
 import java.util.function.Function;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.event.LoggingAdapter;
 import org.apache.pekko.stream.javadsl.JavaFlowSupport;
 import org.apache.pekko.stream.javadsl.Source;
 
@@ -25,15 +27,29 @@ final class Connection {
 
   private final FolkmootClient client;
   private final String name;
-  private final Config newKeyspace;
+  private final LoggingAdapter log;
   private final LiveStreams live;
+  private Config newKeyspace = ConfigFactory.empty();
+  private boolean hasCreated;
   private CompletableFuture<Opened> opened;
 
-  Connection(ActorSystem system, FolkmootClient client, Config settings) {
+  Connection(ActorSystem system, FolkmootClient client, String name) {
     this.client = client;
-    this.name = settings.getString("keyspace");
-    this.newKeyspace = settings.getConfig("new-keyspace");
+    this.name = name;
+    this.log = system.log();
     this.live = new LiveStreams(system);
+  }
+
+  /** Each plug-in that shares the keyspace may have settings for its creation. */
+  synchronized void addToNewKeyspace(Config more) {
+    if (!hasCreated) newKeyspace = newKeyspace.withFallback(more);
+    if (!more.withFallback(newKeyspace).equals(newKeyspace))
+      log.warning(
+          "Another plug-in creates the keyspace {} with {}, so new-keyspace = {} is not used."
+              + " Set it in the block that they share",
+          name,
+          newKeyspace.root().unwrapped(),
+          more.root().unwrapped());
   }
 
   LiveStreams live() {
@@ -83,7 +99,8 @@ final class Connection {
     return new Opened(client.keyspace(name), found.path("groups").size());
   }
 
-  private CompletableFuture<Void> create() {
+  private synchronized CompletableFuture<Void> create() {
+    hasCreated = true;
     Map<String, Object> settings = new HashMap<>(newKeyspace.root().unwrapped());
     settings.put("content", "streams");
     return client

@@ -70,9 +70,12 @@ final class Connections implements Extension {
   }
 
   Connection keyspace(Config settings) {
-    return keyspaces.computeIfAbsent(
-        new Place(client(settings), settings.getString("keyspace")),
-        place -> new Connection(system, place.client(), settings));
+    Connection shared =
+        keyspaces.computeIfAbsent(
+            new Place(client(settings), settings.getString("keyspace")),
+            place -> new Connection(system, place.client(), place.keyspace()));
+    shared.addToNewKeyspace(settings.getConfig("new-keyspace"));
+    return shared;
   }
 
   /**

@@ -3,15 +3,24 @@ package folkmoot.pekko;
 import folkmoot.client.EventStream;
 import folkmoot.client.StoredEvent;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.journal.Tagged;
 
 /**
  * Gives the copier the journal of Folkmoot. Unlike Pekko's interface it shows tags, and takes gaps.
+ *
+ * @param expectedTags must agree with the stored ones
  */
-record CopiedStreams(Connection connection, EventCodec codec, long maxWriteBytes)
+record CopiedStreams(
+    Connection connection,
+    EventCodec codec,
+    long maxWriteBytes,
+    Optional<BiFunction<String, Object, Set<String>>> expectedTags)
     implements CopiedJournal {
   private EventStream stream(String id) {
     return Stages.await(connection.stream(id));
@@ -37,6 +46,16 @@ record CopiedStreams(Connection connection, EventCodec codec, long maxWriteBytes
   private PersistentRepr withTags(StoredEvent stored) {
     PersistentRepr event = codec.decode(stored);
     Set<String> tags = EventCodec.tags(stored);
+    Set<String> expected =
+        expectedTags.map(given -> given.apply(stored.stream(), event.payload())).orElse(tags);
+    if (!expected.equals(tags))
+      throw new IllegalStateException(
+          String.format(
+              Locale.ROOT,
+              "the event %s has the tags %s, but JournalCopier.tags gives %s",
+              stored.version(),
+              tags,
+              expected));
     return tags.isEmpty() ? event : event.withPayload(new Tagged(event.payload(), tags));
   }
 

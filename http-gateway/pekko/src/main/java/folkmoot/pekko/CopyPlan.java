@@ -54,11 +54,20 @@ final class CopyPlan {
   }
 
   List<Job> jobs() {
+    if (ids.isPresent() && from.journal().isEmpty() && from.snapshots().isEmpty())
+      throw unused("ids", "no journal and no snapshot store");
+    if (stateIds.isPresent() && from.states().isEmpty())
+      throw unused("stateIds", "no store of durable states");
     List<Job> jobs = new ArrayList<>();
     if (isCopied(from.journal(), to.journal())) jobs.add(events());
     if (isCopied(from.snapshots(), to.snapshots())) jobs.addAll(snapshots());
-    if (isCopied(from.states(), to.states())) jobs.add(states());
+    if (isCopied(from.states(), to.states())) jobs.addAll(states());
     return jobs;
+  }
+
+  private static IllegalArgumentException unused(String method, String lack) {
+    return new IllegalArgumentException(
+        "JournalCopier." + method + " was called, but the source names " + lack);
   }
 
   private boolean isCopied(String source, String target) {
@@ -111,21 +120,18 @@ final class CopyPlan {
 
   private Source<String, ?> journalIds() {
     return given(
-        ids.or(
-            () ->
-                Optional.of(from.journal())
-                    .filter(id -> !id.isEmpty())
-                    .flatMap(id -> listed(id, keyspace -> keyspace.streams("")))),
+        ids.or(() -> listed(from.journal(), keyspace -> keyspace.streams(""))),
         "ids",
         from.journal());
   }
 
   private Job events() {
     CopiedJournal source =
-        streams(from.journal())
+        streams(from.journal(), tags)
             .orElseGet(() -> plugin(from.journal(), given(tags, "tags", from.journal())));
     CopiedJournal target =
-        streams(to.journal()).orElseGet(() -> plugin(to.journal(), (id, event) -> Set.of()));
+        streams(to.journal(), Optional.empty())
+            .orElseGet(() -> plugin(to.journal(), (id, event) -> Set.of()));
     return job(
         Kind.EVENTS,
         from.journal(),
@@ -133,14 +139,16 @@ final class CopyPlan {
         new EventCopy(source, target, serialization, overEarlierCopy));
   }
 
-  private Optional<CopiedJournal> streams(String id) {
+  private Optional<CopiedJournal> streams(
+      String id, Optional<BiFunction<String, Object, Set<String>>> expectedTags) {
     return ours(id)
         .map(
             settings ->
                 new CopiedStreams(
                     Connections.of(system).keyspace(settings),
                     new EventCodec(serialization),
-                    settings.getBytes("max-write-size")));
+                    settings.getBytes("max-write-size"),
+                    expectedTags));
   }
 
   private CopiedJournal plugin(String id, BiFunction<String, Object, Set<String>> tagsOfEvent) {
@@ -158,12 +166,15 @@ final class CopyPlan {
             serialization,
             maxBytes,
             overEarlierCopy);
+    // An entity may have a snapshot and no event, so the journal does not know all of these ids.
     Source<String, ?> withSnapshots =
-        ids.or(
+        given(
+            ids.or(
                 () ->
                     listed(
-                        from.snapshots(), keyspace -> keyspace.streamsWith(SnapshotIndex.KEY, "")))
-            .orElseGet(this::journalIds);
+                        from.snapshots(), keyspace -> keyspace.streamsWith(SnapshotIndex.KEY, ""))),
+            "ids",
+            from.snapshots());
     Job present = job(Kind.SNAPSHOTS, from.snapshots(), withSnapshots, copy);
     boolean mayHaveDeleted =
         overEarlierCopy
@@ -180,25 +191,27 @@ final class CopyPlan {
         system, Persistence.get(system).snapshotStoreFor(id, ConfigFactory.empty()));
   }
 
-  private Job states() {
-    BiFunction<String, Object, String> tag =
+  private List<Job> states() {
+    Optional<BiFunction<String, Object, String>> tag =
         ours(from.states()).isPresent()
-            ? (id, state) -> ""
-            : given(stateTag, "stateTag", from.states());
-    return job(
-        Kind.STATES,
-        from.states(),
-        given(
-            stateIds.or(
-                () -> listed(from.states(), keyspace -> keyspace.streamsWith(StoredState.KEY, ""))),
-            "stateIds",
-            from.states()),
-        new StateCopy(
-            stateStore(from.states()),
-            stateStore(to.states()),
-            serialization,
-            tag,
-            overEarlierCopy));
+            ? stateTag
+            : Optional.of(given(stateTag, "stateTag", from.states()));
+    Source<String, ?> ofSource =
+        given(stateIds.or(() -> listedStates(from.states())), "stateIds", from.states());
+    DurableStateUpdateStore<Object> source = stateStore(from.states());
+    DurableStateUpdateStore<Object> target = stateStore(to.states());
+    StateCopy copy = new StateCopy(source, target, serialization, tag, overEarlierCopy);
+    Optional<Source<String, ?>> ofTarget = listedStates(to.states());
+    if (overEarlierCopy || ofTarget.isEmpty())
+      return List.of(job(Kind.STATES, from.states(), ofSource, copy));
+    LeftoverStates leftovers = new LeftoverStates(source, target);
+    return List.of(
+        job(Kind.STATES, from.states(), ofSource.map(leftovers::noted), copy),
+        job(Kind.STATES, from.states(), ofTarget.get(), leftovers));
+  }
+
+  private Optional<Source<String, ?>> listedStates(String id) {
+    return listed(id, keyspace -> keyspace.streamsWith(StoredState.KEY, ""));
   }
 
   @SuppressWarnings("unchecked") // The copier takes states of any class.

@@ -3,12 +3,14 @@ package folkmoot.pekko;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
@@ -66,6 +68,10 @@ public final class JournalCopier {
   }
 
   private final CopyPlan plan;
+
+  /** The methods that were called since the last run. */
+  private final Set<String> called = new HashSet<>();
+
   private int parallelism = 8;
   private Consumer<Progress> listener;
 
@@ -88,28 +94,36 @@ public final class JournalCopier {
    * deleted, so use {@link #sql} there.
    */
   public JournalCopier ids(Source<String, ?> ids) {
+    once("ids");
     plan.ids = Optional.of(ids);
     return this;
   }
 
   /** Gives the ids of the durable states in the same way. */
   public JournalCopier stateIds(Source<String, ?> ids) {
+    once("stateIds");
     plan.stateIds = Optional.of(ids);
     return this;
   }
 
   /**
    * Gives the tags of an event, by its persistence id and its payload as it is stored. Pekko
-   * replays no tags, so only Folkmoot need not be told.
+   * replays no tags, so only Folkmoot need not be told. If it is, the check fails where its tags
+   * differ.
    */
   public JournalCopier tags(BiFunction<String, Object, Set<String>> tags) {
-    plan.tags = Optional.of(tags);
+    plan.tags =
+        Optional.of(
+            called.add("tags") ? tags : covering("tags", plan.tags.get(), tags, Set::containsAll));
     return this;
   }
 
   /** Gives the tag of a durable state in the same way; an empty one for none. */
   public JournalCopier stateTag(BiFunction<String, Object, String> tag) {
-    plan.stateTag = Optional.of(tag);
+    BiPredicate<String, String> keeps = (last, first) -> first.isEmpty() || first.equals(last);
+    plan.stateTag =
+        Optional.of(
+            called.add("stateTag") ? tag : covering("stateTag", plan.stateTag.get(), tag, keeps));
     return this;
   }
 
@@ -135,7 +149,7 @@ public final class JournalCopier {
 
   /** Is told every five seconds and at the end of each phase, instead of the log. */
   public JournalCopier onProgress(Consumer<Progress> listener) {
-    this.listener = listener;
+    this.listener = called.add("onProgress") ? listener : this.listener.andThen(listener);
     return this;
   }
 
@@ -145,7 +159,7 @@ public final class JournalCopier {
    * @throws IllegalArgumentException if the description is incomplete
    */
   public CompletionStage<Progress> check() {
-    return new CopyRun(plan.system, plan.jobs(), parallelism, listener).start(List.of(Phase.CHECK));
+    return start(List.of(Phase.CHECK));
   }
 
   /**
@@ -154,8 +168,33 @@ public final class JournalCopier {
    * @throws IllegalArgumentException if the description is incomplete
    */
   public CompletionStage<Progress> run() {
-    return new CopyRun(plan.system, plan.jobs(), parallelism, listener)
-        .start(List.of(Phase.values()));
+    return start(List.of(Phase.values()));
+  }
+
+  private CompletionStage<Progress> start(List<Phase> phases) {
+    called.clear();
+    return new CopyRun(plan.system, plan.jobs(), parallelism, listener).start(phases);
+  }
+
+  /** Returns the last function, which fails wherever it would drop a tag of the first. */
+  private static <T> BiFunction<String, Object, T> covering(
+      String method,
+      BiFunction<String, Object, T> first,
+      BiFunction<String, Object, T> last,
+      BiPredicate<T, T> keeps) {
+    return (id, value) -> {
+      T earlier = first.apply(id, value);
+      T result = last.apply(id, value);
+      if (keeps.test(result, earlier)) return result;
+      throw new IllegalStateException(
+          "JournalCopier." + method + " was called twice, which would drop " + earlier);
+    };
+  }
+
+  private void once(String method) {
+    if (!called.add(method))
+      throw new IllegalArgumentException(
+          "JournalCopier." + method + " was called twice, which would drop the first value");
   }
 
   /** Emits the first column of an SQL query. Each run opens a connection, and closes it. */

@@ -1,20 +1,29 @@
 package folkmoot.pekko;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigUtil;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.pekko.actor.ActorSystem;
 
 /** Completes the block of a plug-in with the settings that all plug-ins share. */
 final class PluginSettings {
   static final String ROOT = "folkmoot.pekko";
 
+  private static final Set<String> SHARED =
+      Set.of("urls", "token-file", "ca-file", "timeout", "keyspace", "warn-of-earlier-data");
+
   private PluginSettings() {}
 
   /** Returns the settings of a plug-in, and warns of what its user may not expect. */
   static Config announced(ActorSystem system, Config own, String id) {
     Config settings = of(system, own, id);
+    String around = copyAround(system, id).orElse(ROOT);
+    List<String> unknown = unknown(system.settings().config().getConfig(around));
+    if (!unknown.isEmpty())
+      system.log().warning("No plug-in of Folkmoot reads the settings {} of {}", unknown, around);
     if (!settings.getBoolean("warn-of-earlier-data")) return settings;
     Config defaults = system.settings().config().getConfig(ROOT);
     String earlier = withoutEmptyKeyspace(own).withFallback(defaults).getString("keyspace");
@@ -37,6 +46,14 @@ final class PluginSettings {
               id,
               earlier);
     return settings;
+  }
+
+  /** Returns the unknown settings of a shared block. Any block inside it may be of a plug-in. */
+  static List<String> unknown(Config shared) {
+    return shared.root().keySet().stream()
+        .filter(key -> !SHARED.contains(key) && !(shared.root().get(key) instanceof ConfigObject))
+        .sorted()
+        .toList();
   }
 
   static Config of(ActorSystem system, Config own, String id) {

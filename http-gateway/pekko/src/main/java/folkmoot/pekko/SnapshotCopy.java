@@ -108,7 +108,21 @@ record SnapshotCopy(
   @Override
   public void compare(String id, LongConsumer counter) {
     Optional<SelectedSnapshot> wanted = last(source, id);
-    require(isSame(wanted, last(target, id)), "the last snapshots differ");
+    Optional<SelectedSnapshot> found = last(target, id);
+    require(isSame(wanted, found), "the last snapshots differ");
+    require(hasSameMetadata(wanted, found), "the target has not kept the metadata of the snapshot");
     if (wanted.isPresent()) counter.accept(1);
+  }
+
+  /** A replicated entity keeps there which events of the other replicas it has seen. */
+  private boolean hasSameMetadata(
+      Optional<SelectedSnapshot> one, Optional<SelectedSnapshot> other) {
+    return metadata(one).isPresent() == metadata(other).isPresent()
+        && (metadata(one).isEmpty()
+            || CopiedPart.isSame(metadata(one).get(), metadata(other).get(), serialization));
+  }
+
+  private static Optional<Object> metadata(Optional<SelectedSnapshot> snapshot) {
+    return snapshot.flatMap(found -> OptionConverters.toJava(found.metadata().metadata()));
   }
 }

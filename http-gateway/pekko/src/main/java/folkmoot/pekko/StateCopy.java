@@ -4,6 +4,8 @@ import static folkmoot.pekko.CopiedPart.require;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.LongConsumer;
 import org.apache.pekko.persistence.state.javadsl.DurableStateUpdateStore;
@@ -13,14 +15,14 @@ import org.apache.pekko.serialization.Serialization;
 /**
  * Copies a durable state with its revision and its tag.
  *
- * @param tags gives the tag of a state, since Pekko's interface shows none
+ * @param tags gives the tag of a state, since Pekko's interface shows none. Folkmoot needs none
  * @param overEarlierCopy the target may have an earlier revision with another value
  */
 record StateCopy(
     DurableStateUpdateStore<Object> source,
     DurableStateUpdateStore<Object> target,
     Serialization serialization,
-    BiFunction<String, Object, String> tags,
+    Optional<BiFunction<String, Object, String>> tags,
     boolean overEarlierCopy)
     implements CopiedPart {
   /** The largest value that a node takes by default, without the fields around the bytes. */
@@ -53,9 +55,17 @@ record StateCopy(
   }
 
   private String tag(String id, GetObjectResult<Object> state) {
-    if (source instanceof FolkmootStateStore<Object> ours)
-      return Stages.await(ours.states().read(id)).tag();
-    return state.value().map(value -> tags.apply(id, value)).orElse("");
+    Optional<String> given = tags.flatMap(of -> state.value().map(value -> of.apply(id, value)));
+    if (!(source instanceof FolkmootStateStore<Object> ours)) return given.orElse("");
+    String stored = Stages.await(ours.states().read(id)).tag();
+    require(
+        given.orElse(stored).equals(stored),
+        String.format(
+            Locale.ROOT,
+            "the state has the tag \"%s\", but JournalCopier.stateTag gives \"%s\"",
+            stored,
+            given.orElse("")));
+    return stored;
   }
 
   @Override
@@ -70,8 +80,8 @@ record StateCopy(
         isEarlier || isCopy(wanted, found),
         "the target has another state, with the revision " + found.revision());
     if (wanted.value().isEmpty()) return;
+    String tag = tag(id, wanted);
     if (target instanceof FolkmootStateStore<Object> ours) {
-      String tag = tag(id, wanted);
       requireFits(Payload.of(wanted.value().get(), serialization), tag);
       require(
           isEarlier || tag.equals(Stages.await(ours.states().read(id)).tag()),

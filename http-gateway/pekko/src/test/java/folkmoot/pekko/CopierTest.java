@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigUtil;
 import folkmoot.pekko.JournalCopier.Phase;
 import folkmoot.pekko.JournalCopier.Plugins;
 import folkmoot.pekko.JournalCopier.Progress;
@@ -13,10 +14,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.SelectedSnapshot;
+import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.SnapshotProtocol;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.apache.pekko.persistence.journal.EventSeq;
@@ -42,6 +45,10 @@ class CopierTest {
           there = ${folkmoot.pekko} { keyspace = copier-there }
           back = ${folkmoot.pekko} { keyspace = copier-back }
           same = ${folkmoot.pekko}
+          rehearsal = ${folkmoot.pekko} { keyspace = copier-rehearsal }
+          live = ${folkmoot.pekko} { keyspace = copier-live }
+          tagged = ${folkmoot.pekko} { keyspace = copier-tagged }
+          files = ${pekko.persistence.snapshot-store.local} { dir = %s }
           spans { loses-pages = off, journal.class = folkmoot.pekko.SpanJournal }
           lossy = ${spans} { loses-pages = on }
           broken.journal = ${spans.journal}
@@ -49,7 +56,8 @@ class CopierTest {
             journal.event-adapters.hiding = "folkmoot.pekko.CopierTest$Hiding"
             journal.event-adapter-bindings { "java.lang.String" = hiding }
           }
-          """);
+          """
+              .formatted(ConfigUtil.quoteString(Fixture.FOLDER.resolve("snapshots").toString())));
 
   private static final String MEMORY = "pekko.persistence.journal.inmem";
 
@@ -223,5 +231,84 @@ class CopierTest {
 
   private static Optional<SelectedSnapshot> lastSnapshot(String block, String id) {
     return SnapshotCopy.last(snapshots(block), id);
+  }
+
+  @Test
+  void aValueThatTheCopyWouldIgnoreIsRefused() {
+    Source<String, ?> ids = Source.single("1-2");
+    assertThatThrownBy(() -> copierOf("spans", "1-1").ids(ids))
+        .hasMessageContaining("JournalCopier.ids was called twice");
+    JournalCopier red = copierOf("spans", "1-1").tags((id, event) -> Set.of("red"));
+    assertThat(failure(red.tags((id, event) -> Set.of("blue")).check()))
+        .hasMessageContaining("JournalCopier.tags was called twice, which would drop [red]");
+  }
+
+  @Test
+  void idsOfAKindThatIsLeftOutAreRefused() {
+    assertThatThrownBy(copierOf("spans", "1-1").stateIds(Source.single("a"))::run)
+        .hasMessageContaining("JournalCopier.stateIds");
+    assertThatThrownBy(
+            JournalCopier.of(system, new Plugins("", "", "tagged.state"), plugins("second"))
+                    .ids(Source.single("a"))
+                ::run)
+        .hasMessageContaining("JournalCopier.ids");
+  }
+
+  @Test
+  void aCopierMayGetOtherIdsForItsNextRun() {
+    JournalCopier copier = copierOf("spans", "1-4");
+    within(copier.run());
+
+    assertThat(within(copier.ids(Source.single("1-5")).run()).events()).isEqualTo(5);
+  }
+
+  @Test
+  void theJournalDoesNotKnowTheIdsOfAnotherSnapshotStore() {
+    assertThatThrownBy(
+            JournalCopier.of(system, new Plugins("tagged.journal", "files", ""), plugins("second"))
+                ::check)
+        .hasMessageContaining("files cannot tell this itself: call JournalCopier.ids");
+  }
+
+  @Test
+  void givenTagsMustBeThoseThatFolkmootHas() {
+    writer("tagged.journal", "red").write(1, List.of(new Tagged("a", Set.of("red"))));
+    within(Fixture.states(system, "tagged.state").upsertObject("red", 1, "a", "red"));
+    Function<String, JournalCopier> copier =
+        tag ->
+            JournalCopier.of(
+                    system, new Plugins("tagged.journal", "", "tagged.state"), plugins("second"))
+                .tags((id, event) -> Set.of(tag))
+                .stateTag((id, state) -> tag);
+
+    assertThat(failure(copier.apply("blue").check()))
+        .hasMessageContainingAll(
+            "JournalCopier.tags gives [blue]", "JournalCopier.stateTag gives \"blue\"");
+    assertThat(within(copier.apply("red").check())).isEqualTo(new Progress(Phase.CHECK, 1, 0, 1));
+  }
+
+  @Test
+  void aTargetThatDropsTheMetadataOfASnapshotFailsTheCopy() {
+    SnapshotMetadata about = new SnapshotMetadata("replicated", 1, 0).withMetadata("replicas");
+    snapshots("tagged").ask(self -> new SnapshotProtocol.SaveSnapshot(about, "state"));
+    Plugins from = new Plugins("", "tagged.snapshot-store", "");
+
+    assertThat(within(JournalCopier.of(system, from, plugins("second")).run()).snapshots()).isOne();
+    assertThat(failure(JournalCopier.of(system, from, new Plugins("", "files", "")).run()))
+        .hasMessageContaining("the metadata of the snapshot");
+  }
+
+  @Test
+  void aStateThatTheSourceHasLostSinceARehearsalIsNamed() {
+    within(Fixture.states(system, "live.state").upsertObject("Cart|kept", 1, "a", ""));
+    for (String id : List.of("Cart|kept", "Cart|deleted", "OfAnotherApplication|1"))
+      within(Fixture.states(system, "rehearsal.state").upsertObject(id, 1, "a", ""));
+
+    assertThat(
+            failure(
+                JournalCopier.of(system, new Plugins("", "", "live.state"), plugins("rehearsal"))
+                    .run()))
+        .hasMessageEndingWith(
+            "CHECK:\n\"Cart|deleted\": the target has a state, which the source lacks");
   }
 }

@@ -32,6 +32,7 @@ class SettingsTest {
           """
           copy = ${folkmoot.pekko} { keyspace = other }
           own = ${folkmoot.pekko.journal} { keyspace = own }
+          wide = ${folkmoot.pekko} { keyspace = wide, journal.new-keyspace.partitions = 2 }
           elsewhere = ${folkmoot.pekko.journal} { urls = ["http://127.0.0.1:%d/nowhere"] }
           app { keyspace = "of another database", journal = ${folkmoot.pekko.journal} }
           """
@@ -113,5 +114,23 @@ class SettingsTest {
     } finally {
       Fixture.stop(rotated);
     }
+  }
+
+  @Test
+  void aNewKeyspaceHasTheSettingsOfItsJournalWhicheverPluginStartsFirst() {
+    Fixture.states(system, "wide.state");
+    Note.start(system, "d", "wide.journal", "wide.snapshot-store").add("a");
+
+    assertThat(within(Fixture.NODE.client().call("GET", "/v1/keyspaces/wide", "")).path("groups"))
+        .hasSize(2);
+  }
+
+  @Test
+  void aSettingThatNoPluginReadsIsNamed() {
+    Config block =
+        ConfigFactory.parseString("url = other, max-snapshots = 3, own.class = Mine")
+            .withFallback(system.settings().config().getConfig(PluginSettings.ROOT));
+
+    assertThat(PluginSettings.unknown(block)).containsExactly("max-snapshots", "url");
   }
 }

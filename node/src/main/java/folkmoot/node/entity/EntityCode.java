@@ -66,7 +66,6 @@ public final class EntityCode<C, S, R> {
   }
 
   private final EntityType<C, S, R> type;
-  private final EntityType<C, S, R> afterIndex;
   private final OfferedCode offered;
   private final AtomicLong loggedSecond = new AtomicLong();
 
@@ -75,20 +74,21 @@ public final class EntityCode<C, S, R> {
   /** Takes a type that is known to be sound, and loads nothing of Jackson yet. */
   public EntityCode(EntityType<C, S, R> type) {
     this.type = type;
-    this.afterIndex = type.afterIndex();
     this.offered = new OfferedCode(type.version(), Optional.of(details()));
   }
 
   /**
    * Tries the empty state of a type.
    *
-   * @throws IllegalArgumentException if it does not survive JSON
+   * @throws IllegalArgumentException if it does not survive JSON, or a migration or a module would
+   *     be ignored
    */
   public static EntityCode<?, ?, ?> checked(EntityType<?, ?, ?> type) {
     EntityCode<?, ?, ?> code = new EntityCode<>(type);
+    type.doubtAboutMigration().ifPresent(LOG::warn);
+    TypeJson unused = TypeJson.of(type); // It refuses the modules that would be skipped.
     try {
       code.state(StoredEntity.NONE, false);
-      type.doubtAboutMigration().ifPresent(LOG::warn);
       return code;
     } catch (IOException | RuntimeException unfit) {
       throw new IllegalArgumentException(
@@ -312,7 +312,8 @@ public final class EntityCode<C, S, R> {
   private S state(StoredEntity stored, boolean hasHadIndex) throws IOException {
     try {
       if (stored.hasState())
-        return TypeJson.state(hasHadIndex ? afterIndex : type, stored.version(), stored.state());
+        return TypeJson.state(
+            hasHadIndex ? type.afterIndex() : type, stored.version(), stored.state());
     } catch (JsonProcessingException unfit) {
       LimitExceeded refusal =
           new LimitExceeded(

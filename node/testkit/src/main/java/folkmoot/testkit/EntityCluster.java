@@ -35,7 +35,7 @@ public final class EntityCluster implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private final long seed;
-  private final ScriptedEntities cluster;
+  final ScriptedEntities cluster;
 
   private EntityCluster(ScriptedEntities.Settings settings) {
     this.seed = settings.seed();

@@ -118,6 +118,11 @@ public final class EntityKeys {
     throw new IllegalArgumentException("an unknown key");
   }
 
+  /** Tells whether a restore copies a key. The hosts build the indexes again afterwards. */
+  public static boolean isRestored(String key) {
+    return !key.equals(PAUSED) && !IndexKeys.isProgress(key);
+  }
+
   public static Comparison notPaused() {
     return Comparison.ofValue(PAUSED, Comparison.Relation.NE, TRUE);
   }

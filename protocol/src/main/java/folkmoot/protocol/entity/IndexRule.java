@@ -7,7 +7,6 @@ import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -64,11 +63,7 @@ public interface IndexRule {
 
   /** Tells whether the entries are of the states as the newest code reads them. */
   default boolean isCurrent(IndexList list, Collection<OfferedCode> offered) {
-    return offered.stream()
-        .filter(code -> code.version() != HostRule.STUCK)
-        .max(Comparator.comparingInt(OfferedCode::version))
-        .map(list::fits)
-        .orElse(true);
+    return OfferedCode.newest(offered).map(list::fits).orElse(true);
   }
 
   /** Replaces the list, unless it has changed. */

@@ -22,6 +22,13 @@ public record OfferedCode(int version, Optional<TypeDetails> details) {
     return details.map(TypeDetails::lastMigrated).orElse(1);
   }
 
+  /** Returns the code that gives the indexes their values. */
+  public static Optional<OfferedCode> newest(Collection<OfferedCode> all) {
+    return all.stream()
+        .filter(code -> code.version != HostRule.STUCK)
+        .max(Comparator.comparingInt(OfferedCode::version));
+  }
+
   /**
    * Returns the lowest version of code that may read a state. The node decides whose code is
    * nearest to the one that has stored it.

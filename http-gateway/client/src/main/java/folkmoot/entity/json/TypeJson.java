@@ -43,7 +43,7 @@ public final class TypeJson {
   public static TypeJson of(EntityType<?, ?, ?> type) {
     return type.jacksonModules().isEmpty() && type.aliases().isEmpty()
         ? DEFAULT
-        : OWN.computeIfAbsent(type, first -> new TypeJson(type.jacksonModules(), type.aliases()));
+        : OWN.computeIfAbsent(type, first -> new TypeJson(UniqueModules.of(type), type.aliases()));
   }
 
   /** Returns the mapper of states and commands, which names the members of sealed types. */

@@ -129,7 +129,9 @@ record EntityListRoute(RouteDependencies shared, StepGate gate, IndexHistory his
           .json(
               request,
               200,
-              StateAnswer.of(type, page, hadIndex, shared.behind().entityTypes().get()),
+              index.isEmpty()
+                  ? StateAnswer.of(type, page, hadIndex, shared.behind().entityTypes().get())
+                  : StateAnswer.ofIndex(type, page, shared.behind().entityTypes().get()),
               shared.answers().headersOf(page.scan(), level));
     if (!((EntityQuery.Incomplete) result).isListed() && !offeredIndexes(type).contains(index))
       return shared.responses().refusal(request, unknownIndex(type, index));

@@ -57,4 +57,18 @@ public final class StateAnswer {
             page.entities().stream().map(entity -> of(type, entity, hadIndex, () -> code)).toList())
         .field("cursor", page.lastId().map(Cursors::written).orElse(null));
   }
+
+  /** Returns a page of an index, with the versions of the code that has computed its values. */
+  public static JsonWriter ofIndex(
+      String type, EntityQuery.Page page, SortedMap<String, SortedMap<String, OfferedCode>> code) {
+    JsonWriter answer = of(type, page, true, code);
+    Optional.ofNullable(code.get(type))
+        .flatMap(nodes -> OfferedCode.newest(nodes.values()))
+        .ifPresent(
+            newest ->
+                answer
+                    .field("typeVersion", newest.version())
+                    .field("migratedVersion", newest.lastMigrated()));
+    return answer;
+  }
 }

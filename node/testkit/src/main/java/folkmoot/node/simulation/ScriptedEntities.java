@@ -27,6 +27,7 @@ import java.util.SortedMap;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Lets {@code folkmoot.testkit.EntityCluster} drive simulated nodes. It is no published API. */
 public final class ScriptedEntities implements AutoCloseable {
@@ -52,7 +53,7 @@ public final class ScriptedEntities implements AutoCloseable {
   private static final Duration STEP = Duration.ofMillis(100);
 
   private final Machines.World world;
-  private final EntityNodes nodes;
+  final EntityNodes nodes;
   private final EntityCalls calls;
   private final EntityQueries queries;
   private final LivelockInvariant livelock;
@@ -124,18 +125,21 @@ public final class ScriptedEntities implements AutoCloseable {
 
   /** Lists entities, and tells all of them as the HTTP API would tell one page. */
   public void list(String type, String idPrefix, Consumer<Response> then) {
-    queries.list(type, idPrefix, result -> then.accept(page(type, result)));
+    Function<EntityQuery.Page, JsonWriter> json =
+        page -> StateAnswer.of(type, page, hadIndex(type), nodes.offeredCode());
+    queries.list(type, idPrefix, result -> then.accept(page(type, result, json)));
   }
 
   /** Does the same by an index. */
   public void find(String type, String index, String value, Consumer<Response> then) {
-    queries.find(type, index, value, result -> then.accept(page(type, result)));
+    Function<EntityQuery.Page, JsonWriter> json =
+        page -> StateAnswer.ofIndex(type, page, nodes.offeredCode());
+    queries.find(type, index, value, result -> then.accept(page(type, result, json)));
   }
 
-  private Response page(String type, EntityQuery.Result result) {
-    if (result instanceof EntityQuery.Page page)
-      return response(
-          200, StateAnswer.of(type, page, hadIndex(type), nodes.offeredCode()).toBytes());
+  private static Response page(
+      String type, EntityQuery.Result result, Function<EntityQuery.Page, JsonWriter> json) {
+    if (result instanceof EntityQuery.Page page) return response(200, json.apply(page).toBytes());
     return result instanceof EntityQuery.Failed failed
         ? failure(new EntityCalls.Result(failed.answer(), false))
         : error(503, "index_building", "The index of " + type + " is not complete yet");
