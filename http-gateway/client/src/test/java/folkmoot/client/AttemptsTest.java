@@ -3,6 +3,7 @@ package folkmoot.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import folkmoot.client.transport.CallStamps;
 import folkmoot.client.transport.Request;
 import folkmoot.client.transport.Response;
 import folkmoot.client.transport.Transport;
@@ -108,6 +109,9 @@ class AttemptsTest {
           reset 409:not_all_updated:not_applied                | not_all_updated UNKNOWN                | ka
           reset 409:not_an_integer:not_applied                 | not_an_integer NOT_APPLIED             | ka
           reset 504:idempotency_key_forgotten:unknown          | idempotency_key_forgotten UNKNOWN      | ka
+          409:stamp_too_old:not_applied ok                     | ok                                     | kk
+          reset 409:stamp_too_old:not_applied                  | idempotency_key_forgotten UNKNOWN      | ka
+          reset 409:stamp_too_new:not_applied ok               | ok                                     | kaa
           400:not_offered:not_applied refused ok               | ok                                     | k--
           400:not_offered:not_applied reset                    | no_answer UNKNOWN                      | k-
           """)
@@ -135,9 +139,19 @@ class AttemptsTest {
                 "",
                 sent.stream()
                     .map(Request::headers)
-                    .map(each -> List.of("-", "k", "a").get(each.size()))
+                    .map(
+                        each ->
+                            each.containsKey(Call.AGE_HEADER)
+                                ? "a"
+                                : each.containsKey(Call.KEY_HEADER) ? "k" : "-")
                     .toList()))
         .isEqualTo(headers);
+    for (int attempt = 1; attempt < headers.length(); attempt++)
+      if (headers.charAt(attempt) == 'a')
+        assertThat(sent.get(attempt).headers())
+            .as("the stamp stays after an attempt that may be applied")
+            .containsEntry(
+                CallStamps.HEADER, sent.get(attempt - 1).headers().get(CallStamps.HEADER));
     assertThat(
             sent.stream()
                 .map(request -> request.headers().get(Call.KEY_HEADER))

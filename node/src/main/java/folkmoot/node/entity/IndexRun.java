@@ -59,15 +59,25 @@ record IndexRun(
               failure));
   }
 
+  /**
+   * After a rollback, a state of newer code gets the values that this code reads in it. If that
+   * code has no migration, they serve it when it comes back; otherwise it builds the index anew.
+   */
+  private SortedMap<String, String> valuesOf(StoredEntity stored) {
+    if (stored.version() <= code.version()) return code.indexValuesOf(stored, names);
+    LimitExceeded.check(
+        stored.indexValues().keySet().equals(names), "no node has version " + stored.version());
+    try {
+      return code.indexValuesOf(stored, names);
+    } catch (LimitExceeded unreadable) {
+      return stored.indexValues();
+    }
+  }
+
   private Optional<Turn> turnOf(ScanRange.Item item) {
     StoredEntity stored =
         Stored.read(() -> StoredEntity.decode(item.value())).orElse(StoredEntity.NONE);
-    // After a rollback, the entries of the states of newer code stay as that code has written them.
-    if (stored.version() > code.version() && stored.indexValues().keySet().equals(names))
-      return Optional.empty();
-    LimitExceeded.check(
-        stored.version() <= code.version(), "no node has version " + stored.version());
-    SortedMap<String, String> values = code.indexValuesOf(stored, names);
+    SortedMap<String, String> values = valuesOf(stored);
     if (values.equals(stored.indexValues())) return Optional.empty();
     EntityId entity =
         new EntityId(code.name(), item.key().substring(EntityKeys.records(code.name()).length()));

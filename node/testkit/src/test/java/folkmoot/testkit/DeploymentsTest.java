@@ -92,6 +92,20 @@ class DeploymentsTest {
   }
 
   @Test
+  void aRollbackOverTwoVersionsLeavesNoValuesOfTheNewestInTheIndex() {
+    var first = plain(1).index("sum", Object::toString);
+    var second = first.version(2);
+    try (EntityCluster cluster = EntityCluster.of(1).types(second).start()) {
+      cluster.await(cluster.entity(second, "ann").ask(new Add(5)));
+      deploy(cluster, second.migrateTo(3, DeploymentsTest::cents));
+      deploy(cluster, first);
+      assertThat(cluster.await(cluster.find(second, "sum", "500"))).isEmpty();
+      deploy(cluster, second);
+      assertThat(cluster.await(cluster.find(second, "sum", "5"))).hasSize(1);
+    }
+  }
+
+  @Test
   void olderCodeServesAgainWhenNoNodeHasTheNewIndex() {
     var second = plain(2).version(2).index("sum", Object::toString);
     try (EntityCluster cluster = EntityCluster.of(3).types(plain(1)).start()) {
